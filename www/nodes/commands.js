@@ -54,9 +54,9 @@ export class Commands {
     this.lines.push(line);
   }
 
-  /** @param {any} to @param {string} text JSON */
+  /** @param {unknown} to @param {string} text JSON */
   send(to, text) {
-    if (!Number.isInteger(to) || to < 0 || to >= this.nodes.length)
+    if (typeof to !== "number" || !Number.isInteger(to) || to < 0 || to >= this.nodes.length)
       throw new TypeError(
         `send needs the number of a node, from 0 to ${this.nodes.length - 1}, not ${shown(to)}`,
       );
@@ -70,10 +70,12 @@ export class Commands {
     this.add(`broadcast ${text}`);
   }
 
-  /** @param {any} name @param {any} ms null stops the timer */
+  /** @param {unknown} name @param {unknown} ms null stops the timer */
   setTimer(name, ms) {
     if (typeof name !== "string" || !/^[\w -]{1,24}$/.test(name))
-      throw new TypeError(`a timer needs a name of 1 to 24 letters, not ${shown(name)}`);
+      throw new TypeError(
+        `a timer needs a name of 1 to 24 letters, digits, spaces, _ or -, not ${shown(name)}`,
+      );
     if (ms === null || ms === undefined) return this.add(`stop ${name}`);
     if (typeof ms !== "number" || !(ms >= 0 && ms <= 1e9))
       throw new TypeError(`a timer needs a number of milliseconds, not ${shown(ms)}`);
@@ -81,7 +83,7 @@ export class Commands {
     this.add(`timer ${Math.max(0.1, Math.round(ms * 1000) / 1000)} ${name}`);
   }
 
-  /** @param {any} client what on_request was given @param {string} text JSON */
+  /** @param {unknown} client what on_request was given @param {string} text JSON */
   reply(client, text) {
     if (typeof client !== "string" || !/^c\d+#\d+$/.test(client))
       throw new TypeError(`reply needs the client that on_request was given, not ${shown(client)}`);
@@ -124,7 +126,7 @@ export class Commands {
 
 /**
  * A value as JSON, with the fields of objects in order of their names where `sorted`.
- * @param {any} value
+ * @param {unknown} value
  * @param {string} what it is for
  */
 export function written(value, what, sorted = false) {
@@ -134,28 +136,28 @@ export function written(value, what, sorted = false) {
   if (text === undefined)
     throw new TypeError(`${what} needs a value that can be written as JSON, not ${shown(value)}`);
   if (text.length > TEXT_MOST)
-    throw new RangeError(`${what} was given ${text.length} letters of JSON; ${TEXT_MOST} are the most`);
+    throw new RangeError(`${what} was given ${text.length} characters of JSON; the limit is ${TEXT_MOST}`);
   return text;
 }
 
-/** Maps and sets as lists. @param {string} _key @param {any} value */
+/** Maps and sets as lists. @param {string} _key @param {unknown} value */
 export function plain(_key, value) {
   if (value instanceof Map || value instanceof Set) return [...value];
   return value;
 }
 
-/** @param {string} key @param {any} value */
+/** @param {string} key @param {unknown} value */
 function inOrder(key, value) {
   const it = plain(key, value);
   if (it === null || typeof it !== "object" || Array.isArray(it)) return it;
   return Object.fromEntries(
     Object.keys(it)
       .sort()
-      .map((name) => [name, it[name]]),
+      .map((name) => [name, Reflect.get(it, name)]),
   );
 }
 
-/** @param {any} value */
+/** @param {unknown} value */
 function shown(value) {
   const text = typeof value === "string" ? JSON.stringify(value) : String(value);
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;

@@ -1,5 +1,5 @@
-// Prepares Python that somebody has typed: `while` loops count their rounds, statements tell that they were reached, and
-// dataclasses get the names of their fields, which MicroPython does not keep. Lines stay where they are.
+// Prepares a learner's Python: `while` loops count their rounds, statements report that they were reached, and classes get the
+// names of their fields, which MicroPython does not keep. Line numbers do not change.
 
 import { parser } from "@lezer/python";
 import { insertAll, lineFinder } from "./guard.js";
@@ -12,37 +12,34 @@ const SIMPLE = /^(Assign|Update|Expression|Return|Raise|Pass|Break|Continue|Dele
 export function preparePython(code, traced) {
   /** @type {[at: number, text: string][]} */
   const added = [];
-  /** @type {[from: number, to: number][]} */
-  const replaced = [];
   const lineAt = lineFinder(code);
+  /** Makes a call run before the condition that follows a keyword. @param {SyntaxNode} keyword @param {string} call */
+  const beforeCondition = ({ nextSibling: condition }, call) => {
+    if (condition?.nextSibling?.name === "Body")
+      added.push([condition.from, ` ${call} and (`], [condition.to, ")"]);
+  };
   parser.parse(code).iterate({
     enter({ name, from, node }) {
-      if (name === "WhileStatement") {
-        const condition = node.firstChild?.nextSibling;
-        if (condition) added.push([condition.from, `_round(${lineAt(from)}) and (`], [condition.to, ")"]);
-      }
-      if (traced && SIMPLE.test(name) && node.parent?.name === "Body" && isInFunction(node))
-        added.push([from, `_reached(${lineAt(from)});`]);
-      if (name === "AssignStatement" && isEnum(node.parent?.parent)) {
-        const { firstChild: member, lastChild: value } = node;
-        if (member && value)
-          added.push([value.from, `_member("${code.slice(member.from, member.to)}", `], [value.to, ")"]);
-      }
-      if (name === "Decorator" && /^@dataclass(\(.*\))?\s*$/.test(code.slice(from, node.to).trim())) {
-        const body = node.parent?.getChild("ClassDefinition")?.getChild("Body");
-        const fields = body ? fieldsOf(code.slice(body.from, body.to)) : [];
-        added.push([from, `@_dataclass([${fields.map((field) => JSON.stringify(field)).join(", ")}])`]);
-        replaced.push([from, from + code.slice(from, node.to).trimEnd().length]);
-      }
+      if (name === "while") beforeCondition(node, "_round()");
+      if (name === "ClassDefinition") added.push(...describeClass(node, code));
+      const source = name === "CallExpression" && code.startsWith("dict(", from) ? dictSource(node) : null;
+      if (source) added.push([source.from, "_pairs("], [source.to, ")"]);
+      if (!traced || !isInFunction(node)) return;
+      const [parent, reached] = [node.parent?.name, `_reached(${lineAt(from)})`];
+      if (SIMPLE.test(name) && (parent === "Body" || parent === "StatementGroup"))
+        added.push([from, `${reached};`]);
+      if (parent === "IfStatement" && (name === "if" || name === "elif")) beforeCondition(node, reached);
     },
   });
-  return insertAll(code, added, replaced);
+  return insertAll(code, added);
+}
 
-  /** @param {SyntaxNode | null | undefined} node */
-  function isEnum(node) {
-    const bases = node?.name === "ClassDefinition" ? node.getChild("ArgList") : null;
-    return bases !== null && /\b(?:Int)?Enum\b/.test(code.slice(bases.from, bases.to));
-  }
+/** The first argument of a call of `dict`, unless it is named, unpacked or a generator. @param {SyntaxNode} call */
+function dictSource(call) {
+  const first = call.getChild("ArgList")?.firstChild?.nextSibling;
+  return call.firstChild?.name === "VariableName" && /^[,)]$/.test(first?.nextSibling?.name ?? "")
+    ? first
+    : null;
 }
 
 /** @param {SyntaxNode} node */
@@ -51,8 +48,22 @@ function isInFunction(node) {
   return false;
 }
 
-/** The annotated names of a class. @param {string} body */
-function fieldsOf(body) {
-  const [first] = body.split(/^\s*(?:def|@)/m);
-  return [...first.matchAll(/^[:\s]*(\w+)\s*:(?!=)/gm)].map(([, name]) => name);
+/**
+ * What to insert so that a class has a `_Body` as its first base: see python-classes.js.
+ * @param {SyntaxNode} definition
+ * @param {string} code
+ * @returns {[at: number, text: string][]}
+ */
+function describeClass(definition, code) {
+  const [name, bases, body] = ["VariableName", "ArgList", "Body"].map((part) => definition.getChild(part));
+  if (!name || !body) return [];
+  const textOf = (/** @type {SyntaxNode | null} */ node) => (node ? code.slice(node.from, node.to) : "");
+  const statements = [body, ...body.getChildren("StatementGroup")]
+    .flatMap((group) => group.getChildren("AssignStatement"))
+    .filter((statement) => !/\bClassVar\b/.test(textOf(statement.getChild("TypeDef"))))
+    .sort((a, b) => a.from - b.from);
+  const namesWith = (/** @type {string} */ part) =>
+    JSON.stringify(statements.filter((it) => it.getChild(part)).map((it) => textOf(it.firstChild)));
+  const base = `_Body(${namesWith("TypeDef")}, ${namesWith("AssignOp")})`;
+  return [bases ? [bases.from + 1, `${base}, `] : [name.to, `(${base})`]];
 }

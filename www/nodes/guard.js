@@ -1,5 +1,5 @@
 // Prepares JavaScript that somebody has typed: loops count their rounds, so that an endless one ends with an error on its
-// line; and where a run is shown, each statement tells that it was reached. Lines stay where they are.
+// line; and where a run is shown, each statement reports that it was reached. Lines stay where they are.
 
 import { parser } from "@lezer/javascript";
 import { firstWhere } from "../lib/search.js";
@@ -37,23 +37,40 @@ export function prepare(code, traced) {
 }
 
 /**
- * Puts texts into code, each at its place, and leaves stretches out.
+ * Caches prepared code: all nodes and all runs of a check share it.
+ * @template T
+ * @param {(code: string, traced: boolean) => T} prepare
+ * @returns {(code: string, traced: boolean) => T}
+ */
+export function cached(prepare) {
+  /** @type {Map<string, T>} */
+  const cache = new Map();
+  return (code, traced) => {
+    const key = `${traced} ${code}`;
+    const prepared = cache.get(key) ?? prepare(code, traced);
+    if (cache.size > 50) cache.clear();
+    cache.set(key, prepared);
+    return prepared;
+  };
+}
+
+/**
+ * Puts texts into code, each at its place.
  * @param {string} code
  * @param {[at: number, text: string][]} added
- * @param {[from: number, to: number][]} [without]
  */
-export function insertAll(code, added, without = []) {
+export function insertAll(code, added) {
   let made = "";
   let done = 0;
   for (const [at, text] of added.sort(([a], [b]) => a - b)) {
     made += code.slice(done, at) + text;
-    done = without.find(([from]) => from === at)?.[1] ?? at;
+    done = at;
   }
   return made + code.slice(done);
 }
 
 /**
- * Where code that an engine refuses is wrong, as far as that can be told.
+ * Where code that an engine refuses is wrong, if the parser finds the place.
  * @param {string} code
  * @returns {number | null} a line, from 1
  */
@@ -81,7 +98,7 @@ function isOutermost(definition) {
   return node?.name === "Script" && definition.parent?.name !== "FunctionDeclaration";
 }
 
-/** What tells the line of a place, from 1. @param {string} code */
+/** Returns a function that gives the line of an offset, from 1. @param {string} code */
 export function lineFinder(code) {
   /** @type {number[]} */
   const ends = [];

@@ -1,7 +1,7 @@
 // A node written in JavaScript: a function makes its handlers, so that its variables are its own.
 
 import { Commands, plain, written } from "./commands.js";
-import { REACHED, ROUND, faultyLine, prepare } from "./guard.js";
+import { REACHED, ROUND, cached, faultyLine, prepare } from "./guard.js";
 
 /** @typedef {import("./commands.js").Start} Start */
 /** @typedef {import("./program.js").NodeCode} NodeCode */
@@ -9,6 +9,10 @@ import { REACHED, ROUND, faultyLine, prepare } from "./guard.js";
 export const HANDLERS = ["on_start", "on_message", "on_timer", "on_request"];
 /** How many rounds the loops of one handler may go. */
 const ROUNDS_MOST = 1_000_000;
+/** How long they may take, in milliseconds. A loop that fills memory must end before the browser ends the whole tab. */
+const LOOPS_MS = 1000;
+/** The clock is read once in so many rounds. */
+const CLOCK_ROUNDS = 32;
 const NO_WAITING = "a node cannot wait in a handler; use set_timer and on_timer instead of async";
 const FILE = "node.code";
 /** An engine puts so many lines before the body of a function that is made from text. */
@@ -20,8 +24,7 @@ const ABSENT = `globalThis self window fetch XMLHttpRequest WebSocket WebTranspo
   requestAnimationFrame performance crypto process require Worker SharedWorker navigator location WeakRef
   FinalizationRegistry`.split(/\s+/);
 
-/** Prepared code by its text: all nodes of a cluster share it. @type {Map<string, import("./guard.js").Prepared>} */
-const known = new Map();
+const prepareOnce = cached(prepare);
 
 /**
  * @param {Start} start
@@ -31,30 +34,32 @@ const known = new Map();
 export function startJavascript(start, traced) {
   const commands = new Commands(start);
   let rounds = 0;
+  let deadline = 0;
   /** @type {Set<number>} */
   const reached = new Set();
   const given = {
     ...apiOf(commands),
     ...Object.fromEntries(ABSENT.map((name) => [name, undefined])),
     [ROUND]: (/** @type {number} */ line) => {
-      if (++rounds > ROUNDS_MOST) throw new Endless(line);
+      if (++rounds > ROUNDS_MOST) throw new Endless(line, `${ROUNDS_MOST.toLocaleString("en")} rounds`);
+      if (rounds % CLOCK_ROUNDS !== 0) return;
+      if (rounds === CLOCK_ROUNDS) deadline = Date.now() + LOOPS_MS;
+      else if (Date.now() > deadline) throw new Endless(line, "more than a second");
     },
     [REACHED]: (/** @type {number} */ line) => reached.add(line),
   };
-  const key = `${traced} ${start.code}`;
-  const prepared = known.get(key) ?? prepare(start.code, traced);
-  if (known.size > 50) known.clear();
-  known.set(key, prepared);
-  /** @type {Record<string, any>} */
+  const prepared = prepareOnce(start.code, traced);
+  /** @type {Record<string, ((...args: unknown[]) => object | undefined) | undefined>} */
   let handlers = {};
-  const call = (/** @type {string} */ name, /** @type {any[]} */ ...of) => {
+  const call = (/** @type {string} */ name, /** @type {unknown[]} */ ...of) => {
     if (handlers[name]?.(...of) instanceof Promise) throw new TypeError(NO_WAITING);
   };
   const begin = () => {
     const names = [...HANDLERS.map((name) => `${name}: typeof ${name} === "function" ? ${name} : undefined`)];
     const memory = `$memory: () => ({ ${prepared.variables.join(", ")} })`;
-    const ending = `\nreturn { ${[...names, memory].join(", ")} };\n//# sourceURL=${FILE}`;
-    const make = new Function(...Object.keys(given), `"use strict"; ${prepared.code}${ending}`);
+    const ending = `\nreturn { ${[...names, memory].join(", ")} }; }\n//# sourceURL=${FILE}`;
+    // In a block of its own, the code can declare a variable such as `log` or `time`.
+    const make = new Function(...Object.keys(given), `"use strict"; { ${prepared.code}${ending}`);
     handlers = make(...Object.values(given));
     call("on_start", JSON.parse(start.saved));
   };
@@ -71,7 +76,7 @@ export function startJavascript(start, traced) {
     return { commands: commands.take(), failed: null };
   };
   return {
-    tell: ({ now, kind, who, text }) => {
+    handle: ({ now, kind, who, text }) => {
       commands.now = now;
       return run(() => {
         if (kind === "start") begin();
@@ -81,14 +86,14 @@ export function startJavascript(start, traced) {
       });
     },
     memory: () => handlers.$memory?.() ?? {},
-    reached: () => [...reached].sort((a, b) => a - b),
+    reached: () => [...reached],
   };
 }
 
 /** What the code of a node finds there. @param {Commands} commands */
 function apiOf(commands) {
   const now = () => commands.now;
-  /** @type {Record<string, (...given: any[]) => any>} */
+  /** @type {Record<string, (...given: unknown[]) => unknown>} */
   const calls = {
     send: (to, message) => commands.send(to, written(message, "send")),
     broadcast: (message) => commands.broadcast(written(message, "broadcast")),
@@ -97,7 +102,9 @@ function apiOf(commands) {
     reply: (client, result = null) => commands.reply(client, written(result, "reply")),
     log: (...values) =>
       commands.log(
-        values.map((value) => (typeof value === "string" ? value : JSON.stringify(value, plain))).join(" "),
+        values
+          .map((value) => (typeof value !== "object" ? String(value) : JSON.stringify(value, plain)))
+          .join(" "),
       ),
     time: now,
     random: () => commands.random(),
@@ -110,11 +117,11 @@ function apiOf(commands) {
     ...calls,
     me: commands.me,
     nodes: Object.freeze(commands.nodes.slice()),
-    console: { log: calls.log },
+    console: Object.fromEntries(["log", "info", "debug", "warn", "error"].map((name) => [name, calls.log])),
     Math: Object.create(Math, { random: { value: calls.random } }),
     Date: class extends Date {
-      constructor(/** @type {any[]} */ ...of) {
-        super(.../** @type {[any]} */ (of.length > 0 ? of : [commands.now]));
+      constructor(/** @type {unknown[]} */ ...of) {
+        super(.../** @type {[number]} */ (of.length > 0 ? of : [commands.now]));
       }
       static now = now;
     },
@@ -122,22 +129,27 @@ function apiOf(commands) {
 }
 
 class Endless extends Error {
-  /** @param {number} line */
-  constructor(line) {
-    super(`this loop went on for ${ROUNDS_MOST.toLocaleString("en")} rounds, and was stopped`);
+  /** @param {number} line @param {string} duration */
+  constructor(line, duration) {
+    super(`this loop went on for ${duration}, and was stopped`);
     this.name = "Endless loop";
     this.line = line;
   }
 }
 
-/** What went wrong, with the line first where it is known. @param {any} error @param {string} code */
+/** What went wrong, with the line first where it is known. @param {unknown} error @param {string} code */
 function inWords(error, code) {
-  const { name = "Error", message = String(error), stack = "" } = error ?? {};
+  const { name = "Error", message = String(error), stack = "" } = /** @type {Partial<Error>} */ (error ?? {});
   const found = new RegExp(`${FILE.replace(".", "\\.")}:(\\d+)`).exec(stack);
   const line =
-    error?.line ??
-    (found ? Number(found[1]) - LINES_BEFORE : name === "SyntaxError" ? faultyLine(code) : null);
-  const tooDeep = name === "RangeError" && /call stack|recursion/i.test(message);
+    error instanceof Endless
+      ? error.line
+      : found
+        ? Number(found[1]) - LINES_BEFORE
+        : name === "SyntaxError"
+          ? faultyLine(code)
+          : null;
+  const tooDeep = /^(Range|Internal)Error$/.test(name) && /call stack|recursion/i.test(message);
   const text = tooDeep
     ? "functions call each other too deeply; does one of them call itself without end?"
     : message;

@@ -1,5 +1,5 @@
-// Runs the code of nodes for the simulator. A node whose memory is needed at an earlier place is started anew and told the
-// same once more: its code always does the same.
+// Runs the code of nodes for the simulator. A node whose memory is needed at an earlier place is restarted, and its
+// inputs are replayed: its code is deterministic.
 
 import { plain } from "./commands.js";
 import { startJavascript } from "./javascript.js";
@@ -12,10 +12,10 @@ import { Tree } from "./tree.js";
 /**
  * A node that runs.
  * @typedef {object} NodeCode
- * @property {(input: Input) => Outcome} tell
- * @property {() => Record<string, any>} memory
- * @property {() => number[]} reached the lines that its last handler reached, where that is noted
- * @property {() => void} [end] gives back what it holds; from then on it cannot be told anything
+ * @property {(input: Input) => Outcome} handle
+ * @property {() => object} memory
+ * @property {() => number[]} reached the lines that its last handler reached, in that order, if it is traced
+ * @property {() => void} [end] gives back what it holds; from then on it takes no more input
  */
 /** @typedef {{ commands: string, failed: string | null }} Outcome */
 
@@ -24,7 +24,7 @@ const MEMORY_MOST = 50_000;
 /** A node that takes more within a second of its run is in a flood, which would never end. */
 const TAKEN_MOST = 2000;
 const FLOOD = `more than ${TAKEN_MOST.toLocaleString("en")} messages and timers came within one second; do the nodes answer each other without end?`;
-/** After how many handlers it is told that work goes on. */
+/** After how many handlers a heartbeat is sent. */
 const BEAT = 100;
 
 /** What starts nodes of each language. @type {Record<string, (start: Start, traced: boolean) => NodeCode>} */
@@ -70,11 +70,11 @@ export class Program extends Tree {
     const last = this.states[before];
     const taken = secondOf(last.input) === secondOf(input) ? (last.taken ?? 0) + 1 : 1;
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
-    const { commands, failed } = taken > TAKEN_MOST ? { commands: "", failed: FLOOD } : code.tell(input);
-    const told =
+    const { commands, failed } = taken > TAKEN_MOST ? { commands: "", failed: FLOOD } : code.handle(input);
+    const lines =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */
-    const state = { before, input, commands: told, next: 0, older: 0, dead: failed !== null, taken };
+    const state = { before, input, commands: lines, next: 0, older: 0, dead: failed !== null, taken };
     if (this.traced) state.memory = memoryOf(code);
     const place = this.add(state);
     this.running.delete(before);
@@ -84,7 +84,7 @@ export class Program extends Tree {
   }
 
   /**
-   * The node in that state, as it runs: one that is still there, or one that is told all once more.
+   * The node in that state, as it runs: one that is still there, or one whose inputs are replayed.
    * @param {number} place
    * @returns {NodeCode}
    */
@@ -94,7 +94,7 @@ export class Program extends Tree {
     const path = [];
     for (let at = place; at !== 0; at = this.states[at].before) path.push(this.states[at].input);
     const code = begin(/** @type {Start} */ (path.at(-1)?.start), this.traced);
-    for (const input of path.reverse()) code.tell(input);
+    for (const input of path.reverse()) code.handle(input);
     this.running.set(place, code);
     return code;
   }

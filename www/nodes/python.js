@@ -3,6 +3,8 @@
 import { loadMicroPython } from "@micropython/micropython-webassembly-pyscript/micropython.mjs";
 import { Commands, written } from "./commands.js";
 import { preparePython } from "./guard-python.js";
+import { cached } from "./guard.js";
+import { describeTraceback, withoutAddresses } from "./python-errors.js";
 import { PRELUDE } from "./python-prelude.js";
 
 /** @typedef {import("./commands.js").Start} Start */
@@ -15,13 +17,10 @@ import { PRELUDE } from "./python-prelude.js";
  */
 export async function loadPython(url) {
   const python = await loadMicroPython({ ...(url && { url }), stdout: () => {} });
-  /** @type {ReturnType<typeof bridgeOf> | null} */
-  let starting = null;
-  let autos = 0;
-  python.globals.set("_bridge", { node: () => starting, auto: () => ++autos });
+  const prepare = cached(preparePython);
   python.runPython(PRELUDE);
-  const [guarded, start, tell, memory, end] = ["_guarded", "_start", "_tell", "_memory", "_end"].map((name) =>
-    python.globals.get(name),
+  const [guarded, start, handle, memory, end] = ["_guarded", "_start", "_handle", "_memory", "_end"].map(
+    (name) => python.globals.get(name),
   );
   let keys = 0;
   return (given, traced) => {
@@ -29,25 +28,27 @@ export async function loadPython(url) {
     /** @type {Set<number>} */
     const lines = new Set();
     const node = bridgeOf(commands, ++keys, lines);
-    const run = (/** @type {any} */ act, /** @type {any[]} */ ...of) => {
+    const run = (/** @type {unknown} */ act, /** @type {unknown[]} */ ...of) => {
       lines.clear();
-      let trouble = guarded(act, ...of);
-      for (let count = 0; !trouble && commands.own.length > 0; count++)
-        trouble =
+      let traceback = guarded(act, ...of);
+      for (let count = 0; !traceback && commands.own.length > 0; count++)
+        traceback =
           count < OWN_MOST
-            ? guarded(tell, node.key, "message", given.node, commands.own.shift())
+            ? guarded(handle, node.key, "message", given.node, commands.own.shift())
             : "Error: a node goes on sending messages to itself without end";
-      return { commands: commands.take(), failed: trouble ? inWords(trouble) : null };
+      return {
+        commands: commands.take(),
+        failed: traceback ? describeTraceback(traceback, given.code) : null,
+      };
     };
     return {
-      tell: ({ now, kind, who, text }) => {
+      handle: ({ now, kind, who, text }) => {
         node.now = commands.now = now;
-        if (kind !== "start") return run(tell, node.key, kind, who, text);
-        starting = node;
-        return run(start, given.node, preparePython(given.code, traced), given.saved);
+        if (kind !== "start") return run(handle, node.key, kind, who, text);
+        return run(start, node, given.node, prepare(given.code, traced), given.saved);
       },
       memory: () => JSON.parse(memory(node.key)),
-      reached: () => [...lines].sort((a, b) => a - b),
+      reached: () => [...lines],
       end: () => end(node.key),
     };
   };
@@ -63,29 +64,28 @@ const OWN_MOST = 1000;
  * @param {Set<number>} lines those that were reached
  */
 function bridgeOf(commands, key, lines) {
-  /** @type {Record<string, (...given: any[]) => any>} */
-  const calls = {
+  return {
+    key,
+    now: commands.now,
+    count: commands.nodes.length,
     random: () => commands.random(),
-    reached: (line) => void lines.add(line),
-    log: safe((text) => commands.log(text)),
-    send: safe((to, text) => commands.send(to, again(text, "send"))),
-    broadcast: safe((text) => commands.broadcast(again(text, "broadcast"))),
+    reached: (/** @type {number} */ line) => void lines.add(line),
+    log: safe((text) => commands.log(withoutAddresses(text))),
+    send: safe((to, text) => commands.send(to, normalized(text, "send"))),
+    broadcast: safe((text) => commands.broadcast(normalized(text, "broadcast"))),
     set_timer: safe((name, ms) => commands.setTimer(name, ms)),
-    save: safe((text) => commands.save(again(text, "save"))),
-    reply: safe((client, text) => commands.reply(client, again(text, "reply"))),
-    sign: (text) => commands.sign(again(text, "sign", true)),
-    verify: (who, text, signature) => signature === commands.sign(again(text, "verify", true), who),
-    digest: (text) => commands.sign(again(text, "digest", true), 0),
+    save: safe((text) => commands.save(normalized(text, "save"))),
+    reply: safe((client, text) => commands.reply(client, normalized(text, "reply"))),
+    // Unlike a signature, an error begins with the name of the call.
+    signature: safe((call, node, text) => commands.sign(normalized(text, call, true), Number(node))),
   };
-  return { ...calls, key, now: commands.now, count: commands.nodes.length };
 }
 
-/** What does something, and answers what is wrong with it. @param {(...given: any[]) => void} act */
+/** Makes a function return the message of its error instead of throwing. @param {(...args: string[]) => string | void} act */
 function safe(act) {
-  return (/** @type {any[]} */ ...given) => {
+  return (/** @type {string[]} */ ...args) => {
     try {
-      act(...given);
-      return "";
+      return act(...args) ?? "";
     } catch (error) {
       return /** @type {Error} */ (error).message;
     }
@@ -93,24 +93,16 @@ function safe(act) {
 }
 
 /** JSON as JavaScript writes it. @param {string} text @param {string} what @param {boolean} [sorted] */
-function again(text, what, sorted) {
-  /** @type {any} */
+function normalized(text, what, sorted) {
+  /** @type {unknown} */
   let value;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new TypeError(`${what} needs a value that can be written as JSON: numbers, texts, lists and dicts`);
+    throw new TypeError(
+      `${what} needs a value that can be written as JSON: numbers, strings, lists and dicts. ` +
+        "Convert a set with sorted(), a dataclass with asdict() and an enum with .value",
+    );
   }
   return written(value, what, sorted);
-}
-
-/** A traceback in one sentence, with the line first. @param {string} trace */
-function inWords(trace) {
-  const line = [...trace.matchAll(/File "node\.py", line (\d+)/g)].at(-1)?.[1];
-  const last = trace.trim().split("\n").at(-1) ?? "";
-  const text = last.replace(
-    /^(RuntimeError|ValueError): (?=Endless loop|send |set_timer |reply |save |broadcast |a timer |one handler )/,
-    "",
-  );
-  return `${line ? `line ${line}: ` : ""}${text}`;
 }

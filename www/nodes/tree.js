@@ -5,7 +5,7 @@
 
 /**
  * An input: what happens to a node, and when.
- * @typedef {{ now: number, kind: "start" | "message" | "timer" | "request", who: any, text: string, start?: Start }} Input
+ * @typedef {{ now: number, kind: "start" | "message" | "timer" | "request", who: number | string, text: string, start?: Start }} Input
  */
 
 /**
@@ -98,7 +98,7 @@ export class Tree {
   }
 
   /**
-   * The state that follows where none is known yet; the same state where it cannot be told.
+   * The state that follows where none is known yet; the same state if it cannot be computed here.
    * @param {number} before
    * @param {Input} _input
    * @returns {number}
