@@ -2,10 +2,11 @@
 
 import { capital, spaced } from "../lib/format.js";
 
-/** @param {any[]} examples operations such as `{ "book": 2 }`, one of each kind @returns {RequestKind[]} */
+/** @param {unknown[]} examples operations such as `{ "book": 2 }`, one of each kind @returns {RequestKind[]} */
 export function requestKinds(examples) {
   return examples.map((example) => {
-    if (typeof example !== "object") return { verb: example, fields: [], op: () => example };
+    if (typeof example !== "object" || example === null)
+      return { verb: String(example), fields: [], op: () => example };
     const [[verb, content]] = Object.entries(example);
     const isList = Array.isArray(content);
     const isOne = content === null || typeof content !== "object";
@@ -30,8 +31,8 @@ export function requestKinds(examples) {
 /**
  * What was typed, in the type of the example; the example itself where nothing was.
  * @param {string | undefined} typed
- * @param {any} example
- * @returns {any}
+ * @param {unknown} example
+ * @returns {unknown}
  */
 function read(typed, example) {
   const text = typed?.trim();

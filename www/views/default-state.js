@@ -6,22 +6,27 @@ import { NODE_HEAD, logTable, more } from "./parts.js";
 
 /** So many entries of a long list or map are shown: the last ones. */
 const SHOWN = 3;
+/** A cell of the table shows so many characters. The inspector shows more. */
+const CELL_MOST = 40;
+const SHOWN_ELSEWHERE = ["role", "lines that ran"];
 
 /**
- * What a node knows, field by field. A protocol in the short form tells apart what is on disk; a crash loses the rest.
+ * What a node knows, field by field. A protocol in the short form marks what is on disk; a crash loses the rest.
  * @param {NodeDetail} detail
- * @returns {{ name: string, value: any, onDisk: boolean }[]}
+ * @returns {{ name: string, value: unknown, onDisk: boolean }[]}
  */
 export function fieldsOf({ status, view }) {
-  const fields = (/** @type {any} */ part, onDisk = false) =>
+  const fields = (/** @type {unknown} */ part, onDisk = false) =>
     Object.entries(part ?? {})
-      .filter(([key]) => key !== "role")
+      .filter(([key]) => !SHOWN_ELSEWHERE.includes(key))
       .map(([key, value]) => ({ name: spaced(key), value, onDisk }));
-  if (!view || !("disk" in view && "memory" in view)) return fields(view);
-  return [...fields(view.disk, true), ...(status === "crashed" ? [] : fields(view.memory))];
+  if (!view || !("memory" in view && ("disk" in view || "saved" in view))) return fields(view);
+  // A node with a learner's code has one saved value.
+  const disk = "disk" in view ? view.disk : { saved: view.saved };
+  return [...fields(disk, true), ...(status === "crashed" ? [] : fields(view.memory))];
 }
 
-/** A value as one says it; "" for nothing. @param {any} value @returns {string} */
+/** A value as one says it; "" for nothing. @param {unknown} value @returns {string} */
 export function valueWords(value) {
   if (value === null || value === undefined || value === false) return "";
   if (value === true) return "yes";
@@ -31,6 +36,9 @@ export function valueWords(value) {
     : Object.entries(value).map(([key, inner]) => `${spaced(key)} ${valueWords(inner)}`.trim());
   return (parts.length > SHOWN ? "… " : "") + parts.slice(-SHOWN).join(", ");
 }
+
+const shortened = (/** @type {string} */ text) =>
+  text.length > CELL_MOST ? `${text.slice(0, CELL_MOST)}…` : text;
 
 /**
  * One row a node, one column a field. Fields that are empty at every node have none.
@@ -51,7 +59,7 @@ export function drawState(host, { nodes, glances }) {
     const values = new Map(fieldsOf(node).map(({ name, value }) => [name, valueWords(value)]));
     return html`<tr class=${`is-${node.status}`}>
       <th scope="row">${node.id}</th>
-      ${names.map((name) => html`<td>${values.get(name) || "–"}</td>`)}
+      ${names.map((name) => html`<td>${shortened(values.get(name) || "–")}</td>`)}
     </tr>`;
   });
   const heads = [NODE_HEAD, ...names.map((name) => html`<th scope="col">${name}</th>`)];

@@ -1,4 +1,4 @@
-//! What a node's code tells of itself.
+//! What a node's code reports.
 
 use crate::base::{Class, NodeId};
 use serde::Serialize;

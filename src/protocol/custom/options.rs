@@ -57,7 +57,7 @@ impl Language {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Model {
-    /// One value is chosen of those proposed, and everybody is told it.
+    /// One value is chosen of those proposed, and every client receives it.
     Consensus,
     /// A key-value store, linearizable.
     KeyValue,

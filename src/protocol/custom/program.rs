@@ -49,7 +49,7 @@ pub trait Program {
     fn begin(&mut self) {}
     /// Starts a node.
     fn start(&mut self, start: Start<'_>) -> (u32, String);
-    /// Tells a node in `state` what happens to it.
+    /// Passes an input to a node in `state`.
     fn tell(&mut self, state: u32, now_ms: f64, told: Told<'_>) -> (u32, String);
     /// The memory of a node in `state`, as a JSON object.
     fn memory(&mut self, state: u32) -> String;
