@@ -5,7 +5,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { textOf } from "../www/exercises/format.js";
 
-/** How often each is measured: `node benches/exercises.mjs 1` is quick. The best is told, since other work only adds to it. */
+/** How often each is measured: `node benches/exercises.mjs 1` is quick. The best is reported, since other work only adds to it. */
 const KEYS = Number(process.argv[2] ?? 7);
 /** So many balls are passed to and fro so often, once a second: more would count as a flood. */
 const [BALLS, PASSES] = [800, 500];
@@ -26,7 +26,7 @@ async function open(id, language, code) {
   await page.addInitScript(
     ([language, works]) => {
       if (origin === "null") return; // the frame of the code
-      localStorage.setItem("synod.exercises.language", language);
+      localStorage.setItem("synod-exercises-language", language);
       localStorage.setItem("synod.exercises", works);
     },
     [language, JSON.stringify(works)],

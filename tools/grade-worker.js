@@ -22,12 +22,12 @@ const beat = () => {
   own.send?.({ beat: true });
 };
 setProgram(new Program({ onBeat: beat }));
-const run = (/** @type {any} */ scenario) => {
+const run = (/** @type {Scenario} */ scenario) => {
   beat();
   return runScenario(scenario);
 };
 
-own.on("message", async (/** @type {any} */ { id, language, code, name }) => {
+own.on("message", async (/** @type {import("./grade.js").Task} */ { id, language, code, name }) => {
   const exercise = await readExercise(id, (path) => readFile(`exercises/${path}`, "utf8"));
   const check = exercise.checks.find((each) => each.name === name);
   if (check) own.send?.({ verdict: runCheck(run, exercise, check, language, code) });

@@ -2,14 +2,15 @@
 // exercise. The code runs in a process of its own, tools/grade-worker.js.
 import { fork } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readExercise } from "../www/exercises/format.js";
+import { inLanguage } from "../www/exercises/values.js";
 import { readWorks } from "../www/exercises/work.js";
 
 /** @typedef {import("../www/exercises/format.js").Language} Language */
 /** @typedef {import("../www/exercises/checks.js").Verdict} Verdict */
+/** @typedef {{ id: string, language: Language, code: string, name: string }} Task one check of some code */
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 /** After so long without a sign of life the code is stopped. */
@@ -35,24 +36,27 @@ function worksIn(path, exercise, exercises) {
   const languages = { ".py": "python", ".js": "javascript" };
   const language = languages[extname(path)];
   if (language && !exercise)
-    throw new Error("Name the exercise behind the file: node tools/grade.js raft.py raft");
+    throw new Error("Name the exercise after the file: node tools/grade.js raft.py raft");
   if (exercise && !exercises.includes(exercise))
     throw new Error(`There is no exercise “${exercise}”. There are: ${exercises.join(", ")}.`);
   if (language && exercise) return { tasks: [[exercise, language, text]], left: [] };
   const { works, left } = readWorks(text, exercises);
-  const tasks = Object.entries(works).flatMap(([id, byLanguage]) =>
-    Object.entries(byLanguage).map(
-      ([of, { code }]) =>
-        /** @type {[string, Language, string]} */ ([id, /** @type {Language} */ (of), code]),
-    ),
-  );
+  if (exercise && !works[exercise]) throw new Error(`This file has no work on “${exercise}”.`);
+  const tasks = Object.entries(works)
+    .filter(([id]) => !exercise || id === exercise)
+    .flatMap(([id, byLanguage]) =>
+      Object.entries(byLanguage).map(
+        ([of, { code }]) =>
+          /** @type {[string, Language, string]} */ ([id, /** @type {Language} */ (of), code]),
+      ),
+    );
   return { tasks, left };
 }
 
 /** @param {string} path */
 function textIn(path) {
   try {
-    return readFileSync(path, "utf8");
+    return readFileSync(path, "utf8").replace(/^\uFEFF/, "");
   } catch (error) {
     const { code } = /** @type {NodeJS.ErrnoException} */ (error);
     throw new Error(
@@ -68,7 +72,7 @@ class Examiner {
     this.child = null;
   }
 
-  /** @param {any} task @returns {Promise<Verdict>} */
+  /** @param {Task} task @returns {Promise<Verdict>} */
   check(task) {
     const started = this.child !== null;
     const child = (this.child ??= fork(join(root, "tools/grade-worker.js"), {
@@ -85,7 +89,10 @@ class Examiner {
       const watch = (/** @type {number} */ ms) => {
         clearTimeout(timer);
         timer = setTimeout(
-          () => fail("The code did not come to an end within two seconds, and was stopped."),
+          () =>
+            fail(
+              "The code ran for two seconds without finishing, and was stopped. Look for an endless loop.",
+            ),
           ms,
         );
       };
@@ -94,11 +101,11 @@ class Examiner {
         clearTimeout(timer);
         if (this.child === child) fail("The code has ended the process that ran it.");
       });
-      child.on("message", (/** @type {any} */ message) => {
+      child.on("message", (/** @type {{ verdict?: Verdict }} */ message) => {
         watch(SILENT_MS);
         if (!message.verdict) return;
         clearTimeout(timer);
-        done(message.verdict);
+        done(inLanguage(message.verdict, task.language));
       });
       watch(started ? SILENT_MS : START_MS);
       child.send(task);
@@ -135,7 +142,7 @@ async function grade() {
 
 /** Grades one work, and gives how many checks fail. @param {Examiner} examiner @param {string} id @param {Language} language @param {string} code */
 async function gradeWork(examiner, id, language, code) {
-  const exercise = await readExercise(id, (file) => readFile(join(root, "exercises", file), "utf8"));
+  const exercise = await readExercise(id, async (file) => textIn(join(root, "exercises", file)));
   /** @type {Verdict[]} */
   const verdicts = [];
   for (const { name } of exercise.checks) verdicts.push(await examiner.check({ id, language, code, name }));

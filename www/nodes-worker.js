@@ -11,32 +11,32 @@ import * as simulator from "./wasm-nodes.js";
 /** What would lead out of here. The frame's policy rules it out as well. */
 const OUT = `fetch XMLHttpRequest WebSocket WebTransport EventSource indexedDB caches
   BroadcastChannel`.split(/\s+/);
-const setGlobal = (/** @type {string} */ name, /** @type {any} */ value) =>
+const setGlobal = (/** @type {string} */ name, /** @type {unknown} */ value) =>
   Object.defineProperty(globalThis, name, { value, configurable: true });
 
 let beatAt = 0;
 let current = 0;
-const tell = (/** @type {any} */ message) => {
+const post = (/** @type {Partial<import("./nodes/tasks").WorkerMessage>} */ message) => {
   beatAt = performance.now();
   postMessage({ id: current, ...message });
 };
 const onBeat = () => {
-  if (performance.now() - beatAt > 100) tell({});
+  if (performance.now() - beatAt > 100) post({});
 };
 
 const plain = new Program({ onBeat });
 const traced = new Program({ traced: true, onBeat });
 
 /** How long a run that fails a check is made smaller before somebody watches it, in milliseconds. */
-const SHRINK_MS = 1500;
+const SHRINK_MS = 5000;
 /** The same for what a hunt has found, and how long that hunts at the most. */
 const FOUND_MS = 6000;
 const HUNT_MS = 20_000;
-/** How often it tells how far it is. */
+/** How often it reports its progress. */
 const NEWS_MS = 100;
 
 const { initSync, setProgram, Simulation } = simulator;
-const run = (/** @type {any} */ scenario) => {
+const run = (/** @type {Scenario} */ scenario) => {
   onBeat();
   return simulator.run(scenario);
 };
@@ -51,7 +51,7 @@ async function startPython(bytes) {
   setGlobal("fetch", undefined);
 }
 
-/** @type {Record<string, (given: any) => any>} */
+/** @type {import("./nodes/tasks").Tasks} */
 const tasks = {
   start: (bytes) => {
     initSync({ module: bytes });
@@ -75,17 +75,17 @@ const tasks = {
   hunt: ({ cluster, seed }) => {
     setProgram(plain);
     plain.hunted = JSON.stringify(cluster);
-    let [end, toldAt, wasFound] = [performance.now() + HUNT_MS, 0, false];
+    let [end, postedAt, wasFound] = [performance.now() + HUNT_MS, 0, false];
     return hunt({ ...simulator, run }, seed, (runs, found) => {
       const now = performance.now();
       if (found && !wasFound) end = now + FOUND_MS;
-      if (now - toldAt > NEWS_MS || found !== wasFound) tell({ news: { runs, found } });
-      if (now - toldAt > NEWS_MS) toldAt = now;
+      if (now - postedAt > NEWS_MS || found !== wasFound) post({ news: { runs, found } });
+      if (now - postedAt > NEWS_MS) postedAt = now;
       wasFound = found;
       return now < end;
     });
   },
-  /** Runs a scenario up to a moment, and tells the states from `known` on that its nodes came to. */
+  /** Runs a scenario up to a moment, and returns the states from `known` on that its nodes came to. */
   learn: ({ scenario, to_ms, known }) => {
     setProgram(traced);
     const simulation = new Simulation(scenario);
@@ -104,9 +104,9 @@ onmessage = async ({ data: { id, name, given } }) => {
   current = id;
   // While one task waits, another one may begin.
   try {
-    tell({ id, result: await tasks[name](given) });
+    post({ id, result: await Reflect.get(tasks, name)(given) });
   } catch (error) {
     const { name: kind = "Error", message = String(error) } = /** @type {Error} */ (error ?? {});
-    tell({ id, error: `${kind}: ${message}` });
+    post({ id, error: `${kind}: ${message}` });
   }
 };

@@ -4,7 +4,7 @@
 // Requests: { acquire: lock, by: owner }, { release: lock, by: owner, token }, { write: [resource, value], token },
 // { alive: owner }, { held: lock }. Time comes through the log too: { tick: milliseconds }.
 
-const lease = 1000; // an owner that is not heard of for so long has lost its locks
+const lease = 1000; // an owner that is silent for this many milliseconds has lost its locks
 
 let locks = {}; // { lock: { owner, token, count } }
 let queues = {}; // who waits for a lock, in order: { lock: [{ owner, client, index }] }
@@ -13,7 +13,7 @@ let clock = 0; // the time of the last tick
 let grants = 0; // how many grants there were
 let newest = {}; // the greatest token that each resource has seen
 
-/** What a request comes to. After LATER its client waits, until answer(client, result) tells it more. */
+/** Returns the result of a request. If that is LATER, the client waits for answer(client, result). */
 function execute(op, client) {
   if (op.tick !== undefined) return tick(op.tick);
   if (op.by) heard[op.by] = clock;
@@ -41,7 +41,7 @@ function acquire(lock, owner, client) {
     return { granted: held.token };
   }
   // ---- starter
-  // // Part 1: grant a free lock. An owner that has the lock already gets it once more, with the same token.
+  // // Part 1: return grant(lock, owner) for a free lock. An owner that has the lock already gets it once more, with the same token.
   // ---- end
   if (is_deadlock(owner, lock)) return { refused: "deadlock" };
   queues[lock] ??= [];
@@ -57,7 +57,7 @@ function release(lock, owner, token) {
   if (held.count === 0) pass_on(lock);
   return "released";
   // ---- starter
-  // // Part 2: only who holds the lock may release it, by its token. Taken twice, it has to be released twice. Then call
+  // // Part 2: only the holder may release a lock, with its token. Taken twice, it has to be released twice. Then call
   // // pass_on(lock). Answer "released", or { refused: "not yours" }.
   // ---- end
 }
@@ -69,7 +69,7 @@ function pass_on(lock) {
   const next = queues[lock]?.shift();
   if (next) answer(next.client, grant(lock, next.owner));
   // ---- starter
-  // // Part 3: grant it to who has waited longest, and tell them with answer(client, result).
+  // // Part 3: grant it to the owner that has waited longest, and notify its client with answer(client, result).
   // ---- end
 }
 
@@ -100,12 +100,12 @@ function tick(now) {
     queues[lock] = queues[lock].filter(({ owner }) => clock - heard[owner] <= lease);
   for (const lock of Object.keys(locks)) if (clock - heard[locks[lock].owner] > lease) pass_on(lock);
   // ---- starter
-  // // Part 5: whoever was not heard of for longer than `lease` loses its locks, and its places in the queues.
+  // // Part 5: an owner that has been silent for longer than `lease` loses its locks, and its places in the queues.
   // ---- end
   return LATER;
 }
 
-/** A resource that a lock guards. Who holds an old token may not know that its lock is gone. */
+/** A resource that a lock guards. An owner with an old token may not know that its lock is gone. */
 function write(resource, token) {
   // ---- solution
   if (token < (newest[resource] ?? 0)) return { refused: "old token" };

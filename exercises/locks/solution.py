@@ -5,7 +5,7 @@
 # {"write": [resource, value], "token": …}, {"alive": owner}, {"held": lock}. Time comes through the log too:
 # {"tick": milliseconds}.
 
-lease = 1000  # an owner that is not heard of for so long has lost its locks
+lease = 1000  # an owner that is silent for this many milliseconds has lost its locks
 
 locks = {}  # {lock: {"owner": …, "token": …, "count": …}}
 queues = {}  # who waits for a lock, in order: {lock: [{"owner": …, "client": …}]}
@@ -16,7 +16,7 @@ newest = {}  # the greatest token that each resource has seen
 
 
 def execute(op, client):
-    """What a request comes to. After LATER its client waits, until answer(client, result) tells it more."""
+    """Returns the result of a request. If that is LATER, the client waits for answer(client, result)."""
     if "tick" in op:
         return tick(op["tick"])
     for field in ("by", "alive"):
@@ -50,7 +50,7 @@ def acquire(lock, owner, client):
         held["count"] += 1
         return {"granted": held["token"]}
     # ---- starter
-    # # Part 1: grant a free lock. An owner that has the lock already gets it once more, with the same token.
+    # # Part 1: return grant(lock, owner) for a free lock. An owner that has the lock already gets it once more, with the same token.
     # ---- end
     if is_deadlock(owner, lock):
         return {"refused": "deadlock"}
@@ -68,8 +68,9 @@ def release(lock, owner, token):
         pass_on(lock)
     return "released"
     # ---- starter
-    # # Part 2: only who holds the lock may release it, by its token. Taken twice, it has to be released twice. Then call
+    # # Part 2: only the holder may release a lock, with its token. Taken twice, it has to be released twice. Then call
     # # pass_on(lock). Answer "released", or {"refused": "not yours"}.
+    # pass
     # ---- end
 
 
@@ -81,7 +82,7 @@ def pass_on(lock):
         first = queues[lock].pop(0)
         answer(first["client"], grant(lock, first["owner"]))
     # ---- starter
-    # # Part 3: grant it to who has waited longest, and tell them with answer(client, result).
+    # # Part 3: grant it to the owner that has waited longest, and notify its client with answer(client, result).
     # ---- end
 
 
@@ -117,13 +118,13 @@ def tick(now):
         if clock - heard[locks[lock]["owner"]] > lease:
             pass_on(lock)
     # ---- starter
-    # # Part 5: whoever was not heard of for longer than `lease` loses its locks, and its places in the queues.
+    # # Part 5: an owner that has been silent for longer than `lease` loses its locks, and its places in the queues.
     # ---- end
     return LATER
 
 
 def write(resource, token):
-    """A resource that a lock guards. Who holds an old token may not know that its lock is gone."""
+    """A resource that a lock guards. An owner with an old token may not know that its lock is gone."""
     # ---- solution
     if token < newest.get(resource, 0):
         return {"refused": "old token"}

@@ -1,13 +1,13 @@
 // PBFT: the nodes execute requests in one order, though one in four of them may lie.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
-// Given: sign(value) makes a signature of this node. verify(node, value, signature) tells whether that node has signed the
+// Given: sign(value) makes a signature of this node. verify(node, value, signature) returns whether that node has signed the
 // value. digest(value) is a short text that is the same for equal values.
 
 const faulty = Math.floor((nodes.length - 1) / 3); // how many nodes may lie
 const quorum = 2 * faulty + 1;
 
-let view = 0; // the view's number tells who is the primary
+let view = 0; // the view's number determines the primary
 let changing = false; // whether this node waits for a new view to begin
 let last = 0; // the last number that the primary has given to a request
 let proposals = {}; // what the primary of this view proposes: { number: request }
@@ -24,7 +24,7 @@ let pending = {}; // requests that are not executed yet: { client: op }
 
 const primary = (of) => nodes[of % nodes.length];
 
-/** Tells all nodes something, signed. */
+/** Signs a message and broadcasts it. */
 function say(body) {
   broadcast({ ...body, from: me, signature: sign(body) });
 }

@@ -1,13 +1,13 @@
 # PBFT: the nodes execute requests in one order, though one in four of them may lie.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
-# Given: sign(value) makes a signature of this node. verify(node, value, signature) tells whether that node has signed the
+# Given: sign(value) makes a signature of this node. verify(node, value, signature) returns whether that node has signed the
 # value. digest(value) is a short text that is the same for equal values.
 
 faulty = (len(nodes) - 1) // 3  # how many nodes may lie
 quorum = 2 * faulty + 1
 
-view = 0  # the view's number tells who is the primary
+view = 0  # the view's number determines the primary
 changing = False  # whether this node waits for a new view to begin
 last = 0  # the last number that the primary has given to a request
 proposals = {}  # what the primary of this view proposes: {number: request}
@@ -29,7 +29,7 @@ def primary(of):
 
 
 def say(body):
-    """Tells all nodes something, signed."""
+    """Signs a message and broadcasts it."""
     message = dict(body)
     message["from"] = me
     message["signature"] = sign(body)

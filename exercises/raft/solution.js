@@ -70,7 +70,7 @@ function on_message(sender, message) {
   if (message.type === "append_reply") handle_append_reply(sender, message);
 }
 
-/** The term of an entry, or 0 where there is none. */
+/** The term of an entry, or 0 if the log has no such entry. */
 function term_at(index) {
   return index > 0 && index <= entries.length ? entries[index - 1].term : 0;
 }
@@ -158,7 +158,7 @@ function handle_append(sender, message) {
   // // Part 2: take the entries, if this log has the entry before them: `prev_index` with `prev_term`. Where an entry
   // // differs from one of the leader's, it and all behind it go. Answer with
   // //   { type: "append_reply", term, ok, match }
-  // // `match` is the index up to which the logs agree. Then set `commit` and call apply_committed().
+  // // `match` is the index up to which the logs agree, or 0 in a refusal. Then set `commit` and call apply_committed().
   // ---- end
 }
 

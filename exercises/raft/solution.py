@@ -87,7 +87,7 @@ def on_message(sender, message):
 
 
 def term_at(index):
-    """The term of an entry, or 0 where there is none."""
+    """The term of an entry, or 0 if the log has no such entry."""
     return entries[index - 1]["term"] if 0 < index <= len(entries) else 0
 
 
@@ -180,7 +180,7 @@ def handle_append(sender, message):
     # # Part 2: take the entries, if this log has the entry before them: "prev_index" with "prev_term". Where an entry
     # # differs from one of the leader's, it and all behind it go. Answer with
     # #   {"type": "append_reply", "term": term, "ok": …, "match": …}
-    # # "match" is the index up to which the logs agree. Then set `commit` and call apply_committed().
+    # # "match" is the index up to which the logs agree, or 0 in a refusal. Then set `commit` and call apply_committed().
     # ---- end
 
 

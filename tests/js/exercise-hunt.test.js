@@ -35,7 +35,7 @@ for (const [id, change] of Object.entries(FORGETFUL)) {
     const { exercise, code } = await codeOf(id, change);
     beHunted(clusterOf(exercise, "javascript", code));
     const { verdict } = hunt(simulator, 1, () => true);
-    assert.ok(verdict?.failure);
+    assert.ok(verdict?.failure && verdict.scenario);
     assert.ok(verdict.scenario.script.length <= 12, JSON.stringify(verdict.scenario.script));
   });
 }
@@ -46,7 +46,7 @@ test("a run that fails a check is made small, and still shows the mistake", asyn
   assert.ok(check);
   const verdict = runCheck(simulator.run, exercise, check, "javascript", code);
   const small = shrinkFailure(simulator.run, exercise, check, verdict, () => true);
-  assert.ok(small.failure);
+  assert.ok(small.failure && small.scenario && verdict.scenario);
   assert.ok(small.scenario.script.length < verdict.scenario.script.length);
   assert.ok(small.scenario.script.length <= 4, JSON.stringify(small.scenario.script));
 });

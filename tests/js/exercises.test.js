@@ -79,10 +79,10 @@ test("a check tells a refusal from silence, and leaves texts as they are", () =>
   );
 });
 
-test("a check names the clients that were told different values", () => {
+test("a check names the clients that received different values", () => {
   assert.match(
     complaint("Storm", ["last ? last.value : proposal.value", "proposal.value"]),
-    /^Client \d was told [a-e], (but client \d was told|and later) [a-e]\.$/,
+    /^Client \d received [a-e], (but client \d received|and later) [a-e]\.$/,
   );
 });
 
@@ -109,6 +109,34 @@ test("a misspelt field of an exercise is refused by its name", async () => {
   await assert.rejects(readExercise("paxos", read), /has no field “goal”/);
 });
 
+test("an exercise whose checks could not work is refused", async () => {
+  const file = JSON.parse(readFileSync("exercises/own/exercise.json", "utf8"));
+  const [check] = file.checks;
+  const read = (/** @type {object} */ change, source = "") =>
+    readExercise("own", async (path) =>
+      path.endsWith(".json") ? JSON.stringify({ ...file, ...change }) : source,
+    );
+  const readCheck = (/** @type {object} */ change) => read({ checks: [{ ...check, ...change }] });
+  await assert.rejects(read({ text: "words" }), /own.exercise.json: .*“text” must be a list/);
+  await assert.rejects(read({ checks: [] }), /no checks/);
+  await assert.rejects(read({ checks: [check, check] }), /two checks are named/);
+  await assert.rejects(readCheck({ seeds: 0 }), /above 0/);
+  await assert.rejects(readCheck({ expect: { linearizable: true } }), /no “model”/);
+  await assert.rejects(readCheck({ expect: { results: [1, 2] } }), /more results than requests/);
+  await assert.rejects(readCheck({ expect: { same: [[0, 1]] } }), /no request 1/);
+  await assert.rejects(read({}, "# --- solution"), /not a known mark/);
+  await assert.rejects(read({}, "# ---- solution"), /end” is missing/);
+});
+
+test("code that does nothing passes no check", () => {
+  for (const exercise of all)
+    assert.equal(failed(checkAll(exercise, "javascript", "")).length, exercise.checks.length, exercise.id);
+});
+
+test("a variable can have the name of a call", () => {
+  assert.equal(complaint("Promise", ["function remember", "let time = 0;\nfunction remember"]), "");
+});
+
 test("a starter says in which parts remember() is still to be called", () => {
   const calls = (/** @type {string} */ code) => code.match(/^\s+remember\(\)/gm)?.length ?? 0;
   for (const { id, source } of exercises)
@@ -129,7 +157,9 @@ for (const exercise of exercises) {
       );
       const [first] = checks;
       const starter = textOf(source[language], "starter");
-      assert.equal(runCheck(run, exercise, first, language, starter).passed, false);
+      const { passed, failure } = runCheck(run, exercise, first, language, starter);
+      assert.equal(passed, false);
+      assert.doesNotMatch(failure?.text ?? "", /Error/, "the starter runs");
     });
   }
   test(`${id}: each check sees a mistake, and no other check complains of it without reason`, () => {

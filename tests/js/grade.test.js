@@ -57,7 +57,7 @@ test("code that reaches out or never ends fails its checks", () => {
 test("what is no work is refused in a sentence", () => {
   assert.deepEqual(grade("list.json", "[]"), {
     status: 2,
-    text: "This is no file of exercises, or one of a later version.\n",
+    text: "This is not an export of exercises, or it comes from a later version.\n",
   });
   assert.match(grade("damaged.json", exported({ paxos: { python: null } })).text, /some work has no code/);
   assert.match(grade("raft.py", "").text, /Name the exercise/);
@@ -73,6 +73,11 @@ test("what cannot be graded is named, and the rest is graded", () => {
   assert.match(text, /There is no exercise “rafts”/);
   assert.match(text, /There is no work on “raft”/);
   assert.equal(status, 2);
+});
+
+test("a named exercise is the only one that is graded", () => {
+  const work = { javascript: { code: "function on_request(client) { reply(client, 1); }" } };
+  assert.equal(grade("two.json", exported({ own: work, raft: work }), ["own"]).status, 0);
 });
 
 test("a file without work is no success", () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { textOf } from "../../www/exercises/format.js";
-import { inPython, toldIn } from "../../www/exercises/values.js";
+import { inPython, inLanguage } from "../../www/exercises/values.js";
 import { checkAll, exerciseOf, startPython } from "./exercise-run.js";
 
 test("a learner who writes Python reads what is wrong with Python's values", async () => {
@@ -11,10 +11,10 @@ test("a learner who writes Python reads what is wrong with Python's values", asy
   const paxos = await exerciseOf("paxos");
   const [promise] = checkAll(paxos, "python", textOf(paxos.source.python, "starter"));
   assert.match(
-    toldIn(promise, "python").failure?.text ?? "",
+    inLanguage(promise, "python").failure?.text ?? "",
     /Expected: \{"type": "promise", "ballot": 8, "accepted": None\}\.$/,
   );
-  assert.equal(toldIn(promise, "javascript"), promise);
+  assert.equal(inLanguage(promise, "javascript"), promise);
 });
 
 test("only values are written anew, not words or texts", () => {

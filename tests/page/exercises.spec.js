@@ -53,6 +53,11 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   const stage = page.frameLocator(".exercise-stage iframe");
   await expect(stage.locator("#stage")).toBeVisible();
   await expect(page.locator(".exercise-editor .cm-line.ran").first()).toBeVisible();
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.locator("#share-link")).toHaveValue(/#\/custom\?run=/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Open as a full page" }).click();
+  await expect(page.locator("#diagram").getByRole("columnheader", { name: "majority" })).toBeAttached();
 });
 
 test("an endless loop is stopped with its line, and the code is safe", async ({ page }) => {
@@ -175,14 +180,14 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await expect(hunt.getByRole("button", { name: "Hunt", exact: true })).toBeVisible();
 });
 
-/** What would bring a page down, and what a learner is told of it. */
+/** What would bring a page down, and the message for the learner. */
 const BAD = {
   "grows without end": ["let all = []; while (true) all.push(new Array(1e6).fill(0.5));", "was stopped"],
   "calls itself": ["on_request(client);", "call each other too deeply"],
   "floods the network": ["while (true) broadcast(1);", "1000 times"],
   "floods itself": ["send(me, 1);", "without end"],
 };
-for (const [name, [code, told]] of Object.entries(BAD))
+for (const [name, [code, message]] of Object.entries(BAD))
   test(`code that ${name} is stopped`, async ({ page }) => {
     await page.addInitScript(
       () => origin !== "null" && localStorage.setItem("synod-exercises-language", "javascript"),
@@ -190,7 +195,7 @@ for (const [name, [code, told]] of Object.entries(BAD))
     await page.goto("/#/exercises?lesson=own");
     await expect(page.locator(".exercise-editor .cm-content")).toContainText("on_start");
     await type(page, `function on_request(client) { ${code} }\nfunction on_message() { send(me, 1); }`);
-    await expect(page.locator(".exercise-checks li")).toContainText(told);
+    await expect(page.locator(".exercise-checks li")).toContainText(message);
   });
 
 test("hints come one by one, then the solution; work is exported, reset and imported", async ({ page }) => {

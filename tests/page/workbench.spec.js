@@ -37,6 +37,7 @@ async function watch(page, name) {
   const frame = await (await page.locator(".exercise-stage iframe").elementHandle())?.contentFrame();
   if (!frame) throw new Error("there is no stage");
   await frame.waitForFunction((it) => window.synod?.simulation?.scenario().title?.endsWith(it), `: ${name}`);
+  await expect(page.locator(".exercise-stage iframe")).toBeVisible();
   return frame;
 }
 
@@ -64,7 +65,7 @@ test("lines are marked only while a node acts that runs the learner's code, and 
     });
     if (node === null) continue;
     acted.add(node);
-    if (node === 0) await expect(marked.filter({ hasText: "kind = message" })).toBeInViewport();
+    if (node === 0) await expect(marked.filter({ hasText: "send(sender" })).toBeInViewport();
     else await expect(marked).toHaveCount(0);
   }
   expect([...acted].sort()).toEqual([0, 1]);
@@ -102,6 +103,20 @@ test("words about a failure leave the choice of pictures free", async ({ page })
   const faces = await frame.locator("#faces").boundingBox();
   expect((words?.y ?? 0) + (words?.height ?? 0)).toBeLessThanOrEqual(faces?.y ?? 0);
   await frame.getByRole("button", { name: "Space-time" }).click();
+});
+
+test("Undo does not bring in the code of another exercise, and a part's link leads below its comment", async ({
+  page,
+}) => {
+  await open(page);
+  await page.getByRole("button", { name: "Part 1" }).click();
+  await page.keyboard.type("\nx = 1");
+  const code = () => page.evaluate(() => window.synod.exercises.editor.code);
+  expect(await code()).toContain('"promised": promised}\n    x = 1\n');
+  await page.getByRole("link", { name: "Your own" }).click();
+  await expect(content(page)).toContainText("Your own protocol");
+  await content(page).press("ControlOrMeta+z");
+  expect(await code()).toContain("Your own protocol");
 });
 
 test("Enter after a whole word begins a new line, and Tab completes half a word", async ({ page }) => {
@@ -157,7 +172,7 @@ test("checks that have not ended are not counted as failed", async ({ page }) =>
   expect(said).not.toContain("Next:");
 });
 
-test("whoever refuses the code of a link can see it again", async ({ page }) => {
+test("a reader who refuses the code of a link can see it again", async ({ page }) => {
   /** @type {any} */
   const scenario = { protocol: "custom", nodes: 2, options: { code: 'log("it runs");' } };
   await page.goto(`/#/custom?run=${await packRun({ scenario, position: 0, now_ms: 0 })}`);

@@ -1,10 +1,14 @@
-// What the code of a node can call, for completion and for the list beside the editor. docs/CUSTOM.md tells more.
+// What the code of a node can call, for completion and for the list beside the editor. docs/CUSTOM.md has the details.
 
 /** @type {[name: string, form: string, help: string][]} */
 export const CALLS = [
   ["send", "send(node, message)", "sends a message to a node"],
   ["broadcast", "broadcast(message)", "sends a message to all nodes, this one too"],
-  ["set_timer", "set_timer(name, ms)", "on_timer(name) comes after so many milliseconds"],
+  [
+    "set_timer",
+    "set_timer(name, ms)",
+    "calls on_timer(name) after ms milliseconds; without ms, cancels the timer",
+  ],
   ["save", "save(value)", "on_start gets the last saved value after a crash"],
   ["reply", "reply(client, result)", "answers a request"],
   ["log", "log(…)", "shows a line on the run"],
@@ -12,6 +16,9 @@ export const CALLS = [
   ["random", "random()", "a number from 0 to 1"],
   ["me", "me", "this node's number"],
   ["nodes", "nodes", "the numbers of all nodes"],
+  ["sign", "sign(value)", "this node's signature of a value"],
+  ["verify", "verify(node, value, signature)", "whether that node signed the value"],
+  ["digest", "digest(value)", "a hash that is the same for equal values"],
 ];
 
 /** @type {[name: string, form: string, help: string][]} */

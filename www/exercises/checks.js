@@ -1,5 +1,6 @@
-// Runs the checks of an exercise. Whoever calls it brings the simulator, since it runs in a worker and in Node.
+// Runs the checks of an exercise. The caller provides the simulator, since it runs in a worker and in Node.
 
+import { programsOf } from "../nodes/options.js";
 import { scenarioOf } from "./format.js";
 import { failureOf, lockFigures } from "./judge.js";
 
@@ -7,7 +8,8 @@ import { failureOf, lockFigures } from "./judge.js";
 /** @typedef {import("./format.js").Check} Check */
 /** @typedef {import("./format.js").Language} Language */
 /** @typedef {import("./judge.js").Failure} Failure */
-/** @typedef {(scenario: any) => any} Run runs a scenario, and gives its report */
+/** @typedef {import("./format.js").CodeScenario} CodeScenario */
+/** @typedef {(scenario: Scenario) => RunReport} Run runs a scenario, and gives its report */
 
 /**
  * What became of a check.
@@ -15,7 +17,7 @@ import { failureOf, lockFigures } from "./judge.js";
  * @property {string} name
  * @property {boolean} passed
  * @property {Failure} [failure]
- * @property {any} [scenario] the run that fails
+ * @property {CodeScenario} [scenario] the run that fails
  * @property {string} [figures] what a run that passes has achieved, in words
  */
 
@@ -32,7 +34,10 @@ export function runCheck(run, exercise, check, language, code, seeds = seedsOf(c
   for (const seed of seeds) {
     const scenario = scenarioOf(exercise, check, language, code, seed);
     const failure = tryOut(run, scenario, check);
-    if (failure) return { name: check.name, passed: false, failure, scenario };
+    if (!failure) continue;
+    // The code of a library follows the learner's, and is not in the editor.
+    if ((failure.line ?? 0) > code.split("\n").length) failure.line = null;
+    return { name: check.name, passed: false, failure, scenario };
   }
   const scenario = scenarioOf(exercise, check, language, code);
   const figures = check.expect.figures && lockFigures(run(scenario), scenario);
@@ -42,15 +47,23 @@ export function runCheck(run, exercise, check, language, code, seeds = seedsOf(c
 /** @param {Check} check */
 export const seedsOf = ({ seeds = 1 }) => Array.from({ length: seeds }, (_, place) => place + 1);
 
-/** @param {Run} run @param {any} scenario @param {Pick<Check, "expect">} check @returns {Failure | null} */
+/** @param {Run} run @param {CodeScenario} scenario @param {Pick<Check, "expect">} check @returns {Failure | null} */
 export function tryOut(run, scenario, check) {
   try {
-    return failureOf(check.expect, run(scenario));
+    const report = run(scenario);
+    const failure = failureOf(check.expect, report);
+    const failed = report.violations[0]?.nodes[0];
+    if (!failure || failed === undefined || !programsOf(scenario).some(({ node }) => node === failed))
+      return failure;
+    const text = `Node ${failed} belongs to the exercise, and could not handle what it received. ${failure.text}`;
+    return { ...failure, text, line: null };
   } catch (error) {
     const { name, message } = /** @type {Error} */ (error);
     if (!/BudgetError|ScenarioError/.test(name)) throw error;
-    const flood = /event/.test(message);
-    const text = flood ? "The nodes send messages without end: the run had to be stopped." : message;
+    const flood = name === "BudgetError";
+    const text = flood
+      ? "The nodes send messages without end: the run had to be stopped."
+      : `The scenario of this check is invalid: ${message}`;
     return { text, at_ms: 0, line: null };
   }
 }

@@ -16,16 +16,10 @@ import {
   indentOnInput,
   indentUnit,
   syntaxHighlighting,
+  syntaxTree,
 } from "@codemirror/language";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
-import {
-  Compartment,
-  EditorState,
-  RangeSetBuilder,
-  StateEffect,
-  StateField,
-  countColumn,
-} from "@codemirror/state";
+import { EditorState, RangeSetBuilder, StateEffect, StateField, countColumn } from "@codemirror/state";
 import {
   Decoration,
   EditorView,
@@ -61,7 +55,10 @@ const ran = StateField.define({
     const lines = /** @type {number[]} */ (effect.value).filter(
       (line) => line >= 1 && line <= state.doc.lines,
     );
-    return Decoration.set(lines.map((line) => RAN.range(state.doc.line(line).from)));
+    return Decoration.set(
+      lines.map((line) => RAN.range(state.doc.line(line).from)),
+      true,
+    );
   },
   provide: (field) => EditorView.decorations.from(field),
 });
@@ -106,6 +103,8 @@ const completeWord = (view) =>
 function complete(context) {
   const word = context.matchBefore(/\w+/);
   if (!word && !context.explicit) return null;
+  const { name } = syntaxTree(context.state).resolveInner(context.pos, -1);
+  if (/Comment|String|PropertyName/.test(name)) return null;
   const options = [
     ...CALLS.map(([label, detail, info]) => ({ label, detail, info, type: "function" })),
     ...HANDLERS.map(([label, detail, info]) => ({ label, detail, info, type: "method" })),
@@ -119,43 +118,36 @@ export class CodeEditor {
    * @param {(code: string) => void} onChange called when somebody has typed
    */
   constructor(host, onChange) {
-    this.language = new Compartment();
-    this.quiet = false;
-    this.view = new EditorView({
-      parent: host,
-      state: EditorState.create({
-        extensions: [
-          lineNumbers(),
-          EditorView.lineWrapping,
-          history(),
-          indentOnInput(),
-          bracketMatching(),
-          closeBrackets(),
-          highlightActiveLine(),
-          lintGutter(),
-          ran,
-          highlighting,
-          hanging,
-          // Enter begins a new line, unless the arrow keys have chosen a completion.
-          autocompletion({ override: [complete], selectOnOpen: false }),
-          keymap.of([
-            { key: "Tab", run: completeWord },
-            ...defaultKeymap,
-            ...historyKeymap,
-            ...completionKeymap,
-            indentWithTab,
-          ]),
-          this.language.of([]),
-          EditorView.contentAttributes.of({
-            "aria-label": "The code of a node. Escape, then Tab, leaves it.",
-            tabindex: "0", // what scrolls can be reached by key
-          }),
-          EditorView.updateListener.of(({ docChanged }) => {
-            if (docChanged && !this.quiet) onChange(this.code);
-          }),
-        ],
+    this.extensions = [
+      lineNumbers(),
+      EditorView.lineWrapping,
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      highlightActiveLine(),
+      lintGutter(),
+      ran,
+      highlighting,
+      hanging,
+      // Enter begins a new line, unless the arrow keys have chosen a completion.
+      autocompletion({ override: [complete], selectOnOpen: false }),
+      keymap.of([
+        { key: "Tab", run: completeWord },
+        ...defaultKeymap,
+        ...historyKeymap,
+        ...completionKeymap,
+        indentWithTab,
+      ]),
+      EditorView.contentAttributes.of({
+        "aria-label": "The code of a node. Escape, then Tab, leaves it.",
+        tabindex: "0", // what scrolls can be reached by key
       }),
-    });
+      EditorView.updateListener.of(({ docChanged }) => {
+        if (docChanged) onChange(this.code);
+      }),
+    ];
+    this.view = new EditorView({ parent: host });
   }
 
   get code() {
@@ -165,14 +157,10 @@ export class CodeEditor {
   /** @param {string} code @param {Language} language */
   show(code, language) {
     const indent = indentUnit.of(language === "python" ? "    " : "  ");
-    this.quiet = true;
-    this.view.dispatch({
-      changes: { from: 0, to: this.view.state.doc.length, insert: code },
-      selection: { anchor: 0 },
-      effects: [this.language.reconfigure([LANGUAGES[language](), indent]), setRan.of([])],
-    });
-    this.quiet = false;
-    this.mark();
+    // A new state has no history: Undo must not bring in the code of another exercise or language.
+    const extensions = [this.extensions, LANGUAGES[language](), indent];
+    this.view.setState(EditorState.create({ doc: code, extensions }));
+    this.view.scrollDOM.scrollTop = 0;
   }
 
   /** Shows what is wrong on its line. @param {import("./judge.js").Failure} [failure] */
@@ -185,7 +173,7 @@ export class CodeEditor {
     this.view.dispatch(setDiagnostics(state, isThere ? [wrong] : []));
   }
 
-  /** Marks lines, and brings them into view unless somebody is typing. @param {number[]} lines in their order */
+  /** Marks lines, and brings them into view unless somebody is typing. @param {number[]} lines in the order in which they ran */
   markRan(lines) {
     const { view } = this;
     view.dispatch({ effects: setRan.of(lines) });
@@ -200,25 +188,29 @@ export class CodeEditor {
   bringIntoView(lines) {
     const { scrollDOM, state } = this.view;
     const blocks = lines.map((line) => this.view.lineBlockAt(state.doc.line(line).from));
+    const last = blocks[blocks.length - 1];
+    blocks.sort((a, b) => a.top - b.top);
     const { scrollTop, clientHeight } = scrollDOM;
-    // Where there is no room for all, as many as possible are shown.
+    // Where there is no room for all, the last one that ran is shown with as many others as possible.
     const groups = blocks.map(({ top }, place) =>
       blocks.slice(place).filter(({ bottom }) => bottom - top <= clientHeight),
     );
-    const shown = groups.reduce((most, group) => (group.length > most.length ? group : most));
+    const shown = groups
+      .filter((group) => group.includes(last))
+      .reduce((most, group) => (group.length > most.length ? group : most), []);
     if (shown.length === 0) return;
     const [{ top }, { bottom }] = [shown[0], shown[shown.length - 1]];
     if (top < scrollTop || bottom > scrollTop + clientHeight)
       scrollDOM.scrollTop = (top + bottom - clientHeight) / 2;
   }
 
-  /** @param {number} line */
+  /** Puts the cursor at the end of a line. @param {number} line */
   goTo(line) {
     const { doc } = this.view.state;
-    const { from } = doc.line(Math.min(Math.max(1, line), doc.lines));
+    const { to } = doc.line(Math.min(Math.max(1, line), doc.lines));
     this.view.dispatch({
-      selection: { anchor: from },
-      effects: EditorView.scrollIntoView(from, { y: "center" }),
+      selection: { anchor: to },
+      effects: EditorView.scrollIntoView(to, { y: "center" }),
     });
     this.view.focus();
   }

@@ -3,6 +3,7 @@
 import { html, nothing } from "../lib/dom.js";
 import { counted } from "../lib/format.js";
 import { CALLS, HANDLERS } from "./api.js";
+import { textOf } from "./format.js";
 import { solutionView } from "./solution.js";
 
 /** @typedef {import("./format.js").Exercise} Exercise */
@@ -13,11 +14,14 @@ import { solutionView } from "./solution.js";
 const withCode = (text) =>
   text.split("`").map((part, place) => (place % 2 === 1 ? html`<code>${part}</code>` : part));
 
-/** The parts that a starter leaves to do, where its comments are still there. @param {string} code */
+/** The parts that a starter leaves to do, each with the last line of its comment: the code goes below it. @param {string} code */
 function partsIn(code) {
-  const found = code.split("\n").flatMap((text, place) => {
+  const lines = code.split("\n");
+  const found = lines.flatMap((text, place) => {
     const part = /^\s*(?:#|\/\/) Part (\d+):/.exec(text);
-    return part ? [{ part: Number(part[1]), line: place + 1 }] : [];
+    if (!part) return [];
+    const end = lines.findIndex((line, at) => at > place && !/^\s*(?:#|\/\/)/.test(line));
+    return [{ part: Number(part[1]), line: end < 0 ? lines.length : end }];
   });
   const first = found.filter(({ part }, place) => found.findIndex((other) => other.part === part) === place);
   return first.sort((a, b) => a.part - b.part);
@@ -28,19 +32,24 @@ function progressWords({ checks }, grader) {
   const all = checks.length;
   const known = checks.flatMap(({ name }) => grader.verdictOf(name) ?? []);
   const passed = known.filter((verdict) => verdict.passed).length;
+  const running = checks.filter(({ name }) => grader.isPending(name)).length;
+  // Verdicts on earlier code must not declare the exercise solved.
+  if (passed === all && running > 0)
+    return `The checks are running. ${all - running} of ${all} have passed so far.`;
   if (passed === all) return "All checks pass.";
   const failed = known.find((verdict) => !verdict.passed);
   if (!failed) return `The checks are running. ${passed} of ${all} have passed so far.`;
-  return `${passed} of ${all} checks ${passed === 1 ? "passes" : "pass"}. Next: ${failed.name}.`;
+  return `${passed} of ${counted(all, "check")} ${passed === 1 ? "passes" : "pass"}. Next: ${failed.name}.`;
 }
 
 /**
  * @param {Exercise} exercise
  * @param {Grader} grader
+ * @param {import("./format.js").Language} language
  * @param {string} code
  * @param {(line: number) => void} goTo
  */
-export function drawText(exercise, grader, code, goTo) {
+export function drawText(exercise, grader, language, code, goTo) {
   const parts = partsIn(code);
   return html`<h1>${exercise.goal}</h1>
     <p class="soft" role="status">${progressWords(exercise, grader)}</p>
@@ -65,8 +74,21 @@ export function drawText(exercise, grader, code, goTo) {
               <dd>${help}</dd>`,
         )}
       </dl>
-    </details>`;
+    </details>
+    ${language === "python" ? drawPythonNotes() : nothing}`;
 }
+
+const PYTHON_NOTES = [
+  "Your code runs in MicroPython. Its dicts do not keep the order of insertion: use a list or an `OrderedDict` where order matters.",
+  "`sorted()` keeps the order of equal items, but `list.sort()` does not.",
+  "Messages and saved values are JSON. Tuples come back as lists, and the keys of a dict come back as strings.",
+];
+
+const drawPythonNotes = () =>
+  html`<details>
+    <summary>How this Python differs</summary>
+    ${PYTHON_NOTES.map((note) => html`<p>${withCode(note)}</p>`)}
+  </details>`;
 
 /**
  * @param {Exercise} exercise
@@ -130,6 +152,13 @@ export const drawEarlier = (name, again) =>
     ${again ? html`<button class="link" @click=${again}>Play it with the new code</button>` : nothing}
   </p>`;
 
+/** The buttons below a run. @param {{ share?: () => void, enlarge: () => void }} act */
+export const drawRunActions = ({ share, enlarge }) =>
+  html`<div class="exercise-acts">
+    ${share ? html`<button @click=${share}>Share</button>` : nothing}
+    <button @click=${enlarge}>Open as a full page</button>
+  </div>`;
+
 /**
  * What goes beyond the checks: a hunt for other runs that fail.
  * @param {import("./hunter.js").Hunter} hunter
@@ -168,6 +197,8 @@ export function drawHunt({ isBusy, state, runs, verdict, trouble }, { start, sto
  */
 export function drawHelp(exercise, language, work, grader, help) {
   const { hints } = exercise;
+  const source = exercise.source[language];
+  const hasSolution = textOf(source, "solution") !== textOf(source, "starter");
   const solved = exercise.checks.every(({ name }) => grader.verdictOf(name)?.passed);
   return html`<div class="exercise-help">
     ${hints.slice(0, work.hints).map((hint) => html`<p>${withCode(hint)}</p>`)}
@@ -179,7 +210,7 @@ export function drawHelp(exercise, language, work, grader, help) {
         : nothing
     }
     ${
-      hints.length > 0 && (solved || work.hints >= hints.length)
+      hasSolution && (solved || work.hints >= hints.length)
         ? html`<button
             aria-expanded=${work.shown ? "true" : "false"}
             @click=${() => help({ shown: !work.shown })}

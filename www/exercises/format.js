@@ -1,7 +1,9 @@
-// An exercise as its folder tells it: docs/EXERCISES.md has the format. Read by the page, by the checks' worker and in Node.
+// An exercise as its folder describes it: docs/EXERCISES.md has the format. Read by the page, by the checks' worker and in Node.
+
+import { parseExercise } from "./validate.js";
 
 /** @typedef {"javascript" | "python"} Language */
-/** @typedef {import("../types.js").Scenario} Scenario */
+/** @typedef {Scenario & { script: ScriptEntry[], until_ms: number }} CodeScenario */
 
 /**
  * @typedef {object} Check
@@ -17,15 +19,15 @@
  * @property {number} nodes
  * @property {Record<string, string>} [parts] nodes that the exercise plays itself, and the names of their code
  * @property {"consensus" | "key_value"} [model]
- * @property {any[]} script an entry without `do` is a request
+ * @property {Partial<ScriptEntry>[]} script an entry without `do` is a request
  * @property {number} until_ms
- * @property {any} [network]
- * @property {any} [clients]
+ * @property {Scenario["network"]} [network]
+ * @property {Scenario["clients"]} [clients]
  */
 /**
  * What a run must come to. Errors in the code always fail a check.
  * @typedef {object} Expect
- * @property {any[]} [results] what the requests of the script are answered, in their order; `{"any": true}` is anything,
+ * @property {unknown[]} [results] what the requests of the script are answered, in their order; `{"any": true}` is anything,
  *   `{"one_of": […]}` one of several
  * @property {boolean} [linearizable]
  * @property {boolean} [answered] every request is answered
@@ -59,8 +61,6 @@
 
 /** Where files stand that several exercises use. */
 const SHARED = ["probe"];
-/** The fields of `expect`. */
-const EXPECTATIONS = ["results", "linearizable", "answered", "busy", "longest", "figures", "same"];
 /** @type {Record<string, string>} */
 const ENDINGS = { javascript: "js", python: "py" };
 
@@ -71,48 +71,34 @@ const ENDINGS = { javascript: "js", python: "py" };
  * @returns {Promise<Exercise>}
  */
 export async function readExercise(id, read) {
-  const told = JSON.parse(await read(`${id}/exercise.json`));
-  checkFormat(`${id}/exercise.json`, told);
-  const names = told.checks.flatMap((/** @type {Check} */ check) =>
+  const file = parseExercise(`${id}/exercise.json`, await read(`${id}/exercise.json`));
+  const names = file.checks.flatMap((/** @type {Check} */ check) =>
     Object.values(check.scenario.parts ?? {}),
   );
   const languages = Object.keys(ENDINGS);
-  /** @param {string[]} all @param {(name: string) => string} pathOf @returns {Promise<Record<string, any>>} */
+  /** @param {string[]} all @param {(name: string) => string} pathOf @returns {Promise<Record<string, string>>} */
   const textsOf = async (all, pathOf) =>
     Object.fromEntries(await Promise.all(all.map(async (name) => [name, await read(pathOf(name))])));
   const sourceIn = (/** @type {string | undefined} */ folder) =>
     textsOf(folder ? languages : [], (it) => `${folder}/solution.${ENDINGS[it]}`);
   const [source, used, parts] = await Promise.all([
     sourceIn(id),
-    sourceIn(told.uses),
+    sourceIn(file.uses),
     textsOf([...new Set(names)], (it) => `${SHARED.includes(it) ? "" : `${id}/`}${it}.js`),
   ]);
-  const library = Object.fromEntries(
-    languages.map((it) => [it, used[it] ? `\n${textOf(used[it], "library")}` : ""]),
-  );
-  return { ...told, id, source, library, parts };
+  for (const language of languages) validateMarks(`${id}/solution.${ENDINGS[language]}`, source[language]);
+  const libraryOf = (/** @type {string | undefined} */ text) => (text ? `\n${textOf(text, "library")}` : "");
+  const library = { javascript: libraryOf(used.javascript), python: libraryOf(used.python) };
+  return { ...file, id, source, library, parts };
 }
 
-/** Refuses a misspelt field, which could make a check that always passes. @param {string} file @param {any} told */
-function checkFormat(file, told) {
-  const check = (
-    /** @type {string} */ place,
-    /** @type {any} */ of,
-    /** @type {string[]} */ needed,
-    /** @type {string[]} */ others = [],
-  ) => {
-    const unknown = Object.keys(of).find((field) => ![...needed, ...others].includes(field));
-    if (unknown !== undefined) throw new Error(`${file}: ${place} has an unknown field “${unknown}”.`);
-    const missing = needed.find((field) => !(field in of));
-    if (missing !== undefined) throw new Error(`${file}: ${place} has no field “${missing}”.`);
-  };
-  check("the exercise", told, ["title", "goal", "text", "hints", "checks"], ["uses", "hunt"]);
-  if (told.hunt) check("“hunt”", told.hunt, ["nodes", "model", "workload"]);
-  for (const [place, each] of told.checks.entries()) {
-    const name = `the check “${each.name ?? place + 1}”`;
-    check(name, each, ["name", "demands", "scenario", "expect"], ["seeds"]);
-    check(`“expect” of ${name}`, each.expect, [], EXPECTATIONS);
-  }
+/** Refuses a misspelt or missing mark, which would put the solution into the starter. @param {string} file @param {string} source */
+function validateMarks(file, source) {
+  const marks = source.split("\n").filter((line) => /^\s*(?:\/\/|#) ?-{3,} ?\w+\s*$/.test(line));
+  const wrong = marks.find((line) => !MARK.test(line));
+  if (wrong) throw new Error(`${file}: “${wrong.trim()}” is not a known mark.`);
+  if (/solution|starter/.test(marks.at(-1) ?? ""))
+    throw new Error(`${file}: the mark “---- end” is missing.`);
 }
 
 const MARK = /^\s*(?:\/\/|#) ---- (solution|starter|machine|library|end)\s*$/;
@@ -149,7 +135,7 @@ export function textOf(source, wanted) {
  * @param {Language} language
  * @param {string} code
  * @param {number} [seed]
- * @returns {any}
+ * @returns {CodeScenario}
  */
 export function scenarioOf(exercise, check, language, code, seed = 1) {
   const { parts = {}, model = null, script, ...rest } = check.scenario;
@@ -169,7 +155,7 @@ export function scenarioOf(exercise, check, language, code, seed = 1) {
       ...(played.length > 0 && { parts: played }),
     },
     ...rest,
-    script: script.map((entry) => ({ do: "request", ...entry })),
+    script: script.map((entry) => /** @type {ScriptEntry} */ ({ do: "request", ...entry })),
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { Sandbox, Stopped } from "../nodes/sandbox.js";
 import { seedsOf } from "./checks.js";
-import { toldIn } from "./values.js";
+import { inLanguage } from "./values.js";
 
 /** @typedef {import("./checks.js").Verdict} Verdict */
 /** @typedef {import("./format.js").Check} Check */
@@ -79,9 +79,10 @@ export class Grader {
         verdict = await this.sandbox.ask("check", { exercise, check, language, code, seeds: [seed] });
         if (!verdict?.passed) break;
       }
-      return toldIn(verdict, language);
+      return inLanguage(verdict, language);
     } catch (error) {
       const { message } = /** @type {Error} */ (error);
+      if (!(error instanceof Stopped)) this.sandbox.stop(); // the error may have damaged the interpreter
       const text = error instanceof Stopped ? message : `The check could not be run: ${message}`;
       return { name: check.name, passed: false, failure: { text, at_ms: 0, line: null } };
     }
@@ -104,6 +105,8 @@ export class Grader {
     if (!this.given || !verdict?.scenario) return verdict;
     const { exercise, language } = this.given;
     const check = exercise.checks.find((each) => each.name === name);
-    return toldIn(await this.sandbox.ask("shrink", { exercise, check, verdict }), language);
+    if (!check) return verdict;
+    await this.sandbox.load(language); // a later check may have had to stop the worker
+    return inLanguage(await this.sandbox.ask("shrink", { exercise, check, verdict }), language);
   }
 }

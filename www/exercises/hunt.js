@@ -5,14 +5,14 @@ import { tryOut } from "./checks.js";
 
 /** @typedef {import("./checks.js").Run} Run */
 /** @typedef {import("./checks.js").Verdict} Verdict */
-/** @typedef {import("./format.js").Exercise} Exercise */
+/** @typedef {import("./format.js").CodeScenario} CodeScenario */
 
 /** How many scenarios are tried to make one smaller. */
 const SHRINK_MOST = 20_000;
-/** Nodes are in time, keep their disks and tell the truth. */
+/** No clock skew, disk faults, Byzantine nodes or membership changes. */
 const BUDGET = { clocks: false, disks: false, liars: false, members: false };
 
-/** What it says of a run in which no answer is wrong, but there is none. @type {Record<string, string>} */
+/** How a liveness failure is described. @type {Record<string, string>} */
 const WORDS = {
   silence: "Everything works again, and yet the last request is not answered.",
   storm: "Everything works again, and yet the nodes go on sending masses of messages.",
@@ -34,13 +34,13 @@ export function hunt({ Hunt, run, shrink }, seed, goOn) {
     const { scenario } = shrink(found.scenario, found.breach, found.patience_ms, null, SHRINK_MOST, () =>
       goOn(runs, true),
     );
-    return { runs, verdict: verdictOf(run, scenario, found.breach) };
+    return { runs, verdict: verdictOf(run, /** @type {CodeScenario} */ (scenario), found.breach) };
   } finally {
     hunt.free();
   }
 }
 
-/** @param {Run} run @param {any} scenario @param {import("../pkg/custom.js").Breach} breach @returns {Verdict} */
+/** @param {Run} run @param {CodeScenario} scenario @param {import("../pkg/custom.js").Breach} breach @returns {Verdict} */
 function verdictOf(run, scenario, breach) {
   const last = scenario.script.at(-1)?.at_ms ?? 0;
   const failure =
@@ -50,7 +50,7 @@ function verdictOf(run, scenario, breach) {
   return {
     name: "Hunt",
     passed: false,
-    failure: failure ?? { text: "A promise is broken.", at_ms: last, line: null },
+    failure: failure ?? { text: "A safety property is violated.", at_ms: last, line: null },
     scenario: { ...scenario, title: "What the hunt has found" },
   };
 }

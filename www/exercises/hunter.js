@@ -2,7 +2,7 @@
 
 import { Sandbox, Stopped } from "../nodes/sandbox.js";
 import { clusterOf } from "./format.js";
-import { toldIn } from "./values.js";
+import { inLanguage } from "./values.js";
 
 /** @typedef {import("./format.js").Exercise} Exercise */
 /** @typedef {import("./format.js").Language} Language */
@@ -13,6 +13,7 @@ export class Hunter {
     this.onNews = onNews;
     this.sandbox = new Sandbox();
     this.seed = 0;
+    this.runs = 0;
     this.forget();
   }
 
@@ -48,7 +49,7 @@ export class Hunter {
           },
         },
       );
-      Object.assign(this, { runs, verdict: toldIn(verdict, language), state: "over" });
+      Object.assign(this, { runs, verdict: inLanguage(verdict, language), state: "over" });
     } catch (error) {
       if (error instanceof Stopped && !this.isBusy) return;
       this.trouble = /** @type {Error} */ (error).message;

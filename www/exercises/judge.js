@@ -3,6 +3,7 @@
 import { capital } from "../lib/format.js";
 
 /** @typedef {import("./format.js").Expect} Expect */
+/** @typedef {RunReport["history"][number]} Operation */
 
 /**
  * Why a check has failed.
@@ -12,7 +13,10 @@ import { capital } from "../lib/format.js";
  * @property {number | null} line in the learner's code
  */
 
-/** @param {Expect} expect @param {{ history: any[] } & Record<string, any>} report @returns {Failure | null} */
+/** For how long a request without an answer is shown, in virtual milliseconds. */
+const SILENCE_MS = 300;
+
+/** @param {Expect} expect @param {RunReport} report @returns {Failure | null} */
 export function failureOf(expect, report) {
   const [violation] = report.violations;
   if (violation) {
@@ -21,7 +25,10 @@ export function failureOf(expect, report) {
     return { text: capital(text), at_ms, line: place && Number(place[1]) };
   }
   const { history, end_ms } = report;
-  const wrong = (/** @type {string} */ text, /** @type {any} */ operation) => ({
+  const wrong = (
+    /** @type {string} */ text,
+    /** @type {Pick<Operation, "return_ms"> | null} */ operation,
+  ) => ({
     text,
     at_ms: operation?.return_ms ?? end_ms,
     line: null,
@@ -36,6 +43,8 @@ export function failureOf(expect, report) {
   }
   for (const group of expect.same ?? []) {
     const [first, ...others] = group.map((place) => history[place]);
+    const silent = [first, ...others].findIndex((it) => !isAnswered(it));
+    if (silent >= 0) return wrong(withoutAnswer(history[group[silent]]), null);
     const other = others.find(({ result }) => !fits(result, first.result));
     if (other)
       return wrong(
@@ -50,65 +59,69 @@ export function failureOf(expect, report) {
       long,
     );
   if (expect.linearizable && report.linearizable === false)
-    return wrong(twoValues(report) ?? `${capital(report.blame)}.`, history[report.blamed]);
+    return wrong(twoValues(report) ?? `${capital(report.blame ?? "")}.`, history[report.blamed ?? -1]);
   const answered = history.filter(isAnswered);
   if (answered.length < (expect.busy ?? 0))
     return wrong(`Only ${answered.length} requests were answered. Expected: at least ${expect.busy}.`, null);
   const silent = history.find((it) => !isAnswered(it));
-  if (expect.answered && silent) return wrong(withoutAnswer(silent), { return_ms: silent.call_ms });
+  if (expect.answered && silent)
+    return wrong(withoutAnswer(silent), { return_ms: Math.min(end_ms, silent.call_ms + SILENCE_MS) });
   return null;
 }
 
-/** @param {any} operation */
+/** @param {Operation} operation */
 const isAnswered = (operation) => operation && operation.return_ms !== null && operation.error === null;
 
-/** @param {any} operation one that was refused, or that nobody has answered */
+/** @param {Operation} operation one that was refused, or that nobody has answered */
 const withoutAnswer = (operation) =>
   operation?.error && operation.return_ms !== null
     ? `The request ${said(operation.op)} was refused: ${operation.error.replace(/^error /, "")}.`
     : `There was no answer to ${said(operation?.op)}.`;
 
-/** Who was told two values, where all clients should be told the one that is chosen. @param {Record<string, any>} report */
+/** Names the clients that received different values, though only one can be chosen. @param {RunReport} report */
 function twoValues({ model, history, blamed }) {
-  if (model !== "consensus") return null;
+  if (model !== "consensus" || blamed === null) return null;
   const { client, result, return_ms } = history[blamed];
   const differing = history.filter(
-    (/** @type {any} */ it) => isAnswered(it) && it.return_ms < return_ms && !fits(it.result, result),
+    (it) => isAnswered(it) && Number(it.return_ms) < Number(return_ms) && !fits(it.result, result),
   );
-  const other = differing.find((/** @type {any} */ it) => it.client !== client) ?? differing[0];
+  const other = differing.find((it) => it.client !== client) ?? differing[0];
   if (!other) return null;
   const [before, now] = [other.result, result].map((it) => (typeof it === "string" ? it : said(it)));
   return other.client === client
-    ? `Client ${client} was told ${before}, and later ${now}.`
-    : `Client ${client} was told ${now}, but client ${other.client} was told ${before}.`;
+    ? `Client ${client} received ${before}, and later ${now}.`
+    : `Client ${client} received ${now}, but client ${other.client} received ${before}.`;
 }
 
-/** What a run of a lock manager has achieved, in words. @param {{ history: any[] }} report @param {{ script: any[] }} scenario */
+/** What a run of a lock manager has achieved, in words. @param {RunReport} report @param {{ script: ScriptEntry[] }} scenario */
 export function lockFigures({ history }, { script }) {
   const grants = history.filter((it) => it.result?.granted);
   if (grants.length === 0) return "";
-  const waits = grants.map((it) => it.return_ms - it.call_ms);
+  const waits = grants.map((it) => Number(it.return_ms) - it.call_ms);
   const first = Math.min(...grants.map((it) => it.call_ms));
-  const last = Math.max(...grants.map((it) => it.return_ms));
+  const last = Math.max(...grants.map((it) => Number(it.return_ms)));
   const inTurn = grants.every(
-    (it, place) => place === 0 || it.result.granted > grants[place - 1].result.granted,
+    (it, place) => place === 0 || Number(it.result.granted) > Number(grants[place - 1].result.granted),
   );
   const crashes = script.filter((entry) => entry.do === "crash").length;
   const rate = (grants.length * 1000) / (last - first);
   return [
     `${rate.toFixed(rate < 10 ? 1 : 0)} locks a second`,
     `longest wait ${Math.round(Math.max(...waits))} ms`,
-    inTurn ? "all in turn" : "some overtaken",
+    inTurn ? "fair: granted in the order of the requests" : "unfair: some requests were overtaken",
     ...(crashes ? [`${crashes} crashes survived`] : []),
   ].join(", ");
 }
 
-/** Whether a value is the expected one, whatever the order of fields. @param {any} value @param {any} expected @returns {boolean} */
+/** @param {unknown} value @returns {value is Record<string, unknown>} */
+const isObject = (value) => typeof value === "object" && value !== null;
+
+/** Whether a value is the expected one, whatever the order of fields. @param {unknown} value @param {unknown} expected @returns {boolean} */
 function fits(value, expected) {
-  if (expected?.any === true) return true;
-  if (expected?.one_of) return expected.one_of.some((/** @type {any} */ one) => fits(value, one));
-  if (Object.is(value, expected)) return true;
-  if (typeof value !== "object" || typeof expected !== "object" || !value || !expected) return false;
+  if (!isObject(expected)) return Object.is(value, expected);
+  if (expected.any === true) return true;
+  if (Array.isArray(expected.one_of)) return expected.one_of.some((one) => fits(value, one));
+  if (!isObject(value)) return false;
   if (Array.isArray(value) !== Array.isArray(expected)) return false;
   const names = Object.keys(expected);
   return (
@@ -116,12 +129,13 @@ function fits(value, expected) {
   );
 }
 
-/** A value in a sentence. Of what a node was sent on behalf of a client, that is the message. @param {any} value */
+/** A value in a sentence. Of what a node was sent on behalf of a client, that is the message. @param {unknown} value @returns {string} */
 function said(value) {
   if (value === undefined || value === null) return "nothing";
-  const told = value.send ?? value;
+  if (isObject(value) && Array.isArray(value.one_of)) return value.one_of.map(said).join(" or ");
+  const shown = (isObject(value) && value.send) || value;
   return (
-    JSON.stringify(told.type ? { type: told.type, ...told } : told)
+    JSON.stringify(isObject(shown) && shown.type ? { type: shown.type, ...shown } : shown)
       // Commas within a text stay as they are.
       .replaceAll(/"(\w+)":|"(?:[^"\\]|\\.)*"|,/g, (part, name) =>
         name ? `${name}: ` : part === "," ? ", " : part,

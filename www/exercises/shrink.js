@@ -21,6 +21,7 @@ import { textOf } from "./format.js";
  */
 export function shrinkFailure(run, exercise, check, verdict, goOn) {
   const whole = verdict.scenario;
+  if (!whole) return verdict;
   const right = textOf(exercise.source.javascript, "solution") + exercise.library.javascript;
   const judged = (/** @type {Part} */ { places }) => ({
     ...check,
@@ -39,7 +40,7 @@ export function shrinkFailure(run, exercise, check, verdict, goOn) {
 
 /**
  * Less of a scenario, with the places that its entries have in the whole script.
- * @typedef {{ scenario: { script: any[] } & Record<string, any>, places: number[] }} Part
+ * @typedef {{ scenario: import("./format.js").CodeScenario, places: number[] }} Part
  */
 
 /** Longer than this nothing waits, in milliseconds, unless it has to. */
@@ -53,7 +54,7 @@ const PAUSE_MS = 50;
 export function smallest(scenario, fails) {
   /** @type {Part} */
   let best = { scenario, places: scenario.script.map((_, place) => place) };
-  const take = (/** @type {any} */ change, places = best.places) => {
+  const take = (/** @type {Scenario} */ change, places = best.places) => {
     const part = { scenario: { ...best.scenario, ...change }, places };
     if (!fails(part)) return false;
     best = part;
@@ -62,17 +63,18 @@ export function smallest(scenario, fails) {
   const count = () => best.places.length;
   for (let size = Math.ceil(count() / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < count();) {
-      const stays = (/** @type {any} */ _, /** @type {number} */ place) => place < at || place >= at + size;
+      const stays = (/** @type {unknown} */ _, /** @type {number} */ place) =>
+        place < at || place >= at + size;
       if (!take({ script: best.scenario.script.filter(stays) }, best.places.filter(stays))) at += size;
     }
   }
   const { network = {} } = scenario;
-  for (const trouble of ["loss", "duplicate", "reorder"])
+  for (const trouble of /** @type {const} */ (["loss", "duplicate", "reorder"]))
     if (network[trouble]) take({ network: { ...best.scenario.network, [trouble]: 0 } });
   for (let at = 1; at < count(); at++) {
     const { script } = best.scenario;
     const late = script[at].at_ms - script[at - 1].at_ms - PAUSE_MS;
-    const sooner = (/** @type {any} */ entry, /** @type {number} */ place) =>
+    const sooner = (/** @type {ScriptEntry} */ entry, /** @type {number} */ place) =>
       place < at ? entry : { ...entry, at_ms: entry.at_ms - late };
     if (late > 0) take({ script: script.map(sooner) });
   }
@@ -82,7 +84,7 @@ export function smallest(scenario, fails) {
 /**
  * What is expected of a run with fewer requests: answers are named by the place of their request.
  * @param {Expect} expect
- * @param {any[]} script the whole one
+ * @param {ScriptEntry[]} script the whole one
  * @param {number[]} places the entries of it that are left
  * @returns {Expect}
  */

@@ -15,6 +15,8 @@ const AROUND = 2;
 export function solutionView(exercise, language, code) {
   const solution = textOf(exercise.source[language], "solution");
   const rows = linesOf(code, solution);
+  if (rows.every(([sign]) => sign === " "))
+    return html`<p class="soft">Your code is the same as our solution.</p>`;
   const near = (/** @type {number} */ place) =>
     rows.slice(Math.max(0, place - AROUND), place + AROUND + 1).some(([sign]) => sign !== " ");
   return html`<p class="soft">Lines with a minus are yours, those with a plus are ours.</p>

@@ -25,7 +25,7 @@ export function inPython(text) {
 }
 
 /** A verdict in the words of the learner's language. @template {Verdict | null} V @param {V} verdict @param {Language} language @returns {V} */
-export function toldIn(verdict, language) {
+export function inLanguage(verdict, language) {
   if (!verdict?.failure || language !== "python") return verdict;
   const { failure } = verdict;
   return { ...verdict, failure: { ...failure, text: inPython(failure.text) } };

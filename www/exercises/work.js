@@ -19,9 +19,17 @@ const FILE_VERSION = 1;
 const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
 export class Shelf {
-  constructor() {
-    /** @type {Works} */
-    this.works = recall(KEY, "localStorage") ?? {};
+  /** Changes that the browser could not store; null for deleted work. They can still be exported. @type {Map<string, [string, Language, Work | null]>} */
+  unsaved = new Map();
+
+  /** Read anew each time, because another tab may have saved work. @returns {Works} */
+  get works() {
+    const works = storedWorks();
+    for (const [exercise, language, work] of this.unsaved.values()) {
+      const { [language]: _, ...others } = works[exercise] ?? {};
+      works[exercise] = work ? { ...others, [language]: work } : others;
+    }
+    return works;
   }
 
   /** @param {string} exercise @param {Language} language */
@@ -29,12 +37,21 @@ export class Shelf {
     return this.works[exercise]?.[language] ?? null;
   }
 
-  /** @param {string} exercise @param {Language} language @param {Work | null} work */
+  /** Returns whether the browser stored the work. @param {string} exercise @param {Language} language @param {Work | null} work */
   keep(exercise, language, work) {
-    this.works = recall(KEY, "localStorage") ?? this.works; // another tab may have saved other work
-    const { [language]: _, ...others } = this.works[exercise] ?? {};
-    this.works[exercise] = work ? { ...others, [language]: work } : others;
-    return remember(KEY, this.works, "localStorage");
+    this.unsaved.set(`${exercise} ${language}`, [exercise, language, work]);
+    const isStored = remember(KEY, this.works, "localStorage");
+    if (isStored) this.unsaved.clear();
+    return isStored;
+  }
+
+  /** @param {() => void} listener called when another tab has saved work */
+  onChange(listener) {
+    addEventListener("storage", ({ key }) => key === KEY && listener());
+  }
+
+  get isEmpty() {
+    return Object.values(this.works).every((languages) => Object.keys(languages).length === 0);
   }
 
   toFile() {
@@ -61,6 +78,17 @@ export class Shelf {
   }
 }
 
+/** The work in the browser's storage, without damaged entries. */
+function storedWorks() {
+  /** @type {Works} */
+  const works = {};
+  for (const [exercise, languages] of Object.entries(recall(KEY, "localStorage") ?? {}))
+    for (const language of LANGUAGES)
+      if (typeof languages?.[language]?.code === "string")
+        works[exercise] = { ...works[exercise], [language]: workIn(languages[language]) };
+  return works;
+}
+
 /**
  * Reads such a file.
  * @param {string} text
@@ -68,22 +96,25 @@ export class Shelf {
  * @returns {{ works: Works, left: string[] }} the work in it, and a sentence for each thing that cannot be used
  */
 export function readWorks(text, exercises) {
-  /** @type {any} */
+  /** @type {unknown} */
   let file;
   try {
-    file = JSON.parse(text);
+    file = JSON.parse(text.trimStart());
   } catch {
-    throw new Error("This is no file of exercises: it cannot be read as JSON.");
+    throw new Error("This is not an export of exercises: it is not valid JSON.");
   }
-  if (file?.synod_exercises !== FILE_VERSION || !isRecord(file.works))
-    throw new Error("This is no file of exercises, or one of a later version.");
+  if (!isRecord(file) || file.synod_exercises !== FILE_VERSION || !isRecord(file.works))
+    throw new Error("This is not an export of exercises, or it comes from a later version.");
   /** @type {[string, Works[string]][]} */
   const found = [];
   /** @type {string[]} */
   const left = [];
   for (const [exercise, works] of Object.entries(file.works)) {
-    if (!isRecord(works)) left.push(`There is no work on “${exercise}”.`);
-    const names = isRecord(works) ? Object.keys(works) : [];
+    if (!isRecord(works)) {
+      left.push(`There is no work on “${exercise}”.`);
+      continue;
+    }
+    const names = Object.keys(works);
     const languages = LANGUAGES.filter((language) => names.includes(language));
     for (const name of names)
       if (!languages.some((language) => language === name))
@@ -102,16 +133,16 @@ export function readWorks(text, exercises) {
   return { works: Object.fromEntries(found.filter(([exercise]) => isThere(exercise))), left };
 }
 
-/** @param {any} value */
+/** @param {unknown} value @returns {value is Record<string, unknown>} */
 const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** @param {any} found @returns {Work} */
+/** @param {unknown} found @returns {Work} */
 function workIn(found) {
-  const { code, hints, shown, passed } = found ?? {};
+  const { code, hints, shown, passed } = isRecord(found) ? found : {};
   if (typeof code !== "string") throw new Error("This file of exercises is damaged: some work has no code.");
   return {
     code,
-    hints: Number.isInteger(hints) ? hints : 0,
+    hints: Number.isInteger(hints) ? Math.max(0, Number(hints)) : 0,
     shown: shown === true,
     passed: Array.isArray(passed) ? passed.map(String) : [],
   };

@@ -2,6 +2,7 @@
 // the nodes do, and plays the run from that. Where it does not know yet how a run goes on, time stands still until it has
 // learned more: after a command by hand, and at the end of what was asked for.
 
+import { programsOf } from "./options.js";
 import { Sandbox } from "./sandbox.js";
 import { Tree } from "./tree.js";
 import { confirmCode } from "./trust.js";
@@ -35,7 +36,7 @@ class Known extends Tree {
   }
 
   /**
-   * Learns how a run goes up to a moment. One after the other, since what is told begins behind what is known.
+   * Learns how a run goes up to a moment. One after the other, because each response continues the known states.
    * @param {Scenario} scenario
    * @param {number} to_ms
    */
@@ -56,9 +57,7 @@ class Known extends Tree {
 
   /** @param {Scenario} scenario @param {number} to_ms */
   async learnNow(scenario, to_ms) {
-    const { options } = /** @type {any} */ (scenario);
-    const parts = [options ?? {}, ...(options?.parts ?? [])];
-    if (parts.some(({ language }) => language === "python")) await this.sandbox.load("python");
+    if (programsOf(scenario).some(({ language }) => language === "python")) await this.sandbox.load("python");
     const known = this.sandbox.port && this.life === this.sandbox.lives ? this.count : 1;
     const { states } = await this.sandbox.ask("learn", { scenario, to_ms, known });
     if (known === 1) {
@@ -92,14 +91,13 @@ export async function prepareRun(scenario) {
  */
 export function shownRun(Simulation, scenario) {
   const run = new ShownRun(Simulation, scenario);
-  return /** @type {any} */ (
-    new Proxy(run, {
-      get: (_, name) => {
-        const owner = /** @type {any} */ (name in run ? run : run.inner);
-        return typeof owner[name] === "function" ? owner[name].bind(owner) : owner[name];
-      },
-    })
-  );
+  return new Proxy(run.inner, {
+    get: (_, name) => {
+      const owner = name in run ? run : run.inner;
+      const found = Reflect.get(owner, name);
+      return typeof found === "function" ? found.bind(owner) : found;
+    },
+  });
 }
 
 class ShownRun {
@@ -111,8 +109,8 @@ class ShownRun {
     /** Up to when the run is known. */
     this.until = (scenario.until_ms ?? 5000) + AHEAD_MS;
     this.learning = false;
-    /** Whether it could not be learned how the run goes on. */
-    this.stuck = false;
+    /** Why the sandbox could not compute how the run goes on. @type {Error | null} */
+    this.failure = null;
     this.gone = false;
     if (known.lacks) this.learnMore();
   }
@@ -125,6 +123,7 @@ class ShownRun {
   /** @param {number} ms */
   advance_ms(ms) {
     const { now_ms } = this.inner;
+    if (this.failure && (known.lacks || now_ms >= this.until)) throw this.failure;
     if (now_ms + ms > this.until - AHEAD_MS / 2) this.learnMore();
     if (!known.lacks) this.inner.advance_ms(Math.max(0, Math.min(ms, this.until - now_ms)));
     if (known.lacks) this.learnMore();
@@ -144,20 +143,20 @@ class ShownRun {
     return this.inner.step();
   }
 
-  /** @param {any} action */
+  /** @param {Action} action */
   apply(action) {
     const cut = this.inner.apply(action);
     this.until = this.inner.now_ms;
-    this.stuck = false;
+    this.failure = null;
     this.learnMore();
     return cut;
   }
 
   learnMore() {
-    if (this.learning || this.stuck) return;
-    [this.learning, this.stuck] = [true, true];
+    if (this.learning || this.failure) return;
+    this.learning = true;
     void this.learn()
-      .then(() => (this.stuck = false))
+      .catch((error) => (this.failure = error))
       .finally(() => (this.learning = false));
   }
 

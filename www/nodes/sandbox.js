@@ -1,11 +1,14 @@
 // Where somebody's code runs: a worker inside of a frame without an origin. Its policy allows no connection (www/sandbox.html),
-// and neither storage nor the page is in reach. Whoever gives no sign of life for two seconds is stopped.
+// and neither storage nor the page is in reach. A worker that sends no heartbeat is stopped within two seconds.
 
-const SILENT_MS = 2000;
+/** @typedef {import("./tasks").Tasks} Tasks */
+/** @typedef {import("./tasks").Progress} Progress */
+
+const SILENT_MS = 1950;
 /** Fetching and starting takes longer than any code may. */
 const START_MS = 60_000;
 
-/** Without an origin no worker begins as a module, but it can import one. What it is told meanwhile waits. */
+/** Without an origin no worker begins as a module, but it can import one. Messages wait until it has loaded. */
 const STARTER = `
 const early = [];
 onmessage = (event) => early.push(event);
@@ -20,9 +23,9 @@ export class Stopped extends Error {}
 /**
  * A task that is under way.
  * @typedef {object} Task
- * @property {(result: any) => void} done
+ * @property {(result: unknown) => void} done
  * @property {(error: Error) => void} failed
- * @property {(news: any) => void} onNews
+ * @property {(news: Progress) => void} onNews
  */
 
 export class Sandbox {
@@ -44,23 +47,31 @@ export class Sandbox {
 
   /**
    * Has the worker do something. Tasks are done one after the other.
-   * @param {string} name
-   * @param {any} given
-   * @param {{ onNews?: (news: any) => void }} [how]
-   * @returns {Promise<any>}
+   * @template {keyof Tasks} Name
+   * @param {Name} name
+   * @param {Parameters<Tasks[Name]>[0]} given
+   * @param {{ onNews?: (news: Progress) => void }} [how]
+   * @returns {Promise<Awaited<ReturnType<Tasks[Name]>>>}
    */
   async ask(name, given, { onNews = () => {} } = {}) {
-    const port = await (this.port ??= this.open());
+    const opening = (this.port ??= this.open());
+    const port = await opening.catch((error) => {
+      if (this.port === opening) this.port = null; // the next task tries again
+      throw error;
+    });
     return new Promise((done, failed) => {
       const id = ++this.count;
-      this.tasks.set(id, { done, failed, onNews });
+      this.tasks.set(id, { done: /** @type {Task["done"]} */ (done), failed, onNews });
       port.postMessage({ id, name, given });
       this.watch(name === "load" ? START_MS : SILENT_MS);
     });
   }
 
   /** @param {number} [ms] @param {string} [why] what is said where there is no sign of life for so long */
-  watch(ms = SILENT_MS, why = "The code did not come to an end within two seconds, and was stopped.") {
+  watch(
+    ms = SILENT_MS,
+    why = "The code ran for two seconds without finishing, and was stopped. Look for an endless loop.",
+  ) {
     clearTimeout(this.timer);
     if (this.tasks.size > 0) this.timer = setTimeout(() => this.stop(why), ms);
   }
@@ -90,7 +101,7 @@ export class Sandbox {
     const started = new Promise((done, failed) => this.tasks.set(0, { done, failed, onNews: () => {} }));
     this.watch(
       START_MS,
-      "What runs the code could not be started. Check the connection, then reload the page.",
+      "The sandbox for your code could not be started. Check the connection, then reload the page.",
     );
     frame.contentWindow?.postMessage({ source, starter: STARTER }, "*", [port2]);
     port1.postMessage({ id: 0, name: "start", given: simulator }, [simulator]);
@@ -98,7 +109,7 @@ export class Sandbox {
     return port1;
   }
 
-  /** @param {any} message */
+  /** @param {import("./tasks").WorkerMessage} message */
   hear({ id, result, error, news, trouble }) {
     if (trouble) return this.stop(trouble);
     this.watch();

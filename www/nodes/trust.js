@@ -2,6 +2,7 @@
 
 import { html, render } from "../lib/dom.js";
 import { recall, remember } from "../lib/session.js";
+import { programsOf } from "./options.js";
 
 const KEY = "synod.own-code";
 const KEPT_MOST = 200;
@@ -18,25 +19,29 @@ function nameOf(text) {
   return `${text.length}.${a >>> 0}.${b >>> 0}`;
 }
 
-/** @returns {string[]} */
-const trusted = () => recall(KEY, "localStorage") ?? [];
+/** The code that this page trusted last, for browsers that store nothing. */
+let latest = "";
 
-/** All code of a scenario, as one text. @param {any} scenario */
-function codeOf({ options }) {
-  /** @type {{ code?: string }[]} */
-  const parts = [options ?? {}, ...(options?.parts ?? [])];
-  return parts.map(({ code = "" }) => code).join("\n");
-}
+/** The workbench names its code on the frame of its stage. Only a parent of the same origin can do that. @returns {unknown[]} */
+const trusted = () => [latest, frameElement?.getAttribute("data-trusted"), ...stored()];
+const stored = () => [recall(KEY, "localStorage") ?? []].flat();
 
-/** Notes that the code of a scenario was written or read here. @param {any} scenario */
-export function trustCode(scenario) {
+/** All code of a scenario, as one text. @param {Scenario} scenario */
+const codeOf = (scenario) =>
+  programsOf(scenario)
+    .map(({ code = "" }) => code)
+    .join("\n");
+
+/** Notes that the code of a scenario was written or read here. @param {Scenario} scenario @param {Element} [frame] the frame that will play it */
+export function trustCode(scenario, frame) {
   const name = nameOf(codeOf(scenario));
-  const others = trusted().filter((known) => known !== name);
-  // Without storage it is asked again.
+  const others = stored().filter((known) => known !== name);
+  latest = name;
+  frame?.setAttribute("data-trusted", name);
   remember(KEY, [name, ...others].slice(0, KEPT_MOST), "localStorage");
 }
 
-/** Shows code that was not written here, and waits for a click. Throws if it is not to run. @param {any} scenario */
+/** Shows code that was not written here, and waits for a click. Throws if it is not to run. @param {Scenario} scenario */
 export async function confirmCode(scenario) {
   const code = codeOf(scenario);
   if (!code.trim() || trusted().includes(nameOf(code))) return;

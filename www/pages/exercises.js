@@ -4,15 +4,25 @@ import { html, nothing, render, saveFile } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { prefer, preference } from "../lib/preferences.js";
-import { drawCaption, drawChecks, drawEarlier, drawHelp, drawHunt, drawText } from "../exercises/drawing.js";
+import {
+  drawCaption,
+  drawChecks,
+  drawEarlier,
+  drawHelp,
+  drawHunt,
+  drawRunActions,
+  drawText,
+} from "../exercises/drawing.js";
 import { readExercise, scenarioOf, textOf } from "../exercises/format.js";
 import { Grader } from "../exercises/grader.js";
 import { Hunter } from "../exercises/hunter.js";
 import { Stage, openPage } from "../exercises/stage.js";
 import { Shelf, readWorks } from "../exercises/work.js";
+import { programsOf } from "../nodes/options.js";
 import { fetchText } from "../nodes/sandbox.js";
 import { errorWords, notice } from "../panels/notices.js";
-import { routeHash } from "../route.js";
+import { openSharing } from "../panels/sharing.js";
+import { onRoute, routeHash } from "../route.js";
 import { Scene } from "./scene.js";
 
 /** @typedef {import("../exercises/format.js").Exercise} Exercise */
@@ -44,9 +54,13 @@ export class ExercisesPage {
     this.editor = null;
     /** @type {Work} */
     this.work = { code: "", hints: 0, shown: false, passed: [] };
+    /** The exercise that was asked for last. */
+    this.wanted = "";
+    /** Counts the runs that were asked for: only the last one is shown. */
+    this.requests = 0;
     /** What the stage plays. */
     this.playing = "";
-    /** The run itself, once it is known. @type {any} */
+    /** The run itself, once the stage shows it. @type {Scenario | null} */
     this.shownRun = null;
     /** What goes wrong in that run. @type {import("../exercises/judge.js").Failure | undefined} */
     this.shownFailure = undefined;
@@ -59,6 +73,10 @@ export class ExercisesPage {
           : openPage(/** @type {HTMLIFrameElement} */ (frame)),
       (lines, run) => this.editor?.markRan(this.isOfThisCode(run) ? lines : []),
     );
+    onRoute(() => this.stage.pause());
+    this.shelf.onChange(() => {
+      if (this.exercise && this.savedWork(this.exercise).code !== this.work.code) this.turn(this.language);
+    });
   }
 
   /** @param {import("../route.js").Route} route */
@@ -77,6 +95,7 @@ export class ExercisesPage {
       if (route.lesson !== null && !isThere)
         notice(`There is no exercise “${route.lesson}” here.`, { bad: true, stays: true });
       const id = (isThere ? route.lesson : this.exercise?.id) ?? this.list[0].id;
+      this.wanted = id;
       if (id !== this.exercise?.id) await this.open(id);
     } catch (error) {
       notice(`The exercise cannot be opened. ${errorWords(error)}`, { bad: true, stays: true });
@@ -85,7 +104,9 @@ export class ExercisesPage {
 
   /** @param {string} id */
   async open(id) {
-    this.exercise = await readExercise(id, read);
+    const exercise = await readExercise(id, read);
+    if (id !== this.wanted) return;
+    this.exercise = exercise;
     this.turn(this.language);
   }
 
@@ -95,17 +116,19 @@ export class ExercisesPage {
     if (!exercise) return;
     this.language = language;
     this.playing = "";
+    this.requests++;
+    this.stage.pause();
     prefer(LANGUAGE, language);
-    const starter = textOf(exercise.source[language], "starter");
-    this.work = this.shelf.workOn(exercise.id, language) ?? {
-      code: starter,
-      hints: 0,
-      shown: false,
-      passed: [],
-    };
+    this.work = this.savedWork(exercise);
     this.editor?.show(this.work.code, language);
     this.grade(0);
     this.draw();
+  }
+
+  /** The saved work, or else the starter. @param {Exercise} exercise @returns {Work} */
+  savedWork({ id, source }) {
+    const code = textOf(source[this.language], "starter");
+    return this.shelf.workOn(id, this.language) ?? { code, hints: 0, shown: false, passed: [] };
   }
 
   /** @param {string} code */
@@ -133,17 +156,18 @@ export class ExercisesPage {
     // Until all checks have ended, what is kept says which passed before.
     if (grader.state === "done") {
       this.work.passed = grader.verdicts.filter(({ passed }) => passed).map(({ name }) => name);
-      this.keep();
+      // A starter that was only opened is not work, and another tab may have saved newer code.
+      if (this.shelf.workOn(exercise.id, this.language)?.code === this.work.code) this.keep();
     }
     this.editor?.mark(grader.verdicts.find(({ failure }) => failure?.line)?.failure);
     this.draw();
   }
 
-  /** Whether the nodes of a run have the code that is in the editor. @param {any} run */
+  /** Whether the nodes of a run have the code that is in the editor. @param {Scenario} run */
   isOfThisCode(run) {
     const { exercise, language, work } = this;
-    const { options } = run ?? {};
-    return options?.language === language && options.code === work.code + exercise?.library[language];
+    const [options] = programsOf(run);
+    return options.language === language && options.code === work.code + exercise?.library[language];
   }
 
   /** Plays the smallest run in which this code fails a check, or the check's own run. @param {string} name */
@@ -162,23 +186,34 @@ export class ExercisesPage {
   /**
    * Plays a run on the stage, once it is known.
    * @param {string} name of the check that it belongs to
-   * @param {() => Promise<{ scenario?: any, failure?: import("../exercises/judge.js").Failure }>} find
+   * @param {() => Promise<Partial<import("../exercises/checks.js").Verdict>>} find
    */
   async play(name, find) {
+    const request = ++this.requests;
+    this.stage.pause();
     this.playing = name;
     this.shownRun = null;
     this.shownFailure = undefined;
     this.draw();
     this.host.querySelector(".exercise-stage")?.scrollIntoView({ block: "nearest" });
     try {
-      const { scenario, failure } = await find();
+      const [{ scenario, failure }] = await Promise.all([find(), this.stage.open()]);
+      if (request !== this.requests || !scenario) return;
+      await this.stage.play(scenario, failure?.at_ms);
+      if (request !== this.requests) return this.stage.pause();
       this.shownRun = scenario;
       this.shownFailure = failure;
-      this.draw();
-      await this.stage.play(scenario, failure?.at_ms);
     } catch (error) {
+      if (request !== this.requests) return;
+      this.playing = "";
       notice(`The run cannot be shown. ${errorWords(error)}`, { bad: true });
     }
+    this.draw();
+  }
+
+  export() {
+    if (this.shelf.isEmpty) notice("There is nothing to export yet. Write some code first.");
+    else saveFile("synod-exercises.json", this.shelf.toFile());
   }
 
   reset() {
@@ -219,9 +254,18 @@ export class ExercisesPage {
 
   drawCaption() {
     const { playing, shownRun, shownFailure, exercise } = this;
-    if (!shownRun || this.isOfThisCode(shownRun)) return drawCaption(playing, shownFailure);
+    if (!shownRun) return html`<p><strong>${playing}</strong> Preparing the run…</p>`;
+    if (this.isOfThisCode(shownRun)) return drawCaption(playing, shownFailure);
     const isCheck = exercise?.checks.some(({ name }) => name === playing);
     return drawEarlier(playing, isCheck ? () => void this.watch(playing) : null);
+  }
+
+  drawRunActions() {
+    const { page } = this.stage;
+    return drawRunActions({
+      share: page && (() => void openSharing(page)),
+      enlarge: async () => void (location.hash = await this.stage.address()),
+    });
   }
 
   draw() {
@@ -241,12 +285,12 @@ export class ExercisesPage {
           )}
         </nav>
         <section class="exercise-task" aria-label="The task">
-          ${exercise ? drawText(exercise, grader, work.code, goTo) : html`<h1>The exercises are on their way</h1>`}
+          ${exercise ? drawText(exercise, grader, language, work.code, goTo) : html`<h1>Loading the exercises</h1>`}
         </section>
         <section class="exercise-code" aria-label="Your code">
           <div class="exercise-bar">
             ${choice("Language", language, Object.entries(LANGUAGES), (chosen) => this.turn(/** @type {Language} */ (chosen)))}
-            <button @click=${() => saveFile("synod-exercises.json", this.shelf.toFile())}>Export</button>
+            <button @click=${() => this.export()}>Export</button>
             <label class="pick file"
               >Import<input
                 class="hidden"
@@ -285,7 +329,11 @@ export class ExercisesPage {
               : nothing
           }
         </section>
-        <section class="exercise-stage ${this.playing ? "playing" : ""}" aria-label="The run">
+        <section
+          class="exercise-stage ${this.playing ? "playing" : ""}"
+          aria-label="The run"
+          aria-busy=${this.playing && !this.shownRun ? "true" : "false"}
+        >
           <p class="soft" ?hidden=${this.playing !== ""}>
             Choose “Watch” at a check to see your nodes at work.
           </p>
@@ -295,6 +343,7 @@ export class ExercisesPage {
               ? html`<div class="exercise-scene" ?hidden=${this.playing === ""}></div>`
               : html`<iframe title="The run of your nodes" ?hidden=${this.playing === ""}></iframe>`
           }
+          ${this.playing ? this.drawRunActions() : nothing}
         </section>
       </main>`,
       this.host,
@@ -308,9 +357,7 @@ async function openScene(place) {
   return {
     load: async (scenario) => {
       const wrong = await scene.open(scenario);
-      if (wrong) throw new Error(wrong);
-    },
-    get player() {
+      if (wrong || !scene.player) throw new Error(wrong);
       return scene.player;
     },
   };
