@@ -51,7 +51,7 @@ export class Sandbox {
    * @param {Name} name
    * @param {Parameters<Tasks[Name]>[0]} given
    * @param {{ onNews?: (news: Progress) => void }} [how]
-   * @returns {Promise<Awaited<ReturnType<Tasks[Name]>>>}
+   * @returns {Promise<ReturnType<Tasks[Name]>>}
    */
   async ask(name, given, { onNews = () => {} } = {}) {
     const opening = (this.port ??= this.open());
@@ -59,12 +59,13 @@ export class Sandbox {
       if (this.port === opening) this.port = null; // the next task tries again
       throw error;
     });
-    return new Promise((done, failed) => {
+    const result = await new Promise((done, failed) => {
       const id = ++this.count;
-      this.tasks.set(id, { done: /** @type {Task["done"]} */ (done), failed, onNews });
+      this.tasks.set(id, { done, failed, onNews });
       port.postMessage({ id, name, given });
       this.watch(name === "load" ? START_MS : SILENT_MS);
     });
+    return result;
   }
 
   /** @param {number} [ms] @param {string} [why] what is said where there is no sign of life for so long */
