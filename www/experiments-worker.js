@@ -12,10 +12,10 @@ addEventListener(
     /** @type {Answer} */
     let answer;
     try {
-      answer = { figures: await figuresOf(data), trouble: "", broken: false };
+      answer = { figures: await figuresOf(data), error: "", broken: false };
     } catch (error) {
-      const words = String(/** @type {any} */ (error)?.message ?? error);
-      answer = { figures: null, trouble: words, broken: troubleOf(error) === "panic" };
+      const words = String(/** @type {Error | undefined} */ (error)?.message ?? error);
+      answer = { figures: null, error: words, broken: troubleOf(error) === "panic" };
     }
     postMessage(answer);
   },

@@ -6,8 +6,11 @@ import { csvOf } from "../../www/experiments/csv.js";
 import { experiments } from "../../www/experiments/index.js";
 import { coarseFirst, runsInOrder } from "../../www/experiments/order.js";
 import { playSpot } from "../../www/experiments/play.js";
-import { Results, toldOf } from "../../www/experiments/results.js";
+import { Results, measuredOf } from "../../www/experiments/results.js";
 import { initialSettings, readSetting, readSettings } from "../../www/experiments/settings.js";
+import { Study } from "../../www/experiments/study.js";
+import { faults } from "../../www/experiments/questions/faults.js";
+import { consistency } from "../../www/experiments/questions/consistency.js";
 import { started } from "./modules.js";
 
 /** @typedef {import("../../www/experiments/experiment.js").Experiment} Experiment */
@@ -30,9 +33,9 @@ async function measure(id, changes = {}, wanted = () => true, seeds = undefined)
     );
     const { Simulation } = await started(protocol);
     const figures = playSpot((scenario) => new Simulation(scenario), experiment, settings, spot);
-    results.add({ spot, figures, trouble: "" });
+    results.add({ spot, figures, error: "" });
   }
-  return toldOf(results, experiment, settings);
+  return measuredOf(results, experiment, settings);
 }
 
 test("a chart is coarse first, and complete in the end", () => {
@@ -96,11 +99,62 @@ test("leases that allow for the drift are safe again", async () => {
 test("in a partition the store at R = W = 1 reads old values, and Raft does not answer everybody", async () => {
   const { value } = await measure("consistency", {}, ({ x }) => x === 1000, 2);
   assert.ok(value("store", 1000, "stale") > 0);
-  assert.equal(value("store", 1000, "unanswered"), 0);
+  assert.ok(value("store", 1000, "lost") > 0);
+  assert.equal(value("store", 1000, "served"), 100);
   for (const reads of ["log", "read_index", "lease"]) {
     assert.equal(value(reads, 1000, "stale"), 0, reads);
-    assert.ok(value(reads, 1000, "unanswered") > 0, reads);
+    assert.equal(value(reads, 1000, "lost"), 0, reads);
+    assert.ok(value(reads, 1000, "served") < 100, reads);
   }
+});
+
+test("slow links alone cost no availability, and overlapping quorums lose nothing", async () => {
+  const { value } = await measure(
+    "consistency",
+    { vary: "latency", quorums: "2-2" },
+    ({ x }) => x === 100,
+    1,
+  );
+  for (const series of ["read_index", "store"])
+    assert.deepEqual(
+      ["served", "stale", "lost"].map((key) => value(series, 100, key)),
+      [100, 0, 0],
+    );
+});
+
+test("a link with a quorum larger than N says which quorums are possible", () => {
+  const { settings, wrong } = readSettings(consistency.controls, new URLSearchParams("quorums=4-1"));
+  assert.equal(settings.quorums, "1-1");
+  assert.match(wrong[0], /3-3, not “4-1”/);
+});
+
+test("seven PBFT replicas make progress although two forge messages", async () => {
+  const { verdict } = await measure(
+    "faults",
+    { fault: "forgery", tolerated: 2 },
+    ({ series, x }) => series === "pbft" && x === 2,
+    1,
+  );
+  assert.equal(verdict("pbft", 2).tone, "good");
+});
+
+test("a run with an unanswered write has no slowest response", async () => {
+  const { range } = await measure(
+    "scaling",
+    { failure: "crash", bandwidth: "1" },
+    ({ series, x }) => series === "pbft" && [4, 16].includes(x),
+    1,
+  );
+  assert.deepEqual(range("pbft", "slowest"), [4, 4]);
+});
+
+test("a failed run says why, in a matrix and beside runs that succeeded", () => {
+  const study = new Study(faults, initialSettings(faults.controls));
+  const [matrix, messages] = faults.measures;
+  study.results.add({ spot: { series: "paxos", x: 0, seed: 1 }, figures: null, error: "no memory" });
+  assert.deepEqual(study.table(matrix).rows[0].cells[0], { text: "× no result", link: "", why: "no memory" });
+  study.results.add({ spot: { series: "paxos", x: 0, seed: 2 }, figures: { messages: 4 }, error: "" });
+  assert.deepEqual(study.table(messages).rows[0].cells[0], { text: "4", link: "", why: "no memory" });
 });
 
 test("crashes stop a cluster, and liars make protocols wrong that know crashes alone", async () => {
@@ -125,6 +179,8 @@ test("CRDT replicas exceed a limit together, and Raft never does", async () => {
     const { value } = await measure("rules", { rule }, ({ x }) => x === 40, 1);
     assert.ok(value("crdt", 40, "granted") > limit, rule);
     assert.equal(value("raft", 40, "granted"), limit, rule);
+    assert.equal(value("raft", 40, "excess"), 0, rule);
+    assert.equal(value("crdt", 40, "excess"), value("crdt", 40, "granted") - limit, rule);
   }
 });
 

@@ -53,7 +53,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
     return simulation.report().history.filter((/** @type {any} */ { result }) => result === "done").length;
   });
   expect(done).toBe(granted);
-  // Whoever comes back finds the chart as it was.
+  // A reader who comes back finds the chart as it was.
   await page.goBack();
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);
 });
@@ -64,6 +64,13 @@ test("a point of the chart is a link to its run", async ({ page }) => {
   expect(await point.getAttribute("href")).toMatch(/^#\/(crdt|raft)\?run=/);
   await point.click();
   await expect(page).toHaveURL(/#\/(crdt|raft)\?run=/);
+});
+
+test("a click on equal points offers the run of each", async ({ page }) => {
+  await openQuestion(page, "question=rules");
+  await page.getByLabel("Raft: 5 (Requests: 5)").click();
+  await page.getByRole("menuitem", { name: "CRDT: 5 (Requests: 5)" }).click();
+  await expect(page).toHaveURL(/#\/crdt\?run=/);
 });
 
 test("a setting outside its limits names the limit, and the chart stays", async ({ page }) => {
@@ -89,6 +96,8 @@ test("a run that cannot be played leaves a gap that says why", async ({ page }) 
 });
 
 test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.setViewportSize({ width: 390, height: 844 });
   await openQuestion(page, "question=rules");
   const saved = async (/** @type {string} */ name) => {
     const coming = page.waitForEvent("download");
@@ -97,20 +106,23 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
   };
   const svg = await saved("Save as SVG");
   expect(svg).toMatch(/^<svg/);
+  // Also from a dark telephone, the file has dark ink on white and names its lines.
+  for (const part of ['fill="white"', 'color="#1d2230"', ">Raft</text>"]) expect(svg).toContain(part);
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   expect(svg).not.toContain("var(--");
   const [head, ...runs] = (await saved("Save as CSV")).trim().split("\r\n");
-  expect(head).toBe("series,requests,seed,granted,latency,unanswered,trouble");
+  expect(head).toBe("series,requests,seed,granted,excess,latency,slowest,error");
   expect(runs).toHaveLength(2 * 8 * 3);
   // Node comes to the same numbers.
   const modules = { CRDT: await started("crdt"), Raft: await started("raft") };
   const settings = initialSettings(rules.controls);
   for (const run of runs) {
-    const [name, x, seed, ...told] = run.split(",");
+    const [name, x, seed, ...cells] = run.split(",");
     const { Simulation } = modules[/** @type {"CRDT" | "Raft"} */ (name)];
     const spot = { series: name.toLowerCase(), x: Number(x), seed: Number(seed) };
     const figures = playSpot((scenario) => new Simulation(scenario), rules, settings, spot);
-    expect(told).toEqual(
-      [...[figures.granted, figures.latency, figures.unanswered].map(rounded), ""].map(String),
+    expect(cells).toEqual(
+      [...[figures.granted, figures.excess, figures.latency, figures.slowest].map(rounded), ""].map(String),
     );
   }
 });
@@ -124,7 +136,7 @@ test("a page that nobody sees begins no further run", async ({ page }) => {
     document.dispatchEvent(new Event("visibilitychange"));
     const { pool } = window.synod.experiments;
     // Those under way come to their end.
-    while (pool.seats.some((/** @type {any} */ { busy }) => busy)) await new Promise(requestAnimationFrame);
+    while (pool.slots.some((/** @type {any} */ { busy }) => busy)) await new Promise(requestAnimationFrame);
     return pool.waiting.length;
   });
   expect(left).toBeGreaterThan(0);

@@ -19,7 +19,7 @@ export function drawControls(controls, settings, wrong, change) {
       const { key, label, unit, least, most, step, fits = () => true } = control;
       const choices = control.choices?.filter(([value]) => fits(value, settings));
       const id = `experiment-${key}`;
-      const trouble = wrong[key];
+      const error = wrong[key];
       return html`<div>
         <label for=${id}>${label}${unit ? ` (${unit})` : ""}</label>
         ${
@@ -32,12 +32,12 @@ export function drawControls(controls, settings, wrong, change) {
                 max=${most ?? nothing}
                 step=${step ?? 1}
                 .value=${String(settings[key])}
-                aria-invalid=${trouble ? "true" : "false"}
-                aria-describedby=${trouble ? `${id}-wrong` : nothing}
+                aria-invalid=${error ? "true" : "false"}
+                aria-describedby=${error ? `${id}-wrong` : nothing}
                 @change=${(/** @type {Event} */ event) => change(control, valueOf(event))}
               />`
         }
-        ${trouble ? html`<p class="wrong" id=${`${id}-wrong`} role="alert">${trouble}</p>` : nothing}
+        ${error ? html`<p class="wrong" id=${`${id}-wrong`} role="alert">${error}</p>` : nothing}
       </div>`;
     })}
   </form>`;

@@ -21,10 +21,10 @@ export const rounded = (value) => (value == null ? null : Number(value.toPrecisi
 export function csvOfRuns(experiment, settings, results) {
   const keys = experiment.measures.map(({ key }) => key);
   /** @type {(string | number | null)[][]} */
-  const rows = [["series", experiment.x(settings).label.toLowerCase(), "seed", ...keys, "trouble"]];
+  const rows = [["series", experiment.x(settings).label.toLowerCase(), "seed", ...keys, "error"]];
   for (const { key, name } of experiment.series(settings))
     for (const x of experiment.xs(settings, key))
-      for (const { spot, figures, trouble } of results.runs(key, x))
-        rows.push([name, x, spot.seed, ...keys.map((of) => rounded(figures?.[of])), trouble]);
+      for (const { spot, figures, error } of results.runs(key, x))
+        rows.push([name, x, spot.seed, ...keys.map((of) => rounded(figures?.[of])), error]);
   return csvOf(rows);
 }

@@ -18,7 +18,6 @@
  * @property {number} [step] what the number is a multiple of; 1 where nothing is said
  * @property {[value: string, label: string][]} [choices]
  * @property {(value: string, settings: Settings) => boolean} [fits] whether a value goes with the other settings; choices that do not are left out
- * @property {(settings: Settings) => string} [problem] what is wrong with a number that does not go with them
  */
 
 /**
@@ -40,6 +39,7 @@
  * @property {string} key
  * @property {string} label
  * @property {string} [unit]
+ * @property {string} [missing] why a run may have no number for it
  * @property {boolean} [log] whether the axis is logarithmic
  * @property {boolean} [matrix] whether the chart is a matrix of verdicts, and not of lines
  * @property {"median" | "mean" | "sum"} [of] what becomes of the runs with different seeds: the median, unless it says otherwise
@@ -59,10 +59,11 @@
 
 /**
  * What a sentence may ask for. Each throws `Unmeasured` until the runs are there.
- * @typedef {object} Told
+ * @typedef {object} Measured
  * @property {(series: string, x: number, measure: string) => number} value
  * @property {(series: string, x: number) => Verdict} verdict
  * @property {(series: string) => number[]} xs the places where the series has runs
+ * @property {(series: string, measure: string) => [first: number, last: number]} range the first and the last place that have a number
  */
 
 /**
@@ -78,10 +79,10 @@
  * @property {(settings: Settings) => Series[]} series
  * @property {(settings: Settings, series: string) => number[]} xs in order
  * @property {(settings: Settings, series: string, x: number, seed: number) => Scenario} scenario
- * @property {(run: Simulation, scenario: Scenario, series: string) => Figures} figures of a run that has come to its end
+ * @property {(run: Simulation, settings: Settings, series: string) => Figures} figures of a run that has come to its end
  * @property {(settings: Settings, measure: string) => Form[]} [forms]
  * @property {(figures: Figures) => Verdict} [verdict] what a cell of a matrix says, by the sums of its runs
- * @property {((told: Told, settings: Settings) => string)[]} findings sentences with the measured numbers in them
+ * @property {((measured: Measured, settings: Settings) => string)[]} findings sentences with the measured numbers in them
  * @property {string[]} practice what follows
  */
 

@@ -1,8 +1,9 @@
 // The chart of an experiment whose runs are points on lines. Each point is a link to its run.
 
 import * as Plot from "@observablehq/plot";
+import { openMenu } from "../lib/menu.js";
 import { svgElement } from "../lib/svg.js";
-import { figure, withUnit } from "./words.js";
+import { figure, placeWords, withUnit } from "./words.js";
 
 /** @typedef {import("./results.js").Point & { link: string }} Dot */
 
@@ -61,17 +62,32 @@ export function drawLines(x, measure, lines, width, height) {
       type: log ? "log" : "linear",
       grid: true,
       zero: !log,
+      domain: lines.every(({ dots }) => dots.every(({ value }) => value === 0)) && !log ? [0, 1] : undefined,
       nice: true,
       label: withUnit(measure),
+      tickPadding: 5,
       labelArrow: "none",
       ticks: log ? roundTicks(lines) : 5,
       tickFormat: (/** @type {number} */ value) => figure(value),
     },
-    marks: lines.flatMap((line, place) => marksOf(line, place, x.label)),
+    marks: lines.flatMap((line, place) => marksOf(line, place, x)),
   });
   for (const link of chart.querySelectorAll("a")) link.setAttribute("tabindex", "-1"); // The table has them all.
-  if (wide) nameLines(/** @type {SVGSVGElement} */ (chart), lines);
+  if (wide) nameLines(/** @type {SVGSVGElement & Plot.Plot} */ (chart), lines);
   return /** @type {SVGSVGElement} */ (chart);
+}
+
+/** If a click hits several points, lets the reader choose one. @param {MouseEvent} event */
+export function chooseAmongPoints(event) {
+  const { clientX: x, clientY: y } = event;
+  const links = document.elementsFromPoint(x, y).flatMap((hit) => hit.closest(".experiment-plot a") ?? []);
+  if (links.length < 2) return;
+  event.preventDefault();
+  const items = links.reverse().map((link) => ({
+    label: link.querySelector("[aria-label]")?.ariaLabel ?? "",
+    run: () => void (location.hash = link.getAttribute("href") ?? ""),
+  }));
+  openMenu({ x, y, title: "Open a run", text: "Several points are in this place.", items });
 }
 
 /**
@@ -90,12 +106,12 @@ export function legendOf(series) {
   return legend;
 }
 
-/** @param {Line} line @param {number} place @param {string} across what the chart varies */
+/** @param {Line} line @param {number} place @param {import("./experiment.js").Axis} across what the chart varies */
 function marksOf({ series, dots, gaps, form, xs }, place, across) {
   const tone = toneOf(place);
   const known = [...dots, ...gaps.map(({ x }) => ({ x, value: NaN }))].sort((a, b) => a.x - b.x);
   const words = (/** @type {Dot} */ { x, value }) =>
-    `${series.name}, ${across} ${figure(x)}: ${figure(value)}`;
+    `${series.name}: ${figure(value)} (${placeWords(across, x)})`;
   return [
     form &&
       Plot.line(
@@ -107,12 +123,13 @@ function marksOf({ series, dots, gaps, form, xs }, place, across) {
       { x: "x", y1: "low", y2: "high", stroke: tone, strokeOpacity: 0.35, strokeWidth: 5 },
     ),
     Plot.line(known, { x: "x", y: "value", stroke: tone, strokeWidth: 1.8 }),
+    // The symbols are hollow, so that equal points do not hide each other.
     Plot.dot(dots, {
       x: "x",
       y: "value",
-      fill: tone,
+      stroke: tone,
       symbol: SYMBOLS[place % SYMBOLS.length],
-      r: 4,
+      r: place === 0 ? 7 : 4,
     }),
     Plot.text(gaps, {
       x: "x",
@@ -136,16 +153,15 @@ function marksOf({ series, dots, gaps, form, xs }, place, across) {
 
 /**
  * Writes the name of each line beside its last point, moved down where names would touch.
- * @param {SVGSVGElement} chart
+ * @param {SVGSVGElement & Plot.Plot} chart
  * @param {Line[]} lines
  */
 function nameLines(chart, lines) {
-  const scales = /** @type {any} */ (chart);
   const names = lines
     .flatMap(({ series, dots }, place) => {
       const last = dots.at(-1);
       if (!last) return [];
-      const [x, y] = [Number(scales.scale("x").apply(last.x)), Number(scales.scale("y").apply(last.value))];
+      const [x, y] = [Number(chart.scale("x")?.apply(last.x)), Number(chart.scale("y")?.apply(last.value))];
       return [{ name: series.name, place, x: x + 12, y: y + 4 }];
     })
     .sort((a, b) => a.y - b.y);

@@ -7,7 +7,8 @@ import { withUnit } from "./words.js";
  * @typedef {object} Cell
  * @property {string} row
  * @property {number} x
- * @property {string} link
+ * @property {string} link empty if all its runs failed
+ * @property {string} [why] why runs failed
  * @property {import("./experiment.js").Verdict} verdict
  */
 
@@ -61,8 +62,9 @@ export function drawMatrix(axis, rows, xs, cells, width) {
         x: "x",
         y: "row",
         fill: "transparent",
-        href: "link",
-        title: (/** @type {Cell} */ { row, x, verdict }) => `${row}, ${x}: ${verdict.words}\nOpen this run`,
+        href: (/** @type {Cell} */ { link }) => link || undefined,
+        title: (/** @type {Cell} */ { row, x, verdict, why }) =>
+          `${row}, ${x}: ${verdict.words}\n${why ?? "Open this run"}`,
       }),
     ],
     color: { type: "identity" },

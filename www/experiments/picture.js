@@ -1,24 +1,40 @@
-// A chart as a file to keep.
+// A chart as a file for slides and papers.
 
 import { saveFile } from "../lib/dom.js";
+import { svgElement } from "../lib/svg.js";
+
+const LINE_HEIGHT = 20;
+const MARGIN = 12;
 
 /**
- * Saves a chart with its colours written out, since a file knows nothing of the page's.
+ * Saves a chart with dark ink on white, in either theme of the page.
  * @param {string} name
- * @param {SVGSVGElement} chart
+ * @param {SVGSVGElement} chart one that is not on the page: this function changes it
+ * @param {string[]} caption the lines below it
  */
-export function saveChart(name, chart) {
-  const copy = /** @type {SVGSVGElement} */ (chart.cloneNode(true));
-  const style = getComputedStyle(document.body);
-  copy.setAttribute("xmlns", "http://www.w3.org/2000/svg");
-  copy.setAttribute(
-    "style",
-    `background: ${style.backgroundColor}; font-family: sans-serif; font-size: 13px`,
-  );
-  copy.setAttribute("color", style.color);
-  for (const link of copy.querySelectorAll("a")) link.remove(); // They lead into this page.
-  const text = new XMLSerializer()
-    .serializeToString(copy)
-    .replaceAll(/var\((--[\w-]+)\)/g, (_, variable) => style.getPropertyValue(variable).trim());
-  saveFile(`${name}.svg`, text, "image/svg+xml");
+export function saveChart(name, chart, caption) {
+  const [width, bottom] = ["width", "height"].map((side) => Number(chart.getAttribute(side)));
+  const height = bottom + caption.length * LINE_HEIGHT + MARGIN;
+  caption.forEach((line, k) => {
+    const attributes = { x: MARGIN, y: bottom + (k + 1) * LINE_HEIGHT, "text-anchor": "start" };
+    svgElement("text", attributes, chart).textContent = line;
+  });
+  chart.prepend(svgElement("rect", { width, height, fill: "white" }, chart));
+  chart.setAttribute("height", String(height));
+  chart.setAttribute("viewBox", `0 0 ${width} ${height}`);
+  chart.setAttribute("style", "font-family: sans-serif; font-size: 13px");
+  chart.setAttribute("color", "var(--ink)");
+  for (const link of chart.querySelectorAll("a")) link.remove(); // They lead into this page.
+  saveFile(`${name}.svg`, withLightColours(new XMLSerializer().serializeToString(chart)), "image/svg+xml");
+}
+
+/** Replaces CSS variables by their values in the light theme. The browser paints nothing meanwhile. @param {string} text */
+function withLightColours(text) {
+  const root = document.documentElement;
+  const { theme = "light" } = root.dataset;
+  root.dataset.theme = "light";
+  const style = getComputedStyle(root);
+  const replaced = text.replaceAll(/var\((--[\w-]+)\)/g, (_, name) => style.getPropertyValue(name).trim());
+  root.dataset.theme = theme;
+  return replaced;
 }

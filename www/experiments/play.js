@@ -11,7 +11,7 @@ export function playSpot(simulate, experiment, settings, { series, x, seed }) {
   const scenario = experiment.scenario(settings, series, x, seed);
   const run = simulate(scenario);
   run.advance_ms(scenario.until_ms ?? 0);
-  const figures = experiment.figures(run, scenario, series);
+  const figures = experiment.figures(run, settings, series);
   run.free();
   return figures;
 }

@@ -4,6 +4,25 @@
 /** @typedef {import("../types.js").Report["history"]} History */
 
 /**
+ * A read or a write of a number. Raft responds with the value, the key-value store with all values that it found.
+ * @typedef {Omit<History[number], "op" | "result"> & {
+ *   op: { get?: string, put?: [string, number] },
+ *   result: number | { found?: { values: number[] } } | null,
+ * }} Access
+ */
+
+/** A history that has only reads and writes of numbers. @param {History} history */
+export const accesses = (history) => /** @type {Access[]} */ (/** @type {unknown} */ (history));
+
+/** What a read found. @param {Access} read */
+export const valuesOf = ({ result }) =>
+  typeof result === "number" ? [result] : (result?.found?.values ?? []);
+
+/** Whether an operation has succeeded, and did so before `ms`. @param {Access} access */
+export const succeeded = ({ return_ms, error }, ms = Infinity) =>
+  return_ms != null && !error && return_ms < ms;
+
+/**
  * How long answered operations took, in milliseconds, the shortest first.
  * @param {History} history
  * @returns {number[]}

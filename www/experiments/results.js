@@ -8,7 +8,7 @@
  * @typedef {object} Done
  * @property {Spot} spot
  * @property {Figures | null} figures
- * @property {string} trouble
+ * @property {string} error
  */
 
 /**
@@ -79,8 +79,8 @@ export class Results {
   }
 
   /** Why runs at a place have no numbers, each reason once. @param {string} series @param {number} x */
-  troubles(series, x) {
-    return [...new Set(this.runs(series, x).flatMap(({ trouble }) => trouble || []))];
+  errors(series, x) {
+    return [...new Set(this.runs(series, x).flatMap(({ error }) => error || []))];
   }
 }
 
@@ -89,9 +89,9 @@ export class Results {
  * @param {Results} results
  * @param {import("./experiment.js").Experiment} experiment
  * @param {import("./experiment.js").Settings} settings
- * @returns {import("./experiment.js").Told}
+ * @returns {import("./experiment.js").Measured}
  */
-export function toldOf(results, experiment, settings) {
+export function measuredOf(results, experiment, settings) {
   return {
     verdict(series, x) {
       const sums = results.sums(series, x);
@@ -100,6 +100,11 @@ export function toldOf(results, experiment, settings) {
       return experiment.verdict(sums);
     },
     xs: (series) => experiment.xs(settings, series),
+    range(series, key) {
+      const xs = experiment.xs(settings, series).filter((x) => results.point(series, x, { key }));
+      if (xs.length === 0) throw new Unmeasured(`${series} has no ${key}`);
+      return [xs[0], xs[xs.length - 1]];
+    },
     value(series, x, key) {
       /** @type {{ key: string, of?: "median" | "mean" | "sum" }} */
       const measure = experiment.measures.find((known) => known.key === key) ?? { key };

@@ -5,7 +5,7 @@
 /**
  * @param {number} at_ms
  * @param {number} client
- * @param {any} op
+ * @param {Record<string, unknown>} op
  * @param {number} [node] who is asked; any node where nothing is said
  * @returns {ScriptEntry}
  */

@@ -16,7 +16,7 @@ export const initialSettings = (controls) =>
 export function readSetting({ label, choices, least = 0, most = Infinity, step = 1, unit = "" }, text) {
   if (choices) {
     if (choices.some(([value]) => value === text)) return { value: text };
-    return { wrong: `${label}: “${text}” is none of ${choices.map(([value]) => value).join(", ")}.` };
+    return { wrong: `${label}: “${text}” is not one of ${choices.map(([value]) => value).join(", ")}.` };
   }
   const value = text.trim() === "" ? NaN : Number(text);
   const whole = Math.abs(value / step - Math.round(value / step)) < 1e-9;
@@ -25,10 +25,6 @@ export function readSetting({ label, choices, least = 0, most = Infinity, step =
   return { wrong: `${label}: ${steps} from ${least} to ${most}${unit && ` ${unit}`}, not “${text}”.` };
 }
 
-/** What is wrong with a number beside the other settings; empty where nothing is. @param {Control} control @param {Settings} settings */
-export const problemOf = ({ key, fits, problem }, settings) =>
-  fits && problem && !fits(String(settings[key]), settings) ? problem(settings) : "";
-
 /**
  * Puts the first choice in the place of one that does not fit the other settings.
  * @param {Control[]} controls
@@ -36,8 +32,8 @@ export const problemOf = ({ key, fits, problem }, settings) =>
  * @returns {Settings}
  */
 export function fitted(controls, settings) {
-  const misfits = controls.filter(({ key, fits }) => fits && !fits(String(settings[key]), settings));
-  return { ...settings, ...initialSettings(misfits) };
+  const invalid = controls.filter(({ key, fits }) => fits && !fits(String(settings[key]), settings));
+  return { ...settings, ...initialSettings(invalid) };
 }
 
 /**
@@ -56,7 +52,11 @@ export function readSettings(controls, query) {
     if ("value" in read) settings[control.key] = read.value;
     else wrong.push(read.wrong);
   }
-  wrong.push(...controls.map((control) => problemOf(control, settings)).filter(Boolean));
+  for (const { key, label, fits, choices = [] } of controls) {
+    if (!fits || fits(String(settings[key]), settings)) continue;
+    const allowed = choices.map(([value]) => value).filter((value) => fits(value, settings));
+    wrong.push(`${label}: the other settings allow ${allowed.join(", ")}, not “${settings[key]}”.`);
+  }
   return { settings: fitted(controls, settings), wrong };
 }
 

@@ -3,14 +3,17 @@
 import { packRun } from "../share.js";
 import { routeHash } from "../route.js";
 import { runsInOrder } from "./order.js";
-import { Results, Unmeasured, toldOf } from "./results.js";
-import { figure } from "./words.js";
+import { Results, Unmeasured, measuredOf } from "./results.js";
+import { figure, placeWords } from "./words.js";
 
 /** @typedef {import("./experiment.js").Experiment} Experiment */
 /** @typedef {import("./experiment.js").Spot} Spot */
 
 /** Where a run opens on the stage: at its beginning. */
 const OPENS = { position: 0, now_ms: 0 };
+
+/** A cell of a matrix whose runs all ended in an error. @type {import("./experiment.js").Verdict} */
+const FAILED = { mark: "×", words: "no result", tone: "warn" };
 
 export class Study {
   /** @param {Experiment} experiment @param {import("./experiment.js").Settings} settings */
@@ -23,7 +26,7 @@ export class Study {
     this.links = new Map();
   }
 
-  /** What the workers are told. */
+  /** The tasks for the workers. */
   get tasks() {
     const { experiment, settings } = this;
     return this.order.map((spot) => ({ experiment: experiment.id, settings, spot }));
@@ -32,7 +35,10 @@ export class Study {
   /** Takes a run's numbers, and finds out its address. @param {import("./results.js").Done} done */
   async take(done) {
     const { series, x, seed } = done.spot;
-    const scenario = this.experiment.scenario(this.settings, series, x, seed);
+    const { experiment, settings } = this;
+    const name = experiment.series(settings).find(({ key }) => key === series)?.name;
+    const title = `${name}. ${placeWords(experiment.x(settings), x)}`;
+    const scenario = { title, ...experiment.scenario(settings, series, x, seed) };
     const run = await packRun({ scenario, ...OPENS, ahead_ms: scenario.until_ms });
     this.links.set(`${series} ${x} ${seed}`, routeHash(scenario.protocol ?? "", { run }));
     this.results.add(done);
@@ -58,7 +64,7 @@ export class Study {
       for (const x of xs) {
         const point = results.point(series.key, x, measure);
         if (point) line.dots.push({ ...point, link: this.linkTo(point) });
-        else if (point === null) line.gaps.push({ x, why: this.whyNone(series.key, x) });
+        else if (point === null) line.gaps.push({ x, why: this.whyNone(series.key, x, measure) });
       }
       return line;
     });
@@ -80,8 +86,8 @@ export class Study {
     const series = experiment.series(settings);
     const cells = series.flatMap(({ key, name }) =>
       xs.flatMap((x) => {
-        const { verdict, link } = this.cell(key, x);
-        return verdict ? [{ row: name, x, verdict, link }] : [];
+        const { verdict, link, why } = this.cell(key, x);
+        return verdict ? [{ row: name, x, verdict, link, why }] : [];
       }),
     );
     return [series.map(({ name }) => name), xs, cells];
@@ -91,10 +97,11 @@ export class Study {
   cell(series, x) {
     const { experiment, results } = this;
     const sums = results.sums(series, x);
-    if (!sums) return { verdict: null, link: "" };
+    const why = results.errors(series, x).join("; ") || undefined;
+    if (!sums) return { verdict: why ? FAILED : null, link: "", why };
     const [{ key }] = experiment.measures;
     const worst = results.point(series, x, { key, of: "sum" });
-    return { verdict: experiment.verdict?.(sums) ?? null, link: worst ? this.linkTo(worst) : "" };
+    return { verdict: experiment.verdict?.(sums) ?? null, link: worst ? this.linkTo(worst) : "", why };
   }
 
   /** @param {import("./experiment.js").Measure} measure */
@@ -106,29 +113,30 @@ export class Study {
       cells: series.map(({ key }) => {
         if (!experiment.xs(settings, key).includes(x)) return { text: "" };
         if (measure.matrix) {
-          const { verdict, link } = this.cell(key, x);
-          return verdict ? { text: `${verdict.mark} ${verdict.words}`, link } : { text: "…" };
+          const { verdict, link, why } = this.cell(key, x);
+          return verdict ? { text: `${verdict.mark} ${verdict.words}`, link, why } : { text: "…" };
         }
         const point = results.point(key, x, measure);
-        if (point) return { text: figure(point.value), link: this.linkTo(point) };
-        return point === null ? { text: "none", why: this.whyNone(key, x) } : { text: "…" };
+        const why = results.errors(key, x).join("; ") || undefined;
+        if (point) return { text: figure(point.value), link: this.linkTo(point), why };
+        return point === null ? { text: "none", why: this.whyNone(key, x, measure) } : { text: "…" };
       }),
     }));
     return { names: series.map(({ name }) => name), rows };
   }
 
-  /** @param {string} series @param {number} x */
-  whyNone(series, x) {
-    return this.results.troubles(series, x).join("; ") || "No request was answered.";
+  /** @param {string} series @param {number} x @param {import("./experiment.js").Measure} measure */
+  whyNone(series, x, { missing = "No request was answered." }) {
+    return this.results.errors(series, x).join("; ") || missing;
   }
 
   /** The sentences whose numbers are there; the others are null. @returns {(string | null)[]} */
   get findings() {
     const { experiment, settings, results } = this;
-    const told = toldOf(results, experiment, settings);
+    const measured = measuredOf(results, experiment, settings);
     return experiment.findings.map((say) => {
       try {
-        return say(told, settings);
+        return say(measured, settings);
       } catch (error) {
         if (error instanceof Unmeasured) return null;
         throw error;

@@ -33,7 +33,7 @@ export function drawTable(caption, axis, names, rows) {
         )}
       </tbody>
     </table>
-    ${reasonsOf(rows).map((why) => html`<p class="soft">None: ${why}</p>`)}
+    ${reasonsOf(rows).map((why) => html`<p class="soft">Runs without a result: ${why}</p>`)}
   </div>`;
 }
 

@@ -9,8 +9,8 @@ export function figure(value) {
   return shown.toLocaleString("en", { maximumFractionDigits: 6 });
 }
 
-/** A share from 0 to 1: `99.5 %`. @param {number} share */
-export const percent = (share) => `${figure(share * 100)} %`;
+/** A place on an axis: `Link latency: 20 ms`. @param {{ label: string, unit?: string }} axis @param {number} x */
+export const placeWords = ({ label, unit = "" }, x) => `${label}: ${figure(x)} ${unit}`.trim();
 
 /** How many times as much: `12 times`, `1.5 times`. @param {number} more @param {number} less */
 export const times = (more, less) => `${figure(Number((more / less).toPrecision(2)))} times`;

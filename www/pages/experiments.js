@@ -4,14 +4,14 @@ import { html, nothing, render, saveFile } from "../lib/dom.js";
 import { drawControls } from "../experiments/controls.js";
 import { csvOfRuns } from "../experiments/csv.js";
 import { experimentOf, experiments } from "../experiments/index.js";
-import { drawLines, legendOf } from "../experiments/lines.js";
+import { chooseAmongPoints, drawLines, legendOf } from "../experiments/lines.js";
 import { drawMatrix } from "../experiments/matrix.js";
 import { saveChart } from "../experiments/picture.js";
 import { Pool, poolSize } from "../experiments/pool.js";
-import { changedSettings, fitted, problemOf, readSetting, readSettings } from "../experiments/settings.js";
+import { changedSettings, fitted, readSetting, readSettings } from "../experiments/settings.js";
 import { Study } from "../experiments/study.js";
 import { drawTable } from "../experiments/table.js";
-import { figure, withUnit } from "../experiments/words.js";
+import { placeWords, withUnit } from "../experiments/words.js";
 import { toggle } from "../lib/fields.js";
 import { drawSoon } from "../lib/frames.js";
 import { withTerms } from "../lib/terms.js";
@@ -28,10 +28,12 @@ const PAGE = "experiments";
 const unbroken = (words) => words.replaceAll(/(\d) (%|ms)/g, "$1\u00a0$2");
 
 /** The terms that the pages explain. */
-const DEFINED = [...TERMS.raft, ...TERMS.locks, ...TERMS.kv];
+const DEFINED = [...TERMS.raft, ...TERMS.locks, ...TERMS.kv, ...TERMS.crdt, ...TERMS.pbft];
 /** How high a chart of lines is, in pixels, where there is room and on a telephone. */
 const HEIGHTS = [430, 320];
 const NARROW = 560;
+/** A saved chart has the same size on every device. */
+const SAVED_WIDTH = 860;
 
 export class ExperimentsPage {
   /** @param {HTMLElement} host */
@@ -47,7 +49,11 @@ export class ExperimentsPage {
     /** How long the last drawing took, in milliseconds, and the timer of the next one. */
     this.drawnIn = 0;
     this.next = 0;
-    this.drawIfSeen = () => this.host.hidden || this.draw();
+    this.drawIfSeen = () => {
+      // The browser drops a click if its target is replaced while the button is down.
+      if (host.querySelector("#experiment-chart:active")) this.drawSoon();
+      else if (!host.hidden) this.draw();
+    };
     // Nobody waits for runs that nobody sees.
     document.addEventListener("visibilitychange", () => this.workIfSeen());
     new MutationObserver(() => this.workIfSeen()).observe(host, { attributeFilter: ["hidden"] });
@@ -77,7 +83,7 @@ export class ExperimentsPage {
     this.measure = measures.find(({ key }) => key === shown) ?? measures[0];
     if (shown !== null && this.measure.key !== shown)
       notice(`This page has no chart “${shown}”. It shows: ${this.measure.label}.`, { bad: true });
-    // Whoever comes back from a run finds the chart as it was.
+    // A reader who comes back from a run finds the chart as it was.
     const same = this.study?.experiment === experiment && sameSettings(this.study.settings, settings);
     if (same) this.draw();
     else this.begin(experiment, settings);
@@ -111,13 +117,11 @@ export class ExperimentsPage {
     if (!this.study) return;
     const { experiment, settings: before } = this.study;
     const read = readSetting(control, text);
-    const settings = { ...before, ...("value" in read && { [control.key]: read.value }) };
-    const wrong = "wrong" in read ? read.wrong : problemOf(control, settings);
-    if (wrong) {
-      this.wrong = { ...this.wrong, [control.key]: wrong };
+    if ("wrong" in read) {
+      this.wrong = { ...this.wrong, [control.key]: read.wrong };
       return this.draw();
     }
-    this.begin(experiment, fitted(experiment.controls, settings));
+    this.begin(experiment, fitted(experiment.controls, { ...before, [control.key]: read.value }));
     this.note();
   }
 
@@ -159,7 +163,8 @@ export class ExperimentsPage {
         <section aria-label="Chart">
           ${drawControls(experiment.controls, settings, this.wrong, (control, text) => this.change(control, text))}
           ${this.drawMeasures(experiment)}
-          <figure id="experiment-chart"></figure>
+          <figure id="experiment-chart" @click=${chooseAmongPoints}></figure>
+          <p class="note">Click in the chart to open that run. ${this.formulas(study)}</p>
           <div class="experiment-bar">
             <span id="experiment-progress"
               >${done ? `${order.length} runs` : `${results.count} of ${order.length} runs`}</span
@@ -196,15 +201,18 @@ export class ExperimentsPage {
     const host = /** @type {HTMLElement} */ (this.host.querySelector("#experiment-chart"));
     const width = host.clientWidth;
     if (!this.measure || width === 0) return;
-    const axis = study.experiment.x(study.settings);
-    const chart = this.measure.matrix
-      ? drawMatrix(axis, ...study.matrix(), width)
-      : drawLines(axis, this.measure, study.lines(this.measure), width, HEIGHTS[width > NARROW ? 0 : 1]);
+    const chart = chartOf(study, this.measure, width);
     chart.setAttribute("role", "group");
     chart.setAttribute("aria-label", `${this.nameOfChart(study)}. The same numbers are in the table below.`);
     host.replaceChildren(chart);
     if (!this.measure.matrix && width <= NARROW)
       host.append(legendOf(study.experiment.series(study.settings)));
+  }
+
+  /** What the dotted lines are; empty if the chart has none. @param {Study} study */
+  formulas({ experiment, settings }) {
+    const forms = experiment.forms?.(settings, this.measure?.key ?? "") ?? [];
+    return forms.length > 0 ? `Dotted: ${forms.map(({ label }) => label).join("; ")}.` : "";
   }
 
   /** @param {Study} study */
@@ -217,13 +225,8 @@ export class ExperimentsPage {
     const { experiment, settings } = study;
     if (!this.measure) return nothing;
     const { names, rows } = study.table(this.measure);
-    const set = experiment.controls.map(({ key, label, choices }) => {
-      const value = settings[key];
-      const words = choices?.find(([name]) => name === value)?.[1] ?? figure(Number(value));
-      return `${label.toLowerCase()} ${words}`;
-    });
     return drawTable(
-      `${withUnit(this.measure)}. Settings: ${set.join(", ")}. Each number opens its run.`,
+      `${withUnit(this.measure)}. ${settingsWords(study)} Each number opens its run.`,
       experiment.x(settings),
       names,
       rows,
@@ -236,8 +239,10 @@ export class ExperimentsPage {
   }
 
   saveSvg() {
-    const chart = /** @type {SVGSVGElement | null} */ (this.host.querySelector("#experiment-chart svg"));
-    if (chart) saveChart(this.fileName, chart);
+    const { study, measure } = this;
+    if (!study || !measure) return;
+    const caption = [study.experiment.question, settingsWords(study), this.formulas(study)];
+    saveChart(this.fileName, chartOf(study, measure, SAVED_WIDTH), caption.filter(Boolean));
   }
 
   saveCsv() {
@@ -245,6 +250,24 @@ export class ExperimentsPage {
     const { experiment, settings, results } = this.study;
     saveFile(`${this.fileName}.csv`, csvOfRuns(experiment, settings, results), "text/csv");
   }
+}
+
+/** @param {Study} study @param {Measure} measure @param {number} width */
+function chartOf(study, measure, width) {
+  const axis = study.experiment.x(study.settings);
+  return measure.matrix
+    ? drawMatrix(axis, ...study.matrix(), width)
+    : drawLines(axis, measure, study.lines(measure), width, HEIGHTS[width > NARROW ? 0 : 1]);
+}
+
+/** @param {Study} study */
+function settingsWords({ experiment, settings }) {
+  const parts = experiment.controls.map((control) => {
+    const value = settings[control.key];
+    const chosen = control.choices?.find(([name]) => name === value);
+    return chosen ? `${control.label}: ${chosen[1]}` : placeWords(control, Number(value));
+  });
+  return `${parts.join(". ")}.`;
 }
 
 function drawList() {

@@ -1,5 +1,6 @@
 // What is tried with a wrong clock, and how to tell from the report whether the result is wrong.
 
+import { accesses, succeeded, valuesOf } from "../reading.js";
 import { request } from "../script.js";
 
 /** @typedef {import("../../types.js").Scenario} Scenario */
@@ -21,7 +22,7 @@ export const TRIALS = 10;
  */
 export function reads(how, { drift, offset, allowed }) {
   const asked = Array.from({ length: 20 }, (_, k) => request(640 + 10 * k, k + 1, { get: "x" }, 0));
-  // Whoever has not heard of the new leader sends its client to the old one, where it waits.
+  // A node that has not heard of the new leader sends its client to the old one, where it waits.
   const written = [1, 2, 3, 4].map((node) => request(670 + node, 100 + node, { put: ["x", 2] }, node));
   return {
     nodes: 5,
@@ -44,14 +45,14 @@ export function reads(how, { drift, offset, allowed }) {
 
 /** The share of reads that miss a write which was done before them. @param {Report} report */
 export function staleReads({ history }) {
-  /** @type {any[]} */
-  const done = history.filter(({ return_ms, error }) => return_ms != null && !error);
-  const written = done.filter(({ op }) => op.put);
-  const read = done.filter(({ op }) => op.get);
-  const stale = read.filter(({ call_ms, result }) =>
-    written.some(({ op, return_ms }) => return_ms < call_ms && op.put[1] > (result ?? 0)),
+  const done = accesses(history).filter((access) => succeeded(access));
+  const reads = done.filter(({ op }) => op.get);
+  const stale = reads.filter((read) =>
+    done.some(
+      (write) => write.op.put && succeeded(write, read.call_ms) && write.op.put[1] > (valuesOf(read)[0] ?? 0),
+    ),
   );
-  return stale.length / Math.max(1, read.length);
+  return stale.length / Math.max(1, reads.length);
 }
 
 const LEASE_MS = 1000;
@@ -113,6 +114,5 @@ export function writes(resolver, { drift, offset }, trial) {
 
 /** Whether the last write is gone when somebody reads. @param {Report} report */
 export function lostWrite({ history }) {
-  const read = /** @type {any} */ (history.find(({ op }) => /** @type {any} */ (op).get));
-  return Number(!read?.result?.found.values.includes(2));
+  return Number(!accesses(history).some((read) => valuesOf(read).includes(2)));
 }

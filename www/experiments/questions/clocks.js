@@ -78,16 +78,14 @@ export const clocks = {
   },
   figures: (run, _, series) => ({ wrong: 100 * KINDS[series].wrong(run.report()) }),
   findings: [
-    ({ value }) =>
-      `With a drift of 50 %, ${figure(value("lease", 50, "wrong"))} % of the reads by lease return an old value: a leader with a slow clock trusts its lease after the others have elected a new one.`,
     ({ value, xs }) => {
       const first = xs("lease").find((x) => value("lease", x, "wrong") > 0);
       return first === undefined
         ? "With these settings no read by lease is wrong at any drift up to 50 %."
-        : `The first old value is read at a drift of ${first} %. Real clocks drift by less than 0.1 %. But a machine can pause for seconds, and then its lease is just as wrong.`;
+        : `Lease reads go stale from a drift of ${first} % on, because a leader with a slow clock still trusts its lease after a new election.`;
     },
     ({ value }) =>
-      `A lock that ends by a clock lets ${figure(value("lock", 50, "wrong"))} % of the late writes through. Fencing tokens let ${figure(value("fenced", 50, "wrong"))} % through.`,
+      `At a drift of 50 %, a lock that expires lets ${figure(value("lock", 50, "wrong"))} % of the late writes through, and fencing tokens let ${figure(value("fenced", 50, "wrong"))} % through.`,
     ({ value }, { offset }) => {
       const [still, drifting] = [0, 10].map((drift) => value("lww", drift, "wrong"));
       const when =
@@ -100,7 +98,7 @@ export const clocks = {
     },
   ],
   practice: [
-    "Give leases a margin for clock drift, and measure them with a clock that never jumps.",
+    "Real clocks drift by less than 0.1 %, but a paused machine has the same effect. Give leases a margin, and use a monotonic clock.",
     "Let the resource check fencing tokens. A lock that ends by a clock cannot protect it alone.",
     "Decide what is newer by terms, log positions or version vectors. Keep timestamps for people.",
   ],

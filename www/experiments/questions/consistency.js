@@ -3,7 +3,7 @@
 import { latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { figure } from "../words.js";
-import { judgeReads } from "./fresh.js";
+import { staleAndLost } from "./fresh.js";
 
 /** Clients take turns; one that still waits for its last answer lets its turn pass. */
 const [CLIENTS, TURNS, TURN_MS] = [6, 80, 25];
@@ -14,6 +14,12 @@ const [PARTS_MS, SETTLES_MS] = [BEGIN_MS + 300, 1200];
 /** How Raft answers reads, with the names of the lines. */
 const READS = { log: "Raft, reads by log", read_index: "Raft, ReadIndex", lease: "Raft, leases" };
 const STORE = "store";
+const SIZES = [1, 2, 3, 4, 5, 6, 7];
+
+/** R and W of a setting such as "2-1". @param {string | number} quorums */
+const sizesOf = (quorums) => String(quorums).split("-").map(Number);
+/** @param {string | number} quorums */
+const quorumWords = (quorums) => `R=${sizesOf(quorums).join(" W=")}`;
 
 /** @type {import("../experiment.js").Experiment} */
 export const consistency = {
@@ -21,7 +27,7 @@ export const consistency = {
   title: "The price of consistency",
   question: "When is strong consistency worth its cost?",
   about:
-    "Six clients read and write two keys. Raft guarantees that every read sees the last write. The key-value store asks R nodes for a read and W for a write, and guarantees less.",
+    "Six clients read and write two keys. Raft guarantees that every read sees the last write. The key-value store asks R nodes for a read and W for a write, and the last writer wins. Clients can reach all nodes, also during a partition.",
   controls: [
     {
       key: "vary",
@@ -32,9 +38,14 @@ export const consistency = {
         ["latency", "link latency"],
       ],
     },
-    { key: "nodes", label: "Nodes (N)", initial: 3, least: 3, most: 7 },
-    { key: "r", label: "Store: R", initial: 1, least: 1, most: 7, ...atMostNodes("R") },
-    { key: "w", label: "Store: W", initial: 1, least: 1, most: 7, ...atMostNodes("W") },
+    { key: "nodes", label: "Nodes (N)", initial: 3, least: 3, most: SIZES.length },
+    {
+      key: "quorums",
+      label: "Quorums of the store",
+      initial: "1-1",
+      choices: SIZES.flatMap((r) => SIZES.map((w) => `${r}-${w}`)).map((key) => [key, quorumWords(key)]),
+      fits: (quorums, { nodes }) => Math.max(...sizesOf(quorums)) <= Number(nodes),
+    },
   ],
   x: ({ vary }) =>
     vary === "latency"
@@ -42,36 +53,39 @@ export const consistency = {
       : { label: "Length of the partition", unit: "ms" },
   measures: [
     { key: "stale", label: "Stale reads", unit: "%", of: "mean" },
-    { key: "unanswered", label: "Unanswered", unit: "%", of: "mean" },
+    { key: "lost", label: "Lost updates", unit: "%", of: "mean" },
+    { key: "served", label: "Availability", unit: "%", of: "mean" },
     { key: "median", label: "Median latency", unit: "ms" },
     { key: "slow", label: "99th percentile", unit: "ms" },
-    { key: "conflicts", label: "Reads with conflicts", unit: "%", of: "mean" },
   ],
   seeds: 5,
-  series: ({ r, w }) => [
+  series: ({ quorums }) => [
     ...Object.entries(READS).map(([key, name]) => ({ key, name, protocol: "raft" })),
-    { key: STORE, name: `Store, R=${r} W=${w}`, protocol: "kv" },
+    { key: STORE, name: `Store, ${quorumWords(quorums)}`, protocol: "kv" },
   ],
   xs: ({ vary }) =>
     vary === "latency" ? [1, 2, 5, 10, 20, 50, 100] : [0, 200, 400, 600, 800, 1000, 1500, 2000],
-  scenario({ vary, nodes, r, w }, series, x, seed) {
+  scenario({ vary, nodes, quorums }, series, x, seed) {
+    const [r, w] = sizesOf(quorums);
     const [ms, partition] = vary === "latency" ? [x, 0] : [10, x];
-    // Nobody is given up whose answer is only on its way.
+    // Turns and timeouts grow with the latency, so that a slow response does not count as a missing one.
+    const turn_ms = Math.max(TURN_MS, 1.5 * ms);
     const timeout = Math.max(150, 15 * ms);
     const ids = Array.from({ length: Number(nodes) }, (_, id) => id);
-    const few = Math.floor((ids.length - 1) / 2);
-    const stored = { n: ids.length, r: Number(r), w: Number(w), sloppy: false, patience_ms: timeout };
+    // The largest minority with the leader in it. After a timeout a client tries the next node, which is on the other side.
+    const few = ids.filter((id) => id % 2 === 0 && id < ids.length - 2);
+    const stored = { n: ids.length, r, w, resolver: "lww", sloppy: false, patience_ms: timeout };
     const raft = {
       reads: series,
       election_timeout_ms: [timeout, 2 * timeout],
       heartbeat_ms: timeout / 3,
     };
     const script = Array.from({ length: TURNS }, (_, turn) =>
-      request(BEGIN_MS + turn * TURN_MS, turn % CLIENTS, opOf(turn)),
+      request(BEGIN_MS + turn * turn_ms, turn % CLIENTS, opOf(turn)),
     );
     if (partition > 0)
       script.push(
-        { at_ms: PARTS_MS, do: "partition", groups: [ids.slice(0, few), ids.slice(few)] },
+        { at_ms: PARTS_MS, do: "partition", groups: [few, ids.filter((id) => !few.includes(id))] },
         { at_ms: PARTS_MS + partition, do: "heal" },
       );
     if (series !== STORE) script.push(FIRST_LEADER);
@@ -83,15 +97,15 @@ export const consistency = {
       network: { latency_ms: [ms / 2, 1.5 * ms] },
       clients: { timeout_ms: 2 * timeout },
       script,
-      until_ms: BEGIN_MS + TURNS * TURN_MS + SETTLES_MS,
+      until_ms: BEGIN_MS + TURNS * turn_ms + SETTLES_MS,
     };
   },
   figures(run) {
     const { history } = run.report();
     const took = latencies(history);
     return {
-      ...judgeReads(history),
-      unanswered: 100 * (1 - took.length / TURNS),
+      ...staleAndLost(history),
+      served: (100 * took.length) / TURNS,
       median: percentile(took, 0.5),
       slow: percentile(took, 0.99),
     };
@@ -101,7 +115,7 @@ export const consistency = {
       const last = /** @type {number} */ (xs(STORE).at(-1));
       const at = vary === "latency" ? `a link latency of ${last} ms` : `a partition of ${figure(last)} ms`;
       const [store, raft] = [STORE, "read_index"].map((key) => figure(value(key, last, "stale")));
-      return `With ${at}, ${store} % of the store's reads miss a newer write, and ${raft} % of Raft's.`;
+      return `With ${at}, ${store} % of the store's reads are stale, and ${raft} % of Raft's.`;
     },
     ({ value, xs }, { vary }) => {
       const places = xs(STORE);
@@ -110,41 +124,32 @@ export const consistency = {
         figure(value(key, x, "median")),
       );
       const when = vary === "latency" ? `With links of ${x} ms` : "Without faults";
-      return `${when}, strong consistency costs time: the median response takes ${index} ms with ReadIndex and ${store} ms with the store. With leases it takes ${lease} ms, because the leader reads its own copy.`;
+      return `${when}, the median response takes ${store} ms with the store, ${index} ms with ReadIndex and ${lease} ms with leases.`;
     },
     ({ value, xs }, { vary }) => {
       const last = /** @type {number} */ (xs(STORE).at(-1));
-      const [store, raft] = [STORE, "read_index"].map((key) => figure(value(key, last, "unanswered")));
+      const [store, raft] = [STORE, "read_index"].map((key) => figure(value(key, last, "served")));
       const when =
         vary === "latency" ? `With links of ${last} ms` : `In a run with a partition of ${figure(last)} ms`;
-      return `${when}, ${raft} % of the requests to Raft and ${store} % of those to the store get no response.`;
+      const why = vary === "latency" ? "" : ": a waiting client sends no other request";
+      return `${when}, Raft serves ${raft} % of the planned requests and the store ${store} %${why}.`;
     },
-    (_, { nodes, r, w }) =>
-      Number(r) + Number(w) > Number(nodes)
-        ? `R + W is more than N here, so every read finds the last write, and the store has to wait, as Raft does.`
-        : `R + W is not more than N here, so a read can miss the last write. Raise R or W to ${Number(nodes)} and compare.`,
+    ({ value, range }, { nodes, quorums }) => {
+      const [r, w] = sizesOf(quorums);
+      const lost = figure(value(STORE, range(STORE, "lost")[1], "lost"));
+      const relation = r + w > Number(nodes) ? "more than" : "at most";
+      return `R + W is ${relation} N here, and ${lost} % of the store's writes overwrite an update that their client's read has missed.`;
+    },
   ],
   practice: [
     "Use strong consistency where an old value does damage that you cannot undo: money, locks, unique names, permissions.",
     "Use a store that always answers fast where an old value only looks odd for a moment: feeds, counters, carts, caches.",
-    "Use both in one system, and decide for each kind of data.",
+    "With R + W above N, the store's reads find the last write, but the store must wait for other nodes too.",
   ],
 };
 
-/**
- * No more nodes can answer than there are.
- * @param {string} name
- * @returns {Pick<import("../experiment.js").Control, "fits" | "problem">}
- */
-function atMostNodes(name) {
-  return {
-    fits: (value, { nodes }) => Number(value) <= Number(nodes),
-    problem: ({ nodes }) => `${name} can be at most N, which is ${nodes} here.`,
-  };
-}
-
-/** Every third is a write, and no two write the same value. @param {number} turn */
+/** Every fifth turn writes the key that its client has read before. No two write the same value. @param {number} turn */
 function opOf(turn) {
   const key = turn % 2 ? "x" : "y";
-  return turn % 3 === 0 ? { put: [key, turn + 1] } : { get: key };
+  return turn % 5 === 0 ? { put: [key, turn + 1] } : { get: key };
 }

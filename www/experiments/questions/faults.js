@@ -3,13 +3,13 @@
 import { TITLES } from "../../lib/titles.js";
 import { decisionCosts } from "../reading.js";
 import { FIRST_LEADER } from "../script.js";
-import { figure, times } from "../words.js";
+import { figure } from "../words.js";
 
 /** Moments of each run, in milliseconds. The network parts twice, so that two majorities decide which share few nodes. */
 const FIRST_PARTS_MS = 500;
 const SECOND_PARTS_MS = 1000;
 const HEALS_MS = 1500;
-/** Who is answered after this is served in spite of the faults. */
+/** A response after this shows that the cluster makes progress. */
 const LATE_MS = 2000;
 const END_MS = 2600;
 
@@ -24,7 +24,7 @@ export const faults = {
   title: "Safety and progress",
   question: "Crash or Byzantine faults: which do you have to survive?",
   about:
-    "Three clients read and write. The network splits twice and heals, and some nodes are faulty. Each cell says whether all responses were right, and whether clients still got responses in the end.",
+    "Three clients read and write. The network splits twice and heals, and some nodes are faulty. Each cell says whether all responses were right, and whether clients still got responses in the end. A Paxos or Raft node contradicts itself by forgetting its disk.",
   controls: [
     {
       key: "fault",
@@ -65,13 +65,15 @@ export const faults = {
       protocol,
       nodes,
       seed,
+      // PBFT doubles this timeout for each view that fails. The run must be long enough to pass all faulty primaries.
+      options: protocol === "pbft" ? { view_timeout_ms: 100 } : {},
       clients: { count: 3, think_ms: [20, 40], timeout_ms: 200, attempts: 1000 },
       script: [
         ...(protocol === "pbft" ? [] : [FIRST_LEADER]),
         { at_ms: FIRST_PARTS_MS, do: "partition", groups: [ids.slice(0, quorum), ids.slice(quorum)] },
         { at_ms: SECOND_PARTS_MS, do: "partition", groups: [ids.slice(0, f), ids.slice(f)] },
         { at_ms: HEALS_MS, do: "heal" },
-        ...faulty.flatMap((node) => misdeeds(protocol, String(fault), node, ids)),
+        ...faulty.flatMap((node) => faultScript(protocol, String(fault), node, ids)),
       ],
       until_ms: END_MS,
     };
@@ -98,34 +100,24 @@ export const faults = {
             if (first < 0) return `${size} serves its clients with up to ${ends.length - 1} faulty ones.`;
             const faulty = `${first} faulty ${first === 1 ? "node" : "nodes"}`;
             if (ends[first] !== "bad")
-              return `${size} stops with ${faulty}. Its earlier responses stay right.`;
+              return `${size} stops with ${faulty}, but its earlier responses stay right.`;
             const exception = ends.slice(first).includes("good")
-              ? " With more, a run can still go well by chance."
+              ? ", though a run with more can go well by chance"
               : "";
-            return `${size} gives wrong answers with ${faulty}.${exception}`;
+            return `${size} gives wrong answers with ${faulty}${exception}.`;
           }
         ),
     ),
-    (_, { fault }) =>
-      ({
-        crash: "Crashes alone are no reason for PBFT. Choose another fault to see the difference.",
-        omission: "Nodes send lost messages again, so the clusters are slower but do not stop.",
-        equivocation:
-          "PBFT's replicas compare what each node has told the others, so they notice conflicting messages.",
-        forgery: "PBFT's replicas sign their messages, so nobody can speak for others.",
-      })[String(fault)] ?? "",
     ({ value }) => {
-      const [raft, pbft] = [value("raft", 0, "messages"), value("pbft", 0, "messages")];
-      return `Without faults, a response costs PBFT ${figure(pbft)} messages. That is ${times(pbft, raft)} as many as the ${figure(raft)} of Raft.`;
-    },
-    ({ value }) => {
-      const [raft, pbft] = [value("raft", 0, "bytes"), value("pbft", 0, "bytes")];
-      return `These messages have ${figure(pbft)} bytes with PBFT and ${figure(raft)} with Raft. PBFT's replicas also check ${figure(value("pbft", 0, "proofs"))} signatures. Raft has none.`;
+      const [raft, pbft] = ["raft", "pbft"].map((key) =>
+        ["messages", "bytes", "proofs"].map((cost) => figure(value(key, 0, cost))),
+      );
+      return `Without faulty nodes, a response costs PBFT ${pbft[0]} messages, ${pbft[1]} bytes and ${pbft[2]} signatures, and Raft ${raft[0]} messages and ${raft[1]} bytes.`;
     },
   ],
   practice: [
     "If one organisation runs all machines, use Raft or Paxos, and let checksums and authenticated links catch damaged data.",
-    "If members do not trust each other, only a Byzantine protocol keeps answers right. It needs 3f + 1 nodes for f liars.",
+    "If members do not trust each other, only a Byzantine protocol keeps answers right. Its replicas sign and compare their messages, and it needs 3f + 1 of them for f liars.",
     "Never restart a node under its old name after it has lost its disk. It could contradict what it said before.",
   ],
 };
@@ -141,7 +133,7 @@ const sizeOf = (protocol, f) => (protocol === "pbft" ? 3 * f + 1 : 2 * f + 1);
  * @param {number[]} ids
  * @returns {import("../../types.js").ScriptEntry[]}
  */
-function misdeeds(protocol, fault, node, ids) {
+function faultScript(protocol, fault, node, ids) {
   if (fault === "crash") return [{ at_ms: SECOND_PARTS_MS - 50, do: "crash", node }];
   if (fault === "omission")
     return ids

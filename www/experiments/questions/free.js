@@ -1,12 +1,13 @@
 // A chart of one's own: pick a protocol, what to vary and what to measure.
 
 import { decisionCosts, latencies, percentile } from "../reading.js";
-import { Unmeasured } from "../results.js";
-import { figure } from "../words.js";
+import { figure, placeWords } from "../words.js";
 
 /** @typedef {import("../../types.js").Scenario} Scenario */
 
-const [CLIENTS, END_MS] = [4, 3000];
+const [CLIENTS, END_MS] = [3, 2000];
+/** PBFT signs its messages, so more nodes or clients take too long for a live chart. @type {Record<string, number[]>} */
+const PBFT_XS = { nodes: [4, 7, 10, 13], clients: [1, 2, 4, 8] };
 
 /** @type {Record<string, string>} */
 const PROTOCOLS = {
@@ -69,27 +70,13 @@ const VARIED = {
   w: { label: "W: nodes that store a write", xs: [1, 2, 3], set: option("w"), of: ["kv"] },
 };
 
-/**
- * Whether a run at that place has answered anybody. Some settings do not go together.
- * @param {import("../experiment.js").Told["value"]} value
- * @param {string} protocol
- * @param {number} x
- */
-function isKnown(value, protocol, x) {
-  try {
-    return Number.isFinite(value(protocol, x, "latency"));
-  } catch {
-    return false;
-  }
-}
-
 /** @type {import("../experiment.js").Experiment} */
 export const free = {
   id: "free",
   title: "Your own chart",
   question: "What do you want to know?",
   about:
-    "Pick a protocol and what to vary, and choose below what the chart shows. Clients read and write for three seconds in each run.",
+    "Pick a protocol and what to vary, and choose below what the chart shows. Clients read and write for two seconds in each run.",
   controls: [
     { key: "protocol", label: "Protocol", initial: "raft", choices: Object.entries(PROTOCOLS) },
     {
@@ -121,15 +108,16 @@ export const free = {
   series: ({ protocol }) => [
     { key: String(protocol), name: PROTOCOLS[protocol], protocol: String(protocol) },
   ],
-  xs: ({ vary }) => VARIED[vary].xs,
+  xs: ({ vary }, protocol) => (protocol === "pbft" && PBFT_XS[vary]) || VARIED[vary].xs,
   scenario({ vary, fault }, protocol, x, seed) {
     const varied = VARIED[vary].set(x);
     return {
       protocol,
       seed,
+      nodes: protocol === "pbft" ? 4 : 5,
       ...varied,
       clients: { count: CLIENTS, ...varied.clients },
-      script: fault === "crash" ? [{ at_ms: END_MS / 2, do: "crash", node: 0 }] : [],
+      script: fault === "crash" ? [{ at_ms: END_MS / 4, do: "crash", node: 0 }] : [],
       until_ms: END_MS,
     };
   },
@@ -144,18 +132,15 @@ export const free = {
     };
   },
   findings: [
-    ({ value, xs }, { protocol, vary }) => {
-      const { label, unit = "" } = VARIED[vary];
-      const places = xs(String(protocol)).filter((x) => isKnown(value, String(protocol), x));
-      if (places.length < 2) throw new Unmeasured(`${protocol} by ${vary}`);
-      const [first, last] = [places[0], places[places.length - 1]].map((x) => ({
-        x: `${figure(x)} ${unit}`.trim(),
-        latency: figure(value(String(protocol), x, "latency")),
-        messages: figure(value(String(protocol), x, "messages")),
-      }));
-      return `${label} ${first.x}: the median response takes ${first.latency} ms, and a response costs ${first.messages} messages. ${label} ${last.x}: ${last.latency} ms and ${last.messages} messages.`;
-    },
-  ],
+    ["latency", "The median latency", " ms"],
+    ["answers", "The number of responses per second", ""],
+    ["messages", "The number of messages per response", ""],
+  ].map(([key, subject, unit]) => ({ value, range }, { protocol, vary }) => {
+    const [first, last] = range(String(protocol), key).map(
+      (x) => `${figure(value(String(protocol), x, key))}${unit} (${placeWords(VARIED[vary], x)})`,
+    );
+    return `${subject} goes from ${first} to ${last}.`;
+  }),
   practice: [
     "Change one thing at a time, and look at the slow answers as well as at the median.",
     "A cross at the lower edge marks a run that could not be played. The table says why.",

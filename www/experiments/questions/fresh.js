@@ -1,40 +1,40 @@
-// Whether reads are fresh, for histories in which no value is written twice.
+// Stale reads and lost updates, for histories in which no value is written twice.
 
-/** @typedef {import("../../types.js").Report["history"]} History */
+import { accesses, succeeded, valuesOf } from "../reading.js";
 
-/** The shares of reads, in percent, that miss a newer write or find values that conflict. @param {History} history */
-export function judgeReads(history) {
-  /** @type {any[]} */
-  const done = history.filter(({ return_ms, error }) => return_ms != null && !error);
-  const writes = history.filter(({ op }) => /** @type {any} */ (op).put);
-  const reads = done.filter(({ op }) => op.get);
-  const share = (/** @type {any[]} */ some) => (100 * some.length) / Math.max(1, reads.length);
+/** @typedef {import("../reading.js").Access} Access */
+
+/**
+ * In percent: the reads that miss a newer write, and the writes that follow such a read of their client. Each of these writes
+ * replaces a confirmed update that its client has not seen.
+ * @param {import("../reading.js").History} history
+ */
+export function staleAndLost(history) {
+  const all = accesses(history);
+  const reads = all.filter((read) => read.op.get && succeeded(read));
+  const writes = all.filter((write) => write.op.put && succeeded(write));
+  const stale = reads.filter((read) => isStale(read, all));
+  const lost = writes.filter(({ client, op, call_ms }) => {
+    const read = reads.findLast(
+      (read) => read.client === client && read.op.get === op.put?.[0] && read.call_ms < call_ms,
+    );
+    return read && stale.includes(read);
+  });
   return {
-    stale: share(reads.filter((read) => isStale(read, writes))),
-    conflicts: share(reads.filter(({ result }) => valuesOf(result).length > 1)),
+    stale: (100 * stale.length) / Math.max(1, reads.length),
+    lost: (100 * lost.length) / Math.max(1, writes.length),
   };
 }
 
 /**
- * Whether a write was done before the read began, and began after all that the read found had been written.
- * @param {any} read
- * @param {any[]} writes
+ * Whether a write ended before the read began, and began after the end of all writes that the read found.
+ * @param {Access} read
+ * @param {Access[]} all
  */
-function isStale({ op, call_ms, result }, writes) {
-  const values = valuesOf(result);
-  const own = writes.filter((write) => write.op.put[0] === op.get);
-  const found = own.filter((write) => values.includes(write.op.put[1]));
-  const isNewer = (/** @type {any} */ write) =>
-    found.every(({ return_ms }) => return_ms != null && return_ms < write.call_ms);
-  return own.some(
-    (write) =>
-      write.return_ms != null &&
-      !write.error &&
-      write.return_ms < call_ms &&
-      !found.includes(write) &&
-      isNewer(write),
+function isStale(read, all) {
+  const writes = all.filter(({ op }) => op.put?.[0] === read.op.get);
+  const found = writes.filter(({ op }) => op.put && valuesOf(read).includes(op.put[1]));
+  return writes.some(
+    (write) => succeeded(write, read.call_ms) && found.every((older) => succeeded(older, write.call_ms)),
   );
 }
-
-/** What a read found: one value of Raft, any number of the store. @param {any} result @returns {unknown[]} */
-const valuesOf = (result) => result?.found?.values ?? (result == null ? [] : [result]);

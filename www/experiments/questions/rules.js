@@ -13,7 +13,7 @@ const SETTLES_MS = 1500;
 /**
  * A limit that holds for all replicas together: how often a request may be granted, what comes before, and the requests. With
  * Raft, each grant takes one numbered share (the name, a note of 20, a seat) by compare-and-swap.
- * @type {Record<string, { label: string, grants: number, before: any[], op: (client: number) => any, share: string, many: string }>}
+ * @type {Record<string, { label: string, grants: number, before: Record<string, unknown>[], op: (client: number) => Record<string, unknown>, share: string, many: string }>}
  */
 const RULES = {
   name: {
@@ -70,8 +70,9 @@ export const rules = {
   x: () => ({ label: "Requests" }),
   measures: [
     { key: "granted", label: "Requests granted" },
+    { key: "excess", label: "Grants that break the limit" },
     { key: "latency", label: "Median latency", unit: "ms" },
-    { key: "unanswered", label: "Unanswered", unit: "%" },
+    { key: "slowest", label: "Slowest response", unit: "ms" },
   ],
   seeds: 3,
   series: () => [
@@ -98,43 +99,39 @@ export const rules = {
       );
     return { protocol, nodes: IDS.length, seed, script, until_ms: last + SETTLES_MS };
   },
-  figures(run) {
+  figures(run, { rule }) {
     /** @type {import("../../types.js").Report} */
     const { history } = run.report();
     const asked = history.filter(({ client }) => client > 0);
     // A compare-and-swap says whether it was done.
-    const granted = asked.filter(({ result }) => ["done", true].includes(/** @type {any} */ (result)));
+    const granted = asked.filter(({ result }) => ["done", "true"].includes(String(result)));
     const took = latencies(asked);
-    const inTime = took.filter((ms) => ms < 500).length;
     return {
       granted: granted.length,
+      excess: Math.max(0, granted.length - RULES[rule].grants),
       latency: percentile(took, 0.5),
-      unanswered: 100 * (1 - inTime / asked.length),
+      slowest: percentile(took, 1),
     };
   },
   forms: (settings, measure) => {
     const { grants } = RULES[settings.rule];
     return measure === "granted"
-      ? [{ series: "raft", label: "the limit", at: (asked) => Math.min(asked, grants) }]
+      ? [{ series: "raft", label: "what the limit allows", at: (asked) => Math.min(asked, grants) }]
       : [];
   },
   findings: [
     ({ value }, { rule }) => {
       const [crdt, raft] = ["crdt", "raft"].map((key) => figure(value(key, 40, "granted")));
-      return `After 40 requests to CRDT replicas, ${crdt} ${RULES[rule].many}. With Raft, the number is ${raft}.`;
+      return `After 40 requests to CRDT replicas, ${crdt} ${RULES[rule].many}, against ${raft} with Raft.`;
     },
-    ({ value }, { rule }) => {
-      const extra = value("crdt", 20, "granted") - RULES[rule].grants;
+    ({ value }) => {
+      const extra = value("crdt", 20, "excess");
       return extra > 0
-        ? `Of 20 requests, the CRDT grants ${figure(extra)} too many. Each replica respects the limit in its own copy, but it does not know what the others grant at the same time. Merging adds everything up.`
-        : "Of 20 requests, the CRDT grants no more than the limit allows. Each replica learned of the earlier grants in time.";
+        ? `Of 20 requests, the CRDT grants ${figure(extra)} too many, because each replica checks its own copy and does not know what the others grant.`
+        : "Of 20 requests, the CRDT grants no more than the limit allows, because each replica learned of the earlier grants in time.";
     },
     ({ value }) =>
       `One order has its price: the median response takes ${figure(value("raft", 10, "latency"))} ms with Raft and ${figure(value("crdt", 10, "latency"))} ms with the CRDT, whose replicas ask nobody.`,
-    (_, { pause }) =>
-      Number(pause) === 0
-        ? "Leave time between the requests, and the CRDT exceeds the limit less often. Only changes at the same time are a problem."
-        : "The longer the time between requests, the more each replica knows about the earlier ones.",
   ],
   practice: [
     "Use a CRDT if each change is fine whatever others do at the same time: counts, shopping carts, texts.",

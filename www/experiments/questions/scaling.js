@@ -7,6 +7,8 @@ import { figure, times } from "../words.js";
 /** Requests in each run, one after the other. The leader fails before the one in the middle. */
 const REQUESTS = 10;
 const MIDDLE = REQUESTS / 2;
+/** The average time between a client and a node, there and back. */
+const CLIENT_MS = 8;
 const NODES = [3, 5, 7, 11, 15, 21, 31, 45, 65, 101];
 const REPLICAS = [4, 7, 10, 13, 16, 22, 31];
 
@@ -15,7 +17,7 @@ export const scaling = {
   id: "scaling",
   title: "Scaling",
   question: "How does consensus scale?",
-  about: `A client sends ${REQUESTS} writes, one after the other, to clusters of different sizes. Dotted lines are the textbook formulas.`,
+  about: `A client sends ${REQUESTS} writes, one after the other, to clusters of different sizes. Let the leader crash or limit the bandwidth to see what that costs.`,
   controls: [
     {
       key: "failure",
@@ -44,7 +46,12 @@ export const scaling = {
     { key: "messages", label: "Messages per decision", log: true },
     { key: "bytes", label: "Bytes per decision", log: true },
     { key: "latency", label: "Median latency", unit: "ms" },
-    { key: "slowest", label: "Slowest answer", unit: "ms" },
+    {
+      key: "slowest",
+      label: "Slowest response",
+      unit: "ms",
+      missing: "A write still had no response when the run ended.",
+    },
   ],
   seeds: 3,
   series: () => [
@@ -56,12 +63,12 @@ export const scaling = {
   scenario({ failure, latency, bandwidth }, protocol, nodes, seed) {
     const ms = Number(latency);
     const crashes = failure === "crash";
-    // Long enough that no leader is given up whose heartbeat is only on its way.
+    // Long enough that a slow heartbeat starts no election.
     const timeout = Math.max(150, 15 * ms);
     const begin = beginOf(ms);
-    const apart = 12 * ms + 40;
+    const apart = 12 * ms + 40 + (bandwidth === "any" ? 0 : 150 / Number(bandwidth));
     const at = (/** @type {number} */ k) => begin + k * apart + (crashes && k > MIDDLE ? 12 * timeout : 0);
-    // Later the client asks whoever answered last.
+    // Later the client asks the node that answered last.
     const writes = Array.from({ length: REQUESTS }, (_, k) =>
       request(at(k), 0, { put: ["x", k + 1] }, k === 0 ? 0 : undefined),
     );
@@ -86,23 +93,32 @@ export const scaling = {
       until_ms: at(REQUESTS),
     };
   },
-  figures(run, { network }) {
+  figures(run, { latency }) {
     const { history } = run.report();
     const took = latencies(history);
-    const latency = network?.latency_ms?.[1] ?? 0;
     return {
-      ...decisionCosts(run, history, beginOf(latency / 1.5)),
+      ...decisionCosts(run, history, beginOf(Number(latency))),
       latency: percentile(took, 0.5),
-      slowest: percentile(took, 1),
+      slowest: took.length === REQUESTS ? percentile(took, 1) : null,
     };
   },
-  forms: (_, measure) =>
-    measure === "messages"
-      ? [
-          { series: "raft", label: "2(n − 1)", at: (n) => 2 * (n - 1) },
-          { series: "pbft", label: "2n(n − 1)", at: (n) => 2 * n * (n - 1) },
-        ]
-      : [],
+  forms({ latency }, measure) {
+    const delays = (/** @type {number} */ count) => () => count * Number(latency) + CLIENT_MS;
+    if (measure === "latency")
+      return [
+        {
+          series: "raft",
+          label: `2 link delays + ${CLIENT_MS} ms to the client and back for Raft and Multi-Paxos`,
+          at: delays(2),
+        },
+        { series: "pbft", label: `3 link delays + ${CLIENT_MS} ms for PBFT`, at: delays(3) },
+      ];
+    if (measure !== "messages") return [];
+    return [
+      { series: "raft", label: "2(n − 1) for Raft and Multi-Paxos", at: (n) => 2 * (n - 1) },
+      { series: "pbft", label: "2n(n − 1) for PBFT", at: (n) => 2 * n * (n - 1) },
+    ];
+  },
   findings: [
     ({ value }) => {
       const [small, large] = [value("raft", 11, "messages"), value("raft", 101, "messages")];
@@ -114,17 +130,19 @@ export const scaling = {
     },
     ({ value, xs }, { bandwidth }) => {
       const [small, large] = [value("raft", 3, "latency"), value("raft", 101, "latency")];
-      const grown = `The median answer of Raft takes ${figure(small)} ms with 3 nodes and ${figure(large)} ms with 101`;
+      const grown = `The median response of Raft takes ${figure(small)} ms with 3 nodes and ${figure(large)} ms with 101`;
       const full = xs("raft").find((nodes) => value("raft", nodes, "latency") > 1.5 * small);
-      if (full === undefined)
-        return `${grown}: the leader asks all followers at once and waits for half of them. Limit the bandwidth to see where this ends.`;
-      return `${grown}. With ${bandwidth} Mbit/s, the leader's own link is the bottleneck from ${full} nodes on, because it sends every entry to every follower.`;
+      if (full === undefined || bandwidth === "any")
+        return `${grown}: the leader asks all followers at once and waits for half of them.`;
+      return `${grown}: at ${bandwidth} Mbit/s, the leader's own link is the bottleneck from ${full} nodes on.`;
     },
-    ({ value }, { failure }) => {
-      const [raft, pbft] = [value("raft", 31, "slowest"), value("pbft", 31, "slowest")];
-      return failure === "crash"
-        ? `When the leader of 31 nodes crashes, the next answer takes ${figure(raft)} ms in Raft and ${figure(pbft)} ms in PBFT. Most of that time passes until the other nodes notice.`
-        : `The slowest answer of 31 nodes takes ${figure(raft)} ms in Raft and ${figure(pbft)} ms in PBFT. Let the leader crash to see what a failure costs.`;
+    ({ value, range }, { failure }) => {
+      const [raft, pbft] = ["raft", "pbft"].map((series) => {
+        const [, nodes] = range(series, "slowest");
+        return `${figure(value(series, nodes, "slowest"))} ms with ${nodes}`;
+      });
+      const when = failure === "crash" ? "When the leader crashes" : "Without faults";
+      return `${when}, the slowest response takes ${raft} Raft nodes and ${pbft} PBFT replicas.`;
     },
   ],
   practice: [
