@@ -5,7 +5,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { experimentOf } from "../../www/experiments/index.js";
 import { GoalWatch } from "../../www/learn/goal.js";
-import { canFinish, lackOf } from "../../www/learn/stuck.js";
+import { noteDone, stepsDone } from "../../www/learn/progress.js";
+import { SETTLED_MS, canFinish, lackOf } from "../../www/learn/stuck.js";
 import { beginningOf, nodesIn, runBefore, walkStep } from "../../www/learn/walk.js";
 import { Frame } from "../../www/stage/frame.js";
 import { parseRoute } from "../../www/route.js";
@@ -28,11 +29,12 @@ for (const name of names) {
 
   test(`each step of “${chapter.title}” can be done`, async () => {
     assert.ok(chapter.steps.length >= 5 && chapter.steps.length <= 8, "five to eight steps");
+    for (const { task, way } of chapter.steps) assert.ok(way?.length, `the reader does nothing in “${task}”`);
     for (const slow_ms of THINKING) await walk(chapter, slow_ms);
   });
 
   test(`“${chapter.title}” ends with something that is there`, () => {
-    assert.ok(chapter.next.length > 0);
+    assert.ok(chapter.next.some(({ href }) => /^#\/(exercises|experiments)/.test(href)));
     for (const { href } of chapter.next) assertThere(href);
   });
 }
@@ -86,6 +88,11 @@ test("nobody who does a step as its chapter tells hears that it cannot be done",
       if (step.run) at = await begin(step);
       const { runs, info, sim } = at;
       walkStep(sim, info, chapter, number, 0, (goal) => {
+        const [later, watch] = [copyOf(runs, sim), goal.copy()];
+        let done = false;
+        while (later.now_ms < sim.now_ms + SETTLED_MS && !(done = watch.look(later, nodesIn(later, info))))
+          later.advance_ms(2);
+        assert.ok(done || canFinish(() => copyOf(runs, later), info, chapter, number, watch), step.task);
         if (!lackIn(sim, info)) return;
         lacks++;
         assert.ok(
@@ -166,6 +173,18 @@ test("a step in the middle finds the run as those before it left it", async () =
     sim.scenario().script?.map((/** @type {any} */ entry) => entry.do),
     ["timeout", "request", "partition", "request", "request"],
   );
+});
+
+test("progress that another tab has stored is kept", () => {
+  let stored = '{"locks":3}';
+  const value = {
+    getItem: () => stored,
+    setItem: (/** @type {string} */ _, /** @type {string} */ text) => (stored = text),
+  };
+  Object.defineProperty(globalThis, "localStorage", { value });
+  noteDone("liars", 1);
+  assert.deepEqual(JSON.parse(stored), { locks: 3, liars: 1 });
+  assert.equal(stepsDone("locks"), 3);
 });
 
 test("a goal asks for what happens since the step began, and for as long as it says", () => {

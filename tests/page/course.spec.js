@@ -72,7 +72,7 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
     }
     await hand.press(page, home.getByRole("link", { name: "Begin the course" }));
     await expect(page.locator("#learn h1")).toHaveText(read("chapters/one-server").title);
-    // Whoever comes back finds a living cluster.
+    // A reader who comes back finds a living cluster.
     await page.evaluate(() => (location.hash = "#/"));
     await expect(home.locator(".step-task")).toHaveText(steps[0].task);
     await expect(home.locator("[data-node][aria-label*=crashed]")).toHaveCount(0);
@@ -103,7 +103,15 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   }
 }
 
-test("whoever crashes too many servers hears what is missing, and can go on or begin again", async ({
+test("a reader who acts in the wrong order reads that the step must begin again", async ({ page }) => {
+  await page.goto("./#/learn?chapter=no-leader&step=4");
+  const learn = page.locator("#learn");
+  await mouse.hurry(page, learn.locator(".scene"));
+  await learn.getByRole("button", { name: "Propose B at node 4" }).click();
+  await expect(learn.locator(".step-stuck")).toContainText("can no longer reach the goal");
+});
+
+test("a reader who crashes too many servers hears what is missing, and can go on or begin again", async ({
   page,
 }) => {
   await page.goto("./");

@@ -4,18 +4,20 @@
 
 /** A node by its number, or by what it is. @typedef {number | "leader" | "follower" | "crashed"} Who */
 
+/** An action as in a script, without a time. @typedef {{ do: Action["do"], node?: Who, [field: string]: unknown }} StepAction */
+
 /**
  * A button under the stage.
  * @typedef {object} Button
  * @property {string} label
- * @property {any | any[]} do actions as in a scenario's script, without a time; `node` may be a `Who`
+ * @property {StepAction | StepAction[]} do
  */
 
 /**
  * Something in the menu of a node.
  * @typedef {object} Entry
  * @property {string} label
- * @property {any} do an action without its node
+ * @property {StepAction} do an action without its node
  * @property {"up" | "crashed" | "paused"} [on] in which state a node has it; "up" where nothing is said
  */
 
@@ -50,7 +52,7 @@
  * @property {{ label: string, text: string, href: string }[]} next what follows from it: an exercise, an experiment, a scenario
  */
 
-/** @param {string} name @returns {Promise<any>} */
+/** @template T @param {string} name @returns {Promise<T>} */
 async function read(name) {
   const answer = await fetch(new URL(`learn/${name}.json`, document.baseURI));
   if (!answer.ok) throw new Error(`The course's file “${name}” cannot be fetched.`);

@@ -76,9 +76,12 @@ export class GoalWatch {
   }
 }
 
-/** @param {Pattern} pattern @param {Record<string, any>} event */
+/** @param {Pattern} pattern @param {TraceEvent} event */
 function matches({ says = "", times: _, ...named }, event) {
-  return event.text.includes(says) && Object.entries(named).every(([key, value]) => event[key] === value);
+  return (
+    event.text.includes(says) &&
+    Object.entries(named).every(([key, value]) => Reflect.get(event, key) === value)
+  );
 }
 
 /** @param {Count} count @param {NodeState[]} nodes */

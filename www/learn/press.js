@@ -28,7 +28,7 @@ function leaderOf(nodes) {
 
 /**
  * The entries of a node's menu, as it is now.
- * @param {Chapter} chapter
+ * @param {Pick<Chapter, "menu">} chapter
  * @param {Pick<NodeState, "id" | "status">} node
  */
 export function entriesOf({ menu = [] }, { id, status }) {
@@ -61,10 +61,10 @@ export function whoIs(who, nodes, skip = 0) {
 export function actionsOf({ do: actions }, nodes) {
   let followers = 0;
   return [actions].flat().map((action) => {
-    if (typeof action.node !== "string") return action;
+    if (typeof action.node !== "string") return /** @type {Action} */ (action);
     const { node: who, ...rest } = action;
     const node = whoIs(who, nodes, who === "follower" ? followers++ : 0);
-    return node ? { ...rest, node: node.id } : rest;
+    return /** @type {Action} */ (node ? { ...rest, node: node.id } : rest);
   });
 }
 

@@ -4,18 +4,21 @@ import { recall, remember } from "../lib/session.js";
 
 const STORED = "synod-course";
 
-/** @type {Record<string, number>} */
-let steps = recall(STORED, "localStorage") ?? {};
+/** The progress in this tab, for browsers that store nothing. @type {Map<string, number>} */
+const inTab = new Map();
+
+/** Read each time, because other tabs write it too. @returns {Record<string, unknown>} */
+const stored = () => ({ ...recall(STORED, "localStorage") });
 
 /** How many steps of a chapter are done. @param {string} chapter */
 export function stepsDone(chapter) {
-  const done = Object.hasOwn(steps, chapter) ? steps[chapter] : 0;
-  return Number.isInteger(done) && done > 0 ? done : 0;
+  const done = Number(stored()[chapter]);
+  return Math.max(Number.isInteger(done) ? done : 0, inTab.get(chapter) ?? 0);
 }
 
 /** @param {string} chapter @param {number} count of its first steps */
 export function noteDone(chapter, count) {
   if (count <= stepsDone(chapter)) return;
-  steps = { ...steps, [chapter]: count };
-  remember(STORED, steps, "localStorage");
+  inTab.set(chapter, count);
+  remember(STORED, { ...stored(), [chapter]: count }, "localStorage");
 }

@@ -1,17 +1,19 @@
 // Whether a step of a chapter can still be done after all that its reader did to the cluster, and what to say where it cannot.
 
 import { counted } from "../lib/format.js";
+import { GoalWatch } from "./goal.js";
 import { nodesIn } from "./walk.js";
 import { pressed } from "./press.js";
 
 /** @typedef {import("./chapter.js").Chapter} Chapter */
-/** @typedef {import("./goal.js").GoalWatch} GoalWatch */
 
 /** It looks so often whether the goal is reached, in virtual milliseconds. */
 const LOOK_MS = 10;
 /** So long it waits for the goal, and for something that can be pressed. */
 const GOAL_MS = 4000;
 const PRESS_MS = 1000;
+/** This long after the reader's last action its effects are known, in virtual milliseconds. */
+export const SETTLED_MS = 200;
 
 /**
  * Of how many servers a decision needs the votes; none where each decides alone.
@@ -55,7 +57,9 @@ export function lackOf(protocol, nodes, cuts) {
  */
 export function canFinish(begin, info, chapter, number, goal) {
   const step = chapter.steps[number];
-  return [[], step.way ?? []].some((way) => {
+  // The reader may have done the first part of the way already.
+  const rests = (step.way ?? []).map((_, done, way) => way.slice(done));
+  return [...rests, []].some((way) => {
     const sim = begin();
     const watch = goal.copy();
     let done = false;
@@ -74,6 +78,8 @@ export function canFinish(begin, info, chapter, number, goal) {
         } catch {
           // The reader has done this already: a client that waits takes no second request.
         }
+      const until = press.until && new GoalWatch(press.until, sim.position);
+      if (until) waitFor(PRESS_MS, () => until.look(sim, nodesIn(sim, info)));
     }
     waitFor(GOAL_MS);
     sim.free();

@@ -58,7 +58,7 @@ function drawButtons(guide) {
 
 /**
  * Puts the focus on what follows when a step is done, so that Enter goes on. When a step begins and what had the focus is gone,
- * the task has it: whoever hears the page hears what to do.
+ * the task has it: a screen reader then says what to do.
  * @param {HTMLElement} host
  * @param {Guide} guide
  */

@@ -1,15 +1,17 @@
 // Leads through the steps of a chapter: puts their runs on a scene, looks whether their goals are reached, and does a step for
-// whoever asks for that.
+// a reader who asks for that.
 
 import { GoalWatch } from "../learn/goal.js";
 import { actionsOf, entriesOf, pressed, whoIs } from "../learn/press.js";
-import { canFinish, lackOf } from "../learn/stuck.js";
+import { SETTLED_MS, canFinish, lackOf } from "../learn/stuck.js";
 import { beginningOf, runBefore } from "../learn/walk.js";
 import { reach } from "../lib/places.js";
 import { protocolInfo, simulate, startRuns } from "../wasm.js";
 import { Scene } from "./scene.js";
 
 /** @typedef {import("../learn/chapter.js").Chapter} Chapter */
+
+const OFF_COURSE = "This run can no longer reach the goal of the step. The order of your actions may matter.";
 
 export class Guide {
   /**
@@ -18,14 +20,17 @@ export class Guide {
    */
   constructor(host, changed) {
     this.changed = () => changed(this);
-    /** Is told the number of each step that was done. @type {(step: number) => void} */
+    /** Is called with the number of each step that was done. @type {(step: number) => void} */
     this.finished = () => {};
     this.scene = new Scene(host, {
       deeds: (node) => this.deedsOf(node),
       cuts: true,
       endless: true,
       followed: () => this.look(),
-      acted: () => this.consider(),
+      acted: () => {
+        this.settlesAt = (this.scene.player?.now ?? 0) + SETTLED_MS;
+        this.consider();
+      },
     });
     /** @type {Chapter | null} */
     this.chapter = null;
@@ -35,6 +40,8 @@ export class Guide {
     this.stuck = "";
     /** Whether that was so when it began. */
     this.beganStuck = false;
+    /** When to check what has come of the reader's last action, in virtual milliseconds. */
+    this.settlesAt = Infinity;
     /** @type {GoalWatch | null} */
     this.watch = null;
     /** The run as the step found it. @type {{ scenario: Scenario, position: number, now_ms: number } | null} */
@@ -87,6 +94,7 @@ export class Guide {
     this.start = player.moment;
     this.watch = new GoalWatch(this.step.goal, player.position);
     this.done = false;
+    this.settlesAt = Infinity;
     this.stuck = this.whyStuck();
     this.beganStuck = this.stuck !== "";
     this.stopShowing();
@@ -117,14 +125,15 @@ export class Guide {
     this.changed();
   }
 
-  /** What the cluster lacks, where the step cannot be done any more; empty where it can. */
+  /** Why the step cannot be done any more; empty if it can. */
   whyStuck() {
     const { chapter, watch, number, done } = this;
     const { player } = this.scene;
     if (!player?.sim || !chapter || !watch || done) return "";
     const { info, simulation, now, position } = player;
     const frame = player.frame();
-    const lack = lackOf(info.name, frame.everyNode(), frame.everyCut());
+    const lack =
+      lackOf(info.name, frame.everyNode(), frame.everyCut()) || (now >= this.settlesAt ? OFF_COURSE : "");
     if (!lack) return "";
     // Some steps ask for just that.
     const begin = () => {
@@ -155,6 +164,10 @@ export class Guide {
     const nodes = player.frameReader.everyNode();
     this.mark(nodes);
     if (this.watch.look(player.simulation, nodes)) return this.finish();
+    if (player.now >= this.settlesAt) {
+      this.consider();
+      this.settlesAt = Infinity;
+    }
     if (this.until && !this.until.look(player.simulation, nodes)) return;
     this.until = null;
     const press = this.shows.shift();

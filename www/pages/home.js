@@ -54,7 +54,7 @@ export class HomePage {
     listenForKeys(() => (host.hidden ? [] : timeKeys(this.guide.scene)));
   }
 
-  /** Whoever comes back finds the cluster as it was, or a living one where all has been done. */
+  /** A reader who comes back finds the cluster as it was, or a living one where all has been done. */
   async go() {
     const { chapter, isLast, done, scene } = this.guide;
     if (chapter && !(isLast && done)) return scene.redraw();

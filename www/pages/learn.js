@@ -89,7 +89,7 @@ export class LearnPage {
     const { chapter } = guide;
     render(name && chapter ? this.drawChapter(chapter) : this.drawList(), host);
     if (!name || !chapter) return;
-    // So that a reload, or whoever is sent the address, comes to this step.
+    // So that a reload, or a copy of the address, comes to this step.
     if (!host.hidden) history.replaceState(null, "", addressOf(name, guide.number + 1));
     settleFocus(host, guide);
   }
