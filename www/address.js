@@ -40,13 +40,14 @@ export async function besideAddress(left, right, now_ms) {
  * @param {number} now_ms
  */
 export function besideWhole(scenario, rule, now_ms) {
-  const options = { .../** @type {any} */ (scenario.options ?? {}), mutant: null };
-  return besideAddress(
-    { ...scenario, options, title: "With all rules" },
-    { ...scenario, title: `Wrong on purpose: ${rule}` },
-    now_ms,
-  );
+  return besideAddress(...withAndWithout(scenario, rule), now_ms);
 }
+
+/** @param {Scenario} scenario whose options leave a rule out @param {string} rule in words @returns {[Scenario, Scenario]} */
+export const withAndWithout = (scenario, rule) => [
+  { ...scenario, options: { ...scenario.options, mutant: null }, title: "With all rules" },
+  { ...scenario, title: `Wrong on purpose: ${rule}` },
+];
 
 /**
  * The small view of a run for other pages.

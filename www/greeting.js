@@ -1,4 +1,4 @@
-// What a link says to whoever receives it: a title and a note, as plain text; and what is wrong with its words.
+// What a link says to its receiver: a title and a note, as plain text; and what is wrong with its words.
 
 import { counted } from "./lib/format.js";
 
@@ -28,7 +28,7 @@ export function wrongIn({ title, note, at, query }) {
   return `The link is damaged: “at=${at}” is no time from 0 to ${AT_MOST.toLocaleString("en")} milliseconds.`;
 }
 
-/** What a link says to whoever receives it; null for nothing. @param {Pick<Route, "title" | "note">} route */
+/** What a link says to its receiver; null for nothing. @param {Pick<Route, "title" | "note">} route */
 export function greetingOf({ title, note }) {
   const said = { title: title?.trim() ?? "", note: note?.trim() ?? "" };
   return said.title || said.note ? said : null;

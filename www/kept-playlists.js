@@ -2,6 +2,7 @@
 
 import { recall, remember } from "./lib/session.js";
 import { ITEMS_MOST, itemOf, readPlaylist, VERSION } from "./playlist.js";
+import { fieldsOf } from "./share.js";
 
 /** @typedef {import("./playlist.js").Playlist} Playlist */
 /** One with the name by which addresses in this browser find it. @typedef {Playlist & { id: string }} Kept */
@@ -17,10 +18,10 @@ export function keptPlaylists() {
   return Array.isArray(read) ? read.flatMap(readKept) : [];
 }
 
-/** @param {any} data @returns {Kept[]} nothing where it is damaged */
+/** @param {unknown} data @returns {Kept[]} nothing where it is damaged */
 function readKept(data) {
   try {
-    return [{ id: String(data.id), ...readPlaylist(data) }];
+    return [{ id: String(fieldsOf(data).id), ...readPlaylist(data) }];
   } catch {
     return [];
   }
@@ -36,7 +37,7 @@ export function keepPlaylist(playlist) {
 }
 
 /** @param {string} id */
-export const letGo = (id) => store(keptPlaylists().filter((each) => each.id !== id));
+export const deletePlaylist = (id) => store(keptPlaylists().filter((each) => each.id !== id));
 
 /** @param {Kept[]} playlists */
 function store(playlists) {

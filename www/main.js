@@ -26,7 +26,7 @@ const FRONT_DOOR = "home";
 
 /**
  * The pages that are no run of a protocol: their code is fetched when they are first asked for.
- * @type {Record<string, { title: string, load: () => Promise<new (host: HTMLElement) => any>, hasTexts?: boolean }>}
+ * @type {Record<string, { title: string, load: () => Promise<new (host: HTMLElement) => object>, hasTexts?: boolean }>}
  */
 const OTHERS = {
   editor: {
@@ -68,6 +68,11 @@ const drawNav = (current) => drawGroups(GROUPS, current);
 new ResizeObserver(([{ borderBoxSize }]) =>
   document.body.style.setProperty("--under", `${borderBoxSize[0].blockSize}px`),
 ).observe(byId("spacetime-bar"));
+
+// The bar of a playlist grows with its note, and the page begins below it.
+new ResizeObserver(([{ borderBoxSize }]) =>
+  document.body.style.setProperty("--lecture", `${borderBoxSize[0].blockSize}px`),
+).observe(byId("lecture"));
 
 showDefinitions(byId("definition"));
 byId("theme").addEventListener("click", () => {
@@ -113,7 +118,7 @@ class Shell {
       notice(wrong, { bad: true, stays: true, deeds: isRefused ? [ask] : [] });
       // Where the front door itself fails there is nowhere to go.
       if (hash === routeHash("")) return;
-      // Whoever did not want the code to run may think again: the link stays one step back.
+      // A reader who did not want the code to run may think again: the link stays one step back.
       if (isRefused) history.pushState(null, "", routeHash(""));
       else history.replaceState(null, "", routeHash(""));
       return this.show(parseRoute(location.hash), asked);
@@ -126,15 +131,15 @@ class Shell {
 
   /** Moments of a playlist are shown in the presentation view. @param {import("./route.js").Route} route */
   lecture(route) {
-    const presents = drawLecture(route);
+    const presents = drawLecture(route) && this.shown === "run";
     if (presents !== this.presents) this.run?.state.set({ presents });
-    this.presents = presents && this.shown === "run";
+    this.presents = presents;
   }
 
   /** Time stands still while the words of a link are read. @param {{ title: string, note: string }} said */
   greet(said) {
     const { turns } = this;
-    const player = this.shown === "run" ? this.run?.player : undefined;
+    const player = { run: this.run?.player, compare: window.synod.compare?.clock }[this.shown];
     const plays = player?.playing;
     player?.pause();
     openGreeting(said, () => void (plays && turns === this.turns && player?.play()));
@@ -198,6 +203,9 @@ class Shell {
   turnTo(kind) {
     dropPassing();
     if (this.shown === "run") this.run?.seat.rest();
+    // The presentation view hides the navigation, and only the page of a run can end it.
+    if (this.run?.shown.presents) this.run.state.set({ presents: false });
+    this.presents = false;
     this.shown = kind;
     document.body.dataset.page = kind;
     for (const other of Object.keys(OTHERS)) byId(other).hidden = other !== kind;
@@ -250,7 +258,7 @@ async function start() {
   keepOffline(() => shell.link()).catch((error) => console.warn("Synod cannot work offline here:", error));
 }
 
-/** What went wrong on a page, for the reader; and for whoever looks for a mistake in the code. @param {unknown} error */
+/** What went wrong on a page, for the reader. The console gets the details. @param {unknown} error */
 function wordsOf(error) {
   console.error(error);
   return errorWords(error);

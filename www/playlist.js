@@ -5,7 +5,7 @@ import { recall, remember } from "./lib/session.js";
 import { NOTE_MOST, TITLE_MOST, wrongIn } from "./greeting.js";
 import { errorWords } from "./panels/notices.js";
 import { parseRoute } from "./route.js";
-import { pack, unpack } from "./share.js";
+import { fieldsOf, pack, unpack } from "./share.js";
 
 /** The version of the format. */
 export const VERSION = 1;
@@ -41,15 +41,16 @@ export function parsePlaylist(text) {
   try {
     data = JSON.parse(text);
   } catch {
-    throw new Error("The file is no playlist: it is not JSON.");
+    throw new Error("The file is not a playlist: it is not JSON.");
   }
   return readPlaylist(data);
 }
 
-/** @param {any} data from anywhere @returns {Playlist} */
-export function readPlaylist(data) {
-  if (data === null || typeof data !== "object" || data.playlist !== VERSION || !Array.isArray(data.items))
-    throw new Error(`This is no playlist of version ${VERSION}.`);
+/** @param {unknown} input @returns {Playlist} */
+export function readPlaylist(input) {
+  const data = fieldsOf(input);
+  if (data.playlist !== VERSION || !Array.isArray(data.items))
+    throw new Error(`This is not a playlist of version ${VERSION}.`);
   if (data.items.length > ITEMS_MOST)
     throw new Error(
       `The playlist is too long: it has ${counted(data.items.length, "moment")}, and ${ITEMS_MOST} are possible.`,
@@ -57,14 +58,14 @@ export function readPlaylist(data) {
   const { title } = wordsOf(data, "The playlist");
   return {
     title,
-    items: data.items.map((/** @type {any} */ item, /** @type {number} */ k) => {
+    items: data.items.map(fieldsOf).map((item, k) => {
       const name = `Moment ${k + 1} of the playlist`;
-      return { link: linkOf(item?.link, name), ...wordsOf(item, name) };
+      return { link: linkOf(item.link, name), ...wordsOf(item, name) };
     }),
   };
 }
 
-/** @param {any} said @param {string} name */
+/** @param {Record<string, unknown>} said @param {string} name */
 function wordsOf({ title = "", note = "" }, name) {
   if (typeof title !== "string" || typeof note !== "string")
     throw new Error(`${name} is damaged: its title and its note must be texts.`);
@@ -89,7 +90,7 @@ export function linkOf(address, name) {
 }
 
 /**
- * An item of a link: its title and its note come out of the address. Throws where it is none.
+ * An item of a link: its title and its note come out of the address. Throws if the link is not valid.
  * @param {string} address
  * @returns {Item}
  */
@@ -108,9 +109,11 @@ export function itemOf(address) {
 
 /** What a moment is called that has no title: "raft, leader crash, 700 ms". @param {Item} item */
 export function nameOfItem({ title, link }) {
-  const { page, lesson, at } = parseRoute(link);
+  const { page, lesson, question, counterexample, mutant, query, at } = parseRoute(link);
+  const subject = lesson ?? question ?? counterexample ?? mutant ?? new URLSearchParams(query).get("chapter");
   return (
-    title || [page || "front door", lesson?.replaceAll("-", " "), at && `${at} ms`].filter(Boolean).join(", ")
+    title ||
+    [page || "front door", subject?.replaceAll(/[-_]/g, " "), at && `${at} ms`].filter(Boolean).join(", ")
   );
 }
 

@@ -8,7 +8,7 @@
  * @param {string} hash
  */
 export function parseRoute(hash) {
-  // Whoever writes a link by hand may ask in its note: only the first question mark parts it.
+  // A note that was written by hand may contain question marks, so only the first one starts the query.
   const [path, ...rest] = hash.replace(/^#\/?/, "").split("?");
   const query = rest.join("?");
   const fields = new URLSearchParams(query);
@@ -23,7 +23,7 @@ export function parseRoute(hash) {
     without: fields.get("without"), // the kinds of faults that the hunt leaves out, with commas between
     question: fields.get("question"), // which experiment
     at: fields.get("at"), // the moment of a ready scenario, in virtual milliseconds
-    title: fields.get("title"), // what the link is about, for whoever receives it
+    title: fields.get("title"), // what the link is about, for its receiver
     note: fields.get("note"), // what its sender says of it
     query, // all fields, for pages with settings of their own
     beside: fields.has("beside"), // whether the page is shown inside another one, beside its editor

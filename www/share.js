@@ -16,26 +16,31 @@ const BYTES_MOST = 16 * 2 ** 20;
 
 /** @param {SharedRun} run @returns {Promise<string>} */
 export async function packRun({ scenario, position, now_ms, ahead_ms }) {
-  const { about: _, expect: __, ...rest } = /** @type {any} */ (scenario);
+  const { about: _, expect: __, ...rest } = fieldsOf(scenario);
   return pack({ link: LINK_VERSION, scenario: rest, position, now_ms, ahead_ms });
 }
 
 /** @param {string} packed @returns {Promise<SharedRun>} */
 export async function unpackRun(packed) {
-  const shared = await unpack(packed, "run");
-  if (shared?.link !== LINK_VERSION) {
+  const shared = fieldsOf(await unpack(packed, "run"));
+  if (shared.link !== LINK_VERSION) {
     throw new Error(
-      `The link is of form ${shared?.link ?? "unknown"}, and this build reads form ${LINK_VERSION}.`,
+      `The link is of form ${shared.link ?? "unknown"}, and this build reads form ${LINK_VERSION}.`,
     );
   }
   const { scenario, position, now_ms, ahead_ms = 0 } = shared;
-  const isTime = (/** @type {any} */ ms) => Number.isFinite(ms) && ms >= 0;
-  const placed = Number.isInteger(position) && position >= 0 && isTime(now_ms) && isTime(ahead_ms);
+  const placed = isAmount(position) && Number.isInteger(position) && isAmount(now_ms) && isAmount(ahead_ms);
   if (typeof scenario !== "object" || scenario === null || !placed) {
     throw new Error("The link is damaged: it names no run, or no place in it.");
   }
   return { scenario, position, now_ms, ahead_ms };
 }
+
+/** @param {unknown} value @returns {value is number} */
+const isAmount = (value) => Number.isFinite(value) && Number(value) >= 0;
+
+/** The fields of unchecked data; none if it is not an object. @param {unknown} data @returns {Record<string, unknown>} */
+export const fieldsOf = (data) => (typeof data === "object" ? { ...data } : {});
 
 /** Data as a part of an address. @param {unknown} data @returns {Promise<string>} */
 export async function pack(data) {
@@ -46,7 +51,7 @@ export async function pack(data) {
 /**
  * @param {string} packed
  * @param {string} field in which it stands in the address
- * @returns {Promise<any>}
+ * @returns {Promise<unknown>}
  */
 export async function unpack(packed, field) {
   try {

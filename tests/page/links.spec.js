@@ -158,6 +158,23 @@ test("a playlist is kept when its tab is closed, beside others, and grows in all
   await expect(later.getByLabel("Title of moment 1")).toHaveValue("The leader crashes");
 });
 
+test("a long note is shown whole, and the navigation returns after a playlist that ends without a run", async ({
+  page,
+}) => {
+  await page.goto("./#/playlist");
+  const note = "Who leads next? ".repeat(30);
+  await page.getByLabel("Links to add").fill(`#/raft?lesson=leader-crash&at=700&note=${note}\n#/learn`);
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+  await page.getByRole("button", { name: "Present", exact: true }).click();
+  const bar = page.locator("#lecture");
+  await expect(bar.getByText(note)).toBeInViewport({ ratio: 0.99 });
+  await bar.getByRole("button", { name: "Next" }).click();
+  await expect(bar).toContainText("2 of 2");
+  await bar.getByRole("button", { name: "End" }).click();
+  await expect(bar).toBeHidden();
+  await expect(page.locator("#nav")).toBeVisible();
+});
+
 test("among pasted links a bad one is named, and the others are added", async ({ page }) => {
   await page.goto("./#/playlist");
   const links = page.getByLabel("Links to add, one on each line");

@@ -7,8 +7,8 @@ import { firstDifference } from "../lib/search.js";
 import { table } from "../lib/table.js";
 import { readStored } from "../hunt/stored.js";
 import { outcomeOf } from "../panels/branches.js";
-import { besideWhole } from "../address.js";
-import { parseRoute, routeHash } from "../route.js";
+import { withAndWithout } from "../address.js";
+import { routeHash } from "../route.js";
 import { packRun, unpackRun } from "../share.js";
 import { leftOut } from "../views/index.js";
 import { Scene, timeKeys } from "./scene.js";
@@ -70,6 +70,7 @@ export class ComparePage {
   /** @param {import("../route.js").Route} route */
   async go(route) {
     if (route.query === this.key) return this.clock.changed();
+    this.key = null; // A link that fails half-way replaces one of the runs.
     const fields = new URLSearchParams(route.query);
     const [left, right] = [fields.get("left"), fields.get("right")];
     if (left !== null && right !== null) {
@@ -91,9 +92,7 @@ export class ComparePage {
     const wrong = await this.sides[0].scene.open(stored);
     const { view } = this.sides[0].scene;
     if (wrong || !view) throw new Error(wrong);
-    const address = await besideWhole(stored, leftOut(view, mutant) ?? "", 0);
-    history.replaceState(null, "", address);
-    await this.go(parseRoute(address));
+    await this.open(withAndWithout(stored, leftOut(view, mutant) ?? ""), 0);
   }
 
   /** @param {Scenario[]} scenarios @param {number} now_ms */
@@ -250,6 +249,6 @@ function partingWords(parting, now) {
     : `They parted at ${inMs(at_ms)}. On the left: ${texts[0]}. On the right: ${texts[1]}.`;
 }
 
-/** Whether one order explains what all clients were told, where that is promised. @param {RunReport} report @returns {[string, string][]} */
+/** Whether one order explains all responses, where that is promised. @param {RunReport} report @returns {[string, string][]} */
 const orderOf = ({ linearizable }) =>
   linearizable === null ? [] : [["Linearizable", linearizable ? "yes" : "no"]];

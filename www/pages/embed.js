@@ -21,7 +21,7 @@ export class EmbedPage {
     host.append(this.words, stage);
     this.scene = new Scene(stage, {
       deeds: (node) =>
-        entriesOf(/** @type {any} */ (MENU), node).map(({ label, action }) => ({
+        entriesOf(MENU, node).map(({ label, action }) => ({
           label,
           danger: action.do === "crash",
           run: () => void (this.scene.act(action) && this.scene.player?.play()),
@@ -46,7 +46,7 @@ export class EmbedPage {
     const { scenario, ...how } = await readRun(route);
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);
-    // Whoever scrolls past a page that shows several runs need not hear all of them move.
+    // A course page may show several runs, so each waits until the reader starts it.
     this.scene.player?.pause();
   }
 

@@ -8,7 +8,7 @@ import {
   isEmpty,
   keepPlaylist,
   keptPlaylists,
-  letGo,
+  deletePlaylist,
   newPlaylist,
 } from "../kept-playlists.js";
 import { copyText } from "../panels/copying.js";
@@ -59,7 +59,7 @@ export class PlaylistPage {
     const fields = new URLSearchParams(query);
     const [list, mine] = [fields.get("list") ?? "", fields.get("mine")];
     const kept = keptPlaylists();
-    // Whoever goes back in the browser has the newest state, and not the one of the address.
+    // A reader who goes back in the browser has the newest state, and not the one of the address.
     const known = kept.find(({ id }) => id === mine);
     if (known || !list) return this.choose(known ?? kept[0] ?? newPlaylist());
     const received = await unpackPlaylist(list);
@@ -83,7 +83,7 @@ export class PlaylistPage {
     void this.note();
   }
 
-  /** The address holds the playlist, so that whoever is sent it has it. */
+  /** The address holds the playlist, so that it can be sent as a link. */
   async note() {
     const { host, id, playlist } = this;
     const list = await packPlaylist(playlist);
@@ -97,10 +97,10 @@ export class PlaylistPage {
     this.choose({ id: this.id || newPlaylist().id, ...this.playlist, ...change });
   }
 
-  /** Takes the playlist away, and brings it back for whoever did not mean that. */
+  /** Deletes the playlist, and offers to undo that. */
   remove() {
     const { id, playlist } = this;
-    letGo(id);
+    deletePlaylist(id);
     this.choose(keptPlaylists()[0] ?? newPlaylist());
     const undo = { label: "Undo", run: () => this.choose({ id, ...playlist }) };
     notice(`“${nameOf(playlist)}” is deleted.`, { deeds: [undo] });
@@ -261,7 +261,7 @@ export class PlaylistPage {
     const { link, title, note } = item;
     const last = this.playlist.items.length - 1;
     const name = nameOfItem(item);
-    const deed = (/** @type {string} */ words, /** @type {number} */ to, there = true) =>
+    const moveButton = (/** @type {string} */ words, /** @type {number} */ to, there = true) =>
       html`<button ?disabled=${!there} @click=${() => this.move(at, to)}>
         ${words}<span class="hidden"> ${name}</span>
       </button>`;
@@ -282,8 +282,8 @@ export class PlaylistPage {
         @change=${(/** @type {Event} */ event) => this.changeItem(at, { note: valueOf(event) })}
       ></textarea>
       <div class="actions">
-        <a href=${link}>Open</a> ${deed("Up", at - 1, at > 0)} ${deed("Down", at + 1, at < last)}
-        ${deed("Remove", at)}
+        <a href=${link}>Open</a> ${moveButton("Up", at - 1, at > 0)} ${moveButton("Down", at + 1, at < last)}
+        ${moveButton("Remove", at)}
       </div>
     </li>`;
   }

@@ -8,7 +8,7 @@ import { stillClients } from "../lib/clients.js";
 import { openMenu } from "../lib/menu.js";
 import { setWords } from "../lib/terms.js";
 import { errorWords, notice } from "../panels/notices.js";
-import { Player } from "../player.js";
+import { Player, SPEED_LEAST } from "../player.js";
 import { Stage } from "../stage/stage.js";
 import { viewOf, views } from "../views/index.js";
 import { prepareRun, protocolInfo, startRuns } from "../wasm.js";
@@ -17,7 +17,7 @@ import { diagramData, messageMenu, nodeMenu, storyOf } from "./run-data.js";
 /** How often the words are written anew while time goes on, in real milliseconds. */
 const STORY_MS = 120;
 /** Faster than real time nobody sees anything. */
-const SPEED = { least: 1 / 200, most: 1 };
+const SPEED = { least: SPEED_LEAST, most: 1 };
 
 const ICONS = { play: "M4 2v12l9-6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
 
@@ -59,8 +59,8 @@ export class Scene {
     /** The node that has corners, since it is the one to click; -1 for none. */
     this.marked = -1;
     /** When the words were written, and of which version of the run. */
-    this.toldAt = 0;
-    this.told = -1;
+    this.writtenAt = 0;
+    this.writtenVersion = -1;
     this.stage = new Stage(stage, {
       openNode: (id) => this.openNode(id),
       focusNode: () => {},
@@ -134,8 +134,9 @@ export class Scene {
     player.judge(realNow);
     this.hands.followed?.();
     if (player.playing || this.stage.isMoving) this.redraw();
-    if (player.playing ? realNow - this.toldAt <= STORY_MS : player.version === this.told) return;
-    [this.toldAt, this.told] = [realNow, player.version];
+    if (player.playing ? realNow - this.writtenAt <= STORY_MS : player.version === this.writtenVersion)
+      return;
+    [this.writtenAt, this.writtenVersion] = [realNow, player.version];
     this.stage.nodes.markStill(stillClients(player.scenario.script ?? [], player.now));
     this.drawStory(player, /** @type {View} */ (this.view));
     render(this.drawBar(player), this.bar);
