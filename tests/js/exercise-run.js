@@ -18,6 +18,16 @@ setProgram(program);
 /** Names the cluster that is hunted. @param {ReturnType<typeof import("../../www/exercises/format.js").clusterOf>} cluster */
 export const beHunted = (cluster) => (program.hunted = JSON.stringify(cluster));
 
+/** Runs a scenario as the stage does, with the lines that ran. @param {Scenario} scenario */
+export function runTraced(scenario) {
+  setProgram(new Program({ traced: true }));
+  try {
+    return run(scenario);
+  } finally {
+    setProgram(program);
+  }
+}
+
 /** Makes Python run too. */
 export async function startPython() {
   LANGUAGES.python ??= await loadPython();

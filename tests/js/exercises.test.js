@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../www/exercises/checks.js";
-import { readExercise, textOf } from "../../www/exercises/format.js";
+import { readExercise, scenarioOf, textOf } from "../../www/exercises/format.js";
 import { run } from "../../www/wasm-nodes.js";
-import { checkAll, exerciseOf, startPython } from "./exercise-run.js";
+import { checkAll, exerciseOf, runTraced, startPython } from "./exercise-run.js";
 import { WRONG, withMistake } from "./exercise-wrong.js";
 
 /** @type {{ id: string }[]} */
@@ -131,6 +131,15 @@ test("an exercise whose checks could not work is refused", async () => {
 test("code that does nothing passes no check", () => {
   for (const exercise of all)
     assert.equal(failed(checkAll(exercise, "javascript", "")).length, exercise.checks.length, exercise.id);
+});
+
+test("marking the lines that ran does not change a run", () => {
+  for (const exercise of all)
+    for (const language of /** @type {const} */ (["javascript", "python"])) {
+      const code = textOf(exercise.source[language], "solution");
+      const scenario = { ...scenarioOf(exercise, exercise.checks[0], language, code), until_ms: 300 };
+      assert.equal(runTraced(scenario).trace_hash, run(scenario).trace_hash, `${exercise.id}, ${language}`);
+    }
 });
 
 test("a variable can have the name of a call", () => {
