@@ -28,7 +28,7 @@ const PAGE = "experiments";
 const unbroken = (words) => words.replaceAll(/(\d) (%|ms)/g, "$1\u00a0$2");
 
 /** The terms that the pages explain. */
-const DEFINED = [...TERMS.raft, ...TERMS.locks, ...TERMS.kv, ...TERMS.crdt, ...TERMS.pbft];
+const DEFINED = [...TERMS.raft, ...TERMS.locks, ...TERMS.kv, ...TERMS.crdt];
 /** How high a chart of lines is, in pixels, where there is room and on a telephone. */
 const HEIGHTS = [430, 320];
 const NARROW = 560;
