@@ -67,7 +67,7 @@ impl Display for RequestId {
 
 /// A protocol core: what one node is and does.
 pub trait Core: Clone + Sized + 'static {
-    /// The protocol's switches, as a scenario's `options` give them; defaults fill the rest.
+    /// The protocol's options, as a scenario's `options` give them; defaults fill the rest.
     type Options: Clone + Debug + Default + Serialize + DeserializeOwned;
     /// What survives a crash. The default is an empty disk.
     type Disk: Clone + Default;
@@ -83,7 +83,7 @@ pub trait Core: Clone + Sized + 'static {
     type Memory: Clone + Default;
     /// What a client sends along with an operation: a signature, a causal context, or nothing.
     type Stamp: Clone + Hash + Debug;
-    /// Facts worth teaching and checking.
+    /// The facts that a node reports.
     type Milestone: Milestone;
     /// The state of a node as the inspector shows it: see [`Core::view`].
     type View: Serialize;
@@ -379,12 +379,12 @@ pub enum Effect<C: Core> {
     },
     /// Set a timer, or set it again.
     SetTimer {
-        /// Which one.
+        /// The timer.
         timer: C::Timer,
         /// The span after which it goes off, by the node's own clock.
         after: Micros,
     },
-    /// Stop an alarm clock.
+    /// Cancel a timer.
     CancelTimer(C::Timer),
     /// Answer a client.
     Reply {
@@ -454,7 +454,7 @@ pub trait Wire: Clone + Hash + Debug + Display + PartialEq + Serialize {
     /// Which of [`Wire::KINDS`] this message is.
     fn kind(&self) -> usize;
 
-    /// What a sentence calls it: its kind, unless it brings a name of its own.
+    /// Its name in a sentence. By default, its kind.
     fn called(&self) -> String {
         Self::KINDS[self.kind()].to_owned()
     }

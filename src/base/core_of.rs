@@ -1,4 +1,4 @@
-//! Makes a [`Core`] of a [`Protocol`], which says less.
+//! Implements [`Core`] for any [`Protocol`], which is the simpler trait.
 
 use super::chance::Draws;
 use super::core::{
@@ -54,7 +54,7 @@ impl<P: Protocol> CoreOf<P> {
         }
     }
 
-    /// The place of its role among all.
+    /// The index of its role.
     fn role(&self) -> usize {
         self.memory.role(self.id, &self.disk).place()
     }
@@ -115,7 +115,7 @@ impl<P: Protocol> Core for CoreOf<P> {
             Input::Request { id, op, .. } => self.run(ctx, out, |memory, node| {
                 memory.on_request(node, CallId(id), op.0);
             }),
-            // No node of a small protocol is told to misbehave.
+            // A `Protocol` has no Byzantine behaviour of its own.
             Input::Conduct(_) => {}
         }
     }
@@ -199,19 +199,19 @@ impl<P: Protocol> Core for CoreOf<P> {
 /// A message on its way, with what a picture of the run shows of it.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Packet<M> {
-    /// What it says; of one that cannot be read, only the place of its kind.
+    /// The message. For a malformed one, only the index of its kind.
     content: Result<M, usize>,
-    /// What its sender was busy with.
+    /// The sender's epoch.
     epoch: u64,
 }
 
 impl<M> Packet<M> {
-    /// A packet that says `message`.
+    /// A packet that contains `message`.
     pub const fn new(message: M) -> Packet<M> {
         Packet { content: Ok(message), epoch: 0 }
     }
 
-    /// What it says, unless it cannot be read.
+    /// The message, unless it is malformed.
     pub fn message(&self) -> Option<&M> {
         self.content.as_ref().ok()
     }
@@ -270,7 +270,7 @@ impl<R: Serialize> fmt::Display for Asked<R> {
 pub enum Answer {
     /// The result.
     Done(Value),
-    /// That node knows.
+    /// The client should ask that node.
     Ask(NodeId),
     /// The request has had no effect, and why.
     Refused(String),
@@ -286,7 +286,7 @@ impl fmt::Display for Answer {
     }
 }
 
-/// Holds the properties of the protocol `P` against what its nodes report.
+/// Checks the properties of the protocol `P` against the facts that its nodes report.
 #[derive(Clone, Default)]
 pub struct Watch<P: Protocol>(P::Properties);
 
@@ -302,7 +302,7 @@ fn words_of<T: Serialize>(value: &T) -> String {
     plain_words(&shown(value))
 }
 
-/// A value as JSON; of one that cannot be written so, why.
+/// A value as JSON, or the error if it has no JSON form.
 fn shown<T: Serialize>(value: &T) -> Value {
     serde_json::to_value(value).unwrap_or_else(|error| error.to_string().into())
 }

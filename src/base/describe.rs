@@ -1,5 +1,5 @@
-//! What a protocol tells of itself before it runs: its options, messages, roles and facts, each with a label and its
-//! meaning. The derives make the tables from the types, and the help in them from the doc comments.
+//! The description of a protocol: its options, messages, roles and facts, each with a label and a
+//! help text. The derives build these tables from the types and their doc comments.
 
 use super::chance::Ratio;
 use super::core::{Class, NodeId};
@@ -10,10 +10,10 @@ use serde_json::Value;
 
 pub use synod_macros::{DescribeChoices, DescribeFacts, DescribeMessages, DescribeOptions};
 
-/// The shortest time that there is, in milliseconds: more than none.
+/// The shortest time above zero, in milliseconds.
 const SHORTEST_MS: f64 = 0.001;
 
-/// What a page can tell of a protocol and its parts.
+/// The description of a protocol, for the page.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "ProtocolDetails"))]
@@ -30,12 +30,12 @@ pub struct Details {
     pub messages: Vec<Named>,
     /// The roles of a node, in their order.
     pub roles: Vec<Named>,
-    /// The ways in which a node can be told to misbehave. The label says what it does: "sends nothing".
+    /// The ways in which a node can misbehave. The label says what it does: "sends nothing".
     pub conducts: Vec<Named>,
-    /// Of the reasons for which nodes ignore something: those that mean that it is forged or breaks
-    /// the protocol, and not merely late or of no use.
+    /// The reasons for ignoring a message that mean that it is forged or breaks the protocol. Other
+    /// ignored messages are only late or useless.
     pub refusals: Vec<&'static str>,
-    /// The facts that are stated for people.
+    /// The facts that the page shows.
     pub facts: Vec<FactInfo>,
 }
 
@@ -55,20 +55,20 @@ impl Default for Details {
     }
 }
 
-/// Something that has a name in JSON, in words: a choice, a mutant, a kind of message, a role, a way to misbehave.
+/// The description of a choice, a mutant, a kind of message, a role or a way to misbehave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct Named {
     /// Its name in scenarios, events and frames.
     pub name: &'static str,
-    /// What people call it.
+    /// Its name on the page.
     pub label: &'static str,
-    /// What it means, in sentences; of a mutant what goes wrong.
+    /// The help text. For a mutant: what goes wrong.
     pub help: &'static str,
-    /// Of a mutant: where the rule stands that it leaves out.
+    /// For a mutant: the source of the rule that it leaves out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub source: Option<&'static str>,
-    /// Of a kind of message: whether it answers another.
+    /// For a kind of message: whether it is a response.
     #[serde(skip_serializing_if = "is_false")]
     pub reply: bool,
 }
@@ -78,25 +78,25 @@ fn is_false(value: &bool) -> bool {
 }
 
 impl Named {
-    /// Something of which there is nothing to tell but its name.
+    /// A description that has only a name.
     pub const fn plain(name: &'static str) -> Named {
         Named { name, label: name, help: "", source: None, reply: false }
     }
 }
 
-/// An option in words, with what it takes.
+/// The description of an option and its valid values.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct OptionInfo {
-    /// Its place in a scenario's `options`, with a dot for what stands further in: `machine.ttl_ms`.
+    /// Its path in a scenario's `options`, such as `machine.ttl_ms`.
     pub name: &'static str,
-    /// What people call it.
+    /// Its name on the page.
     pub label: &'static str,
     /// What it does, in sentences.
     pub help: &'static str,
-    /// The heading that it stands under, together with those beside it.
+    /// The heading of its group.
     pub group: &'static str,
-    /// What it takes.
+    /// The type of its value.
     pub kind: OptionKind,
     /// What a number counts, such as `ms`.
     pub unit: Option<&'static str>,
@@ -104,13 +104,13 @@ pub struct OptionInfo {
     pub least: Option<f64>,
     /// The most that is accepted, whatever the other options say.
     pub greatest: Option<f64>,
-    /// What there is to choose from.
+    /// The choices.
     pub choices: &'static [Named],
     /// Whether null is accepted too: none of the choices.
     pub optional: bool,
 }
 
-/// What an option takes.
+/// The type of an option's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -151,7 +151,7 @@ impl OptionInfo {
         }
     }
 
-    /// An option that takes one of these, still without words.
+    /// An option with these choices, without label and help.
     pub const fn choice(choices: &'static [Named]) -> OptionInfo {
         OptionInfo { choices, ..OptionInfo::of(OptionKind::Choice) }
     }
@@ -197,7 +197,7 @@ pub fn beyond_limits<'a>(
     })
 }
 
-/// The names of the mutants among `described` options: what the one that is called `mutant` takes.
+/// The names of the mutants: the choices of the option `mutant`.
 pub fn mutants_of(described: &[OptionInfo]) -> Vec<String> {
     let option = described.iter().find(|option| option.name == "mutant");
     let mutants = option.into_iter().flat_map(|option| option.choices);
@@ -208,7 +208,7 @@ pub fn mutants_of(described: &[OptionInfo]) -> Vec<String> {
 pub trait Kinds {
     /// The names of the variants.
     const NAMES: &'static [&'static str];
-    /// What there is to tell of each.
+    /// The description of each.
     const DESCRIBED: &'static [Named];
 
     /// The place of this value's variant in both.
@@ -217,19 +217,19 @@ pub trait Kinds {
 
 /// Options that are described.
 pub trait OptionTable {
-    /// What there is to tell of each.
+    /// The description of each.
     const DESCRIBED: &'static [OptionInfo];
 }
 
 /// Facts that are described.
 pub trait FactTable {
-    /// What there is to tell of each.
+    /// The description of each.
     const FACTS: &'static [FactInfo];
 }
 
 /// A type that an option can have.
 pub trait Setting {
-    /// An option of this type, still without words.
+    /// An option of this type, without label and help.
     const PLAIN: OptionInfo;
 }
 
@@ -282,11 +282,11 @@ pub struct FactInfo {
     pub name: &'static str,
     /// Under which key an event's `fact` has its fields.
     pub key: &'static str,
-    /// What it is to a person who follows the run. Where that depends on more, it is this at the most.
+    /// Its importance on the page. If that depends on its fields, the highest one.
     pub class: Class,
     /// What has happened.
     pub help: &'static str,
-    /// What else it says.
+    /// Its fields.
     pub fields: &'static [FieldInfo],
 }
 
@@ -296,7 +296,7 @@ pub struct FactInfo {
 pub struct FieldInfo {
     /// Its name.
     pub name: &'static str,
-    /// What it says.
+    /// Its meaning.
     pub help: &'static str,
 }
 
@@ -311,7 +311,7 @@ mod tests {
         /// It is seen from
         /// afar.
         ///
-        /// Told to readers of the code alone.
+        /// Only readers of the code see this paragraph.
         #[describe("a far one", source = "section 2")]
         FarAway,
         /// It is near.

@@ -127,12 +127,14 @@ fn explain(path: String, message: &str) -> InvalidValue {
             message.strip_prefix(start).and_then(|rest| rest.rsplit_once(", expected "))
         {
             let (found, expected) = match (start, found) {
-                ("invalid length ", _) => (format!("a list of {found}"), wish(expected)),
+                ("invalid length ", _) => {
+                    (format!("a list of {found}"), expected_in_words(expected))
+                }
                 (_, "unit variant") => {
                     let expected = "an object with this name and what belongs to it";
                     ("the name alone".into(), expected.into())
                 }
-                _ => (thing(found), wish(expected)),
+                _ => (found_in_words(found), expected_in_words(expected)),
             };
             return InvalidValue::new(path, found, expected);
         }
@@ -155,7 +157,7 @@ fn explain(path: String, message: &str) -> InvalidValue {
 }
 
 /// What a reader found, in plain words.
-fn thing(found: &str) -> String {
+fn found_in_words(found: &str) -> String {
     for kind in ["integer `", "floating point `", "boolean `", "character `"] {
         if let Some(value) = found.strip_prefix(kind) {
             return value.trim_end_matches('`').to_owned();
@@ -170,7 +172,7 @@ fn thing(found: &str) -> String {
 }
 
 /// What a reader expected, in plain words.
-fn wish(expected: &str) -> String {
+fn expected_in_words(expected: &str) -> String {
     let whole = |low: &dyn fmt::Display, high: &dyn fmt::Display| {
         format!("a whole number from {low} to {high}")
     };

@@ -1,6 +1,6 @@
-//! The contract under everything: cores, effects, monitors, time, keyed chance, quorums.
+//! The shared foundation: cores, effects, monitors, time, keyed randomness and quorums.
 //!
-//! `protocol`, `sim` and `check` stand on this floor and do not know each other.
+//! `protocol`, `sim` and `check` depend on this layer and not on each other.
 
 mod chance;
 mod conduct;

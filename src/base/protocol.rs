@@ -47,7 +47,7 @@ pub trait Protocol: Clone + Default + Serialize + 'static {
     const EPOCH: &'static str = "epoch";
     /// Every timer.
     const TIMERS: &'static [Self::Timer] = &[];
-    /// With how few nodes the protocol makes sense.
+    /// The smallest cluster that the protocol supports.
     const NODES_MIN: usize = 1;
     /// Which faults the properties withstand, beside crashes, pauses and a bad network. By default
     /// clocks and timers may do what they like, as in an asynchronous system.
@@ -83,16 +83,15 @@ pub trait Protocol: Clone + Default + Serialize + 'static {
         Self::Role::default()
     }
 
-    /// The term, ballot or transaction that the node is busy with: the page shows it by a colour.
+    /// The node's current term, ballot or transaction. The page shows it as a colour.
     fn epoch(&self, _disk: &Self::Disk) -> u64 {
         0
     }
 
-    /// Whether `options` make sense; if not, which one does not and why. By default each has to keep
-    /// to the limits that its description names.
+    /// Checks the options. By default, each must be within the limits of its description.
     ///
     /// # Errors
-    /// The first option that makes none.
+    /// The first option that is invalid.
     fn check_options(options: &Self::Options) -> Result<(), InvalidValue> {
         beyond_limits(options, Self::Options::DESCRIBED).map_or(Ok(()), Err)
     }
@@ -103,7 +102,7 @@ pub trait Properties<Fact>: Clone + Default {
     /// The names of the properties.
     const NAMES: &'static [&'static str];
 
-    /// Hears that `node` reports `fact`.
+    /// Checks a `fact` that `node` reports.
     ///
     /// # Errors
     /// The property that is violated by it.
@@ -162,7 +161,7 @@ impl<P: Protocol> Node<'_, P> {
         }
     }
 
-    /// Has `timer` expire `after` that time; its former deadline no longer counts.
+    /// Sets `timer` to expire after the given time. This replaces its earlier deadline.
     pub fn set_timer(&mut self, timer: P::Timer, after: Micros) {
         self.effects.set_timer(timer, after);
     }
@@ -209,8 +208,8 @@ impl<P: Protocol> Node<'_, P> {
     }
 }
 
-/// What a client's request goes by: `c0#3` is the third of client 0. It stays the same when the client
-/// asks again, so a node can tell a repeated request from a new one.
+/// The id of a client's request: `c0#3` is the third of client 0. A retry has the same id, so a
+/// node can recognise it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub RequestId);
 

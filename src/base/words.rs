@@ -1,8 +1,8 @@
-//! JSON and numbers as one says them.
+//! JSON and numbers as readable text.
 
 use serde_json::Value;
 
-/// An operation or an answer as one says it: `put x 1`, not `{"put":["x",1]}`.
+/// An operation or a response as text: `put x 1`, not `{"put":["x",1]}`.
 #[must_use]
 pub fn plain_words(value: &Value) -> String {
     match value {
@@ -20,7 +20,7 @@ pub fn plain_words(value: &Value) -> String {
     }
 }
 
-/// So many of what a word names: `1 letter`, `2 letters`.
+/// A count with its noun: `1 letter`, `2 letters`.
 #[must_use]
 pub fn counted(count: impl TryInto<u64>, word: &str) -> String {
     let count = count.try_into().unwrap_or(u64::MAX);

@@ -1,8 +1,8 @@
 //! Protocol cores: deterministic state machines that own no clock, socket, thread or random number generator.
 //!
-//! Each folder holds one protocol whole: messages, state, view, invariants and mutants. A core
-//! knows the contract in [`crate::base`] and neither the world that runs it nor its neighbours.
-//! What several of them replicate is in [`machine`].
+//! Each folder holds one protocol: messages, state, view, invariants and mutants. A core depends on
+//! the traits in [`crate::base`], and not on the simulator. The state machine that several
+//! protocols replicate is in [`machine`].
 
 pub mod commit;
 pub mod crdt;

@@ -1,11 +1,11 @@
-//! What a scenario's run must come to: scenarios with expectations are tests.
+//! The expected results of a run. A scenario with expectations is a test.
 
 use super::report::Report;
 use crate::base::{NodeId, counted};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// What must hold of the report. What is left out may be anything.
+/// Conditions on the report. Fields that are left out are not checked.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
@@ -28,7 +28,7 @@ pub struct Expect {
     /// What nodes look like in the end.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<ExpectNode>,
-    /// What clients were answered.
+    /// The responses that clients received.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub results: Vec<ExpectResult>,
 }
@@ -43,7 +43,7 @@ pub struct ExpectMilestone {
     /// At which node; any when left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeId>,
-    /// Words that its sentence holds.
+    /// Words that its sentence contains.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub says: Option<String>,
     /// How often at the least; once when left out.
@@ -59,9 +59,9 @@ pub struct ExpectMilestone {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ExpectTally {
-    /// What.
+    /// The name.
     pub name: String,
-    /// How often at the least; once when neither is said.
+    /// The minimum count; 1 when both limits are left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at_least: Option<u64>,
     /// How often at the most.
@@ -78,24 +78,24 @@ pub struct ExpectNode {
     pub node: NodeId,
     /// A JSON pointer into its record: `/view/role`, `/status`.
     pub at: String,
-    /// What stands there.
+    /// The expected value.
     pub is: Value,
 }
 
-/// What a client was answered.
+/// A response that a client received.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ExpectResult {
-    /// The place of the operation among those of script and hand, in order of their calls.
+    /// The index of the operation among those of the script and the user, in order of their calls.
     pub request: usize,
     /// The result; null where there must be none.
     pub is: Value,
 }
 
 impl Expect {
-    /// What of this `report` does not fulfil, a sentence each. `built_in` is the number of
-    /// clients that ask by themselves.
+    /// The expectations that `report` does not meet, one sentence each. `built_in` is the number of
+    /// built-in clients.
     pub fn unmet(&self, report: &Report, built_in: u16) -> Vec<String> {
         let mut unmet = Vec::new();
         if let Some(expected) = &self.violated {

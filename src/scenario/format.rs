@@ -27,7 +27,7 @@ pub struct Scenario {
     pub version: u32,
     /// The protocol's name.
     pub protocol: String,
-    /// A name for people.
+    /// A title.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
     /// A paragraph on what the run shows.
@@ -36,7 +36,7 @@ pub struct Scenario {
     /// One sentence: what to watch for.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub watch: Option<String>,
-    /// Where a page opens the run, in milliseconds: shortly before what `watch` tells of.
+    /// Where the page opens the run, in milliseconds: shortly before what `watch` describes.
     #[serde(rename = "open_ms", skip_serializing_if = "Option::is_none")]
     pub open: Option<Micros>,
     /// How many nodes there are at first.
@@ -47,7 +47,7 @@ pub struct Scenario {
     #[cfg_attr(not(target_arch = "wasm32"), schemars(range(max = 9007199254740991_u64)))]
     #[describe("Random seed", to = SEED_MAX)]
     pub seed: u64,
-    /// The protocol's switches; the protocol's defaults fill the rest.
+    /// The protocol's options; the protocol's defaults fill the rest.
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Map<String, Value>"))]
     pub options: Value,
     /// The network at first.
@@ -56,12 +56,12 @@ pub struct Scenario {
     pub clients: Clients,
     /// Whether the protocol's invariants are watched.
     pub invariants: bool,
-    /// What is done from outside, in order of time.
+    /// The actions, in order of time.
     pub script: Vec<ScriptEntry>,
     /// How long the run lasts, in milliseconds.
     #[serde(rename = "until_ms")]
     pub until: Micros,
-    /// What the run must come to, for tests.
+    /// The expected results, for tests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expect: Option<Expect>,
 }
@@ -168,8 +168,7 @@ pub fn read_action(parent: &str, mut object: Map<String, Value>) -> Result<Actio
     })
 }
 
-/// What a page can tell of the settings that the scenarios of all protocols have, each by its place
-/// in the document.
+/// The descriptions of the settings that all protocols share, each with its path in the scenario.
 pub(super) fn described() -> Vec<OptionInfo> {
     [Scenario::DESCRIBED, Network::DESCRIBED, Clients::DESCRIBED].concat()
 }
@@ -352,8 +351,8 @@ fn ordered(path: &str, span: [Micros; 2]) -> Result<(), ScenarioError> {
     check_order(path, span).map_err(|error| ScenarioError::in_action("", error))
 }
 
-/// Reads the script and puts it in order of time. An error names an entry by its place in the file;
-/// which nodes are there is a matter of time, though, and of the joins before.
+/// Reads the script and sorts it by time. An error names an entry by its index in the file. Which
+/// nodes exist depends on the earlier joins.
 fn read_script(
     script: Vec<Map<String, Value>>,
     nodes: u16,

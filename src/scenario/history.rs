@@ -13,7 +13,7 @@ const BUDGET: u64 = 5_000_000;
 #[cfg(feature = "hunt")]
 const BUDGET_OF_HUNT: u64 = 50_000;
 
-/// Holds a history against the model of that name; `None` where there is no such model.
+/// Checks a history against the named model; `None` if there is no such model.
 pub(super) fn judge(model: &str, history: &[Operation]) -> Option<HistoryVerdict> {
     judge_within(model, history, BUDGET)
 }
@@ -55,7 +55,7 @@ fn hold<O, R>(
     let mut places = Vec::new();
     let mut calls = Vec::new();
     for (place, operation) in history.iter().enumerate() {
-        if let Some(call) = read(&told(operation)) {
+        if let Some(call) = read(&for_checker(operation)) {
             places.push(place);
             calls.push(call);
         }
@@ -80,8 +80,8 @@ fn hold<O, R>(
     }
 }
 
-/// An operation as the checkers read it. Who was refused has had no effect.
-fn told(operation: &Operation) -> Told<'_> {
+/// An operation in the checkers' form. A refused operation has had no effect.
+fn for_checker(operation: &Operation) -> Told<'_> {
     Told {
         client: operation.client,
         op: &operation.op,

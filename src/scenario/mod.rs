@@ -36,7 +36,7 @@ pub use registry::{ProtocolInfo, build, describe, protocols};
 pub use registry::{build_walk, least_nodes, sample_op, test_setup};
 pub use report::{Availability, Latency, Report, Verdict};
 
-/// The events and messages that a run may have, unless told otherwise: some 250 MB of trace.
+/// The default limit of events and messages in a run: about 250 MB of trace.
 pub const BUDGET: u32 = 4_000_000;
 
 /// Runs a scenario to its end.

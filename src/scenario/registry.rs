@@ -157,13 +157,13 @@ pub struct ProtocolInfo {
     pub options: Value,
     /// The safety properties watched.
     pub invariants: Vec<String>,
-    /// The ways in which a node can be told to misbehave.
+    /// The ways in which a node can misbehave.
     pub conducts: Vec<String>,
     /// The protocol's mutants, as its option `mutant` takes them.
     pub mutants: Vec<String>,
     /// Whether nodes can join and leave.
     pub membership: bool,
-    /// The model that the clients' history is held against under the default options, if there
+    /// The model that the clients' history is checked against under the default options, if there
     /// is one.
     pub model: Option<String>,
     /// All of that in words, as a page shows it.
@@ -224,7 +224,7 @@ fn unknown(name: &str) -> ScenarioError {
     ScenarioError::new("protocol", format!("{name:?}"), expected)
 }
 
-/// What there is to know of a protocol.
+/// The description of a protocol.
 ///
 /// # Errors
 /// When there is no protocol of that name.
@@ -282,8 +282,8 @@ pub fn ground(
     test_setup(protocol, mutant, pace, rng)
 }
 
-/// With how many nodes at the least the scenario's protocol claims anything: see
-/// [`Core::least_nodes`]. One where there is no such protocol, or its options are none.
+/// The smallest cluster that the scenario's protocol supports: see
+/// [`Core::least_nodes`]. 1 if the protocol is unknown or its options are invalid.
 #[cfg(feature = "hunt")]
 pub fn least_nodes(scenario: &Scenario) -> usize {
     find_hunted(&scenario.protocol).map_or(1, |it| (it.least)(scenario.options.clone()))
@@ -370,8 +370,7 @@ fn common(nodes_most: u16) -> Vec<OptionInfo> {
     common
 }
 
-/// What there is to tell of a protocol. Of messages, roles and conducts that it does not describe, that
-/// is their names.
+/// The description of a protocol. Messages, roles and conducts without one get their names.
 fn details<C: Core>() -> Details {
     let mut details = C::details();
     for (described, names) in [

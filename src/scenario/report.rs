@@ -1,4 +1,4 @@
-//! The report: what a run came to.
+//! The report: the results of a run.
 
 use super::history::judge;
 use crate::base::{Micros, NodeId};
@@ -7,7 +7,7 @@ use crate::sim::{
 };
 use serde::Serialize;
 
-/// What a run came to.
+/// The results of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct Report {
@@ -20,7 +20,7 @@ pub struct Report {
     pub counts: Counts,
     /// The protocol's facts, in order.
     pub milestones: Vec<MilestoneRecord>,
-    /// What clients asked and were answered, in order of the calls.
+    /// The clients' requests and responses, in order of the calls.
     pub history: Vec<Operation>,
     /// Whether anything was found violated, the clients' history included.
     pub verdict: Verdict,
@@ -28,7 +28,7 @@ pub struct Report {
     pub violations: Vec<ViolationRecord>,
     /// What the protocol counts that is no violation.
     pub tallies: Vec<Tally>,
-    /// The sequential model that the clients' history is held against; null where there is none.
+    /// The sequential model that the clients' history is checked against; null where there is none.
     pub model: Option<String>,
     /// Whether the clients' history is linearizable; null where the protocol promises nothing of
     /// the kind, or where the search for an order ran out of its budget.
@@ -44,7 +44,7 @@ pub struct Report {
     pub final_nodes: Vec<NodeDetail>,
 }
 
-/// What a clients' history comes to.
+/// The verdict on the clients' history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct HistoryVerdict {
     pub linearizable: Option<bool>,

@@ -158,7 +158,7 @@ impl<C: Core> World<C> {
         trace: &mut Trace<C>,
     ) {
         let members = self.setup.members.len() as u64;
-        self.look_at_clock(number, true);
+        self.read_client_clock(number, true);
         let client = &mut self.clients[number as usize];
         client.serial += 1;
         let id = RequestId { client: number, serial: client.serial };
@@ -211,7 +211,7 @@ impl<C: Core> World<C> {
             if client.scripted {
                 return;
             }
-            self.look_at_clock(number, true);
+            self.read_client_clock(number, true);
             let client = &mut self.clients[number as usize];
             let n = client.serial;
             let Client { memory, rng, .. } = client;
@@ -293,7 +293,7 @@ impl<C: Core> World<C> {
     }
 
     /// A client reads its own clock.
-    fn look_at_clock(&mut self, number: ClientId, asks: bool) {
+    fn read_client_clock(&mut self, number: ClientId, asks: bool) {
         let client = &mut self.clients[number as usize];
         let shows = client.clock.shows(self.now);
         C::client_clock(&self.setup.options, &mut client.memory, shows, asks);
@@ -385,7 +385,7 @@ impl<C: Core> World<C> {
     ) {
         let Reply { id, node: from, reply, .. } = trace.replies[reply_number as usize].clone();
         let (nodes, setup) = (self.nodes.len(), Arc::clone(&self.setup));
-        self.look_at_clock(number, false);
+        self.read_client_clock(number, false);
         let client = &mut self.clients[number as usize];
         let Some(asking) = client.asking.as_mut().filter(|asking| asking.id == id) else {
             return;

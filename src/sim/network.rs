@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn links_keep_their_order_unless_told_otherwise() {
+    fn links_keep_their_order_by_default() {
         let mut network = Network::new(5, 2, Conditions::default(), false);
         let dues: Vec<_> = (0..200).map(|t| network.fate(A, B, Micros(t)).due).collect();
         assert!(dues.is_sorted());

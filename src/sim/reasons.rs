@@ -34,7 +34,7 @@ impl<C: Core> Run<C> {
                 found.or_else(|| self.since(flight.ended, flight, cuts))
             }
             Loss::Chance => self
-                .deeds_before(sent, flight)
+                .actions_before(sent, flight)
                 .find(|(_, action)| sets_loss(action, flight.ends()))
                 .map(|(id, _)| id),
             Loss::ByHand => Some(ending.cause),
@@ -50,7 +50,7 @@ impl<C: Core> Run<C> {
         flight: &Flight<C>,
         what: impl Fn(&Action) -> Option<bool>,
     ) -> Option<u32> {
-        self.deeds_before(until, flight)
+        self.actions_before(until, flight)
             .filter_map(|(id, action)| what(action).map(|holds| (id, holds)))
             .take_while(|(_, holds)| *holds)
             .last()
@@ -58,7 +58,11 @@ impl<C: Core> Run<C> {
     }
 
     /// The actions before event `until`, the latest first, while both ends of a message existed.
-    fn deeds_before(&self, until: u32, flight: &Flight<C>) -> impl Iterator<Item = (u32, &Action)> {
+    fn actions_before(
+        &self,
+        until: u32,
+        flight: &Flight<C>,
+    ) -> impl Iterator<Item = (u32, &Action)> {
         let (from, to) = flight.ends();
         let there = move |event: &Event<C::Timer>| match (event.kind, event.place()) {
             (EventKind::Boot, Place::Node(node)) => {

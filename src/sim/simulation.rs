@@ -133,8 +133,7 @@ pub struct NodeDetail {
     pub waiting: usize,
     /// Its timers.
     pub timers: Vec<TimerRecord>,
-    /// The protocol's own view of the node; of one that is down, what it would be when started
-    /// from its disk.
+    /// The protocol's view of the node. For a crashed node: the view after a restart from its disk.
     pub view: Value,
 }
 
@@ -147,7 +146,7 @@ pub enum Status {
     Up,
     /// It is down; its disk is all that is left.
     Crashed,
-    /// It stands still with its memory kept.
+    /// It is paused, and keeps its memory.
     Paused,
 }
 
@@ -179,7 +178,7 @@ pub struct MessageDetail {
     pub kind: String,
     /// Whether it answers another message.
     pub reply: bool,
-    /// The term, ballot or view it speaks for.
+    /// Its term, ballot or view.
     pub epoch: u64,
     /// Its canonical line.
     pub text: String,
@@ -193,7 +192,7 @@ pub struct MessageDetail {
     pub due: Option<Micros>,
     /// The event in which it was sent.
     pub sent_by: u32,
-    /// What has become of it by now.
+    /// Its state at this moment.
     pub fate: MessageFate,
     /// Why it is lost or will be, if so.
     pub why: Option<String>,
@@ -244,14 +243,14 @@ pub struct TraceEvent {
     pub kind: String,
     /// The message's kind, the timer, the milestone's kind, the action or the invariant.
     pub name: String,
-    /// What a milestone is to a person who follows the run.
+    /// The importance of a milestone.
     pub class: Option<Class>,
     /// The message that arrived or was lost.
     pub message: Option<u32>,
     /// What a milestone says, in the protocol's form; null for any other event.
     pub fact: Value,
-    /// What a client asks (`op`), and of an answer or refusal also what it is told (`result`); left
-    /// out for any other event.
+    /// A client's operation (`op`), and for a response or refusal also its `result`. Left out for
+    /// any other event.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub data: Value,
     /// One plain sentence.
@@ -277,7 +276,7 @@ pub enum MarkCode {
     Fault = 6,
     /// Something was mended.
     Mend = 7,
-    /// Somebody asked for something by script or hand.
+    /// A script or a user sent a request.
     Request = 8,
     /// A safety property was found violated.
     Violation = 9,
@@ -300,11 +299,11 @@ pub struct ViolationRecord {
     pub text: String,
 }
 
-/// Something that is counted and is no violation.
+/// A count of something that is not a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct Tally {
-    /// What.
+    /// The name.
     pub name: String,
     /// How often.
     pub count: u64,

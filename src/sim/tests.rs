@@ -327,7 +327,7 @@ fn clients_follow_hints_retry_and_give_up() {
     let tries = run.trace.events.iter().filter(|e| matches!(e.kind, EventKind::Retry(_))).count();
     assert_eq!(tries as u32, Clients::default().attempts - 1);
     let asked = history.iter().filter(|o| o.client >= 2).count();
-    assert_eq!(asked, 2, "who is told what to ask asks nothing else");
+    assert_eq!(asked, 2, "a scripted client sends no requests of its own");
     let built_in = history.iter().filter(|o| o.client < 2);
     assert!(built_in.clone().count() > 50);
     assert!(built_in.filter(|o| o.returned.is_none()).count() <= 2);
@@ -361,8 +361,8 @@ fn misconduct_is_switched_on_and_off_and_outlasts_a_crash() {
     assert!(answered(&run) > before);
 
     let refused = run.apply(behave(&["mute", "kind"])).expect_err("no such way");
-    let told = "ways[1]: found \"kind\", expected one of mute, boastful";
-    assert_eq!(refused.to_string(), told);
+    let expected = "ways[1]: found \"kind\", expected one of mute, boastful";
+    assert_eq!(refused.to_string(), expected);
 }
 
 #[test]

@@ -164,7 +164,7 @@ impl Protocol for TwoPhaseCommit {
             Message::DecisionRequest(trip) => match node.disk.decided.get(&trip).copied() {
                 Some(decision) => node.send(from, decision.about(trip)),
                 None if self.voting_on == Some(trip) => node.ignore("the vote is not over"),
-                // It crashed before it decided, so nobody was told to commit (7.4, recovery).
+                // It crashed before it decided, so no node has received a commit (7.4, recovery).
                 None => self.decide(node, trip, Decision::Abort),
             },
         }
@@ -172,7 +172,7 @@ impl Protocol for TwoPhaseCommit {
 
     fn on_timer(&mut self, node: &mut Node<Self>, timer: Timer) {
         match (timer, self.voting_on) {
-            // A vote is missing, and nobody has been told to commit (7.4, timeout actions).
+            // A vote is missing, and no node has received a commit (7.4, timeout actions).
             (Timer::Votes, Some(trip)) => self.decide(node, trip, Decision::Abort),
             (Timer::Votes, None) => {}
             (Timer::Decision, _) => self.ask(node),
@@ -254,7 +254,7 @@ impl TwoPhaseCommit {
     }
 
     /// A participant in doubt asks the coordinator, again and again. It must not decide by itself: the coordinator may
-    /// have told others to commit (7.3, the uncertainty period).
+    /// have sent others a commit (7.3, the uncertainty period).
     fn ask(&mut self, node: &mut Node<Self>) {
         for trip in node.disk.prepared.clone().into_keys() {
             if node.options.mutant == Some(Mutant::AbortsInDoubt) {

@@ -1,5 +1,5 @@
-//! The checker: it holds what the nodes report against the causal order of all writes, and counts
-//! what nobody promises.
+//! The checker: it compares the nodes' reports with the causal order of all writes. It also counts
+//! anomalies that the store allows.
 
 mod clients;
 mod copies;

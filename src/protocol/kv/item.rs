@@ -11,13 +11,13 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// What a reader knows of a key, and takes along when it writes.
+/// The causal context: what a client has read of a key, and sends along when it writes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvContext"))]
 #[serde(deny_unknown_fields)]
 pub struct Context {
-    /// The key that it is of.
+    /// The key.
     pub key: Key,
     /// The writes that are known.
     #[serde(default)]

@@ -10,9 +10,9 @@ use std::hash::{Hash, Hasher};
 /// The most nodes in a table.
 pub const MEMBERS_MAX: usize = 512;
 
-/// How often a node's heart has beaten. A node counts its own; the others pass the number on, and
-/// see by it that the node is alive. A message with data names the beat of its receiver that the
-/// sender heard of last, by which the receiver can tell how old the message may be.
+/// A node's heartbeat counter. Other nodes spread it by gossip, and see from it that the node is
+/// alive. A message with data names the receiver's newest heartbeat that the sender knows. From
+/// that, the receiver knows how old the message can be.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBeat"))]
@@ -20,7 +20,7 @@ pub struct Beat {
     /// When the node's present disk was empty, by its own clock.
     #[serde(rename = "born_ms")]
     pub born: Micros,
-    /// How often its heart has beaten since.
+    /// The number of heartbeats since then.
     pub count: u64,
 }
 
@@ -49,7 +49,7 @@ pub struct Member {
     /// it, and take nothing from it until it has deleted what it had.
     #[serde(skip_serializing_if = "is_false")]
     pub removed: bool,
-    /// Its newest beat that was heard of.
+    /// Its newest known heartbeat.
     pub beat: Beat,
 }
 
@@ -80,7 +80,7 @@ impl Member {
     }
 }
 
-/// What a node knows of all.
+/// A node's table of all members.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvTable"))]

@@ -18,7 +18,7 @@ pub(super) const LIST_MAX: usize = 64;
 /// How often a request may be forwarded.
 pub(super) const HOPS_MAX: u8 = 4;
 
-/// A message between nodes. Kept small: what is big is shared.
+/// A message between nodes. Copies share its large parts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvMessage"))]
@@ -51,7 +51,7 @@ pub enum Message {
     Fetched {
         /// The number of the call.
         call: u64,
-        /// What there is of the key.
+        /// The versions of the key.
         item: Option<Arc<Item>>,
     },
     /// A node gets the versions that it was missing in a read.
@@ -77,7 +77,7 @@ pub enum Message {
     TooOld {
         /// The number of the call, if it was one.
         call: u64,
-        /// How often the sender's heart has beaten.
+        /// The sender's heartbeat counter.
         beat: Beat,
     },
     /// A heartbeat, with the nodes that the sender knows.
@@ -93,7 +93,7 @@ pub enum Message {
     /// Dynamo, section 4.7.
     #[describe("compare")]
     Compare {
-        /// The ring by which the two keep what they compare.
+        /// The digest of the sender's ring.
         ring: Bits,
         /// The sum over all that both keep.
         sum: Bits,
@@ -115,9 +115,9 @@ pub enum Message {
     /// The other node agrees, or does not.
     #[describe("tombstone response", reply)]
     ReapAnswer {
-        /// What was asked.
+        /// The tombstone.
         grave: Grave,
-        /// Whether it may.
+        /// Whether the sender agrees.
         yes: bool,
     },
     /// All nodes have agreed, so the tombstone is removed.
@@ -130,13 +130,13 @@ pub enum Message {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvForward"))]
 pub struct Forward {
-    /// Who asks.
+    /// The client's request.
     pub id: RequestId,
-    /// What is asked.
+    /// The operation.
     pub op: Op,
     /// What the client knows of the key.
     pub context: Option<Arc<Context>>,
-    /// How often it was handed on before.
+    /// How often it was already forwarded.
     pub hops: u8,
 }
 
@@ -147,20 +147,20 @@ pub struct Forward {
 pub struct Store {
     /// The coordinator's number of the call.
     pub call: u64,
-    /// The newest beat of the receiver's heart that the sender has heard of.
+    /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
-    /// For whom the receiver stands in.
+    /// The replica that the receiver stands in for.
     pub hint: Option<NodeId>,
     /// The versions.
     pub item: Arc<Item>,
 }
 
-/// Versions that nobody waits for.
+/// Versions that are sent outside a client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvParcel"))]
 pub struct Parcel {
-    /// The newest beat of the receiver's heart that the sender has heard of.
+    /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
     /// The versions.
     pub item: Arc<Item>,
@@ -171,7 +171,7 @@ pub struct Parcel {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBranches"))]
 pub struct Branches {
-    /// The ring by which the two keep what they compare.
+    /// The digest of the sender's ring.
     pub ring: Bits,
     /// Each part, with the sums of its sixteen parts.
     pub list: Vec<Branch>,
@@ -195,7 +195,7 @@ pub struct Branch {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvLeaves"))]
 pub struct Leaves {
-    /// The ring by which the two keep what they compare.
+    /// The digest of the sender's ring.
     pub ring: Bits,
     /// The parts.
     pub list: Vec<Leaf>,
@@ -219,7 +219,7 @@ pub struct Leaf {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvEntries"))]
 pub struct Entries {
-    /// The newest beat of the receiver's heart that the sender has heard of.
+    /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
     /// The versions.
     pub items: Vec<Arc<Item>>,
@@ -227,18 +227,18 @@ pub struct Entries {
     pub want: Vec<Bits>,
 }
 
-/// A tombstone that may perhaps be forgotten.
+/// A tombstone that a node wants to remove.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvGrave"))]
 pub struct Grave {
-    /// The ring by which everybody is asked.
+    /// The digest of the ring whose nodes vote.
     pub ring: Bits,
-    /// The round of asking: a tombstone is forgotten after two.
+    /// The round of the vote. A removal takes two rounds.
     pub round: u64,
     /// The key.
     pub key: Key,
-    /// The digest of all that is left of it.
+    /// The digest of the key's remaining versions.
     pub digest: Bits,
 }
 

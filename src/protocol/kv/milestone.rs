@@ -8,50 +8,50 @@ use crate::base::{Class, DescribeFacts, NodeId, RequestId, counted};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A fact that a node states. The first group is for people, the last for checkers alone.
+/// A fact that a node reports. Only the monitor sees the quiet ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// As coordinator it takes a write (Dynamo, section 4.5).
     #[describe(Step)]
     Wrote {
-        /// What it made of the write.
+        /// The new version.
         version: Arc<Version>,
-        /// Under what it is counted.
+        /// The version's dot.
         dot: Dot,
         /// What its client had read.
         context: Option<Arc<Context>>,
-        /// What it holds of the key from now on.
+        /// Its versions of the key now.
         item: Arc<Item>,
     },
-    /// It takes in versions that it did not know.
+    /// It receives new versions.
     #[describe(Step)]
     Took {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// On what occasion.
+        /// How they arrived.
         way: Way,
-        /// What it holds of the key from now on.
+        /// Its versions of the key now.
         item: Arc<Item>,
         /// What it was sent.
         sent: Arc<Item>,
     },
-    /// Versions of a key that it holds contradict each other, and did not before.
+    /// A key now has conflicting versions at this node.
     ///
-    /// What people quarrel about is the nearest that there is to leadership here.
+    /// The store has no leaders, so the timeline uses that mark for conflicts.
     #[describe(Leadership)]
     Conflict {
         /// What it holds.
         item: Arc<Item>,
     },
-    /// The last writer wins: an acknowledged or waiting write is gone for its timestamp.
+    /// The last writer wins: it drops a write with an older timestamp.
     #[describe(Step)]
     Overtaken {
         /// The key.
         key: Key,
-        /// What is gone.
+        /// The dropped write.
         lost: WriteId,
-        /// What has the later timestamp.
+        /// The later write.
         winner: WriteId,
     },
     /// As coordinator it tells a client that its write is stored.
@@ -61,7 +61,7 @@ pub enum Milestone {
         request: RequestId,
         /// The key.
         key: Key,
-        /// Which write.
+        /// The write.
         write: WriteId,
         /// How many nodes have it by now, as far as the coordinator knows.
         copies: u32,
@@ -75,7 +75,7 @@ pub enum Milestone {
         key: Key,
         /// What was found at the nodes that answered.
         item: Option<Arc<Item>>,
-        /// The values that the client is told: one, where a resolver has made it of several.
+        /// The values that the client receives. A resolver may have merged them.
         values: Arc<[Value]>,
         /// How many answered.
         copies: u32,
@@ -92,12 +92,12 @@ pub enum Milestone {
         /// How many are needed.
         need: u32,
     },
-    /// It sends what a read has brought together to a node that answered with less.
+    /// It sends the merged versions of a read to a node that was missing some.
     #[describe(Step)]
     Repaired {
         /// The key.
         key: Key,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
     },
     /// It stands in for another node (Dynamo, section 4.6).
@@ -105,7 +105,7 @@ pub enum Milestone {
     Hinted {
         /// The key.
         key: Key,
-        /// For whom.
+        /// That node.
         owner: NodeId,
     },
     /// It has handed over what it kept for another node, or keeps no longer.
@@ -113,27 +113,27 @@ pub enum Milestone {
     HandedOver {
         /// The key.
         key: Key,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
     },
     /// It has compared what it keeps with another node, and got from it what it lacked.
     #[describe(Step)]
     Synced {
-        /// With whom.
+        /// The other node.
         with: NodeId,
         /// How many keys it got.
         keys: u32,
     },
-    /// It takes a node to be down.
+    /// It suspects that a node is down.
     #[describe(Step)]
     Suspected {
-        /// Whom.
+        /// The node.
         node: NodeId,
     },
-    /// It hears from a node again that it took to be down.
+    /// It hears from a suspected node again.
     #[describe(Step)]
     Trusted {
-        /// Whom.
+        /// The node.
         node: NodeId,
     },
     /// It learns that the ring has changed.
@@ -152,10 +152,10 @@ pub enum Milestone {
     Reborn {
         /// The name under which its writes count.
         name: String,
-        /// Whether it has to ask to be let in: it is new, or knows of nobody any more.
+        /// Whether it must ask to join, because it is new or knows no members.
         joins: bool,
     },
-    /// It forgets a tombstone, since nobody can have what it stands for.
+    /// It removes a tombstone, since no node can have the deleted value.
     #[describe(Step)]
     Reaped {
         /// What it held.

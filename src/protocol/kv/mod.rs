@@ -22,7 +22,7 @@
 //!   of all writes, and counts what nobody promises.
 //! - [`Options`]: the options. [`Mutant`]: the store with one rule left out.
 //!
-//! What is simplified:
+//! Simplifications:
 //! - A write to disk takes no time. It is done before the messages of the same input are sent.
 //! - Nodes check that the clocks of others are well formed, not that they are true.
 //! - If a client repeats a request after its write was replaced, that is a new write.

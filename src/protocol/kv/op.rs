@@ -23,9 +23,9 @@ pub enum Op {
     Get(Key),
     /// Deletes a value: `[key]`, or `[key, context]`.
     Delete(Delete),
-    /// Takes a node into the ring.
+    /// Adds a node to the ring.
     Join(NodeId),
-    /// Lets a node go from the ring; it hands over what it keeps.
+    /// Lets a node leave the ring. It hands over its keys.
     Leave(NodeId),
     /// Removes a node that will not return. The others go on without it, and nobody waits for it.
     Remove(NodeId),
@@ -40,7 +40,7 @@ impl Op {
         }
     }
 
-    /// The value that it writes; none for a deletion, and for all that is no write.
+    /// The value that it writes; none for anything but a put.
     pub(super) fn value(&self) -> Option<&Value> {
         match self {
             Op::Put(put) => Some(&put.value),
@@ -215,13 +215,13 @@ impl fmt::Display for Op {
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvReply"))]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
-    /// The write is stored by as many replicas as it takes. What its client knows from now on.
+    /// W nodes have stored the write. The client gets its new context.
     Stored(Arc<Context>),
     /// What a read found.
     Found(Arc<Found>),
-    /// The ring is as it was asked to be.
+    /// The requested change of the ring is done.
     Changed,
-    /// This node belongs to no ring that could answer: ask another.
+    /// This node cannot coordinate requests. The client must ask another one.
     AskAnother,
     /// It cannot be done, and nothing was changed.
     Refused(Refusal),
@@ -236,7 +236,7 @@ pub struct Found {
     pub values: Arc<[Value]>,
     /// The versions that they come from.
     pub versions: Vec<FoundVersion>,
-    /// What a write has to bring along in order to replace them.
+    /// The context that a write must send to replace them.
     pub context: Arc<Context>,
     /// Whether the values contradict each other.
     pub conflict: bool,
@@ -268,20 +268,20 @@ pub enum Refusal {
     KeyTooLong(usize),
     /// The value is too long: how many bytes it takes.
     ValueTooLong(usize),
-    /// The context is one of another key.
+    /// The context belongs to another key.
     ForeignContext(Key),
     /// The context claims writes that this node has not made.
     UnknownContext,
     /// There is nothing to delete: its client has read nothing of the key, and this node knows
     /// nothing of it either.
     UnknownKey(Key),
-    /// The key has as many versions as a replica keeps beside each other.
+    /// The key has reached the limit of concurrent versions.
     TooManyVersions,
-    /// The node is no member.
+    /// The node is not a member.
     NoMember(NodeId),
     /// So many members must stay for reads and writes to be possible.
     MustStay(u32),
-    /// There are as many members as a table holds.
+    /// The table of members is full.
     TooManyMembers,
     /// The node was removed. It can join again once it is back and has deleted what it had.
     Removed(NodeId),

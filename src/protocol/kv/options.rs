@@ -3,7 +3,7 @@
 use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits};
 use serde::{Deserialize, Serialize};
 
-/// The switches of the store, with the defaults of a small cluster on a local network.
+/// The options of the store, with the defaults of a small cluster on a local network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvOptions"))]
@@ -152,7 +152,7 @@ impl Options {
             })
             .or_else(|| {
                 let found = Clocks::NAMES[self.clocks as usize];
-                let expected = "dvv, since the last writer is told by its timestamp";
+                let expected = "dvv, since timestamps decide which write is the last";
                 let is_invalid = self.resolver == Resolver::Lww && self.clocks != Clocks::Dvv;
                 is_invalid.then(|| InvalidValue::new("clocks", found, expected))
             })
@@ -164,7 +164,7 @@ fn too_short(option: &str, span: Micros, least: Micros) -> Option<InvalidValue> 
     (span < least).then(|| InvalidValue::new(option, span.as_ms().to_string(), expected))
 }
 
-/// How versions are told apart.
+/// The kind of clock that orders versions.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
 )]
@@ -187,7 +187,7 @@ pub enum Clocks {
     ClientVv,
 }
 
-/// What becomes of versions that stand beside each other.
+/// How the store resolves concurrent versions.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
 )]
@@ -214,7 +214,7 @@ pub enum Resolver {
     Max,
 }
 
-/// The store with one rule left out. What goes wrong without it is said here.
+/// The store with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvMutant"))]

@@ -25,19 +25,19 @@ pub struct View {
     pub name: String,
     /// How many writes it has counted under that name.
     pub writes: u64,
-    /// How often its heart has beaten.
+    /// Its heartbeat counter.
     pub beat: u64,
     /// How many nodes keep each key, must answer a read, and must have stored a write.
     pub quorums: [u32; 3],
     /// Whether others stand in for nodes that seem to be down.
     pub sloppy: bool,
-    /// What becomes of versions that stand beside each other.
+    /// How the store resolves concurrent versions.
     pub resolver: Resolver,
     /// Who belongs to the ring, as far as it knows.
     pub members: Vec<NodeId>,
     /// Who seems to be down.
     pub suspects: Vec<NodeId>,
-    /// The virtual nodes: where each stands on the ring, from 0 to 1, and whose it is.
+    /// The virtual nodes: each one's position on the ring, from 0 to 1, and its owner.
     pub tokens: Vec<(f64, NodeId)>,
     /// How many keys it stores.
     pub key_count: usize,
@@ -45,7 +45,7 @@ pub struct View {
     pub keys: Vec<KeyView>,
     /// What it coordinates.
     pub calls: Vec<CallView>,
-    /// The deleted keys of which it takes no old messages, since all are about to forget them.
+    /// The keys whose tombstones are about to be removed. It refuses old messages about them.
     pub barred: Vec<String>,
 }
 
@@ -56,23 +56,23 @@ pub struct View {
 pub struct KeyView {
     /// The key.
     pub key: String,
-    /// Where it stands on the ring, from 0 to 1.
+    /// Its position on the ring, from 0 to 1.
     pub position: f64,
-    /// Who keeps it, as far as the node knows; the coordinator of choice first.
+    /// Its replicas, as far as the node knows; the preferred coordinator first.
     pub replicas: Vec<NodeId>,
-    /// To whom the node has to hand it over.
+    /// The nodes to which this one has to hand it over.
     pub owed: Vec<NodeId>,
     /// All writes that the node knows of.
     pub clock: VersionVector,
-    /// The versions that stand.
+    /// The current versions.
     pub versions: Vec<VersionView>,
-    /// The values that stand, each once.
+    /// Their values, each once.
     pub values: Vec<Value>,
     /// Whether they contradict each other.
     pub conflict: bool,
 }
 
-/// A version that stands.
+/// A current version.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvVersionView"))]
@@ -104,11 +104,11 @@ pub struct CallView {
     pub client: u32,
     /// `read` or `write`.
     pub kind: &'static str,
-    /// Of which key.
+    /// The key.
     pub key: String,
     /// Who has answered.
     pub heard: Vec<NodeId>,
-    /// Whom it has asked.
+    /// The nodes that it has asked.
     pub asked: Vec<NodeId>,
     /// How many answers it takes.
     pub needed: u32,

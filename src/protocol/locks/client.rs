@@ -1,9 +1,9 @@
-//! The client's side: what a client knows of what it holds, and what it asks next.
+//! The client: which locks it believes it holds, and which request it sends next.
 //!
-//! A client counts its lease from the moment it set about the request that renewed it, since the
-//! service heard of that later (Gray and Cheriton, *Leases*, 1989, section 2), and cuts it short by
-//! what clocks may be off. It stops using a lock when the lease may have ended: then it asks for a
-//! sign that its session lives.
+//! A client counts its lease from the moment when it sent the request that renewed it, because the
+//! service received that request later (Gray and Cheriton, *Leases*, 1989, section 2). It shortens
+//! the lease by the assumed clock drift. When the lease may have ended, the client stops using its
+//! locks and renews its session.
 
 use super::op::{Error, LockOp, LockOutput, Mode, Terms};
 use super::options::{Mutant, Options};
@@ -13,37 +13,37 @@ use std::sync::Arc;
 /// What a client keeps from one operation to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Memory {
-    /// What its clock shows.
+    /// The time on the client's clock.
     now: Micros,
-    /// What it showed when the client set about its last operation.
+    /// When the client began its last operation.
     asked: Micros,
-    /// Until when it may trust its lease.
+    /// When the client stops trusting its lease.
     until: Micros,
-    /// It looks at its clock before it uses a lock.
-    careful: bool,
+    /// Whether the client checks its lease before it uses a lock.
+    checks_lease: bool,
     from_answer: bool,
     drift_ppm: u32,
-    /// The session that it knows of; what it holds, it holds under that.
+    /// The session to which the locks in `holds` belong.
     session: u64,
     holds: Vec<Held>,
-    /// What was refused last, and why.
+    /// The error of the last operation, if the service refused it.
     refused: Option<Error>,
 }
 
-/// A lock that a client was told it holds.
+/// A lock that the service has granted to the client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Held {
     lock: Arc<str>,
     token: u64,
     count: u32,
     mode: Mode,
-    /// How often it has used it since.
+    /// How often the client has used the lock since the grant.
     used: u32,
 }
 
 impl Memory {
-    /// The client looks at its clock.
-    pub(super) fn look_at_clock(
+    /// The client reads its clock.
+    pub(super) fn read_clock(
         &mut self,
         options: &Options,
         now: Micros,
@@ -54,13 +54,13 @@ impl Memory {
         if asks {
             self.asked = now;
         }
-        self.careful = options.check_lease;
+        self.checks_lease = options.check_lease;
         self.from_answer = options.is(Mutant::LeaseFromAnswer);
         self.drift_ppm = drift_ppm;
     }
 
-    /// The service has had a sign of life and will wait for `ttl`. Under another session than the
-    /// one that the client knew of it holds nothing of what it held.
+    /// The service has renewed the session for `ttl`. If it is a new session, the client has lost
+    /// all locks of the old one.
     fn renewed_for(&mut self, ttl: Micros, session: u64) {
         if self.session != session {
             self.holds.clear();
@@ -72,13 +72,13 @@ impl Memory {
         self.until = from + Micros(span as u64);
     }
 
-    /// Whether the lease holds as far as the client can tell.
+    /// Whether the client considers its lease valid.
     fn trusts(&self) -> bool {
-        !self.careful || self.now < self.until
+        !self.checks_lease || self.now < self.until
     }
 
-    /// The client is given an answer.
-    pub(super) fn told(&mut self, output: &LockOutput) {
+    /// The client receives a response.
+    pub(super) fn on_response(&mut self, output: &LockOutput) {
         self.refused = None;
         match output {
             LockOutput::Granted { lock, mode, token, count, ttl, session } => {
@@ -110,7 +110,7 @@ impl Memory {
             }
             LockOutput::Refused(error) => {
                 match error {
-                    // There is nothing more to do under a token that comes too late.
+                    // The token is outdated, so the client stops writing with it.
                     Error::OldToken { newest } => {
                         let late = self.holds.iter_mut().filter(|held| held.token < *newest);
                         late.for_each(|held| held.used += 1);
@@ -125,8 +125,7 @@ impl Memory {
         }
     }
 
-    /// What a client sends along with what it does under a lock: its lease, as far as it believes in
-    /// it.
+    /// The lease that the client relies on for `op`, if there is one.
     pub(super) fn stamp(&self, op: Option<&LockOp>) -> Stamp {
         let held = match op {
             Some(LockOp::Write(_, token, _) | LockOp::Release(_, Some(token))) => {
@@ -135,7 +134,7 @@ impl Memory {
             Some(LockOp::Renew) => self.holds.first(),
             _ => None,
         };
-        let trusted = held.filter(|_| self.careful && self.now < self.until);
+        let trusted = held.filter(|_| self.checks_lease && self.now < self.until);
         Stamp { trusts: trusted.map(|held| (held.token, self.until)) }
     }
 
@@ -144,11 +143,11 @@ impl Memory {
     }
 }
 
-/// What a client sends along: nothing that the service looks at.
+/// What a client sends along with a request. Only the monitor reads it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stamp {
-    /// The token of the lease under which the client asks, if it trusts that, and until when, by
-    /// its own clock.
+    /// The token of the lease that the client trusts, and the end of that lease by the client's
+    /// clock.
     pub trusts: Option<(u64, Micros)>,
 }
 
@@ -164,10 +163,10 @@ pub(super) const WORKLOADS: &[&str] = &[
     "impatient",
 ];
 
-/// How often the idle holder tells that it is still there before it gives its lock back.
+/// How often the idle holder renews its session before it releases its lock.
 const IDLE_RENEWALS: u64 = 12;
 
-/// The `n`-th operation of `client`. What it does next follows from what it was told.
+/// The `n`-th operation of `client`. It depends on the responses so far.
 pub(super) fn workload(
     workload: usize,
     memory: &Memory,
@@ -175,13 +174,13 @@ pub(super) fn workload(
     n: u64,
     rng: &mut Draws,
 ) -> LockOp {
-    // One that may have lost its lease asks first whether its session lives.
+    // A client that may have lost its lease renews its session first.
     if !memory.holds.is_empty() && !memory.trusts() {
         return LockOp::Renew;
     }
     let value = (n as i64).saturating_mul(1_000).saturating_add(i64::from(client % 1_000));
     match workload {
-        1 => in_turn(memory, "a", Mode::Exclusive, 0, value),
+        1 => use_lock(memory, "a", Mode::Exclusive, 0, value),
         2 => transfer(memory, client, value, rng),
         3 => reentrant(memory, value),
         4 => {
@@ -189,12 +188,12 @@ pub(super) fn workload(
                 0 => Mode::Exclusive,
                 _ => Mode::Shared,
             };
-            in_turn(memory, "a", mode, 1, value)
+            use_lock(memory, "a", mode, 1, value)
         }
         5 => idle_holder(memory, client, n, value),
         7 => impatient(memory, client, n, value, rng),
-        6 => in_turn(memory, &format!("lock-{client}"), Mode::Exclusive, 0, value),
-        _ => in_turn(memory, "a", Mode::Exclusive, 1, value),
+        6 => use_lock(memory, &format!("lock-{client}"), Mode::Exclusive, 0, value),
+        _ => use_lock(memory, "a", Mode::Exclusive, 1, value),
     }
 }
 
@@ -202,8 +201,8 @@ fn acquire(lock: &str, mode: Mode) -> LockOp {
     LockOp::Acquire(lock.into(), Terms { mode, ..Terms::default() })
 }
 
-/// Acquires a lock, uses what it guards so often, and gives it back.
-fn in_turn(memory: &Memory, lock: &str, mode: Mode, uses: u32, value: i64) -> LockOp {
+/// Acquires a lock, uses its resource `uses` times, and releases the lock.
+fn use_lock(memory: &Memory, lock: &str, mode: Mode, uses: u32, value: i64) -> LockOp {
     match memory.held(lock) {
         None => acquire(lock, mode),
         Some(held) if held.used < uses => match held.mode {
@@ -214,8 +213,9 @@ fn in_turn(memory: &Memory, lock: &str, mode: Mode, uses: u32, value: i64) -> Lo
     }
 }
 
-/// Takes two of three locks, every other client in the opposite order, writes to both resources and
-/// gives them back. The victim of a deadlock gives back what it holds and begins anew.
+/// Acquires two of three locks, writes to both resources, and releases the locks. Every second
+/// client acquires them in the opposite order. The victim of a deadlock releases its locks and
+/// starts again.
 fn transfer(memory: &Memory, client: ClientId, value: i64, rng: &mut Draws) -> LockOp {
     const NAMES: [&str; 3] = ["a", "b", "c"];
     let given_up =
@@ -242,7 +242,7 @@ fn transfer(memory: &Memory, client: ClientId, value: i64, rng: &mut Draws) -> L
     }
 }
 
-/// Acquires a lock three times, as nested calls do, and gives it back as often.
+/// Acquires a lock three times, as nested calls do, and releases it three times.
 fn reentrant(memory: &Memory, value: i64) -> LockOp {
     match memory.held("a") {
         None => acquire("a", Mode::Exclusive),
@@ -252,18 +252,18 @@ fn reentrant(memory: &Memory, value: i64) -> LockOp {
     }
 }
 
-/// Client 0 holds on to the lock and only says that it is still there, then writes and gives it
-/// back; the others come and go.
+/// Client 0 keeps the lock and only renews its session for a while. Then it writes and releases the
+/// lock. The other clients take turns.
 fn idle_holder(memory: &Memory, client: ClientId, n: u64, value: i64) -> LockOp {
     match memory.held("a") {
         Some(held) if client == 0 && held.used == 0 && !n.is_multiple_of(IDLE_RENEWALS) => {
             LockOp::Renew
         }
-        _ => in_turn(memory, "a", Mode::Exclusive, 1, value),
+        _ => use_lock(memory, "a", Mode::Exclusive, 1, value),
     }
 }
 
-/// As with the idle holder, but whoever finds the lock held waits for a while only.
+/// Like [`idle_holder`], but the other clients wait with a timeout.
 fn impatient(memory: &Memory, client: ClientId, n: u64, value: i64, rng: &mut Draws) -> LockOp {
     match idle_holder(memory, client, n, value) {
         LockOp::Acquire(lock, terms) if client != 0 => {

@@ -1,9 +1,10 @@
-//! What a leader sees by its own clock: which sessions are over, and who has waited for long enough.
+//! The leader's timeouts for sessions and for waiting requests.
 //!
-//! Nothing of it is so until an entry of the log says it, so that all copies agree whatever their
-//! clocks show. A leader counts from when it heard a client itself, or first saw a session that was
-//! renewed: never from earlier than the client counts. A new leader has seen nothing, and grants every
-//! session its full time anew (etcd and Chubby do so too: Burrows, 2006, section 2.9).
+//! A timeout takes effect only through a log entry, so all replicas agree whatever their clocks
+//! show. The leader counts from the moment when it received a client's request or first saw the
+//! renewed session. That is never earlier than the moment from which the client counts. A new
+//! leader gives every session its full time again, as etcd and Chubby do (Burrows, 2006, section
+//! 2.9).
 
 use super::op::LockOp;
 use super::options::{Mutant, Options};
@@ -13,73 +14,73 @@ use crate::base::{ClientId, Micros};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// What a leader has seen of the clients' sessions and waits.
+/// The leader's timers for the clients' sessions and waits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clocks {
-    /// What the clock showed when the leader last asked what is due.
-    looked: Micros,
-    /// The last entry of the log when it took office: what came before, it heard of at second hand.
+    /// When the leader last checked for timeouts.
+    checked: Micros,
+    /// The last log entry when the leader was elected. Earlier leaders wrote the entries up to it.
     before: u64,
-    sessions: BTreeMap<ClientId, Heard>,
-    waits: BTreeMap<ClientId, Waits>,
+    sessions: BTreeMap<ClientId, SessionTimer>,
+    waits: BTreeMap<ClientId, WaitTimer>,
 }
 
-/// A session as the leader sees it.
+/// The timer of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Heard {
+struct SessionTimer {
     /// The entry that renewed it last.
     renewed: u64,
-    /// When a sign of life was seen last.
+    /// When the leader last saw that the client is alive.
     at: Micros,
-    /// Its end is in the log.
+    /// Whether the leader has proposed to end the session.
     proposed: bool,
 }
 
-/// A wait as the leader sees it.
+/// The timer of a waiting request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Waits {
+struct WaitTimer {
     serial: u64,
     since: Micros,
-    /// Its end is in the log.
+    /// Whether the leader has proposed to end the wait.
     proposed: bool,
 }
 
-/// Whether there is anything that a session's end would free.
-fn matters(session: &Session) -> bool {
+/// Whether the session holds a lock or waits for one. Other sessions need no timeout.
+fn needs_timeout(session: &Session) -> bool {
     !session.expired && (!session.holds.is_empty() || session.wait.is_some())
 }
 
 impl Clocks {
-    /// Those of a leader that takes office when `before` is the last entry of its log.
+    /// The timers of a new leader whose log ends with entry `before`.
     pub(super) fn from(before: u64) -> Clocks {
         Clocks { before, ..Clocks::default() }
     }
 
-    /// The leader hears a client that waits: its request is in the log, and nothing new comes into
-    /// it.
+    /// A waiting client has repeated its request. That restarts its session's timer without a log
+    /// entry.
     pub(super) fn hear(&mut self, client: ClientId, now: Micros) {
-        if let Some(heard) = self.sessions.get_mut(&client) {
-            heard.at = heard.at.max(now);
+        if let Some(timer) = self.sessions.get_mut(&client) {
+            timer.at = timer.at.max(now);
         }
     }
 
-    /// What the clock showed when the leader last asked what is due; nothing if it never did.
-    pub(super) fn looked(&self) -> Micros {
-        self.looked
+    /// When the leader last checked for timeouts; zero if it never did.
+    pub(super) fn checked(&self) -> Micros {
+        self.checked
     }
 
-    /// What should be proposed now.
+    /// The operations that end the sessions and waits that have timed out.
     pub(super) fn due(&mut self, table: &LockTable, options: &Options, now: Micros) -> Vec<LockOp> {
         let mut due = Vec::new();
-        self.looked = now;
+        self.checked = now;
         let mut live: Vec<(ClientId, &Session)> =
-            table.sessions().filter(|(_, session)| matters(session)).collect();
+            table.sessions().filter(|(_, session)| needs_timeout(session)).collect();
         live.sort_unstable_by_key(|(client, _)| *client);
-        let lives = |client: &ClientId| table.session(*client).is_some_and(matters);
+        let lives = |client: &ClientId| table.session(*client).is_some_and(needs_timeout);
         self.sessions.retain(|client, _| lives(client));
         self.waits.retain(|client, _| table.wait_of(*client).is_some());
         for (client, session) in live {
-            if self.is_over(client, session, options, now) {
+            if self.should_expire(client, session, options, now) {
                 due.push(LockOp::Expire { client, renewed: session.renewed });
             }
             due.extend(self.end_of_wait(client, session, options, now));
@@ -87,7 +88,7 @@ impl Clocks {
         due
     }
 
-    fn is_over(
+    fn should_expire(
         &mut self,
         client: ClientId,
         session: &Session,
@@ -95,18 +96,18 @@ impl Clocks {
         now: Micros,
     ) -> bool {
         let renewed = session.renewed;
-        let fresh = Heard { renewed, at: now, proposed: false };
+        let fresh = SessionTimer { renewed, at: now, proposed: false };
         let first = !self.sessions.contains_key(&client);
-        let heard = self.sessions.entry(client).or_insert(fresh);
-        if heard.renewed != renewed {
-            *heard = fresh;
+        let timer = self.sessions.entry(client).or_insert(fresh);
+        if timer.renewed != renewed {
+            *timer = fresh;
         }
-        // A leader that has not heard of a session yet knows nothing of its age.
+        // A new leader does not know how old a session is, so it must wait for the full time.
         let inherited = first && renewed <= self.before;
-        let unheard = inherited && options.is(Mutant::ExpiresAtOnce);
-        let over = unheard || now.since(heard.at) >= session.ttl;
-        let proposes = over && !heard.proposed;
-        heard.proposed |= over;
+        let expires_early = inherited && options.is(Mutant::ExpiresAtOnce);
+        let over = expires_early || now.since(timer.at) >= session.ttl;
+        let proposes = over && !timer.proposed;
+        timer.proposed |= over;
         proposes
     }
 
@@ -119,10 +120,10 @@ impl Clocks {
     ) -> Option<LockOp> {
         let wait = session.wait.as_ref()?;
         let serial = wait.serial;
-        // A wait is part of the table, its clock is not: a new leader has to start it anew.
+        // A wait is replicated, but its timer is not. So a new leader must start the timer again.
         let inherited = wait.place.index <= self.before;
         let forgets = inherited && options.is(Mutant::ForgetsWaits);
-        let fresh = Waits { serial, since: now, proposed: forgets };
+        let fresh = WaitTimer { serial, since: now, proposed: forgets };
         let waits = self.waits.entry(client).or_insert(fresh);
         if waits.serial != serial {
             *waits = fresh;
@@ -136,13 +137,13 @@ impl Clocks {
         proposes.then_some(LockOp::EndWait { client, serial })
     }
 
-    /// What there is to show of it.
+    /// The deadlines, for a view.
     pub(super) fn dials(&self, table: &LockTable, now: Micros) -> Dials {
-        let lease = |(client, heard): (&ClientId, &Heard)| {
-            let session = table.session(*client).filter(|session| matters(session))?;
-            Some(Dial { client: *client, until: heard.at + session.ttl })
+        let lease = |(client, timer): (&ClientId, &SessionTimer)| {
+            let session = table.session(*client).filter(|session| needs_timeout(session))?;
+            Some(Dial { client: *client, until: timer.at + session.ttl })
         };
-        let wait = |(client, waits): (&ClientId, &Waits)| {
+        let wait = |(client, waits): (&ClientId, &WaitTimer)| {
             let timeout = table.wait_of(*client)?.timeout?;
             Some(Dial { client: *client, until: waits.since + timeout })
         };
@@ -154,28 +155,28 @@ impl Clocks {
     }
 }
 
-/// A leader's clock, and what it will see by it.
+/// A leader's clock and its deadlines.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockDials"))]
 pub struct Dials {
-    /// What it showed when the leader last did something.
+    /// The time of the leader's last input.
     #[serde(rename = "now_ms")]
     pub now: Micros,
-    /// When each session is over, unless something is heard of the client before.
+    /// When each session expires, unless its client renews it.
     pub leases: Vec<Dial>,
-    /// When each wait is over that has an end.
+    /// When each wait with a timeout ends.
     pub waits: Vec<Dial>,
 }
 
-/// When something of a client's is over, by the leader's clock.
+/// A client's deadline, by the leader's clock.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockDial"))]
 pub struct Dial {
-    /// Whose.
+    /// The client.
     pub client: ClientId,
-    /// When.
+    /// The deadline.
     #[serde(rename = "until_ms")]
     pub until: Micros,
 }

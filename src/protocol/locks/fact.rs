@@ -1,122 +1,122 @@
-//! What the table of locks states of what it does.
+//! The facts that the lock table reports.
 
-use super::op::{Mode, in_turn};
+use super::op::{Mode, write_cycle};
 use crate::base::{Class, ClientId, DescribeFacts, FactInfo};
 use crate::protocol::machine;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A fact of the lock manager. Stated by every copy as it applies an entry, for people by the
-/// leader alone.
+/// A fact of the lock manager. Every replica reports it when it applies the entry. The page shows
+/// only the leader's facts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockFact"))]
 #[serde(rename_all = "snake_case")]
 pub enum Fact {
-    /// A client has a session from here on.
+    /// A client starts a session.
     #[describe(Quiet, name = "session_opened")]
     Opened {
-        /// Who.
+        /// The client.
         client: ClientId,
     },
     /// A client waits for a lock.
     #[describe(Step)]
     Queued {
-        /// Which lock.
+        /// The lock.
         lock: Arc<str>,
-        /// Who.
+        /// The client.
         client: ClientId,
-        /// By which of its requests.
+        /// The request's serial.
         serial: u64,
-        /// In which way it wants it.
+        /// The lock mode.
         mode: Mode,
-        /// It shares the lock already, and waits before those that do not.
+        /// The client already shares the lock, so it waits ahead of others.
         upgrade: bool,
     },
-    /// A client holds a lock from here on, or alone what it shared.
+    /// A client gets a lock, or upgrades a shared lock.
     #[describe(Decision)]
     Granted {
-        /// Which lock.
+        /// The lock.
         lock: Arc<str>,
-        /// Who.
+        /// The client.
         client: ClientId,
-        /// By which of its requests.
+        /// The request's serial.
         serial: u64,
         /// The fencing token.
         token: u64,
-        /// In which way.
+        /// The lock mode.
         mode: Mode,
     },
-    /// A client has acquired what it holds once more.
+    /// A client acquires a lock that it already holds.
     #[describe(Step)]
     Reentered {
-        /// Which lock.
+        /// The lock.
         lock: Arc<str>,
-        /// Who.
+        /// The client.
         client: ClientId,
         /// How often it holds it now.
         count: u32,
     },
-    /// A client holds a lock once less.
+    /// A client releases a lock once.
     #[describe(Step)]
     Released {
-        /// Which lock.
+        /// The lock.
         lock: Arc<str>,
         /// Who held it.
         client: ClientId,
-        /// How often it holds it still.
+        /// How often it still holds it.
         left: u32,
-        /// Who asked for that; nobody where the session has expired.
+        /// The client that asked; null if the session expired.
         by: Option<ClientId>,
     },
-    /// A client waits no more, and has not got what it waited for.
+    /// A client stops waiting without getting the lock.
     #[describe(Step)]
     WaitEnded {
-        /// For which lock.
+        /// The lock.
         lock: Arc<str>,
-        /// Who.
+        /// The client.
         client: ClientId,
-        /// By which of its requests.
+        /// The request's serial.
         serial: u64,
-        /// Why.
+        /// The reason.
         why: WaitEnd,
     },
-    /// Each of these waits for the next, and the last for the first.
+    /// Clients wait for each other in a cycle.
     #[describe(Change)]
     Deadlock {
-        /// The circle, from the one whose request closed it.
+        /// The cycle, from the client whose request closed it.
         cycle: Arc<[ClientId]>,
-        /// Whose wait ends for that.
+        /// The client that is refused.
         victim: ClientId,
     },
-    /// A session has ended: nothing was heard of the client for its time to live.
+    /// A session expires because its client did not renew it in time.
     #[describe(Change)]
     Expired {
-        /// Whose.
+        /// The client.
         client: ClientId,
     },
-    /// A guarded resource has taken a value.
+    /// A protected resource accepts a write.
     #[describe(Step)]
     Written {
-        /// Which resource.
+        /// The resource.
         resource: Arc<str>,
         /// Who wrote.
         client: ClientId,
-        /// Under which token.
+        /// The token.
         token: u64,
-        /// What.
+        /// The value.
         value: i64,
     },
-    /// A guarded resource has refused a write.
+    /// A protected resource refuses a write.
     #[describe(Change)]
     WriteRefused {
-        /// Which resource.
+        /// The resource.
         resource: Arc<str>,
         /// Who wanted to write.
         client: ClientId,
-        /// Under which token.
+        /// The token.
         token: u64,
-        /// The greatest that it has seen.
+        /// The newest token it has seen.
         newest: u64,
     },
 }
@@ -126,13 +126,13 @@ pub enum Fact {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum WaitEnd {
-    /// It was as long as the client wanted to wait.
+    /// The request's timeout has passed.
     TimedOut,
-    /// It closed a circle, and the client was the victim.
+    /// The client is the victim of a deadlock.
     Deadlock,
     /// The client's session expired.
     Expired,
-    /// The client has asked for something else since.
+    /// The client has sent another request.
     GivenUp,
 }
 
@@ -181,8 +181,8 @@ impl machine::Fact for Fact {
             }
             Fact::Deadlock { cycle, victim } => {
                 let mut text = "Deadlock: ".to_owned();
-                // Writing into a text cannot fail.
-                let _ = in_turn(cycle, &mut text);
+                // Writing to a `String` cannot fail.
+                let _ = write_cycle(cycle, &mut text);
                 format!("{text}. Victim: client {victim}")
             }
             Fact::Expired { client } => {

@@ -1,7 +1,7 @@
-//! The lock manager's safety properties, held against what its copies state.
+//! The lock manager's safety properties, checked against the facts that its replicas report.
 //!
-//! Facts are stated by every copy, in the order of the log. The first copy to state one is believed,
-//! and what it says goes into a second account ([`Oracle`]); the others have to say the same.
+//! Every replica reports facts in log order. The first report of each fact goes to an independent
+//! model, the [`Oracle`]. The other replicas must report the same fact.
 
 use super::client::Stamp;
 use super::clocks::Clocks;
@@ -13,56 +13,56 @@ use super::timeouts::WaitTimeouts;
 use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::Watch;
 
-/// A fact as the first copy stated it.
+/// The first report of a fact.
 #[derive(Clone, Copy, Debug)]
-struct Stated {
+struct FirstReport {
     index: u64,
     digest: u64,
-    /// The node whose copy it was.
+    /// The node that reported it.
     node: NodeId,
 }
 
-/// How far a copy has come in what is stated.
+/// A replica's position in the list of facts.
 #[derive(Clone, Copy, Debug, Default)]
-enum Reader {
-    /// It starts, or starts again, at the entry that it applies next.
+enum Progress {
+    /// The replica has just started. The next entry that it applies decides its position.
     #[default]
-    Anywhere,
-    /// The place of the fact that it has to state next.
+    Starting,
+    /// The index of the fact that the replica must report next.
     At(u64),
-    /// It has stated something else.
-    Parted,
+    /// The replica has reported a different fact.
+    Diverged,
 }
 
-/// The watch over the copies of the table.
+/// The monitor of all replicas of the lock table.
 #[derive(Clone, Debug, Default)]
 pub struct LockWatch {
-    stated: Seq<Stated>,
-    readers: Vec<Reader>,
+    reports: Seq<FirstReport>,
+    progress: Vec<Progress>,
     /// The newest entry that was applied, and the node that did so first.
     index: u64,
     first: NodeId,
     oracle: Oracle,
     timeouts: WaitTimeouts,
     broken: Vec<Broken>,
-    /// What clients did against the rules, until the next report.
+    /// Violations by clients that are not reported yet.
     by_clients: Vec<Broken>,
 }
 
 impl LockWatch {
-    fn reader(&mut self, node: NodeId) -> &mut Reader {
-        if self.readers.len() <= node.index() {
-            self.readers.resize(node.index() + 1, Reader::Anywhere);
+    fn progress_of(&mut self, node: NodeId) -> &mut Progress {
+        if self.progress.len() <= node.index() {
+            self.progress.resize(node.index() + 1, Progress::Starting);
         }
-        &mut self.readers[node.index()]
+        &mut self.progress[node.index()]
     }
 
-    /// The place of the first fact of entry `index` or a later one.
+    /// The position of the first fact of entry `index` or a later entry.
     fn first_of(&self, index: u64) -> u64 {
-        let (mut low, mut high) = (self.stated.start(), self.stated.end());
+        let (mut low, mut high) = (self.reports.start(), self.reports.end());
         while low < high {
             let middle = low.midpoint(high);
-            if self.stated.at(middle).is_some_and(|stated| stated.index < index) {
+            if self.reports.at(middle).is_some_and(|reports| reports.index < index) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -71,25 +71,31 @@ impl LockWatch {
         low
     }
 
-    /// `node` has stated something else than `first` did before it.
-    fn part(&mut self, node: NodeId, first: NodeId, text: String, found: &mut Vec<Violation>) {
-        *self.reader(node) = Reader::Parted;
+    /// Reports that the facts of `node` differ from those of `first`.
+    fn report_divergence(
+        &mut self,
+        node: NodeId,
+        first: NodeId,
+        text: String,
+        found: &mut Vec<Violation>,
+    ) {
+        *self.progress_of(node) = Progress::Diverged;
         let mut nodes = vec![node, first];
         nodes.dedup();
         report(&mut vec![(AGREE, text)], &nodes, found);
     }
 
-    /// Reports what `node` did against the rules, and what clients did since the last report.
+    /// Reports the pending violations of `node` and of clients.
     fn report(&mut self, node: NodeId, found: &mut Vec<Violation>) {
         report(&mut self.by_clients, &[], found);
         report(&mut self.broken, &[node], found);
     }
 
-    /// A node sets about an entry. What the first to apply the newest one had to state of it has
-    /// been said when another node speaks, or the next entry comes.
-    fn turn_to(&mut self, node: NodeId, index: u64, found: &mut Vec<Violation>) {
+    /// A node begins to apply an entry. The facts of the newest entry are complete once another
+    /// node or a later entry follows, so the oracle can then check them as a whole.
+    fn begin_entry(&mut self, node: NodeId, index: u64, found: &mut Vec<Violation>) {
         if index > self.index || node != self.first {
-            self.oracle.settle(&mut self.broken);
+            self.oracle.check_entry(&mut self.broken);
             self.report(self.first, found);
         }
         if index > self.index {
@@ -106,7 +112,7 @@ fn report(broken: &mut Vec<Broken>, nodes: &[NodeId], found: &mut Vec<Violation>
     }));
 }
 
-/// How a sentence calls `other`, the node that did something before `node` did it.
+/// The words for the earlier report by `other`, in a sentence about `node`.
 fn earlier(node: NodeId, other: NodeId) -> String {
     if other == node { "before".to_owned() } else { format!("on node {other}") }
 }
@@ -115,10 +121,10 @@ impl Watch<LockTable> for LockWatch {
     const NAMES: &'static [&'static str] = NAMES;
 
     fn applied(&mut self, node: NodeId, index: u64, found: &mut Vec<Violation>) {
-        match *self.reader(node) {
-            Reader::Anywhere => *self.reader(node) = Reader::At(self.first_of(index)),
-            Reader::At(place) => {
-                if let Some(&first) = self.stated.at(place)
+        match *self.progress_of(node) {
+            Progress::Starting => *self.progress_of(node) = Progress::At(self.first_of(index)),
+            Progress::At(place) => {
+                if let Some(&first) = self.reports.at(place)
                     && first.index < index
                 {
                     let text = format!(
@@ -126,12 +132,12 @@ impl Watch<LockTable> for LockWatch {
                         first.index,
                         earlier(node, first.node)
                     );
-                    self.part(node, first.node, text, found);
+                    self.report_divergence(node, first.node, text, found);
                 }
             }
-            Reader::Parted => {}
+            Progress::Diverged => {}
         }
-        self.turn_to(node, index, found);
+        self.begin_entry(node, index, found);
         for (RequestId { client, serial }, timeout) in self.timeouts.overdue(node, index) {
             if let Some(lock) = self.oracle.waits_for(client, serial) {
                 let text = format!(
@@ -146,24 +152,24 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn observe(&mut self, node: NodeId, index: u64, fact: &Fact, found: &mut Vec<Violation>) {
-        let Reader::At(place) = *self.reader(node) else {
+        let Progress::At(place) = *self.progress_of(node) else {
             return;
         };
         let digest = Digest::of(fact);
-        match self.stated.at(place) {
+        match self.reports.at(place) {
             Some(first) if (first.index, first.digest) == (index, digest) => {
-                *self.reader(node) = Reader::At(place + 1);
+                *self.progress_of(node) = Progress::At(place + 1);
             }
             Some(&first) => {
                 let text = format!(
                     "On node {node}, entry {index} has a different effect than {}",
                     earlier(node, first.node)
                 );
-                self.part(node, first.node, text, found);
+                self.report_divergence(node, first.node, text, found);
             }
             None => {
-                self.stated.push(Stated { index, digest, node });
-                *self.reader(node) = Reader::At(place + 1);
+                self.reports.push(FirstReport { index, digest, node });
+                *self.progress_of(node) = Progress::At(place + 1);
                 self.oracle.take(fact, &mut self.broken);
                 self.timeouts.take(fact);
             }
@@ -172,15 +178,15 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn goes_on_from(&mut self, node: NodeId, index: u64) {
-        *self.reader(node) = Reader::At(self.first_of(index + 1));
+        *self.progress_of(node) = Progress::At(self.first_of(index + 1));
     }
 
     fn crashed(&mut self, node: NodeId) {
-        *self.reader(node) = Reader::Anywhere;
+        *self.progress_of(node) = Progress::Starting;
     }
 
     fn proposed(&mut self, node: NodeId, term: u64, index: u64, now: Micros, clocks: &Clocks) {
-        self.timeouts.proposed((term, node), index, now, clocks.looked());
+        self.timeouts.proposed((term, node), index, now, clocks.checked());
     }
 
     fn asked(&mut self, id: RequestId, op: &LockOp, stamp: &Stamp) {
@@ -198,7 +204,8 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn weight(&self) -> usize {
-        let ends = self.stated.len() % 256 * size_of::<Stated>() + self.stated.len() / 256 * 8;
+        let ends =
+            self.reports.len() % 256 * size_of::<FirstReport>() + self.reports.len() / 256 * 8;
         size_of::<Self>() + ends + self.oracle.weight() + self.timeouts.weight()
     }
 }

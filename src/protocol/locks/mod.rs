@@ -1,26 +1,28 @@
-//! A lock manager: locks with leases, queues, fencing tokens and a detector of deadlocks, replicated by
+//! A lock manager with leases, queues, fencing tokens and deadlock detection, replicated by
 //! [Raft](super::raft).
 //!
-//! A client that acquires a lock has a session, which lasts as long as the service hears of the client
-//! now and then; when it ends, what the client holds is free again. No clock of a service can tell a
-//! dead client from a slow one, so a grant comes with a *fencing token* that only grows, and what the
-//! lock guards refuses a token older than one that it has seen. That alone makes a lock safe; leases
-//! make it live.
+//! A client that acquires a lock has a session, which its requests renew. When the session expires,
+//! the service releases the client's locks. A service cannot distinguish a dead client from a slow
+//! one. So each grant has a *fencing token*, which is greater than all earlier ones. A protected
+//! resource refuses a token that is older than one it has seen. Tokens provide safety, and leases
+//! provide liveness.
 //!
-//! The [table of locks](LockTable) is a deterministic state machine without a clock. The leader sees by
-//! its own clock what is over ([`Clocks`]) and proposes it as an entry of the log; only that entry makes
-//! it so. Requests that wait are answered by a later entry, by whoever leads then.
+//! The [lock table](LockTable) is a deterministic state machine without a clock. The leader detects
+//! timeouts by its own clock ([`Clocks`]) and proposes a log entry for each. Only that entry
+//! changes the table. A waiting request gets its result from a later entry, and the leader at that
+//! time responds.
 //!
 //! Sources: Gray and Cheriton, *Leases*, SOSP 1989; Burrows, *The Chubby lock service*, OSDI 2006;
 //! Kleppmann, *How to do distributed locking*, 2016; Gray and Reuter, *Transaction Processing*, 1993,
 //! chapters 7 and 8; Holt, *Some deadlock properties of computer systems*, 1972.
 //!
-//! - [`LockOp`], [`LockOutput`], [`Error`]: what clients say and hear. [`Memory`]: what they keep.
-//! - [`Fact`]: what the table states. [`LockWatch`]: what has to hold of it.
-//! - [`Options`]: its switches. [`Mutant`]: the lock manager with one rule left out.
+//! - [`LockOp`], [`LockOutput`], [`Error`]: requests and responses. [`Memory`]: a client's state.
+//! - [`Fact`]: what the table reports. [`LockWatch`]: checks the facts.
+//! - [`Options`]: the settings. [`Mutant`]: the lock manager with one rule left out.
 //!
-//! What is simplified: guarded resources lie in the same replicated state as the locks, apart from them;
-//! a client has one request at a time; a lock upgraded to exclusive stays so until it is released.
+//! Simplifications: the protected resources are a separate part of the same replicated state as the
+//! locks. A client has one request at a time. An upgraded lock stays exclusive until it is
+//! released.
 
 mod client;
 mod clocks;
@@ -34,9 +36,9 @@ mod release;
 mod resource;
 mod session;
 mod setup;
-mod shelf;
 mod table;
 mod timeouts;
+mod trie;
 mod view;
 mod waits;
 
@@ -56,7 +58,7 @@ use super::machine::{Answer, StateMachine, Step};
 use super::raft::Raft;
 use crate::base::{ClientId, Draws, Micros, Pace, RequestId, TestSetup};
 
-/// The lock manager: Raft over a table of locks.
+/// The lock manager: Raft over a lock table.
 pub type Locks = Raft<LockTable>;
 
 impl StateMachine for LockTable {
@@ -80,7 +82,7 @@ impl StateMachine for LockTable {
         id: RequestId,
         op: &LockOp,
     ) -> Answer<LockOutput> {
-        self.carry_out(step, id, op)
+        self.execute(step, id, op)
     }
 
     fn is_read(op: &LockOp) -> bool {
@@ -88,7 +90,7 @@ impl StateMachine for LockTable {
     }
 
     fn query(&self, op: &LockOp) -> LockOutput {
-        self.look(op)
+        self.read(op)
     }
 
     fn restored(&mut self, options: &Options) {
@@ -143,10 +145,10 @@ impl StateMachine for LockTable {
         asks: bool,
         drift_ppm: u32,
     ) {
-        memory.look_at_clock(options, now, asks, drift_ppm);
+        memory.read_clock(options, now, asks, drift_ppm);
     }
 
     fn told(memory: &mut Memory, output: &LockOutput) {
-        memory.told(output);
+        memory.on_response(output);
     }
 }

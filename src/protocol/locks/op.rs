@@ -1,4 +1,4 @@
-//! What clients ask of the lock manager and are answered.
+//! The requests and responses of the lock manager.
 
 use super::options::Options;
 use crate::base::{ClientId, Micros, counted};
@@ -13,64 +13,63 @@ pub const TTL_MAX: Micros = Micros::from_ms(3_600_000);
 /// How often a client may acquire a lock that it holds.
 pub const COUNT_MAX: u32 = 1_000;
 
-/// In which way a lock is held.
+/// The mode in which a client holds a lock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockMode"))]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
-    /// By one client alone.
+    /// Only one client holds the lock.
     #[default]
     Exclusive,
-    /// By any number of clients at once, none of which holds it exclusively.
+    /// Several clients may hold the lock at once.
     Shared,
 }
 
 impl Mode {
-    /// Whether two clients cannot hold a lock in these ways at the same time.
+    /// Whether two clients cannot hold a lock in these modes at the same time.
     pub const fn conflicts(self, other: Mode) -> bool {
         matches!(self, Mode::Exclusive) || matches!(other, Mode::Exclusive)
     }
 }
 
-/// The terms on which a lock is asked for.
+/// The parameters of a request for a lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockTerms"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Terms {
-    /// In which way.
+    /// The lock mode.
     pub mode: Mode,
-    /// How long to wait for it at most; without end when left out.
+    /// The longest time to wait. No limit when left out.
     #[serde(rename = "timeout_ms", skip_serializing_if = "Option::is_none")]
     pub timeout: Option<Micros>,
-    /// How long the client's session outlives its last sign of life; the option `ttl_ms` when
-    /// left out.
+    /// How long the session lasts after the client's last request. The option `ttl_ms` when left
+    /// out.
     #[serde(rename = "ttl_ms", skip_serializing_if = "Option::is_none")]
     pub ttl: Option<Micros>,
 }
 
-/// What a client asks, and what a leader proposes by its clock.
+/// A client's request, or a timeout that the leader proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum LockOp {
-    /// Asks for a lock, and waits in its queue if need be: `{ "acquire": ["a", { … }] }`.
+    /// Asks for a lock, and waits in its queue if necessary: `{ "acquire": ["a", { … }] }`.
     Acquire(Arc<str>, #[serde(default)] Terms),
     /// Asks for a lock, and does not wait.
     TryAcquire(Arc<str>, #[serde(default)] Terms),
-    /// Gives a lock back that was acquired once; with a token, only under that grant.
+    /// Releases a lock once. If a token is given, it must be the token of the grant.
     Release(Arc<str>, #[serde(default)] Option<u64>),
-    /// A sign of life, and nothing else.
+    /// Renews the session.
     Renew,
-    /// Writes a value to a guarded resource under a fencing token.
+    /// Writes a value to a protected resource under a fencing token.
     Write(Arc<str>, u64, i64),
-    /// Reads a guarded resource.
+    /// Reads a protected resource.
     Read(Arc<str>),
-    /// Looks at a lock.
+    /// Returns the holders and the queue of a lock.
     Inspect(Arc<str>),
-    /// The leader has heard nothing of a client for its time to live. Nothing comes of it if the
-    /// session was renewed since.
+    /// A session has timed out at the leader. This has no effect if a later entry has renewed it.
     #[serde(skip_deserializing)]
     Expire {
         /// Whose session.
@@ -78,10 +77,10 @@ pub enum LockOp {
         /// The entry that renewed it last, as far as the leader knew.
         renewed: u64,
     },
-    /// A client has waited for as long as it wanted to.
+    /// A waiting request has timed out.
     #[serde(skip_deserializing)]
     EndWait {
-        /// Who.
+        /// The client.
         client: ClientId,
         /// The serial number of the request that waits.
         serial: u64,
@@ -89,7 +88,7 @@ pub enum LockOp {
 }
 
 impl LockOp {
-    /// What is wrong with it, whatever the state it meets.
+    /// Why the operation is invalid in every state, if it is.
     pub(super) fn fault(&self, options: &Options) -> Option<Error> {
         let name = match self {
             LockOp::Acquire(name, _)
@@ -142,28 +141,29 @@ impl Display for LockOp {
     }
 }
 
-/// Why the lock manager does not do what it is asked.
+/// Why the lock manager refuses a request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockError"))]
 #[serde(rename_all = "snake_case")]
 pub enum Error {
-    /// Somebody else holds it, and the client did not want to wait.
+    /// Another client holds the lock, and this one did not want to wait.
     Busy,
-    /// The client has waited for as long as it wanted to.
+    /// The request's timeout has passed.
     TimedOut,
-    /// The client would wait for ever: each of these waits for the next, and the last for the
-    /// first. It keeps what it holds.
+    /// Each of these clients waits for the next, and the last for the first. The refused client
+    /// keeps its locks.
     Deadlock(Arc<[ClientId]>),
-    /// The client's session has expired, and with it all that it held; acquiring opens a new one.
+    /// The session has expired, and the client has lost its locks. Acquiring a lock starts a new
+    /// session.
     Expired,
     /// The client has no session yet: it has acquired nothing.
     NoSession,
     /// Nobody holds a lock of that name.
     NotHeld,
-    /// Somebody else holds it.
+    /// Another client holds the lock.
     NotHolder {
-        /// Who, or one of them.
+        /// One of the holders.
         holder: ClientId,
     },
     /// The client holds it under another token.
@@ -173,25 +173,25 @@ pub enum Error {
     },
     /// The resource has seen a greater token.
     OldToken {
-        /// The greatest that it has seen.
+        /// The newest token that it has seen.
         newest: u64,
     },
     /// A write without a token: tokens begin with 1.
     NoToken,
-    /// It has acquired the lock too often already.
+    /// The client has already acquired the lock too often.
     TooDeep,
     /// A name must have 1 to 64 bytes.
     BadName {
-        /// How many it has.
+        /// The length of the name.
         bytes: u64,
     },
-    /// A time to live must be more than nothing, and an hour at the most.
+    /// A time to live must be more than zero and at most an hour.
     BadTtl {
-        /// What was asked for.
+        /// The requested time.
         #[serde(rename = "ttl_ms")]
         ttl: Micros,
     },
-    /// Only a leader says so, by its clock.
+    /// Only the leader may propose this operation.
     NotForClients,
 }
 
@@ -202,7 +202,7 @@ impl Display for Error {
             Error::TimedOut => f.write_str("timed out"),
             Error::Deadlock(cycle) => {
                 f.write_str("deadlock: ")?;
-                in_turn(cycle, f)
+                write_cycle(cycle, f)
             }
             Error::Expired => f.write_str("the session has expired"),
             Error::NoSession => f.write_str("there is no session"),
@@ -222,7 +222,7 @@ impl Display for Error {
 }
 
 /// "client 1 waits for 2, 2 for 3, 3 for 1".
-pub(super) fn in_turn(cycle: &[ClientId], f: &mut dyn fmt::Write) -> fmt::Result {
+pub(super) fn write_cycle(cycle: &[ClientId], f: &mut dyn fmt::Write) -> fmt::Result {
     for (place, client) in cycle.iter().enumerate() {
         let next = cycle[(place + 1) % cycle.len()];
         match place {
@@ -233,7 +233,7 @@ pub(super) fn in_turn(cycle: &[ClientId], f: &mut dyn fmt::Write) -> fmt::Result
     Ok(())
 }
 
-/// A lock as it is shown to a client that looks at it.
+/// The result of inspecting a lock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockSeen"))]
@@ -244,60 +244,60 @@ pub struct Seen {
     pub queue: Vec<ClientId>,
 }
 
-/// What the lock manager answers.
+/// A response of the lock manager.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum LockOutput {
     /// The client holds the lock.
     Granted {
-        /// Which.
+        /// The lock.
         lock: Arc<str>,
-        /// In which way.
+        /// The lock mode.
         mode: Mode,
         /// The fencing token: greater than that of every earlier grant.
         token: u64,
         /// How often the client holds it now.
         count: u32,
-        /// How long its session outlives its last sign of life.
+        /// How long the session lasts after the client's last request.
         #[serde(rename = "ttl_ms")]
         ttl: Micros,
-        /// Which session of the client's that is: the entry that opened it. With an earlier one
-        /// all that it held is lost.
+        /// The session, as the index of the entry that started it. The locks of earlier sessions
+        /// are lost.
         session: u64,
     },
-    /// The client holds it once less.
+    /// The client has released the lock once.
     Released {
-        /// Which.
+        /// The lock.
         lock: Arc<str>,
-        /// How often it holds it still.
+        /// How often the client still holds it.
         left: u32,
     },
-    /// The session lives on.
+    /// The session is renewed.
     Renewed {
-        /// How long, without another sign of life.
+        /// How long the session lasts without another request.
         #[serde(rename = "ttl_ms")]
         ttl: Micros,
-        /// Which session.
+        /// The session.
         session: u64,
     },
-    /// The resource has taken the value.
+    /// The resource has accepted the write.
     Written {
-        /// Under which token.
+        /// The token.
         token: u64,
     },
-    /// What the resource holds.
+    /// The content of the resource.
     Value {
         /// The value; null for nothing.
         value: Option<i64>,
         /// The greatest token that it has seen.
         token: u64,
     },
-    /// What there is to see of a lock.
+    /// The holders and the queue of a lock.
     Lock(Arc<Seen>),
-    /// It is not done.
+    /// The request is refused.
     Refused(Error),
-    /// To a leader's own entries, which nobody waits for.
+    /// The output of the leader's own entries. No client receives it.
     Noted,
 }
 

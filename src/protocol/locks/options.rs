@@ -1,11 +1,11 @@
-//! The lock manager's switches, and its mutants: the lock manager with one rule left out.
+//! The lock manager's options, and its mutants: each leaves out one rule.
 
 use super::op::TTL_MAX;
 use crate::base::{DescribeChoices, DescribeOptions, Micros, OptionInfo};
 use crate::protocol::machine::Switches;
 use serde::{Deserialize, Serialize};
 
-/// The switches of the lock manager; in a scenario they stand under `machine` in `options`.
+/// The options of the lock manager. In a scenario they are in `options.machine`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockOptions"))]
@@ -33,7 +33,7 @@ pub struct Options {
     pub victim: Victim,
     /// Leave out one rule of the lock manager, to see what the rule is for.
     ///
-    /// In a scenario it stands in `options` itself.
+    /// In a scenario this is `options.mutant`.
     #[describe("Break a rule", group = "Rules", name = "mutant")]
     #[serde(skip_serializing)]
     pub mutant: Option<Mutant>,
@@ -68,7 +68,7 @@ impl Switches for Options {
     }
 }
 
-/// Whose wait ends where several wait for each other in a circle.
+/// Which client the service refuses to break a deadlock.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
 )]
@@ -87,7 +87,7 @@ pub enum Victim {
     Requester,
 }
 
-/// The lock manager with one rule left out. What goes wrong without it is said here.
+/// The lock manager with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockMutant"))]
@@ -134,7 +134,7 @@ pub enum Mutant {
     ReleaseUnchecked,
     /// The service can grant a lock to a client that no longer asks for it.
     ///
-    /// Its retry is taken for another request (Raft, section 8).
+    /// The service mistakes a retry for a new request (Raft, section 8).
     #[describe("a repeated request joins the queue again", source = "Raft 8")]
     QueuedTwice,
     /// The service reports deadlocks that do not exist, and refuses clients for no reason.
@@ -144,13 +144,13 @@ pub enum Mutant {
     StaleEdges,
     /// If three clients wait for each other, they wait forever.
     ///
-    /// Holt, *Some deadlock properties of computer systems*, 1972: circles of any length.
+    /// Holt, *Some deadlock properties of computer systems*, 1972: cycles of any length.
     #[describe("look only for cycles of two clients", source = "Holt 1972")]
     PairsOnly,
     /// A stream of readers can keep a writer waiting forever.
     ///
     /// Gray and Reuter, *Transaction Processing*, 1993, section 7.8.2.
-    #[describe("readers overtake a waiting writer", source = "Gray and Reuter 1993")]
+    #[describe("progress overtake a waiting writer", source = "Gray and Reuter 1993")]
     ReadersOvertake,
     /// A lock can be granted to a client that is gone.
     ///

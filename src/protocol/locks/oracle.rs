@@ -1,5 +1,5 @@
-//! A second account of the locks, kept from what the copies state and from nothing of theirs: plain
-//! lists, and deadlocks looked for the long way round. The watch holds every fact against it.
+//! An independent model of the locks, built only from the reported facts. It uses plain lists and a
+//! naive search for deadlocks. The monitor checks every fact against it.
 
 use super::fact::Fact;
 use super::op::Mode;
@@ -7,7 +7,7 @@ use crate::base::ClientId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// A rule that is broken: its place among the names, and a sentence.
+/// A violation: the property's index in [`NAMES`], and a sentence.
 pub(super) type Broken = (usize, String);
 
 pub(super) const ONE_HOLDER: usize = 0;
@@ -56,27 +56,27 @@ struct Known {
     upgrades: usize,
 }
 
-/// The second account.
+/// The model.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Oracle {
     locks: BTreeMap<Arc<str>, Known>,
     /// Which lock each client waits for.
     waits: BTreeMap<ClientId, Arc<str>>,
     expired: BTreeSet<ClientId>,
-    /// The tokens that a client has lost with its session, each with what it was for.
+    /// The tokens that each client has lost with a session, each with its lock.
     lost: BTreeMap<ClientId, Vec<(u64, Arc<str>)>>,
     /// The newest grant under which its holder wrote to a resource, by the resource and the lock.
     written: BTreeMap<[Arc<str>; 2], (u64, ClientId)>,
     token: u64,
-    /// What the present entry has touched: locks, and clients that wait since.
+    /// The locks that the current entry has changed, and the clients that it has queued.
     touched: BTreeSet<Arc<str>>,
     queued: Vec<ClientId>,
-    /// Clients whose sessions it has ended.
+    /// The clients whose sessions the current entry has ended.
     gone: Vec<ClientId>,
 }
 
 impl Oracle {
-    /// Takes the next fact.
+    /// Checks the next fact, and applies it to the model.
     pub fn take(&mut self, fact: &Fact, broken: &mut Vec<Broken>) {
         match fact {
             Fact::Opened { client } => {
@@ -98,7 +98,7 @@ impl Oracle {
                 self.release(lock, *client, *left, *by, broken)
             }
             Fact::WaitEnded { lock, client, serial, .. } => self.leave(lock, *client, *serial),
-            Fact::Deadlock { cycle, victim } => self.judge_deadlock(cycle, *victim, broken),
+            Fact::Deadlock { cycle, victim } => self.check_deadlock(cycle, *victim, broken),
             Fact::Written { resource, client, token, .. } => {
                 self.write(resource, *client, *token, broken)
             }
@@ -214,7 +214,7 @@ impl Oracle {
         }
     }
 
-    /// Which lock `client` waits for by its request `serial`, if it does.
+    /// The lock for which request `serial` of `client` waits, if it waits.
     pub fn waits_for(&self, client: ClientId, serial: u64) -> Option<&Arc<str>> {
         let lock = self.waits.get(&client)?;
         let mut queue = self.locks.get(lock)?.queue.iter();
@@ -226,8 +226,8 @@ impl Oracle {
         self.lost.get(&client).is_some_and(|lost| lost.iter().any(|(old, _)| *old == token))
     }
 
-    /// Takes a write. It matters only where its token is one that the client was granted, and did
-    /// not give back: whoever writes under a number of its own making says nothing of the lock.
+    /// Checks a write. It counts only if the service granted its token to this client, and the
+    /// client has not released it. A write with an invented token says nothing about the lock.
     fn write(
         &mut self,
         resource: &Arc<str>,
@@ -241,7 +241,7 @@ impl Oracle {
             let mut holders = known.holders.iter();
             holders.any(|held| (held.client, held.token) == (client, token))
         };
-        // What a resource is called is mostly what its lock is called.
+        // A resource usually has the same name as its lock.
         let likely = self.locks.get_key_value(resource);
         let mut locks = likely.into_iter().chain(&self.locks);
         let mut held = || locks.find(|(_, known)| holds(known));
@@ -264,8 +264,7 @@ impl Oracle {
         }
     }
 
-    /// Every client that `client` waits for: those who hold what it asks for in a way that
-    /// conflicts, and those before it in the queue whose requests do.
+    /// The clients that `client` waits for: holders and earlier waiters with a conflicting mode.
     fn waited_for(&self, client: ClientId) -> Vec<ClientId> {
         let Some(known) = self.waits.get(&client).and_then(|lock| self.locks.get(lock)) else {
             return Vec::new();
@@ -283,7 +282,7 @@ impl Oracle {
             .collect()
     }
 
-    /// Whether a circle of waits leads through `client`.
+    /// Whether a cycle of waits leads through `client`.
     fn is_stuck(&self, client: ClientId) -> bool {
         let mut seen = BTreeSet::new();
         let mut next = self.waited_for(client);
@@ -298,7 +297,7 @@ impl Oracle {
         false
     }
 
-    fn judge_deadlock(&self, cycle: &[ClientId], victim: ClientId, broken: &mut Vec<Broken>) {
+    fn check_deadlock(&self, cycle: &[ClientId], victim: ClientId, broken: &mut Vec<Broken>) {
         for (place, client) in cycle.iter().enumerate() {
             let next = cycle[(place + 1) % cycle.len()];
             if !self.waited_for(*client).contains(&next) {
@@ -311,8 +310,9 @@ impl Oracle {
         }
     }
 
-    /// An entry is done with: nobody must be left waiting whom nothing holds up, or forever.
-    pub fn settle(&mut self, broken: &mut Vec<Broken>) {
+    /// Checks the state after an entry: no client waits for a free lock, in a deadlock, or without
+    /// a session.
+    pub fn check_entry(&mut self, broken: &mut Vec<Broken>) {
         for lock in std::mem::take(&mut self.touched) {
             let Some(known) = self.locks.get(&lock) else {
                 continue;

@@ -1,4 +1,4 @@
-//! Waiting: how a client comes into a queue, and how it leaves it again.
+//! How a client enters and leaves the queue of a lock.
 
 use super::fact::{Fact, WaitEnd};
 use super::op::{Error, LockOutput, Terms};
@@ -10,9 +10,8 @@ use crate::protocol::machine::Answer;
 use std::sync::Arc;
 
 impl LockTable {
-    /// Who asks for something else waits no longer for what it asked before: nobody would hear of
-    /// the grant.
-    pub(super) fn give_up_older(&mut self, step: &mut Step<'_>, id: RequestId) {
+    /// A new request cancels the client's earlier wait, because the client would ignore that grant.
+    pub(super) fn cancel_older_wait(&mut self, step: &mut Step<'_>, id: RequestId) {
         if self.wait_of(id.client).is_some_and(|wait| wait.serial < id.serial) {
             self.end_wait(step, id.client, WaitEnd::GivenUp, None);
         }
@@ -42,7 +41,7 @@ impl LockTable {
         Answer::Later { noted: !step.options.is(Mutant::QueuedTwice) }
     }
 
-    /// A new wait may close circles, all of them through the requester: each loses one of its waits.
+    /// Breaks the cycles that a new wait has closed. All of them contain the requester.
     pub(super) fn resolve_deadlocks(&mut self, step: &mut Step<'_>, requester: ClientId) {
         while let Some(cycle) = self.search(requester, step.options.mutant) {
             let victim = self.victim(step.options, &cycle);
@@ -70,7 +69,7 @@ impl LockTable {
         chosen.copied().unwrap_or_default()
     }
 
-    /// A client waits no more, without a grant; `error` answers its request.
+    /// Ends a client's wait without a grant. `error` is the response to its request.
     pub(super) fn end_wait(
         &mut self,
         step: &mut Step<'_>,
@@ -84,8 +83,8 @@ impl LockTable {
         let Some(wait) = session.wait.clone() else {
             return;
         };
-        // A wait that has ended is no edge: a graph that still has it shows circles that are none
-        // (phantom deadlocks: Gray and Reuter, 1993, section 7.11.3).
+        // A wait that has ended must leave the wait-for graph. Otherwise the search finds phantom
+        // deadlocks (Gray and Reuter, 1993, section 7.11.3).
         if !step.options.is(Mutant::StaleEdges) {
             session.wait = None;
         }
@@ -98,11 +97,11 @@ impl LockTable {
         if let Some(error) = error {
             step.answer(RequestId { client, serial }, LockOutput::Refused(error));
         }
-        self.serve(step, &wait.lock);
+        self.grant_to_waiters(step, &wait.lock);
     }
 
-    /// Grants a lock to those that wait for it, in order, as far as it admits them.
-    pub(super) fn serve(&mut self, step: &mut Step<'_>, name: &Arc<str>) {
+    /// Grants a lock to its waiters in order, until one of them conflicts with the holders.
+    pub(super) fn grant_to_waiters(&mut self, step: &mut Step<'_>, name: &Arc<str>) {
         loop {
             let Some(lock) = self.locks.get_mut(name) else {
                 return;
@@ -121,7 +120,7 @@ impl LockTable {
             let id = RequestId { client: waiter.client, serial: waiter.serial };
             let session = self.sessions.entry(&waiter.client, Session::default);
             session.wait = None;
-            // Its lease is counted from here: it could not use the lock before.
+            // The lease starts now, because the client could not use the lock before.
             session.renewed = step.index;
             session.seen = own_clock(step);
             let (ttl, session) = (session.ttl, session.opened);

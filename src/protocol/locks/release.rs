@@ -1,4 +1,4 @@
-//! Giving back: by the holder, or with its session.
+//! Releasing locks: at the holder's request, or when its session expires.
 
 use super::fact::{Fact, WaitEnd};
 use super::op::{Error, LockOutput};
@@ -23,8 +23,8 @@ impl LockTable {
         }
         let lock = self.lock(name).ok_or(Error::NotHeld)?;
         let holder = lock.holders.first().map_or(client, |hold| hold.client);
-        // Only the holder releases, and only under the grant that it names: what comes late, or
-        // from somebody else, must not free what a third one holds.
+        // Only the holder may release a lock, and only with the right token. A late request or
+        // another client's request must not free the current holder's lock.
         let hold = match lock.hold_of(client) {
             Some(hold) => *hold,
             None if unchecked => *lock.hold_of(holder).ok_or(Error::NotHeld)?,
@@ -33,15 +33,15 @@ impl LockTable {
         if !unchecked && token.is_some_and(|token| token != hold.token) {
             return Err(Error::OtherToken { token: hold.token });
         }
-        // One that gives back what it does not hold may have no session.
-        let _ = self.living(step, client);
+        // With the mutant, the client may have no session.
+        let _ = self.renew_session(step, client);
         let left = hold.count - 1;
-        self.take_back(step, name, hold.client, left, Some(client));
+        self.release_hold(step, name, hold.client, left, Some(client));
         Ok(LockOutput::Released { lock: Arc::clone(name), left })
     }
 
-    /// A client holds a lock `left` times from here on.
-    pub(super) fn take_back(
+    /// Lowers a client's hold count to `left`. At zero, the lock goes to the next waiters.
+    pub(super) fn release_hold(
         &mut self,
         step: &mut Step<'_>,
         name: &Arc<str>,
@@ -64,17 +64,17 @@ impl LockTable {
         if let Some(session) = self.sessions.get_mut(&client) {
             session.holds.retain(|held| held != name);
         }
-        self.serve(step, name);
+        self.grant_to_waiters(step, name);
     }
 
-    /// The leader's clock says that a session is over. It is if nothing has renewed it since: the
-    /// leader may not have known of an entry that is before this one.
+    /// A session has timed out at the leader. It expires only if nothing has renewed it since: the
+    /// leader may not have applied a renewal that comes earlier in the log.
     pub(super) fn on_expire(&mut self, step: &mut Step<'_>, client: ClientId, renewed: u64) {
-        let unheard = |session: &&Session| {
+        let timed_out = |session: &&Session| {
             session.renewed == renewed || step.options.is(Mutant::ExpiresDespiteRenewal)
         };
         let session = self.session(client).filter(|session| !session.expired);
-        if session.filter(unheard).is_some() {
+        if session.filter(timed_out).is_some() {
             self.expire(step, client);
         }
     }
@@ -89,7 +89,7 @@ impl LockTable {
         };
         session.expired = true;
         for name in std::mem::take(&mut session.holds) {
-            self.take_back(step, &name, client, 0, None);
+            self.release_hold(step, &name, client, 0, None);
         }
     }
 

@@ -1,11 +1,11 @@
-//! What the locks are for: resources that are written by whoever holds the lock. They know nothing
-//! of locks, leases and clients: only that a write under an old token comes too late (Kleppmann,
-//! *How to do distributed locking*, 2016; Burrows, *Chubby*, 2006, section 2.4, on sequencers).
+//! The resources that locks protect. A resource knows nothing about locks, leases or clients. It
+//! only refuses a write with an outdated token (Kleppmann, *How to do distributed locking*, 2016;
+//! Burrows, *Chubby*, 2006, section 2.4, on sequencers).
 
-use super::shelf::Shelf;
+use super::trie::HashTrie;
 use std::sync::Arc;
 
-/// A guarded resource.
+/// A protected resource.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Resource {
     pub value: Option<i64>,
@@ -13,20 +13,20 @@ pub(super) struct Resource {
     pub token: u64,
 }
 
-/// All guarded resources.
+/// All protected resources.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Resources {
-    shelf: Shelf<Arc<str>, Resource>,
+    trie: HashTrie<Arc<str>, Resource>,
 }
 
 impl Resources {
-    /// The resource of that name, which holds nothing if nobody ever wrote to it.
+    /// The resource with this name. It is empty before the first write.
     pub fn get(&self, name: &str) -> Resource {
-        self.shelf.get(name).copied().unwrap_or_default()
+        self.trie.get(name).copied().unwrap_or_default()
     }
 
-    /// Takes a value, or refuses it and gives the greatest token seen. Without `fenced` it takes
-    /// everything.
+    /// Writes a value. If `fenced` is set and the token is outdated, it returns the newest token
+    /// instead.
     pub fn write(
         &mut self,
         name: &Arc<str>,
@@ -38,14 +38,14 @@ impl Resources {
         if fenced && token < newest {
             return Err(newest);
         }
-        let resource = self.shelf.entry(name, Resource::default);
+        let resource = self.trie.entry(name, Resource::default);
         resource.value = Some(value);
         resource.token = newest.max(token);
         Ok(())
     }
 
-    /// All that were ever written.
+    /// All resources that were ever written.
     pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Resource)> {
-        self.shelf.iter()
+        self.trie.iter()
     }
 }

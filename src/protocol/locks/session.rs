@@ -1,25 +1,25 @@
-//! What is kept of a client: its session, what it holds and what it waits for.
+//! What the service stores about a client: its session, its locks and its wait.
 
 use super::op::Mode;
 use crate::base::{ClientId, Micros};
 use std::sync::Arc;
 
-/// A client's session. It begins when the client first acquires something, and ends when nothing was
-/// heard of the client for its time to live; then all that it holds is free again (Burrows,
+/// A client's session. It starts when the client first asks for a lock. It expires when the client
+/// sends nothing for its time to live. The service then releases the client's locks (Burrows,
 /// *Chubby*, 2006, section 2.8).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// How long it outlives the client's last sign of life.
+    /// How long the session lasts after the client's last request.
     pub ttl: Micros,
     /// The entry that opened it.
     pub opened: u64,
     /// The entry that renewed it last.
     pub renewed: u64,
-    /// It has ended.
+    /// Whether it has expired.
     pub expired: bool,
-    /// The locks that the client holds, in the order in which it was granted them.
+    /// The locks that the client holds, in the order of their grants.
     pub holds: Vec<Arc<str>>,
-    /// What it waits for.
+    /// The client's waiting request.
     pub wait: Option<Wait>,
     /// When the copy heard of it last, by its own clock: for the mutant that goes by that.
     pub(super) seen: Micros,
@@ -30,9 +30,9 @@ pub struct Session {
 pub struct Wait {
     /// The lock.
     pub lock: Arc<str>,
-    /// Where in its queue.
+    /// The position in the lock's queue.
     pub place: Place,
-    /// In which way the client wants it.
+    /// The lock mode.
     pub mode: Mode,
     /// The request that waits.
     pub serial: u64,
@@ -40,33 +40,32 @@ pub struct Wait {
     pub timeout: Option<Micros>,
 }
 
-/// A place in a queue: first those that hold the lock already and want it alone, then in order of
-/// the entries by which they asked.
+/// A position in a queue. Upgrades come first. Otherwise the order is that of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// It does not hold the lock.
+    /// Whether the client does not hold the lock yet.
     pub newcomer: bool,
-    /// The entry by which it asked.
+    /// The log index of the request.
     pub index: u64,
 }
 
 /// A client in a queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Waiter {
-    /// Who.
+    /// The client.
     pub client: ClientId,
-    /// By which of its requests.
+    /// The request's serial.
     pub serial: u64,
-    /// In which way.
+    /// The lock mode.
     pub mode: Mode,
 }
 
 /// A client that holds a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hold {
-    /// Who.
+    /// The client.
     pub client: ClientId,
-    /// In which way.
+    /// The lock mode.
     pub mode: Mode,
     /// How often it has acquired it.
     pub count: u32,

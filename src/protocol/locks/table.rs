@@ -1,26 +1,26 @@
-//! The table of locks: a deterministic state machine. It has no clock; what is over by the leader's
-//! is told to it as an operation.
+//! The lock table: a deterministic state machine. It has no clock. Timeouts arrive as operations
+//! that the leader proposes.
 
 use super::fact::Fact;
 use super::op::{COUNT_MAX, Error, LockOp, LockOutput, Mode, Seen, Terms};
 use super::options::Mutant;
 use super::resource::Resources;
 use super::session::{Hold, Place, Session, Wait, Waiter};
-use super::shelf::Shelf;
+use super::trie::HashTrie;
 use crate::base::{ClientId, Micros, RequestId};
 use crate::protocol::machine::{self, Answer, INTERNAL};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// One operation's being carried out.
+/// The execution of one operation.
 pub(super) type Step<'a> = machine::Step<'a, LockTable>;
 
-/// Locks, sessions and guarded resources. A clone shares them until one of the two is changed.
+/// Locks, sessions and protected resources. A clone shares them until one of the two is changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LockTable {
     /// The locks that somebody holds.
-    pub(super) locks: Shelf<Arc<str>, Lock>,
-    pub(super) sessions: Shelf<ClientId, Session>,
+    pub(super) locks: HashTrie<Arc<str>, Lock>,
+    pub(super) sessions: HashTrie<ClientId, Session>,
     pub(super) resources: Resources,
     /// The newest fencing token: one counter for all locks, so that tokens of a resource grow
     /// whichever locks guard it.
@@ -30,7 +30,7 @@ pub struct LockTable {
 /// A lock that somebody holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lock {
-    /// Who holds it, by number.
+    /// The holders, sorted by client.
     pub holders: Vec<Hold>,
     /// Who waits for it, in order.
     pub queue: BTreeMap<Place, Waiter>,
@@ -45,17 +45,17 @@ impl Lock {
         }
     }
 
-    /// How `client` holds it.
+    /// The hold of `client`, if it is a holder.
     pub fn hold_of(&self, client: ClientId) -> Option<&Hold> {
         self.place_of(client).ok().map(|place| &self.holders[place])
     }
 
-    /// Whether `client` could hold it in this way beside those who hold it now.
+    /// Whether `mode` is compatible with the modes of all holders other than `client`.
     pub(super) fn admits(&self, client: ClientId, mode: Mode) -> bool {
         let mut others = self.holders.iter().filter(|hold| hold.client != client);
         match mode {
             Mode::Exclusive => others.next().is_none(),
-            // One exclusive holder is the only one.
+            // An exclusive holder is the only holder, so it is enough to check one.
             Mode::Shared => others.next().is_none_or(|hold| hold.mode == Mode::Shared),
         }
     }
@@ -97,12 +97,12 @@ impl LockTable {
         self.token
     }
 
-    /// Tokens begin anew: what a snapshot without them leads to.
+    /// Resets the token counter, as a snapshot without it would.
     pub(super) fn forget_tokens(&mut self) {
         self.token = 0;
     }
 
-    pub(super) fn carry_out(
+    pub(super) fn execute(
         &mut self,
         step: &mut Step<'_>,
         id: RequestId,
@@ -119,7 +119,7 @@ impl LockTable {
             }
             return Answer::Now(LockOutput::Noted);
         }
-        self.give_up_older(step, id);
+        self.cancel_older_wait(step, id);
         if let Some(error) = op.fault(step.options) {
             return Answer::Now(LockOutput::Refused(error));
         }
@@ -133,14 +133,14 @@ impl LockTable {
             LockOp::Write(name, token, value) => {
                 self.on_write(step, id.client, name, *token, *value)
             }
-            LockOp::Read(_) | LockOp::Inspect(_) => Ok(self.look(op)),
+            LockOp::Read(_) | LockOp::Inspect(_) => Ok(self.read(op)),
             LockOp::Expire { .. } | LockOp::EndWait { .. } => Err(Error::NotForClients),
         };
         Answer::Now(done.unwrap_or_else(LockOutput::Refused))
     }
 
     /// Answers an operation that changes nothing.
-    pub(super) fn look(&self, op: &LockOp) -> LockOutput {
+    pub(super) fn read(&self, op: &LockOp) -> LockOutput {
         match op {
             LockOp::Read(name) => {
                 let resource = self.resources.get(name);
@@ -159,8 +159,8 @@ impl LockTable {
         }
     }
 
-    /// The client's session, if it has one that lives; what it asks renews it.
-    pub(super) fn living(
+    /// Renews the client's session and returns it, unless it is missing or has expired.
+    pub(super) fn renew_session(
         &mut self,
         step: &Step<'_>,
         client: ClientId,
@@ -213,9 +213,8 @@ impl LockTable {
             }
             upgrade = true;
         }
-        // First come, first served: nobody is granted a lock past those who wait for it, be it to
-        // share it. One that holds it already goes first, or it would wait for those that wait for
-        // it.
+        // First come, first served: no request overtakes the queue, not even a shared one. The
+        // exception is an upgrade, which would otherwise wait for clients that wait for it.
         let next = upgrade || lock.queue.is_empty() || overtakes;
         if next && lock.admits(client, terms.mode) {
             let (token, count) = self.grant(step, id, name, terms.mode);
@@ -227,8 +226,8 @@ impl LockTable {
         self.wait(step, id, name, terms, upgrade)
     }
 
-    /// The client has a session from here on, if it had none or it has expired: how long that
-    /// outlives its last sign of life, and which it is.
+    /// Renews the client's session, or starts one. Returns its time to live and the index of the
+    /// entry that started it.
     fn open(&mut self, step: &mut Step<'_>, client: ClientId, ttl: Micros) -> (Micros, u64) {
         let mut opened = false;
         let session = self.sessions.entry(&client, || {
@@ -239,8 +238,8 @@ impl LockTable {
             *session = Session { opened: step.index, ..Session::default() };
             step.state(Fact::Opened { client });
         }
-        // A holder counts on the lease that it was promised: a lease is extended and never cut
-        // short (Gray and Cheriton, *Leases*, 1989, section 2).
+        // A holder relies on its lease, so the service may extend a lease but never shorten it
+        // (Gray and Cheriton, *Leases*, 1989, section 2).
         session.ttl = match session.holds[..] {
             [] => ttl,
             _ => ttl.max(session.ttl),
@@ -250,7 +249,7 @@ impl LockTable {
         (session.ttl, session.opened)
     }
 
-    /// Gives the client the lock, which admits it: the token, and how often it holds it now.
+    /// Grants the lock to the client. Returns the token and the new hold count.
     pub(super) fn grant(
         &mut self,
         step: &mut Step<'_>,
@@ -288,11 +287,11 @@ impl LockTable {
     }
 
     fn on_renew(&mut self, step: &mut Step<'_>, client: ClientId) -> Result<LockOutput, Error> {
-        let session = self.living(step, client)?;
+        let session = self.renew_session(step, client)?;
         Ok(LockOutput::Renewed { ttl: session.ttl, session: session.opened })
     }
 
-    /// The resource looks at the token alone. That the client asks is a sign of life.
+    /// The resource checks only the token. An accepted write also renews the session.
     fn on_write(
         &mut self,
         step: &mut Step<'_>,
@@ -308,8 +307,8 @@ impl LockTable {
             return Err(Error::OldToken { newest });
         }
         step.state(Fact::Written { resource, client, token, value });
-        // Whether the session lives is no affair of the resource's.
-        let _ = self.living(step, client);
+        // The write succeeds even if the session has expired.
+        let _ = self.renew_session(step, client);
         Ok(LockOutput::Written { token })
     }
 }

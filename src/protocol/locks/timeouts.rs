@@ -1,10 +1,10 @@
-//! The timeouts of waiting clients, and whether a client waits longer than its timeout. The monitor uses them.
+//! The part of the monitor that checks that no client waits longer than its timeout.
 //!
-//! A wait has an end by the leader's clock, so it is that clock that is looked at, when the leader
-//! puts an entry into its log. What it found due when it looked stands in the log before what it
-//! proposes after its next look. So whoever still waits when such a later entry takes effect has been
-//! forgotten. A leader counts a wait from its first look after it knew of it, as [`Clocks`] says, and
-//! a new leader counts anew.
+//! Timeouts use the leader's clock, so the monitor reads that clock whenever the leader appends an
+//! entry. The timeouts that the leader finds in one check are in the log before anything that it
+//! proposes after the next check. If a client still waits when such a later entry is applied, the
+//! leader has missed its timeout. A leader times a wait from its first check after the wait began
+//! (see [`Clocks`]). A new leader starts again.
 //!
 //! [`Clocks`]: super::clocks::Clocks
 
@@ -16,14 +16,14 @@ use std::collections::{BTreeMap, VecDeque};
 /// How many requests of one client are remembered: a wait may outlast the client's timeout.
 const REMEMBERED: u64 = 16;
 
-/// When a wait has to be over, as far as can be told.
+/// What the monitor knows about the deadline of a wait.
 #[derive(Clone, Copy, Debug)]
 enum End {
     /// No leader has proposed anything since it began.
     Unseen,
-    /// The leader knew of it when its clock showed this.
+    /// The leader knew about the wait at this time.
     Known(Micros),
-    /// By the leader's clock.
+    /// The deadline, by the leader's clock.
     At(Micros),
 }
 
@@ -34,22 +34,23 @@ struct Wait {
     end: End,
 }
 
-/// The waits that have an end, and what the leader's clock showed.
+/// The waits with a timeout, and readings of the leader's clock.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitTimeouts {
-    /// For how long clients want to wait, by request.
+    /// The timeout of each request.
     asked: BTreeMap<(ClientId, u64), Micros>,
     waits: BTreeMap<ClientId, Wait>,
-    /// The newest term, and who leads it.
-    reign: (u64, NodeId),
-    /// When it looked last, and when before that, as far as its proposals show.
-    looks: [Micros; 2],
-    /// What it has proposed, each with what it had found due by then.
+    /// The newest term, and its leader.
+    leadership: (u64, NodeId),
+    /// The times of the leader's last two checks, as far as its proposals show them.
+    checks: [Micros; 2],
+    /// The proposed entries, each with the time up to which earlier entries must cover all
+    /// timeouts.
     proposed: VecDeque<(u64, Micros)>,
 }
 
 impl WaitTimeouts {
-    /// A client asks, for the first time.
+    /// A client sends a request for the first time.
     pub fn asked(&mut self, id: RequestId, op: &LockOp) {
         let RequestId { client, serial } = id;
         if let LockOp::Acquire(_, terms) = op
@@ -64,7 +65,7 @@ impl WaitTimeouts {
         }
     }
 
-    /// Takes the next fact.
+    /// Notes the start or the end of a wait.
     pub fn take(&mut self, fact: &Fact) {
         match fact {
             Fact::Queued { client, serial, .. } => {
@@ -83,41 +84,46 @@ impl WaitTimeouts {
         }
     }
 
-    /// Whoever leads a term has put an entry into its log, when its clock showed `now`; it last
-    /// looked for what is due when that showed `looked`.
-    pub fn proposed(&mut self, reign: (u64, NodeId), index: u64, now: Micros, looked: Micros) {
-        if reign.0 < self.reign.0 {
+    /// A leader has appended an entry at time `now`. Its last check for timeouts was at `checked`.
+    pub fn proposed(
+        &mut self,
+        leadership: (u64, NodeId),
+        index: u64,
+        now: Micros,
+        checked: Micros,
+    ) {
+        if leadership.0 < self.leadership.0 {
             return;
         }
-        // By a clock that was set back, or another's, nothing is known of what was before.
-        if reign != self.reign || looked < self.looks[0] {
-            (self.reign, self.looks) = (reign, [looked, Micros::ZERO]);
+        // Earlier readings mean nothing for another leader, or for a clock that was set back.
+        if leadership != self.leadership || checked < self.checks[0] {
+            (self.leadership, self.checks) = (leadership, [checked, Micros::ZERO]);
             self.proposed.clear();
             self.waits.values_mut().for_each(|wait| wait.end = End::Unseen);
         }
-        if looked > self.looks[0] {
-            self.looks = [looked, self.looks[0]];
+        if checked > self.checks[0] {
+            self.checks = [checked, self.checks[0]];
         }
         for wait in self.waits.values_mut() {
             wait.end = match wait.end {
                 End::Unseen => End::Known(now),
-                End::Known(since) if looked > since => End::At(looked + wait.timeout),
+                End::Known(since) if checked > since => End::At(checked + wait.timeout),
                 end => end,
             };
         }
         if !self.waits.is_empty() {
-            self.proposed.push_back((index, self.looks[1]));
+            self.proposed.push_back((index, self.checks[1]));
         }
     }
 
-    /// Entry `index` takes effect at `node`: the requests that the entries before it should have
-    /// ended, each with its timeout. Each is named once.
+    /// `node` applies entry `index`. Returns the requests that earlier entries should have ended,
+    /// with their timeouts. It returns each request only once.
     pub fn overdue(&mut self, node: NodeId, index: u64) -> Vec<(RequestId, Micros)> {
-        if node != self.reign.1 {
+        if node != self.leadership.1 {
             return Vec::new();
         }
         let mut found = Vec::new();
-        while let Some(&(place, looked)) = self.proposed.front() {
+        while let Some(&(place, checked)) = self.proposed.front() {
             if place > index {
                 break;
             }
@@ -126,7 +132,7 @@ impl WaitTimeouts {
                 continue;
             }
             self.waits.retain(|client, wait| {
-                let over = matches!(wait.end, End::At(end) if end <= looked);
+                let over = matches!(wait.end, End::At(end) if end <= checked);
                 if over {
                     let serial = wait.serial;
                     let client = *client;

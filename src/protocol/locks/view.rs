@@ -1,4 +1,4 @@
-//! The table of locks as people see it.
+//! The lock table as the inspector shows it.
 
 use super::op::Mode;
 use super::session::Waiter;
@@ -8,10 +8,10 @@ use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most locks, sessions and resources that are shown, each.
+/// A view shows at most this many locks, sessions and resources.
 const SHOWN: usize = 256;
 
-/// The table of locks.
+/// The lock table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct LockTableView {
@@ -23,12 +23,12 @@ pub struct LockTableView {
     pub lock_count: usize,
     /// The clients' sessions, by number; the first 256.
     pub sessions: Vec<SessionView>,
-    /// The guarded resources, by name; the first 256.
+    /// The protected resources, by name; the first 256.
     pub resources: Vec<ResourceView>,
-    /// Who waits for whom, directly: for those who hold the lock in a way that conflicts, and for
-    /// the nearest before it in the queue whose request does.
+    /// The wait-for graph. A client waits for each conflicting holder, and for the nearest
+    /// conflicting request ahead of it.
     pub waits: Vec<WaitView>,
-    /// A circle of clients each of which waits for the next, if there is one.
+    /// A cycle of clients each of which waits for the next, if there is one.
     pub deadlock: Option<Vec<ClientId>>,
 }
 
@@ -50,9 +50,9 @@ pub struct LockView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct HolderView {
-    /// Who.
+    /// The client.
     pub client: ClientId,
-    /// In which way.
+    /// The lock mode.
     pub mode: Mode,
     /// How often it has acquired it.
     pub count: u32,
@@ -64,11 +64,11 @@ pub struct HolderView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct WaiterView {
-    /// Who.
+    /// The client.
     pub client: ClientId,
-    /// In which way it wants the lock.
+    /// The lock mode.
     pub mode: Mode,
-    /// It shares it already.
+    /// Whether the client already shares the lock.
     pub upgrade: bool,
     /// The request that waits.
     pub serial: u64,
@@ -79,44 +79,44 @@ pub struct WaiterView {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockSessionView"))]
 pub struct SessionView {
-    /// Whose.
+    /// The client.
     pub client: ClientId,
-    /// How long it outlives the client's last sign of life.
+    /// How long the session lasts after the client's last request.
     #[serde(rename = "ttl_ms")]
     pub ttl: Micros,
-    /// It has ended, and there is no new one.
+    /// Whether it has expired.
     pub expired: bool,
     /// The entry that renewed it last.
     pub renewed: u64,
-    /// What the client holds.
+    /// The locks that the client holds.
     pub holds: Vec<Arc<str>>,
-    /// What it waits for.
+    /// The lock that it waits for.
     pub waits_for: Option<Arc<str>>,
 }
 
-/// A guarded resource.
+/// A protected resource.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct ResourceView {
     /// Its name.
     pub name: Arc<str>,
-    /// What it holds.
+    /// Its value.
     pub value: Option<i64>,
     /// The greatest token that it has seen.
     pub token: u64,
 }
 
-/// Somebody waits for somebody.
+/// An edge of the wait-for graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct WaitView {
-    /// Who waits.
+    /// The waiting client.
     pub from: ClientId,
-    /// For whom.
+    /// The client that it waits for.
     pub to: ClientId,
-    /// At which lock.
+    /// The lock.
     pub lock: Arc<str>,
-    /// The other holds it; otherwise it is before the first in the queue.
+    /// Whether `to` holds the lock. Otherwise it is ahead in the queue.
     pub holds: bool,
 }
 
@@ -152,7 +152,7 @@ impl LockView {
     }
 }
 
-/// Whom the `place`-th of a queue waits for.
+/// The edges from the waiter at position `place` of a queue.
 fn waits_at(name: &Arc<str>, lock: &Lock, queue: &[&Waiter], place: usize) -> Vec<WaitView> {
     let waiter = queue[place];
     let edge = |to, holds| WaitView { from: waiter.client, to, lock: Arc::clone(name), holds };

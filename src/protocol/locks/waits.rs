@@ -1,52 +1,49 @@
-//! Who waits for whom: the search for deadlocks (Holt, *Some deadlock properties of computer
-//! systems*, 1972; Gray and Reuter, *Transaction Processing*, 1993, section 7.11). Pure: it reads
-//! the table and changes nothing.
+//! Deadlock detection in the wait-for graph (Holt, *Some deadlock properties of computer systems*,
+//! 1972; Gray and Reuter, *Transaction Processing*, 1993, section 7.11). It only reads the table.
 //!
-//! **Edges.** Client x, which waits for lock L at some place in its queue, waits for y if y holds L in
-//! a way that conflicts with what x asks for, or if y stands before x in the queue and what the two
-//! ask for conflicts: no request overtakes one that it conflicts with. A client waits for one lock
-//! at a time and needs *all* that it waits for to be out of its way, so that a cycle is a deadlock,
-//! and only a cycle is.
+//! **Edges.** Let client x wait for lock L. Then x waits for y if their modes conflict, and y holds
+//! L or is ahead of x in the queue. A client waits for one lock at a time, and *all* clients that
+//! it waits for must finish first. So there is a deadlock if and only if there is a cycle.
 //!
-//! **Reach.** Whoever waits for L reaches every holder of L other than itself. One that wants L
-//! exclusively conflicts with each. One that wants to share it either conflicts with the one
-//! exclusive holder, or waits for the nearest exclusive request before it, which conflicts with each.
-//! What stands before x in the queue leads nowhere else, since each client has one wait and those
-//! wait for L too. So the search goes from lock to holders to the locks that these wait for, and a
-//! queue costs nothing, however long it is; the requests between are named once a cycle is found.
+//! **The search skips queues.** A waiter for L has a path to every other holder of L. An exclusive
+//! request conflicts with each holder. A shared request conflicts with the one exclusive holder, or
+//! it waits for an exclusive request ahead of it, which conflicts with each holder. The clients
+//! ahead of x lead nowhere else, because they wait only for L. So the search goes from a lock to
+//! its holders, and on to the locks that they wait for. The length of a queue costs nothing. The
+//! waiters in between are added once a cycle is found.
 //!
-//! **From the requester alone.** Before a request waits there is no cycle. A new wait adds edges from
-//! the requester, and to it from those behind it (an upgrade goes before them), so a new cycle leads
-//! through the requester. Nothing else adds an edge: a grant turns the edges of those behind from
-//! "before me in the queue" into "holds it" or takes them away; a release, a timeout, an expiry
-//! and a victim's end only take edges away, as every request that conflicted with one behind the
-//! victim already had its own edge; and nobody is granted a lock past a queue.
+//! **The search starts at the requester.** Before a request waits, there is no cycle. A new wait
+//! adds edges from the requester. An upgrade also adds edges to it, from the clients behind it. So
+//! every new cycle contains the requester. Nothing else adds an edge. A grant keeps or removes the
+//! edges to the new holder, and no grant overtakes the queue. Releases, timeouts, expiries and
+//! refusals of victims only remove edges, because each conflict in a queue already has its own
+//! edge.
 
 use super::op::Mode;
 use super::options::Mutant;
 use super::table::LockTable;
 use crate::base::ClientId;
 
-/// Clients seen before: a table of numbers with open places, since a search asks at every step.
+/// The visited clients: a hash set with open addressing, because the search uses it at every step.
 #[derive(Debug)]
-struct Seen {
+struct Visited {
     places: Vec<u64>,
     used: usize,
 }
 
-impl Seen {
-    fn new() -> Seen {
-        Seen { places: vec![0; 32], used: 0 }
+impl Visited {
+    fn new() -> Visited {
+        Visited { places: vec![0; 32], used: 0 }
     }
 
-    /// Notes a client; false if it was noted before.
-    fn note(&mut self, client: ClientId) -> bool {
+    /// Adds a client. Returns whether it is new.
+    fn insert(&mut self, client: ClientId) -> bool {
         if self.used * 2 >= self.places.len() {
             let larger = vec![0; self.places.len() * 2];
             let old = std::mem::replace(&mut self.places, larger);
             self.used = 0;
             for held in old.into_iter().filter(|held| *held > 0) {
-                self.note((held - 1) as ClientId);
+                self.insert((held - 1) as ClientId);
             }
         }
         let held = u64::from(client) + 1;
@@ -65,8 +62,7 @@ impl Seen {
 }
 
 impl LockTable {
-    /// The shortest circle of clients, each of which waits for the next and the last for the first,
-    /// that leads through `start`; it is named from there.
+    /// The shortest cycle through `start` in the wait-for graph, beginning with `start`.
     pub fn cycle_from(&self, start: ClientId) -> Option<Vec<ClientId>> {
         self.search(start, None)
     }
@@ -77,10 +73,10 @@ impl LockTable {
         if !self.is_waited_for(start) && mutant != Some(Mutant::StaleEdges) {
             return None;
         }
-        // Breadth first: each client with the place of the one that it was reached from.
+        // Breadth-first search. Each client is stored with the index of its predecessor.
         let mut reached: Vec<(ClientId, usize)> = vec![(start, 0)];
-        let mut seen = Seen::new();
-        seen.note(start);
+        let mut visited = Visited::new();
+        visited.insert(start);
         let mut at = 0;
         while let Some(&(client, _)) = reached.get(at) {
             if pairs && at > 0 && reached[at].1 > 0 {
@@ -93,9 +89,9 @@ impl LockTable {
                     continue;
                 }
                 if hold.client == start {
-                    return Some(self.name_cycle(&reached, at));
+                    return Some(self.trace_cycle(&reached, at));
                 }
-                if seen.note(hold.client) {
+                if visited.insert(hold.client) {
                     reached.push((hold.client, at));
                 }
             }
@@ -104,8 +100,8 @@ impl LockTable {
         None
     }
 
-    /// Whether somebody waits for a lock that `client` holds: without that no circle leads through
-    /// it.
+    /// Whether another client waits for a lock that `client` holds. If not, `client` is in no
+    /// cycle.
     fn is_waited_for(&self, client: ClientId) -> bool {
         let session = self.session(client);
         let mut holds = session.iter().flat_map(|session| &session.holds);
@@ -116,24 +112,24 @@ impl LockTable {
         })
     }
 
-    /// The way from the start to the client at `last`, who waits for the start, with the requests
-    /// that stand between one who wants to share a lock and one who shares it.
-    fn name_cycle(&self, reached: &[(ClientId, usize)], last: usize) -> Vec<ClientId> {
-        let mut way = Vec::new();
+    /// The cycle from the start to the client at index `last`, which waits for the start. It
+    /// includes the exclusive waiters between a shared request and a shared holder.
+    fn trace_cycle(&self, reached: &[(ClientId, usize)], last: usize) -> Vec<ClientId> {
+        let mut path = Vec::new();
         let mut at = last;
         while at > 0 {
-            way.push(reached[at].0);
+            path.push(reached[at].0);
             at = reached[at].1;
         }
         let start = reached[0].0;
-        way.push(start);
-        way.reverse();
-        let mut cycle = Vec::with_capacity(way.len());
-        for (place, client) in way.iter().enumerate() {
+        path.push(start);
+        path.reverse();
+        let mut cycle = Vec::with_capacity(path.len());
+        for (place, client) in path.iter().enumerate() {
             cycle.push(*client);
-            let next = way.get(place + 1).copied().unwrap_or(start);
+            let next = path.get(place + 1).copied().unwrap_or(start);
             match self.between(*client, next) {
-                // The circle closes here already.
+                // The cycle already closes here.
                 Some(other) if other == start => break,
                 Some(other) if other != next => cycle.push(other),
                 _ => {}
@@ -142,8 +138,8 @@ impl LockTable {
         cycle
     }
 
-    /// Who makes `client` wait for `holder`, where the two could share what they want: the nearest
-    /// request before it that wants the lock alone.
+    /// If `client` and `holder` could share the lock: the nearest exclusive waiter ahead of
+    /// `client`, which blocks it.
     fn between(&self, client: ClientId, holder: ClientId) -> Option<ClientId> {
         let wait = self.wait_of(client)?;
         let lock = self.lock(&wait.lock)?;

@@ -50,8 +50,8 @@ pub trait StateMachine:
     type Fact: Fact;
     /// Checks its own safety properties against its facts.
     type Watch: Watch<Self>;
-    /// The times from which only a leader decides what is due, by its own clock. They are not
-    /// replicated. Each leader starts without them, so a new leader waits for the full time.
+    /// The deadlines that a leader keeps by its own clock. They are not replicated. Each leader
+    /// starts without them, so a new leader waits for the full time.
     type Clocks: Clone + Default + PartialEq + Eq + Hash + Debug + 'static;
     /// What a view shows of [`StateMachine::Clocks`]; null for nothing.
     type Dials: Clone + Debug + PartialEq + Serialize + Described + 'static;
@@ -191,7 +191,7 @@ pub trait Fact: Clone + PartialEq + Eq + Hash + Debug + Serialize + Described + 
     fn sentence(&self) -> String;
 }
 
-/// The facts of a machine that states none.
+/// The facts of a machine that reports none.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub enum NoFact {}
@@ -270,7 +270,7 @@ pub enum Answer<O> {
     },
 }
 
-/// The execution of one operation: its circumstances and its results.
+/// The execution of one operation: its context and its results.
 #[derive(Clone, Debug)]
 pub struct Step<'a, M: StateMachine> {
     /// The machine's options.

@@ -183,7 +183,7 @@ impl StateMachine for KvMachine {
             (3, _) => KvOp::Get(key),
             (_, 0..45) => KvOp::Put(key, fresh),
             (_, 45..90) => KvOp::Get(key),
-            // It expects a value that was probably written of late, so that some swaps succeed.
+            // It expects a value that was probably written recently, so that some swaps succeed.
             (_, 90..95) => KvOp::Cas(key, None, fresh),
             _ => KvOp::Cas(key, Some(fresh - 1_000), fresh),
         }

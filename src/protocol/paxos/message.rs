@@ -7,7 +7,7 @@ use crate::base::DescribeMessages;
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 
-/// A message between nodes. Kept small: what is big is shared.
+/// A message between nodes. Copies share its large parts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMessage"))]
@@ -99,7 +99,7 @@ pub enum Message {
     },
 }
 
-/// An acceptor's promise, with all that it has to say of the slots that were asked about.
+/// An acceptor's promise, with its reports on the requested slots.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosPromise"))]
@@ -109,7 +109,7 @@ pub struct Promise {
     /// What was accepted there, or is known to be chosen, by slot. Slots that are not named are
     /// free as far as this acceptor is concerned.
     pub reports: Reports,
-    /// What stands for the slots up to its own, where they are gone from the acceptor's log.
+    /// The snapshot, if it has replaced some of these slots.
     pub snapshot: Option<Arc<Snapshot>>,
 }
 
@@ -147,7 +147,7 @@ impl schemars::JsonSchema for Reports {
     }
 }
 
-/// What an acceptor says of a slot.
+/// What an acceptor reports about a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosReport"))]

@@ -6,8 +6,8 @@ use super::value::Value;
 use crate::base::{Class, DescribeFacts, Micros, NodeId, RequestId};
 use serde::Serialize;
 
-/// A fact that a node states. The first group is for people, the last for checkers alone; some
-/// are for people in single-decree Paxos, where each is one of few.
+/// A fact that a node reports. Only the monitor sees quiet facts. The page shows some facts only in
+/// single-decree Paxos, where there are few of them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMilestone"))]
@@ -24,7 +24,7 @@ pub enum Milestone {
     Promised {
         /// The ballot.
         ballot: Ballot,
-        /// Of how many slots it reports something.
+        /// How many slots it reports.
         slots: usize,
         /// Single-decree: what it reports, and in which ballot it has accepted that: none when it
         /// knows it to be chosen.
@@ -66,7 +66,7 @@ pub enum Milestone {
         ballot: Ballot,
         /// The value.
         value: Value,
-        /// Whether it is the only slot there is, so that it is a fact for people.
+        /// Whether this is single-decree Paxos.
         alone: bool,
     },
     /// As learner of single-decree Paxos it has counted a quorum (Simple, 2.3).
@@ -96,7 +96,7 @@ pub enum Milestone {
         slot: u64,
         /// The value.
         value: Value,
-        /// Whether it is the only slot there is, so that it is a fact for people.
+        /// Whether this is single-decree Paxos.
         alone: bool,
     },
     /// It has done phase 1 for all slots, and leads (Simple, section 3).
@@ -136,21 +136,21 @@ pub enum Milestone {
     DuplicateSkipped {
         /// The command.
         request: RequestId,
-        /// Where its copy stands.
+        /// The duplicate's slot.
         slot: u64,
     },
     /// It replaces the beginning of its log with a snapshot (Live, 5.5).
     #[describe(Change)]
     SnapshotTaken {
-        /// The last slot that the snapshot stands for.
+        /// The last slot that the snapshot covers.
         slot: u64,
     },
     /// It installs another node's snapshot (Live, 5.5).
     #[describe(Change)]
     SnapshotInstalled {
-        /// The last slot that the snapshot stands for.
+        /// The last slot that the snapshot covers.
         slot: u64,
-        /// Digest of what was carried out up to there.
+        /// Digest of what was executed up to there.
         chain: u64,
     },
     /// A client asks it for something that it is going to propose.
@@ -166,7 +166,7 @@ pub enum Milestone {
     Executed {
         /// The slot.
         slot: u64,
-        /// Digest of what was carried out up to there.
+        /// Digest of what was executed up to there.
         chain: u64,
     },
     /// It tells a client that its command is done.
@@ -174,7 +174,7 @@ pub enum Milestone {
     Acknowledged {
         /// The command.
         request: RequestId,
-        /// Where it stands.
+        /// Its log position.
         slot: u64,
         /// Digest of the value there.
         digest: u64,

@@ -5,7 +5,7 @@ use crate::base::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The switches of Paxos, with the defaults of a small cluster on a local network.
+/// The options of Paxos, with the defaults of a small cluster on a local network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosOptions"))]
@@ -221,7 +221,7 @@ pub enum Mode {
     Single,
 }
 
-/// Whom acceptors tell what they have accepted.
+/// The nodes to which acceptors send their votes.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
 )]
@@ -259,7 +259,7 @@ pub enum Reads {
     Lease,
 }
 
-/// Paxos with one rule left out. What goes wrong without it is said here.
+/// Paxos with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMutant"))]

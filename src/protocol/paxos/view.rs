@@ -33,7 +33,7 @@ pub struct View {
     pub promised: Ballot,
     /// As acceptor of single-decree Paxos: the proposal of the latest ballot that it accepted.
     pub accepted: Option<VoteView>,
-    /// As proposer: what it is at.
+    /// As proposer: its current ballot.
     pub proposer: Option<ProposerView>,
     /// As proposer: the highest round that it has used.
     pub round: u32,
@@ -47,13 +47,13 @@ pub struct View {
     pub decided: Option<Value>,
     /// Up to where every slot is chosen and carried out.
     pub executed: u64,
-    /// The last slot that it knows anything of.
+    /// The last slot for which it has a value.
     pub last: u64,
     /// Its slots in Multi-Paxos, the last 64 at most.
     pub slots: Vec<SlotView>,
-    /// The last slot that its snapshot stands for; 0 for none.
+    /// The last slot that its snapshot covers; 0 for none.
     pub snapshot: u64,
-    /// The leader it believes in.
+    /// The leader, as far as it knows.
     pub leader: Option<NodeId>,
     /// The replicated machine.
     pub machine: KvMachine,
@@ -70,7 +70,7 @@ pub struct View {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosVoteView"))]
 pub struct VoteView {
-    /// In which ballot.
+    /// The ballot.
     pub ballot: Ballot,
     /// The value.
     pub value: Value,
@@ -97,11 +97,11 @@ pub struct ProposerView {
     pub backs_off: bool,
     /// Single-decree, phase 2: what it proposes.
     pub value: Option<Value>,
-    /// Single-decree: what binds it, as far as it has heard.
+    /// Single-decree: the value that it must propose, by the promises so far.
     pub must: Option<MustView>,
 }
 
-/// What binds a proposer.
+/// A reported vote whose value a proposer must adopt (P2c).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMustView"))]
@@ -123,7 +123,7 @@ pub struct BallotView {
     pub ballot: Ballot,
     /// As acceptor it promised it.
     pub promised: bool,
-    /// As acceptor it refused something of it.
+    /// As acceptor it refused a request of this ballot.
     pub refused: bool,
     /// As acceptor it accepted this value in it.
     pub accepted: Option<Value>,
@@ -146,7 +146,7 @@ pub struct SlotView {
     pub ballot: Ballot,
     /// The value: the chosen one if that is known, else the accepted one.
     pub value: Value,
-    /// Whether it says nothing.
+    /// Whether the value is a no-op.
     pub noop: bool,
     /// Whether the node knows it to be chosen.
     pub chosen: bool,
@@ -189,7 +189,7 @@ impl View {
     }
 }
 
-/// The last slot that a node knows anything of.
+/// The last slot for which a node has a value.
 fn last(paxos: &Paxos) -> u64 {
     paxos.acceptor.accepted.end().max(paxos.learner.ledger.end()) - 1
 }

@@ -190,7 +190,7 @@ impl Faulty<'_> {
         }
     }
 
-    /// What it sends instead of a message, whoever the receiver is.
+    /// What it sends to any receiver instead of a message.
     fn changed(&self, message: &Message) -> Message {
         match message {
             Message::PrePrepare(sealed) if sealed.sender() == self.replica.me => {

@@ -7,10 +7,10 @@ use super::request::Reply;
 use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId};
 use std::collections::{BTreeMap, VecDeque};
 
-/// A way to misbehave, with what a replica does in it, of itself. Several go together.
+/// A way in which a replica misbehaves. Several can be combined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, DescribeChoices)]
 pub enum Way {
-    /// It hears everything and says nothing.
+    /// It receives messages but sends none.
     #[describe("sends nothing")]
     Silent,
     /// All its messages come late, by half the view-change timeout.
@@ -20,8 +20,8 @@ pub enum Way {
     /// numbers of two requests. As backup, it votes for two digests.
     #[describe("sends conflicting messages")]
     Equivocate,
-    /// Its votes and checkpoints carry proofs that do not hold; as primary it makes up
-    /// operations in the names of clients, and in a view change certificates.
+    /// Its votes and checkpoints have invalid proofs. As primary, it invents clients' requests. In
+    /// a view change, it invents certificates.
     #[describe("forges signatures")]
     Forge,
     /// It sends one replica messages in the names of all others, so that this replica executes

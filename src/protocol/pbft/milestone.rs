@@ -6,7 +6,7 @@ use crate::protocol::machine::KvOutput;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A fact that a node states. The first group is for people, the last for checkers alone.
+/// A fact that a node reports. Only the monitor sees the quiet ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
@@ -42,22 +42,22 @@ pub enum Milestone {
         /// It is the primary.
         primary: bool,
     },
-    /// It hears that somebody was told of another request for a number.
+    /// It learns that a replica has another request for a number.
     #[describe(Step)]
     Conflict {
         /// The view.
         view: u64,
         /// The number.
         seq: u64,
-        /// Who has the other.
+        /// That replica.
         by: NodeId,
     },
-    /// It finds that a request was executed before, and leaves it at that (section 4.1).
+    /// It skips a request that it has already executed (section 4.1).
     #[describe(Step)]
     DuplicateSkipped {
         /// The request.
         request: RequestId,
-        /// Where it stands again.
+        /// The duplicate's number.
         seq: u64,
     },
     /// It leaves its view and asks for another (section 4.4).
@@ -86,7 +86,7 @@ pub enum Milestone {
         /// Its primary.
         by: NodeId,
     },
-    /// A checkpoint has become stable: the log up to it is let go (section 4.3).
+    /// A checkpoint becomes stable, and it deletes the log up to there (section 4.3).
     #[describe(Change)]
     Stable {
         /// The checkpoint.
@@ -106,7 +106,7 @@ pub enum Milestone {
         /// Who sent it.
         from: NodeId,
     },
-    /// It has executed what stands at a number.
+    /// It has executed a sequence number.
     #[describe(Quiet)]
     Executed(Arc<Execution>),
     /// It has taken a checkpoint.

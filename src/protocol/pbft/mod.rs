@@ -18,7 +18,7 @@
 //!   what clients send and receive. [`Sealed`], [`Keys`]: the proof of who sent a message.
 //! - [`Way`]: how a replica can misbehave. [`Mutant`]: PBFT without one of its rules.
 //! - [`Milestone`]: the facts that replicas report. [`Invariants`]: the properties that these must
-//!   have. [`Options`]: the switches.
+//!   have. [`Options`]: the settings.
 //!
 //! To read the protocol, begin with `normal.rs` (section 4.2), `checkpoint.rs` (4.3),
 //! `view_change.rs` and `new_view.rs` (4.4).

@@ -13,7 +13,7 @@ pub(super) const REPLICAS_MAX: usize = 31;
 /// JSON can hold each one exactly.
 pub(super) const NUMBER_MAX: u64 = (1 << 53) - 1;
 
-/// The switches of PBFT, with the defaults of a small cluster on a local network.
+/// The options of PBFT, with the defaults of a small cluster on a local network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PbftOptions"))]
@@ -137,7 +137,7 @@ impl Options {
     }
 }
 
-/// PBFT with one rule left out. What goes wrong without it is said here.
+/// PBFT with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]

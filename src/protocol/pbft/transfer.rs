@@ -42,7 +42,7 @@ impl Pbft {
 
     /// Asks one more replica for the state, each once in a round: first those that confirm it, then
     /// the others. The only replica known to confirm it may be faulty, so all are asked (Castro and
-    /// Liskov 2002). The digest shows whether a state is right, whoever sends it.
+    /// Liskov 2002). The digest shows whether a state is right, so any replica may send it.
     fn ask_next(&mut self, out: &mut Outbox) {
         let (me, all) = (self.me, NodeId::first(self.replicas));
         let Some(fetching) = &mut self.fetching else {

@@ -19,7 +19,7 @@ const NUMBERS_SHOWN: u64 = 24;
 pub struct View {
     /// Its role's name.
     pub role: &'static str,
-    /// The replica that it is; another's number for a twin.
+    /// The replica that it runs as. A twin has the number of the replica that it copies.
     pub replica: NodeId,
     /// Its view, or the one that it wants.
     pub view: u64,
@@ -27,7 +27,7 @@ pub struct View {
     pub primary: NodeId,
     /// How many replicas there are.
     pub replicas: usize,
-    /// How many faulty ones they can bear: f.
+    /// How many faulty replicas they tolerate: f.
     pub faults: usize,
     /// How many make a certificate.
     pub quorum: usize,
@@ -43,9 +43,9 @@ pub struct View {
     pub log: Vec<SlotView>,
     /// The requests that it knows and has not executed.
     pub waiting: Vec<String>,
-    /// Who wants the view that it wants, while that has not begun.
+    /// During a view change: the replicas that ask for the same view.
     pub view_changes: Option<Vec<NodeId>>,
-    /// How long it waits for its primary by now, in milliseconds.
+    /// Its current view-change timeout, in milliseconds.
     pub patience_ms: f64,
     /// The state that it asks the others for.
     pub fetching: Option<u64>,
@@ -71,7 +71,7 @@ pub struct SlotView {
     pub digest: Option<Digest>,
     /// The request; `nothing` for the null request.
     pub text: String,
-    /// What it asks, without who asks it.
+    /// The operation, without the client.
     pub op: String,
     /// Whose prepares match; the primary counts as one by its pre-prepare.
     pub prepares: Vec<NodeId>,
@@ -112,7 +112,7 @@ pub struct SessionView {
     pub client: u32,
     /// The timestamp of its newest operation that was executed.
     pub timestamp: u64,
-    /// What it was answered.
+    /// The result of that operation.
     pub result: String,
 }
 

@@ -102,7 +102,7 @@ impl Claim {
     pub(super) const VIEWS_KEPT: u64 = 8;
 }
 
-/// The kinds of messages, as people tell them apart.
+/// The kinds of messages that the page shows.
 #[derive(Clone, Copy, DescribeMessages)]
 pub(super) enum Kind {
     /// A backup forwards a client's request.

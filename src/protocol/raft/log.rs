@@ -1,4 +1,4 @@
-//! The replicated log: entries from 1, the front cut off where a snapshot stands for it.
+//! The replicated log. Indexes start at 1, and a snapshot may replace the oldest entries.
 //!
 //! Each slot holds a digest of the whole log up to it, so that "these two logs are the same up
 //! to here" (the log matching property, section 5.3) is one comparison.
@@ -28,19 +28,19 @@ impl Display for Position {
     }
 }
 
-/// What an entry says.
+/// The content of an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload<O> {
     /// Nothing: a new leader's first entry (section 8).
     Noop,
     /// A client's command.
     Command {
-        /// Whose, and which.
+        /// The client's request.
         id: RequestId,
-        /// What is to be done.
+        /// The operation.
         op: O,
     },
-    /// Who belongs to the cluster from here on (section 6).
+    /// A new configuration (section 6).
     Config(Arc<Config>),
 }
 
@@ -72,7 +72,7 @@ impl<O> Entry<O> {
         self.term
     }
 
-    /// What it says.
+    /// Its content.
     pub fn payload(&self) -> &Payload<O> {
         &self.payload
     }
@@ -134,11 +134,11 @@ impl<O> schemars::JsonSchema for Entry<O> {
     }
 }
 
-/// An entry in its place.
+/// An entry in a log.
 #[derive(Debug)]
 pub(super) struct Slot<O> {
     pub term: u64,
-    /// Digest of the log up to and with this entry.
+    /// Digest of the log up to and including this entry.
     pub chain: u64,
     pub entry: Arc<Entry<O>>,
 }
@@ -195,7 +195,7 @@ impl<O> Log<O> {
         self.slots.end() - 1
     }
 
-    /// Where the last entry stands.
+    /// The position of the last entry.
     pub fn last(&self) -> Position {
         match self.slots.last() {
             Some(slot) if !self.slots.is_empty() => {
@@ -253,7 +253,7 @@ impl<O> Log<O> {
         self.slots.truncate(from);
     }
 
-    /// Drops the entries up to `to`, which a snapshot now stands for.
+    /// Drops the entries up to `to`, which a snapshot now covers.
     pub(super) fn compact(&mut self, to: u64) {
         if let (Some(term), Some(chain)) = (self.term_at(to), self.chain_at(to))
             && to > self.base.index
@@ -264,8 +264,8 @@ impl<O> Log<O> {
         }
     }
 
-    /// The first index in `low..=high` whose term is at least `term`, or `high + 1`; terms never
-    /// fall along a log, so halving finds it.
+    /// The first index in `low..=high` whose term is at least `term`, or `high + 1`. Terms never
+    /// decrease along a log, so this is a binary search.
     fn first_with_term(&self, term: u64, low: u64, high: u64) -> u64 {
         let (mut low, mut high) = (low, high.saturating_add(1));
         while low < high {

@@ -193,8 +193,8 @@ impl<M: StateMachine> Raft<M> {
         self.answer_changes(&config, out);
         if !config.votes(self.id) {
             // Section 6: "the leader steps down once it has committed the C_new log entry". It
-            // first lets the others know that it is committed. A newcomer that still learns is its
-            // successor's affair.
+            // first notifies the others of the commit. The next leader promotes any remaining
+            // learner.
             self.send_to_all(true, out);
             self.leader = None;
             return self.follow(self.disk.term, StepDown::Removed, ctx, out);

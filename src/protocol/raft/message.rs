@@ -9,14 +9,14 @@ use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// Terms and indexes beyond this are not believed: sums of a few never overflow, and JSON can
-/// hold each one exactly.
+/// Greater terms and indexes are rejected. So sums of a few never overflow, and JSON can hold each
+/// one exactly.
 pub(super) const MAX: u64 = (1 << 53) - 1;
 
 /// The most entries that a message may carry.
 pub(super) const BATCH_MAX: usize = 10_000;
 
-/// A message between nodes. Kept small: what is big is shared.
+/// A message between nodes. Copies share its large parts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(
@@ -77,7 +77,7 @@ pub enum Message<M: StateMachine> {
     },
 }
 
-/// A candidate's question.
+/// A candidate's request for a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct Ask {
@@ -85,7 +85,7 @@ pub struct Ask {
     pub term: u64,
     /// Where the candidate's log ends (section 5.4.1).
     pub last: Position,
-    /// The leader itself asked for this election, so that nobody need protect it (thesis, 4.2.3).
+    /// The leader itself asked for this election, so voters do not protect it (thesis, 4.2.3).
     pub transfer: bool,
 }
 
@@ -107,7 +107,7 @@ pub struct Vote {
 pub struct Append<O> {
     /// The leader's term.
     pub term: u64,
-    /// The newest round of the leader's in which it makes sure that it still leads (thesis, 6.4).
+    /// The leader's newest round of confirming its leadership (thesis, 6.4).
     pub round: u64,
     /// The entry before the new ones, which the follower must have.
     pub prev: Position,
@@ -125,11 +125,11 @@ pub struct AppendReply {
     pub term: u64,
     /// The round of the append that is answered.
     pub round: u64,
-    /// Whether the entries were taken.
+    /// Whether the follower accepted the entries.
     pub result: AppendResult,
 }
 
-/// Whether entries were taken.
+/// Whether a follower accepted entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -145,8 +145,8 @@ pub enum AppendResult {
         prev: u64,
         /// Where the follower's log ends.
         last: u64,
-        /// The first entry of the term that stands at `prev` instead; 0/0 when there is none or
-        /// it is not told (end of section 5.3).
+        /// The first entry of the conflicting term at `prev` (end of section 5.3). 0/0 if there is
+        /// no conflict, or without fast log repair.
         conflict: Position,
     },
 }
@@ -226,7 +226,7 @@ impl<O> schemars::JsonSchema for Batch<O> {
 /// The state in place of the log up to an index (section 7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot<M: StateMachine> {
-    /// The last entry that it stands for.
+    /// The last entry that it covers.
     pub last: Position,
     /// Digest of the log up to there.
     pub chain: u64,
@@ -269,7 +269,7 @@ impl<M: StateMachine> schemars::JsonSchema for Snapshot<M> {
 }
 
 impl<M: StateMachine> Message<M> {
-    /// The term that the message speaks of.
+    /// The term in the message.
     pub fn term(&self) -> u64 {
         match self {
             Message::PreVote(ask) | Message::RequestVote(ask) => ask.term,
@@ -282,8 +282,7 @@ impl<M: StateMachine> Message<M> {
         }
     }
 
-    /// Why no correct node can have sent this message, if that is so. Everything that can be
-    /// told from the message alone is told here, before a node looks at it.
+    /// Why no correct node can have sent this message, as far as the message alone shows it.
     pub(super) fn fault(&self) -> Option<&'static str> {
         match self.term() {
             0 => return Some("a message without a term"),
@@ -425,16 +424,16 @@ impl<M: StateMachine> Display for Message<M> {
 
 impl<O: Display> Append<O> {
     fn fmt_fields(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        /// More entries than this are counted, not told.
-        const TOLD: usize = 4;
+        /// The line shows this many entries, and counts the rest.
+        const SHOWN: usize = 4;
         write!(f, " prev={} commit={} entries=[", self.prev, self.commit)?;
         let mut at = self.prev.index;
-        for entry in self.entries.as_slice().iter().take(TOLD) {
+        for entry in self.entries.as_slice().iter().take(SHOWN) {
             let comma = if at == self.prev.index { "" } else { ", " };
             at += 1;
             write!(f, "{comma}{at}/{} {entry}", entry.term())?;
         }
-        match self.entries.len().saturating_sub(TOLD) {
+        match self.entries.len().saturating_sub(SHOWN) {
             0 => f.write_str("]")?,
             more => write!(f, ", {more} more]")?,
         }
@@ -463,8 +462,7 @@ impl AppendReply {
     }
 }
 
-/// A message that no correct node sends: each breaks one rule of [`Message::fault`], the rest
-/// of it as it might well be.
+/// A message that breaks one rule of [`Message::fault`], and is plausible otherwise.
 fn garbage<M: StateMachine>(rng: &mut Draws) -> Message<M> {
     let term = rng.between(1, 9);
     let index = rng.between(1, 40);

@@ -1,4 +1,4 @@
-//! Facts worth teaching and checking.
+//! The facts that a node reports.
 
 use super::config::Config;
 use crate::base::{Class, DescribeFacts, NodeId, RequestId};
@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::fmt::Write;
 use std::sync::Arc;
 
-/// A fact that a node states. The first group is for people, the last for checkers alone.
+/// A fact that a node reports. Only the monitor sees the quiet ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(bound = "F: Fact"))]
@@ -48,7 +48,7 @@ pub enum Milestone<F = NoFact> {
     SteppedDown {
         /// The term that it led.
         term: u64,
-        /// Why.
+        /// The reason.
         reason: StepDown,
     },
     /// As leader it commits all entries up to one (sections 5.3 and 5.4).
@@ -72,13 +72,13 @@ pub enum Milestone<F = NoFact> {
     /// It replaces the beginning of its log with a snapshot (section 7).
     #[describe(Change)]
     SnapshotTaken {
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         index: u64,
     },
     /// It installs the leader's snapshot (section 7).
     #[describe(Change)]
     SnapshotInstalled {
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         index: u64,
         /// That entry's term.
         term: u64,
@@ -88,15 +88,15 @@ pub enum Milestone<F = NoFact> {
     /// As leader it puts a new configuration into the log; it is in effect at once (section 6).
     #[describe(Change)]
     ConfigAppended {
-        /// Where.
+        /// The log index.
         index: u64,
-        /// Who belongs to the cluster from here on.
+        /// The new configuration.
         config: Arc<Config>,
     },
     /// As leader it has committed a configuration (section 6).
     #[describe(Change)]
     ConfigCommitted {
-        /// Where.
+        /// The log index.
         index: u64,
         /// The configuration.
         config: Arc<Config>,
@@ -108,19 +108,19 @@ pub enum Milestone<F = NoFact> {
         count: u32,
         /// The last entry that its state holds.
         index: u64,
-        /// By what right.
+        /// Why it may answer.
         right: ReadRight,
     },
     /// As leader it hands over (thesis, 3.10).
     #[describe(Leadership)]
     TransferStarted {
-        /// To whom.
+        /// The receiver.
         to: NodeId,
     },
     /// It gives up handing over (thesis, 3.10).
     #[describe(Leadership)]
     TransferAborted {
-        /// To whom it wanted to.
+        /// The receiver.
         to: NodeId,
     },
     /// It skips a command that has already run (section 8).
@@ -128,13 +128,13 @@ pub enum Milestone<F = NoFact> {
     DuplicateSkipped {
         /// The command.
         request: RequestId,
-        /// Where its copy stands.
+        /// The duplicate's index.
         index: u64,
     },
     /// It has added an entry to its log.
     #[describe(Quiet)]
     Appended {
-        /// Where.
+        /// The log index.
         index: u64,
         /// The entry's term.
         term: u64,
@@ -144,7 +144,7 @@ pub enum Milestone<F = NoFact> {
     /// It has applied an entry to its state.
     #[describe(Quiet)]
     Applied {
-        /// Where.
+        /// The log index.
         index: u64,
         /// The entry's term.
         term: u64,
@@ -156,22 +156,22 @@ pub enum Milestone<F = NoFact> {
     Acknowledged {
         /// The command.
         request: RequestId,
-        /// Where it stands.
+        /// Its log position.
         index: u64,
         /// Digest of the log up to there.
         chain: u64,
     },
-    /// Its copy of the machine states a fact. The leader states it for people.
+    /// Its state machine reports a fact. The page shows only the leader's.
     #[describe(Quiet)]
     Machine {
-        /// The entry that it comes of.
+        /// The entry that caused it.
         index: u64,
-        /// What.
+        /// The fact.
         fact: F,
-        /// Whether it is for people too.
+        /// Whether the page shows it.
         told: bool,
     },
-    /// It removes entries that the leader has sent nothing against: a mutant's doing.
+    /// It removes entries that do not conflict. Only a mutant does so.
     #[describe(Step, name = "truncated")]
     CutShort {
         /// The first entry removed.
@@ -190,11 +190,11 @@ pub enum StepDown {
     LaterTerm(u64),
     /// It heard no majority for an election timeout (thesis, 6.2).
     NoQuorum,
-    /// The committed configuration is without it (section 6).
+    /// It is not in the committed configuration (section 6).
     Removed,
 }
 
-/// By what right a read is answered without a log entry.
+/// Why a node may answer a read without a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -203,7 +203,7 @@ pub enum ReadRight {
     Round,
     /// Nobody else can lead yet, by the clock (thesis, 6.4.1).
     Lease,
-    /// None: it just answers.
+    /// The node answers without any check.
     Local,
 }
 
@@ -356,18 +356,18 @@ mod tests {
     use crate::base::Milestone as _;
 
     #[test]
-    fn facts_are_told_in_plain_sentences() {
+    fn facts_are_plain_sentences() {
         let nodes = |numbers: &[u16]| numbers.iter().map(|n| NodeId(*n)).collect::<Arc<[_]>>();
-        let told = |milestone: Milestone| milestone.sentence(NodeId(2));
-        let elected = |votes| told(Milestone::Elected { term: 3, votes });
+        let sentence = |milestone: Milestone| milestone.sentence(NodeId(2));
+        let elected = |votes| sentence(Milestone::Elected { term: 3, votes });
         assert_eq!(
             elected(nodes(&[2, 1, 4])),
             "Node 2 is elected leader of term 3 with votes from 2, 1 and 4"
         );
         assert_eq!(elected(nodes(&[2])), "Node 2 is elected leader of term 3 with its own vote");
         let committed = |first| Milestone::<NoFact>::Committed { index: 7, term: 3, first };
-        assert_eq!(told(committed(7)), "Node 2 commits entry 7");
-        assert_eq!(told(committed(5)), "Node 2 commits entries 5 to 7");
+        assert_eq!(sentence(committed(7)), "Node 2 commits entry 7");
+        assert_eq!(sentence(committed(5)), "Node 2 commits entries 5 to 7");
         assert!(size_of::<Milestone>() <= 48);
     }
 }

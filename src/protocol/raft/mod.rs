@@ -10,12 +10,14 @@
 //! Version)*, 2014, cited by section; Ongaro, *Consensus: Bridging Theory and Practice*, 2014,
 //! cited as "thesis".
 //!
-//! - [`Message`]: what nodes say to each other. [`Op`], [`Reply`]: what clients say and hear.
+//! - [`Message`]: the messages between nodes. [`Op`], [`Reply`]: requests and responses.
 //! - [`Raft`]: one node, over any [`StateMachine`](super::machine::StateMachine); [`KvRaft`] is the one with named registers.
-//! - [`Milestone`]: the facts it states. [`Invariants`]: what has to hold of them (figure 3).
-//! - [`Options`]: its switches. [`Mutant`]: Raft with one rule left out.
+//! - [`Milestone`]: the facts that a node reports. [`Invariants`]: checks them (figure 3).
+//! - [`Options`]: the settings. [`Mutant`]: Raft with one rule left out.
+//! - `candidate.rs` has the election, `follower.rs` the checks of votes and appends, and
+//!   `commit.rs` the commit rule (figure 8).
 //!
-//! What is simplified: a write to disk takes no time and is done before the messages of the same
+//! Simplifications: a write to disk takes no time and is done before the messages of the same
 //! input leave; a snapshot travels in one message; a client's session never ends.
 
 mod apply;

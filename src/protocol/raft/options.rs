@@ -1,4 +1,4 @@
-//! What a scenario may switch, and the mutants: Raft with one rule left out.
+//! Raft's options, and its mutants: each leaves out one rule.
 
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, beyond_limits,
@@ -7,7 +7,7 @@ use crate::protocol::machine::Switches;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-/// The switches of Raft, with the defaults of a small cluster on a local network.
+/// The options of Raft, with the defaults of a small cluster on a local network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(
@@ -91,18 +91,18 @@ pub struct Options<O = ()> {
     /// Leave out one rule of the protocol, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
     pub mutant: Option<Mutant>,
-    /// The switches of the replicated machine, if it has any.
+    /// The options of the replicated machine, if it has any.
     #[serde(skip_serializing_if = "is_nothing")]
     pub machine: O,
 }
 
-/// Whether a value has nothing to say.
+/// Whether a type holds no data.
 fn is_nothing<T>(_: &T) -> bool {
     size_of::<T>() == 0
 }
 
-/// Takes out of an object's schema the fields that can only be null: those of a machine that has
-/// nothing of the kind.
+/// Removes the fields that can only be null from a schema, such as the options of a machine without
+/// options.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn without_nulls(schema: &mut schemars::Schema) {
     let fields = schema.get_mut("properties").and_then(|it| it.as_object_mut());
@@ -179,8 +179,8 @@ impl<O: Switches> Options<O> {
         Micros((span * u128::from(1_000_000 - ppm) / u128::from(1_000_000 + ppm)) as u64)
     }
 
-    /// What a page tells of all options, the machine's own first. Where both have one of the same
-    /// name, it is the machine's that counts.
+    /// The descriptions of all options, the machine's first. If both have an option of the same
+    /// name, the machine's counts.
     pub(super) fn described() -> Vec<OptionInfo> {
         let same = |one: &OptionInfo, among: &'static [OptionInfo]| {
             among.iter().find(|other| other.name == one.name).copied()
@@ -193,7 +193,7 @@ impl<O: Switches> Options<O> {
             .collect()
     }
 
-    /// The first option that makes no sense for a cluster of `nodes`.
+    /// The first option that is invalid for a cluster of `nodes`.
     pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
         let described = Self::DESCRIBED.iter().chain(O::DESCRIBED);
         let invalid = beyond_limits(self, described);
@@ -246,7 +246,7 @@ pub enum Reads {
     Local,
 }
 
-/// Raft with one rule left out. What goes wrong without it is said here.
+/// Raft with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]

@@ -77,7 +77,7 @@ impl Peer {
         self.matched = self.matched.max(matched);
         match self.mode {
             Mode::Snapshot { index, .. } if self.matched < index => return,
-            // An answer to an append from before the probing says nothing of where to go on.
+            // A response to an append from before the probe does not show where to continue.
             Mode::Probe { .. } if matched.saturating_add(1) < self.next => {
                 self.next = self.next.max(self.matched.saturating_add(1));
                 return;
@@ -104,7 +104,7 @@ impl Peer {
         fast: bool,
     ) -> bool {
         match self.mode {
-            // Something before it was lost or overtaken; up to `matched` is known.
+            // An earlier append was lost or overtaken. The logs match up to `matched`.
             Mode::Replicate if prev > self.matched => {
                 self.probe_from(self.matched.saturating_add(1));
             }

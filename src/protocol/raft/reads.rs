@@ -41,7 +41,7 @@ pub(super) struct Rounds<M: StateMachine> {
     /// Until when nobody else can have been elected, by the leader's clock (thesis, 6.4.1).
     lease_until: Option<Micros>,
     /// No lease is granted in this term any more.
-    forsworn: bool,
+    lease_disabled: bool,
 }
 
 impl<M: StateMachine> Default for Rounds<M> {
@@ -54,7 +54,7 @@ impl<M: StateMachine> Default for Rounds<M> {
             commit: 0,
             reads: VecDeque::new(),
             lease_until: None,
-            forsworn: false,
+            lease_disabled: false,
         }
     }
 }
@@ -64,8 +64,8 @@ impl<M: StateMachine> Rounds<M> {
         self.token
     }
 
-    /// What a node knows to be committed that has the leader's log up to `matched` and answers a
-    /// message of `round`.
+    /// The commit index that a follower must have, if it responds to `round` and matches up to
+    /// `matched`.
     pub(super) fn commit_known(&self, round: u64, matched: u64) -> u64 {
         if round == self.token { self.commit.min(matched) } else { 0 }
     }
@@ -79,9 +79,9 @@ impl<M: StateMachine> Rounds<M> {
     }
 
     /// Ends the lease for the rest of the term.
-    pub(super) fn forswear_lease(&mut self) {
+    pub(super) fn disable_lease(&mut self) {
         self.lease_until = None;
-        self.forsworn = true;
+        self.lease_disabled = true;
     }
 }
 
@@ -170,9 +170,9 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    /// Looks whether a majority has answered the present round. If so the reads that came before
-    /// it are answered: the state is applied up to the commit index of now, which is no less than
-    /// that of when they came (thesis 6.4, steps 2 to 5).
+    /// Answers the reads that arrived before the current round, once a majority has confirmed it.
+    /// The state then includes all entries that were committed when they arrived (thesis 6.4, steps
+    /// 2 to 5).
     pub(super) fn count_round(&mut self, out: &mut Effects<Self>) {
         let half = self.is(Mutant::HalfQuorum);
         let lease = self.options.lease();
@@ -184,7 +184,7 @@ impl<M: StateMachine> Raft<M> {
         }
         let rounds = &mut leader.rounds;
         rounds.open = false;
-        if leader.transfer.is_none() && !rounds.forsworn {
+        if leader.transfer.is_none() && !rounds.lease_disabled {
             // Those who answered did so after `started`, and elect nobody for the least election
             // timeout from then on.
             rounds.lease_until = Some(rounds.started + lease);

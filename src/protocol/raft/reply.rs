@@ -1,4 +1,4 @@
-//! What clients ask and are answered, administration included.
+//! The requests of clients and administrators, and the responses.
 
 use crate::base::{InvalidValue, NodeId};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -35,12 +35,12 @@ pub enum Admin {
     Transfer(NodeId),
     /// A node becomes a voter, after it has learnt the log (section 6).
     Add(NodeId),
-    /// A node is a member no longer (section 6).
+    /// A node leaves the cluster (section 6).
     Remove(NodeId),
 }
 
 impl<'de, O: de::DeserializeOwned> Deserialize<'de> for Op<O> {
-    /// Told apart by the name, so that what is wrong with an operation is said in its own words.
+    /// The field name decides the kind. So an error describes the kind that was meant.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Op<O>, D::Error> {
         let value = serde_json::Value::deserialize(deserializer)?;
         let is_admin = ["transfer", "add", "remove"].iter().any(|name| value.get(name).is_some());
@@ -68,7 +68,7 @@ impl<O: Display> Display for Op<O> {
 pub enum Reply<T> {
     /// The machine's output. In JSON just that.
     Done(T),
-    /// The cluster is as it was asked to be. In JSON `"ok"`.
+    /// The requested change of the cluster is done. In JSON `"ok"`.
     Changed,
     /// Ask another node: the leader, if one is known. In JSON `{ "not_leader": number or null }`.
     NotLeader(Option<NodeId>),

@@ -102,11 +102,11 @@ fn switches(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
         Some(Mutant::NoRandomTimeout | Mutant::NoRearm) => {
             setup.nodes = rng.one(&[2, 3, 4, 5]);
             setup.set("no_op", true);
-            patient(&mut setup, rng);
+            check_response_time(&mut setup, rng);
         }
         // Without a no-op, reads wait for the first write of the term.
         _ if no_op && !membership && rng.between(0, 3) == 0 => {
-            patient(&mut setup, rng);
+            check_response_time(&mut setup, rng);
         }
         _ => {}
     }
@@ -116,7 +116,7 @@ fn switches(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
 /// While there are no faults, each request is answered within five seconds if messages take only a fraction of
 /// an election timeout. With one entry for each message and one message at a time, repeated requests may
 /// arrive faster than the leader handles them, so this promise needs larger batches.
-fn patient(setup: &mut TestSetup, rng: &mut Draws) {
+fn check_response_time(setup: &mut TestSetup, rng: &mut Draws) {
     setup.patience = Micros::from_ms(5_000);
     setup.set("batch", rng.one(&[4, 64]));
     setup.latency = Some(rng.one(&[[1, 3], [5, 15], [10, 10]]));

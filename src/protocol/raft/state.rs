@@ -204,8 +204,7 @@ impl<M: StateMachine> Raft<M> {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// What its own clock showed at its last input, and what it keeps by it for the machine; a
-    /// leader alone does.
+    /// At a leader: the time of its last input, and the state machine's timers.
     pub fn clocks(&self) -> Option<(Micros, &M::Clocks)> {
         match &self.role {
             Role::Leader(leader) => Some((self.now, &leader.clocks)),

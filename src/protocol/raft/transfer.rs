@@ -66,7 +66,7 @@ impl<M: StateMachine> Raft<M> {
             // TimeoutNow is valid during the whole term, even if it arrives late and the transfer has been
             // aborted. From this moment on the voters may elect another leader at any time, which a lease
             // (thesis, 6.4.1) assumes to be impossible.
-            leader.rounds.forswear_lease();
+            leader.rounds.disable_lease();
             out.send(node, Message::TimeoutNow { term });
         }
     }

@@ -1,4 +1,4 @@
-//! A node as the outside sees it: in full for the inspector, in few numbers for the stage.
+//! Views of a node: in full for the inspector, and as a few numbers for the picture.
 
 use super::config::{Config, quorum};
 use super::options::Mutant;
@@ -30,7 +30,7 @@ pub struct View<M: StateMachine> {
     pub term: u64,
     /// Who has its vote in this term.
     pub voted_for: Option<NodeId>,
-    /// The leader it believes in.
+    /// The leader, as far as it knows.
     pub leader: Option<NodeId>,
     /// Up to where it knows the log to be committed.
     pub commit: u64,
@@ -53,9 +53,9 @@ pub struct View<M: StateMachine> {
     /// Until when its lease holds, in milliseconds of its own clock.
     #[serde(rename = "lease_until_ms")]
     pub lease_until: Option<Micros>,
-    /// To whom it hands over.
+    /// The target of its leadership transfer.
     pub transfer_to: Option<NodeId>,
-    /// What it sees by its clock as leader of what is due in the machine.
+    /// At a leader: the state machine's deadlines.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dials: Option<M::Dials>,
 }
@@ -70,7 +70,7 @@ pub struct LogView {
     pub last: u64,
     /// Term of the last entry.
     pub last_term: u64,
-    /// What stands for the front of the log.
+    /// The last entry of the snapshot.
     pub snapshot: Option<super::log::Position>,
     /// The last 64 entries at most.
     pub entries: Vec<EntryView>,
@@ -84,7 +84,7 @@ pub struct EntryView {
     pub index: u64,
     /// Its term.
     pub term: u64,
-    /// What it says.
+    /// Its content.
     pub text: String,
     /// `noop`, `command` or `config`.
     pub kind: &'static str,
@@ -219,7 +219,7 @@ fn needed<M: StateMachine>(raft: &Raft<M>) -> usize {
     quorum(raft.config().voters.len(), raft.is(Mutant::HalfQuorum))
 }
 
-/// What [`glance`] writes, in order. Nobody is -1.
+/// What [`glance`] writes, in order. -1 means no node.
 pub(super) const GLANCE: &[&str] =
     &["role", "epoch", "votes", "needed", "commit", "last", "voted_for", "leader"];
 

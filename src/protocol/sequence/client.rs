@@ -1,4 +1,4 @@
-//! What clients keep, and what they type by themselves.
+//! The state of a client, and the built-in workloads.
 
 use super::op::{Delete, Insert, Op, Refusal, Reply};
 use crate::base::{ClientId, Draws, Judgement};
@@ -6,12 +6,12 @@ use crate::base::{ClientId, Draws, Judgement};
 /// What a client remembers.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
-    /// How long the text was when it last heard.
+    /// The length of the text in the last response.
     len: u32,
 }
 
 impl Memory {
-    /// What the client makes of an answer.
+    /// What the client concludes from a response.
     pub(super) fn judge(&mut self, reply: Option<&Reply>) -> Judgement {
         match reply {
             None => Judgement::Wait,
@@ -33,10 +33,10 @@ impl Memory {
     }
 }
 
-/// Names of the built-in clients' ways.
+/// The names of the workloads.
 pub(super) const WORKLOADS: &[&str] = &["typing", "one_place", "revising"];
 
-/// What they type: each client begins at another word.
+/// The words that clients type. Each client starts at a different word.
 const WORDS: [&str; 24] = [
     "every ",
     "harbour ",
@@ -64,8 +64,8 @@ const WORDS: [&str; 24] = [
     "remains. ",
 ];
 
-/// `typing`: writes words at a cursor, takes some letters back, moves elsewhere now and then.
-/// `one_place`: everybody writes at the very start. `revising`: deletes and undoes as much as it
+/// `typing`: writes words at a cursor, deletes some letters, and sometimes moves the cursor.
+/// `one_place`: all clients write at the start. `revising`: deletes and undoes as much as it
 /// writes, so that the text stays short.
 pub(super) fn workload(
     workload: usize,

@@ -1,4 +1,4 @@
-//! What a node does for its clients: at once, whoever else is there.
+//! Clients' requests. A node executes them at once, without waiting for other nodes.
 
 use super::message::Message;
 use super::milestone::{Change, How, Milestone};
@@ -8,12 +8,12 @@ use crate::base::{ClientId, Effects, RequestId};
 use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;
 
-/// What an edit did: how, and what it changed.
+/// The kind of an edit, and its changes to the text.
 type Made = (How, Vec<Change>);
 
 impl Sequence {
     pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Effects<Sequence>) {
-        // A retry is answered as the first time, and not carried out again.
+        // A retry gets the same response, and is not executed again.
         match self.sessions.get(&id.client) {
             Some((serial, reply)) if *serial == id.serial => return out.reply(id, reply.clone()),
             Some((serial, _)) if *serial > id.serial => {
@@ -24,9 +24,9 @@ impl Sequence {
             }
             _ => {}
         }
-        let reply = match self.carry_out(id.client, op) {
+        let reply = match self.execute(id.client, op) {
             Ok(made) => {
-                self.tell(id, made, out);
+                self.publish(id, made, out);
                 match op {
                     Op::Read => Reply::Text(self.document.text().into()),
                     _ => Reply::Done {
@@ -42,14 +42,14 @@ impl Sequence {
         out.reply(id, reply);
     }
 
-    /// Before which letter a client's cursor stands: at the end until it was moved.
+    /// The position of a client's cursor. It starts at the end of the text.
     pub(super) fn cursor(&mut self, client: ClientId) -> u32 {
         let anchor = self.cursors.get(&client).copied();
         let found = anchor.and_then(|anchor| Arc::make_mut(&mut self.document).resolve(&anchor));
         found.map_or(self.document.len(), |extent| extent.chars) as u32
     }
 
-    fn carry_out(&mut self, client: ClientId, op: &Op) -> Result<Option<Made>, Refusal> {
+    fn execute(&mut self, client: ClientId, op: &Op) -> Result<Option<Made>, Refusal> {
         match op {
             Op::Insert(Insert { at, text }) => {
                 let at = at.unwrap_or_else(|| self.cursor(client));
@@ -59,7 +59,7 @@ impl Sequence {
                 let document = Arc::make_mut(&mut self.document);
                 let done = document.insert(at as usize, text);
                 done.map_err(|_| refusal(document, at, 0))?;
-                self.place(client, at as usize + text.chars().count());
+                self.move_cursor(client, at as usize + text.chars().count());
                 let change = Change { at, deleted: 0, text: Arc::clone(text) };
                 Ok(Some((How::Insert, vec![change])))
             }
@@ -75,7 +75,7 @@ impl Sequence {
                 let document = Arc::make_mut(&mut self.document);
                 let done = document.delete(at as usize, len as usize);
                 done.map_err(|_| refusal(document, at, len))?;
-                self.place(client, at as usize);
+                self.move_cursor(client, at as usize);
                 let change = Change { at, deleted: len, text: "".into() };
                 Ok(Some((How::Delete, vec![change])))
             }
@@ -85,31 +85,32 @@ impl Sequence {
                 Ok(Some((How::Undo, changes)))
             }
             Op::Move(to) => {
-                self.place(client, (*to as usize).min(self.document.len()));
+                self.move_cursor(client, (*to as usize).min(self.document.len()));
                 Ok(None)
             }
             Op::Read => Ok(None),
         }
     }
 
-    /// Puts a client's cursor: it holds on to the letter before it, whatever others do.
-    fn place(&mut self, client: ClientId, at: usize) {
+    /// Moves a client's cursor. It is anchored to the letter before it, so it follows others'
+    /// edits.
+    fn move_cursor(&mut self, client: ClientId, at: usize) {
         let anchor = Arc::make_mut(&mut self.document).anchor(at, Bias::Before);
         if let Ok(anchor) = anchor {
             Arc::make_mut(&mut self.cursors).insert(client, anchor);
         }
     }
 
-    /// Tells everybody what a client has done here.
-    fn tell(&mut self, request: RequestId, made: Option<Made>, out: &mut Effects<Sequence>) {
+    /// Reports a client's edit, and sends it to the other nodes.
+    fn publish(&mut self, request: RequestId, made: Option<Made>, out: &mut Effects<Sequence>) {
         let Some((how, changes)) = made else { return };
         let edits: Arc<[Edit]> = Arc::make_mut(&mut self.document).take_edits().into();
         if edits.is_empty() {
-            return; // Nothing to erase, or to take back.
+            return; // Nothing to erase, or to undo.
         }
-        // Each request is a step of undo by itself.
+        // Each request is one undo step.
         Arc::make_mut(&mut self.document).seal_step();
-        self.grow();
+        self.update_version();
         out.milestone(Milestone::Wrote {
             request,
             how,

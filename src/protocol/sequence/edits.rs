@@ -1,14 +1,14 @@
-//! Names of replicas, and edits as they are shown: those of [`crate::text`] know no JSON.
+//! Names of replicas, and edits as text and JSON. The types of [`crate::text`] have no JSON form.
 
 use crate::base::{Micros, NodeId};
 use crate::text::{Edit, ElementId, ReplicaId, Version, What};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
-/// The bits of a name that tell the node.
+/// How many bits of a replica's name hold the node's number.
 const NODE_BITS: u32 = 16;
 
-/// The name under which `node` edits that started with an empty disk when its clock showed `born`.
+/// The replica name of a node that started with an empty disk at time `born`.
 pub fn name_of(node: NodeId, born: Micros) -> ReplicaId {
     ReplicaId(born.0 << NODE_BITS | u64::from(node.0))
 }
@@ -18,7 +18,7 @@ pub fn node_of(name: ReplicaId) -> NodeId {
     NodeId(name.0 as u16)
 }
 
-/// A name for people: `2`; `2@1200.500` after its disk was lost and it started anew at that moment.
+/// A readable name: `2`, or `2@1200.500` if node 2 restarted without its disk at that time.
 pub fn shown_name(name: ReplicaId) -> String {
     let born = name.0 >> NODE_BITS;
     match born {
@@ -38,23 +38,23 @@ fn shown_id(id: ElementId) -> String {
 pub struct EditView {
     /// Its first operation: the author's name and a number, as in `2:14`.
     pub id: String,
-    /// How many operations it is: one a letter.
+    /// The number of operations: one for each letter.
     pub len: u32,
     /// `insert`, `delete` or `restore`.
     pub kind: &'static str,
-    /// What is inserted.
+    /// The inserted text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// Behind which letter; null for the start of the document.
+    /// The letter before it; null for the start of the document.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub left: Option<Option<String>>,
-    /// Before which letter; null for its end.
+    /// The letter after it; null for the end of the document.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub right: Option<Option<String>>,
-    /// The first letter that is deleted, or the first deletion that is taken back.
+    /// The first letter that is deleted, or the first deletion that is undone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub target: Option<String>,
-    /// Whether each further letter deleted is the one before.
+    /// Whether the deletion runs backwards from `target`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub backwards: bool,
 }
@@ -128,7 +128,7 @@ pub(super) fn shown_version<S: Serializer>(
     serializer.collect_seq(entries(version))
 }
 
-/// A version vector as people write it: `{0:4, 2:7}`.
+/// A version vector as text: `{0:4, 2:7}`.
 pub(super) struct Vector<'a>(pub &'a Version);
 
 impl fmt::Display for Vector<'_> {

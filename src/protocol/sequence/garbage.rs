@@ -6,7 +6,7 @@ use crate::base::{Draws, Micros, NodeId};
 use crate::text::{Edit, ElementId, Version, What};
 use std::sync::Arc;
 
-/// Edits of which one breaks a rule of [`Edit::is_sound`], the rest as they might well be.
+/// A message with a valid edit and one that breaks a rule of [`Edit::is_sound`].
 pub(super) fn garbage(rng: &mut Draws) -> Message {
     let edits = vec![sound(), unsound(rng)];
     match rng.between(0, 2) {

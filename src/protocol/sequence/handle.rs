@@ -1,4 +1,4 @@
-//! The door: every input comes in here.
+//! The implementation of `Core`: every input arrives here.
 
 use super::client::{self, Memory};
 use super::invariants::Invariants;
@@ -51,7 +51,7 @@ impl Core for Sequence {
             Input::Message { from, message } => self.on_message(from, message, out),
             Input::Timer(Timer::AntiEntropy) => self.on_comparison_due(out),
             Input::Request { id, op, .. } => self.on_request(id, &op, out),
-            // The replicated text knows no ways to misbehave.
+            // This protocol has no Byzantine nodes.
             Input::Conduct(_) => {}
         }
     }

@@ -1,4 +1,4 @@
-//! What has to hold of the replicated text, watched edit by edit and held against the oracle.
+//! The safety properties of the replicated text, checked against the oracle after each edit.
 
 use super::edits::{Vector, shown_name};
 use super::milestone::{Change, How, Milestone};
@@ -15,28 +15,29 @@ const DELETIONS: usize = 2;
 const INSERTIONS: usize = 3;
 const ORDER: usize = 4;
 const NAMES_ONCE: usize = 5;
-const TOLD: usize = 6;
+const CHANGES: usize = 6;
 
-/// What a node was last seen to hold.
+/// The last observed state of a node.
 #[derive(Clone, Debug, Default)]
 struct Held {
     version: Version,
     text: String,
-    /// Whether the text is not what the version says: then what is typed into it need not be either.
+    /// Whether the text does not match the version. The positions of later edits are then not
+    /// checked.
     wrong: bool,
 }
 
-/// The watch over a whole run.
+/// The monitor of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
     oracle: Arc<Oracle>,
     held: BTreeMap<NodeId, Arc<Held>>,
-    /// An identity was used twice. From then on a version no longer tells which edits it means, so
-    /// that there is nothing to hold a text against.
+    /// Whether two edits had the same id. A version then no longer identifies its edits, so the
+    /// checks stop.
     ambiguous: bool,
     early: u64,
     again: u64,
-    /// What was reported already of each node, so that it is reported once.
+    /// The violations that were already reported, by property and node.
     reported: BTreeSet<(usize, NodeId)>,
 }
 
@@ -67,11 +68,11 @@ impl Monitor<Sequence> for Invariants {
         let mut watch = Watch { node, all: self, found };
         match milestone {
             Milestone::Wrote { how, changes, edits, .. } => {
-                watch.intends(*how, changes, edits, &before);
-                watch.records(edits, &before.version);
-                watch.holds(core, changes, &before);
+                watch.check_intention(*how, changes, edits, &before);
+                watch.record_edits(edits, &before.version);
+                watch.check_text(core, changes, &before);
             }
-            Milestone::Took { changes, .. } => watch.holds(core, changes, &before),
+            Milestone::Took { changes, .. } => watch.check_text(core, changes, &before),
             Milestone::Waits { .. } => self.early += 1,
             Milestone::Knew { .. } => self.again += 1,
             Milestone::Even { .. } | Milestone::Reborn { .. } => {}
@@ -94,7 +95,7 @@ impl Monitor<Sequence> for Invariants {
     }
 }
 
-/// The invariants, while they look at one milestone.
+/// The monitor while it checks one milestone.
 struct Watch<'a> {
     node: NodeId,
     all: &'a mut Invariants,
@@ -112,8 +113,9 @@ impl Watch<'_> {
         self.report(invariant, vec![self.node], text);
     }
 
-    /// What its author tells the others is what he did: by identity, with neighbours that he saw.
-    fn intends(&mut self, how: How, changes: &[Change], edits: &[Edit], before: &Held) {
+    /// Intention preservation: the edits that a node sends refer to the letters that its client saw
+    /// at that position.
+    fn check_intention(&mut self, how: How, changes: &[Change], edits: &[Edit], before: &Held) {
         let ([change], false) = (changes, how == How::Undo || before.wrong) else {
             return;
         };
@@ -124,7 +126,7 @@ impl Watch<'_> {
         match how {
             How::Insert => {
                 let left = at.checked_sub(1).and_then(|at| seen.nth(at));
-                if told_place(edits, &before.version) != Some(left) {
+                if sent_origin(edits, &before.version) != Some(left) {
                     let text = format!(
                         "Node {} writes “{}” at {at}, but sends the others a different place",
                         self.node, change.text
@@ -159,8 +161,8 @@ impl Watch<'_> {
         }
     }
 
-    /// An author has made edits. No identity is used for two.
-    fn records(&mut self, edits: &[Edit], version: &Version) {
+    /// Adds new edits to the oracle, and checks that their ids are unique.
+    fn record_edits(&mut self, edits: &[Edit], version: &Version) {
         let oracle = Arc::make_mut(&mut self.all.oracle);
         let mut twice = None;
         for edit in edits {
@@ -177,34 +179,34 @@ impl Watch<'_> {
         }
     }
 
-    /// The node's text has changed: it must be the one that its version says.
-    fn holds(&mut self, core: &Sequence, changes: &[Change], before: &Held) {
+    /// Checks that the node's new text matches its version.
+    fn check_text(&mut self, core: &Sequence, changes: &[Change], before: &Held) {
         if self.all.ambiguous {
             return;
         }
         let (version, text) = (core.known().clone(), core.document().text());
         let expected = self.all.oracle.text(&version);
         let held = Arc::new(Held { wrong: expected != text || before.wrong, version, text });
-        if with(changes, &before.text).as_ref() != Some(&held.text) {
+        if apply_changes(changes, &before.text).as_ref() != Some(&held.text) {
             let text = format!(
                 "Node {} reports changes that do not turn “{}” into “{}”",
                 self.node,
                 short(&before.text),
                 short(&held.text)
             );
-            self.report_here(TOLD, text);
+            self.report_here(CHANGES, text);
         }
-        self.agrees(&held);
+        self.check_convergence(&held);
         if expected != held.text {
             self.explain(core, &held, &expected);
         } else {
-            self.is_made(&held);
+            self.check_version(&held);
         }
         self.all.held.insert(self.node, held);
     }
 
-    /// Nobody knows edits that were not made.
-    fn is_made(&mut self, held: &Held) {
+    /// Checks that a version covers only edits that exist.
+    fn check_version(&mut self, held: &Held) {
         let beyond = |(name, count): &(_, u32)| *count > self.all.oracle.count(*name);
         if let Some((name, count)) = held.version.iter().find(beyond) {
             let made = self.all.oracle.count(name);
@@ -218,8 +220,8 @@ impl Watch<'_> {
         }
     }
 
-    /// Who knows the same edits shows the same text.
-    fn agrees(&mut self, held: &Held) {
+    /// Strong eventual consistency: nodes with the same edits show the same text.
+    fn check_convergence(&mut self, held: &Held) {
         let differs = |(other, theirs): &(&NodeId, &Arc<Held>)| {
             **other != self.node && theirs.version == held.version && theirs.text != held.text
         };
@@ -235,7 +237,7 @@ impl Watch<'_> {
         }
     }
 
-    /// Says which rule a text breaks that is not what its version says.
+    /// Reports which rule is broken when a text does not match its version.
     fn explain(&mut self, core: &Sequence, held: &Held, expected: &str) {
         let shown: Vec<Element> = core.document().elements().collect();
         let wrong = self.what_is_wrong(&shown, &held.version);
@@ -284,9 +286,9 @@ impl Watch<'_> {
             let of = |number: u32| places.get(&oracle.letter(number).id);
             let left = of(letter.left).is_some_and(|left| left > place);
             let right = letter.right.and_then(of).is_some_and(|right| right < place);
-            // Where the neighbour is not there any more, what was typed next to it at the same time
-            // still tells where it was.
-            if left || right || self.is_astray(shown, number, *place) {
+            // If the left neighbour is missing, the letters before that neighbour still limit the
+            // position.
+            if left || right || self.is_misplaced(shown, number, *place) {
                 let what = format!("“{}” is not where it was typed", letter.letter);
                 return Some((INSERTIONS, what));
             }
@@ -294,8 +296,8 @@ impl Watch<'_> {
         None
     }
 
-    /// Whether a letter whose left neighbour is gone stands before one that was before that.
-    fn is_astray(&self, shown: &[Element], number: u32, place: usize) -> bool {
+    /// Whether a letter comes before the nearest of its left origins that the node still has.
+    fn is_misplaced(&self, shown: &[Element], number: u32, place: usize) -> bool {
         let oracle = &self.all.oracle;
         let here = |number: u32| {
             let id = oracle.letter(number).id;
@@ -312,28 +314,28 @@ impl Watch<'_> {
     }
 }
 
-/// How many operations of an edit are known to who knows `version`. A node that has learned its own
-/// edits again after the loss of its disk tells them once more, in front of those that it makes.
+/// How many operations of an edit `version` covers. A node that has lost its disk may receive its
+/// own edits again. It then sends them once more, ahead of its new ones.
 fn known_of(edit: &Edit, version: &Version) -> u32 {
     let known = version.of(edit.id.replica).saturating_sub(edit.id.seq);
     known.min(edit.len)
 }
 
-/// Behind which letter the first of the edits that are new to who knows `version` inserts; nothing if
-/// it does not insert.
-fn told_place(edits: &[Edit], version: &Version) -> Option<Option<ElementId>> {
+/// The left origin of the first operation that `version` does not cover. `None` if that operation
+/// is not an insertion.
+fn sent_origin(edits: &[Edit], version: &Version) -> Option<Option<ElementId>> {
     let known = edits.iter().map(|edit| known_of(edit, version));
     let (edit, known) = edits.iter().zip(known).find(|(edit, known)| *known < edit.len)?;
     match &edit.what {
         What::Insert { left, .. } if known == 0 => Some(*left),
-        // It goes on with what is known: each letter stands behind the one before it.
+        // The edit continues known letters, so its left origin is the last of them.
         What::Insert { .. } => Some(Some(nth(edit.id, false, known - 1))),
         _ => None,
     }
 }
 
-/// A text after changes; nothing if they do not fit it.
-fn with(changes: &[Change], text: &str) -> Option<String> {
+/// Applies changes to a text. `None` if a change is out of range.
+fn apply_changes(changes: &[Change], text: &str) -> Option<String> {
     let mut text = text.to_owned();
     for change in changes {
         let start = byte_of(&text, change.at as usize)?;

@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
 
-/// A message between nodes. Kept small: what is big is shared.
+/// A message between nodes. Copies share its large parts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceMessage"))]
@@ -41,16 +41,16 @@ pub enum Message {
     ),
 }
 
-/// What a node knows, and what the receiver lacks of it.
+/// The sender's version, and the edits that the receiver is missing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceSummary"))]
 pub struct Summary {
-    /// What the sender knows.
+    /// The sender's version vector.
     #[serde(serialize_with = "shown_version")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::Entry>"))]
     pub version: Version,
-    /// What the receiver lacks.
+    /// The edits that the receiver is missing.
     #[serde(serialize_with = "shown")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::EditView>"))]
     pub edits: Vec<Edit>,

@@ -1,4 +1,4 @@
-//! Facts worth teaching and checking.
+//! The facts that a node reports.
 
 use super::edits::shown;
 use crate::base::{Class, DescribeFacts, NodeId, RequestId, counted};
@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
 
-/// A fact that a node states.
+/// A fact that a node reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
@@ -16,42 +16,42 @@ pub enum Milestone {
     Wrote {
         /// The request.
         request: RequestId,
-        /// In which way.
+        /// The kind of edit.
         how: How,
         /// How its text has changed.
         changes: Arc<[Change]>,
-        /// What it tells the others.
+        /// What it sends to others.
         #[serde(serialize_with = "shown")]
         edits: Arc<[Edit]>,
     },
-    /// It takes in edits that it did not know.
+    /// It applies new edits from another node.
     #[describe(Step)]
     Took {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// On what occasion.
+        /// How they arrived.
         way: Way,
-        /// How many operations are new: one a letter.
+        /// The number of new operations.
         edits: u32,
         /// How its text has changed.
         changes: Arc<[Change]>,
         /// How many edits still wait for others that they build on.
         waiting: u32,
     },
-    /// Edits have come before others that they build on, and wait.
+    /// Edits wait, because edits that they build on are missing.
     #[describe(Step)]
     Waits {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// How many wait by now.
+        /// How many edits wait.
         waiting: u32,
     },
     /// It and another node have found that they know the same edits.
     #[describe(Step)]
     Even {
-        /// The other.
+        /// The other node.
         with: NodeId,
-        /// How many operations that is.
+        /// The number of operations.
         edits: u64,
     },
     /// It starts with an empty disk, under a new name.
@@ -60,15 +60,15 @@ pub enum Milestone {
         /// The name.
         name: String,
     },
-    /// It is sent edits that it knows.
+    /// It receives edits that it has.
     #[describe(Quiet)]
     Knew {
-        /// By whom.
+        /// The sender.
         from: NodeId,
     },
 }
 
-/// In which way a client edits.
+/// The kind of a client's edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum How {
@@ -76,30 +76,30 @@ pub enum How {
     Insert,
     /// It deletes.
     Delete,
-    /// It takes an edit back.
+    /// It undoes an edit.
     Undo,
 }
 
-/// On what occasion a node takes edits in.
+/// How edits reach a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Way {
-    /// They were made just now.
+    /// Their author sent them at once.
     Push,
-    /// Comparing has shown that they were lacking.
+    /// Anti-entropy found that they were missing.
     Repair,
 }
 
-/// One change of a visible text: at index `at`, `deleted` letters give way to `text`.
+/// One change of the visible text: `text` replaces `deleted` letters at index `at`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceChange"))]
 pub struct Change {
-    /// Where: an index in letters, into the text after the changes before this one.
+    /// The index in letters, after the earlier changes are applied.
     pub at: u32,
     /// How many letters are removed there.
     pub deleted: u32,
-    /// What is put there instead.
+    /// The inserted text.
     pub text: Arc<str>,
 }
 

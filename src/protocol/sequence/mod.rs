@@ -1,10 +1,10 @@
-//! A text that people edit together, at replicas that need not hear of each other to go on.
+//! A replicated text. Clients can edit it at any replica, even during a partition.
 //!
-//! Every node holds a replica of one document, our sequence CRDT ([`crate::text`]), and edits it for
-//! its clients at once, whoever else is there. It tells the others what was done as soon as it is.
-//! Whatever becomes of that, two nodes at a time compare by their version vectors what they know, and
-//! send each other what is missing (*anti-entropy*). So replicas that know the same edits show
-//! the same text, and in the end all know all.
+//! Every node holds a replica of one document, a sequence CRDT ([`crate::text`]). It applies its
+//! clients' edits at once, and sends them to the other nodes. These messages may be lost. So pairs
+//! of nodes also compare their version vectors, and send each other the missing edits
+//! (*anti-entropy*). Replicas with the same edits show the same text, and eventually every replica
+//! has every edit.
 //!
 //! Sources: Weidner and Kleppmann, *The Art of the Fugue: Minimizing Interleaving in Collaborative
 //! Text Editing*, 2023, cited as "Fugue"; Oster et al., *Data Consistency for P2P Collaborative
@@ -13,18 +13,16 @@
 //! Global States of Distributed Systems*, 1988; Almeida et al., *Scalable and Accurate Causality
 //! Tracking for Eventually Consistent Stores*, 2014.
 //!
-//! - [`Message`]: what nodes say to each other. [`Op`], [`Reply`]: what clients say and hear.
-//! - [`Sequence`]: one node. What it does with its document is `edit.rs` for its clients, and
-//!   `sync.rs` among nodes.
-//! - [`Milestone`]: the facts a node states. [`Invariants`]: what has to hold of them, judged by an
-//!   oracle that builds the tree of the paper in the plainest way.
-//! - [`Options`]: the switches. [`Mutant`]: the protocol with one rule left out.
+//! - [`Message`]: the messages between nodes. [`Op`], [`Reply`]: requests and responses.
+//! - [`Sequence`]: one node. `edit.rs` handles its clients, and `sync.rs` the other nodes.
+//! - [`Milestone`]: the facts that a node reports. [`Invariants`]: checks them against an oracle, a
+//!   naive implementation of the paper's tree.
+//! - [`Options`]: the settings. [`Mutant`]: the protocol with one rule left out.
 //!
-//! What is simplified: a write to disk takes no time and is done before the messages of the same
-//! input leave; edits are sent as they are, not as the bytes that the editor's tabs exchange; deleted
-//! letters are kept for ever; a client that turns to another node because the first keeps silent may
-//! have its edit made twice, once at each; and no node loses its disk twice within one
-//! microsecond of its clock.
+//! Simplifications: a write to disk takes no time, and is done before the messages of the same
+//! input leave. Edits travel as values, not in the editor's binary format. Tombstones are never
+//! removed. If a client retries at another node, both nodes may apply its edit. No node loses its
+//! disk twice within one microsecond of its clock.
 
 mod client;
 mod edit;

@@ -1,17 +1,17 @@
-//! What clients ask and are answered.
+//! The requests of clients, and the responses.
 
 use crate::base::counted;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::fmt;
 use std::sync::Arc;
 
-/// The most scalars that one request inserts.
+/// The most Unicode scalar values that one request inserts.
 pub const TEXT_MAX: usize = 256;
 
-/// The most letters, deleted ones included, with which a document still takes an insertion.
+/// A document of this size, deleted letters included, refuses insertions.
 pub(super) const DOCUMENT_MAX: usize = 100_000;
 
-/// What a client asks of the node where it edits.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceOp"))]
@@ -23,7 +23,7 @@ pub enum Op {
     Delete(Delete),
     /// Puts the client's cursor before the letter with this index, or at the end.
     Move(u32),
-    /// Takes back the last edit made at the node that still shows.
+    /// Undoes the node's last edit that still has an effect.
     Undo,
     /// Reads the whole text.
     Read,
@@ -35,11 +35,11 @@ pub enum Op {
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceInsert"))]
 #[serde(deny_unknown_fields)]
 pub struct Insert {
-    /// Before the letter with which index, from 0; the text's length for the end. Left out: at the
-    /// client's cursor, which is at the end before it was first moved.
+    /// The index, from 0 to the length of the text. The client's cursor when left out; it starts at
+    /// the end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<u32>,
-    /// What: from 1 to 256 letters.
+    /// The text: 1 to 256 letters.
     #[serde(deserialize_with = "short_text")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "String", length(min = 1, max = 256)))]
     pub text: Arc<str>,
@@ -51,8 +51,8 @@ pub struct Insert {
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceDelete"))]
 #[serde(deny_unknown_fields)]
 pub struct Delete {
-    /// From the letter with which index on. Left out: those before the client's cursor, as many as
-    /// there are.
+    /// The index of the first letter. When left out, up to `len` letters before the client's cursor
+    /// are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<u32>,
     /// How many letters, at least 1.
@@ -95,26 +95,26 @@ impl fmt::Display for Op {
     }
 }
 
-/// What a node answers.
+/// A node's response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceReply"))]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
-    /// It is done.
+    /// The operation has succeeded.
     Done {
         /// How long the node's text is now.
         len: u32,
-        /// Before which letter of it the client's cursor stands.
+        /// The position of the client's cursor.
         cursor: u32,
     },
     /// The text.
     Text(Arc<str>),
-    /// It is not done, for good.
+    /// The operation is refused, and has had no effect.
     Refused(Refusal),
 }
 
-/// Why an operation is not done.
+/// Why an operation is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceRefusal"))]
@@ -122,12 +122,12 @@ pub enum Reply {
 pub enum Refusal {
     /// It reaches beyond the text.
     BeyondEnd {
-        /// Up to where it reaches.
+        /// The end of the requested range.
         end: u64,
         /// How long the text is.
         len: u32,
     },
-    /// The document holds as much as it may.
+    /// The document has reached its size limit.
     Full,
 }
 

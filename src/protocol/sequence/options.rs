@@ -1,10 +1,10 @@
-//! What a scenario may switch, and the mutants: the protocol with one rule left out.
+//! The options of the replicated text, and its mutants: each leaves out one rule.
 
 use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits};
 use crate::text::Omission;
 use serde::{Deserialize, Serialize};
 
-/// The switches of the replicated text.
+/// The options of the replicated text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceOptions"))]
@@ -16,7 +16,7 @@ pub struct Options {
     pub push: bool,
     /// How often a node compares its version vector with another node's. 0 means never.
     ///
-    /// With each of the others in its turn (Demers et al. 1987).
+    /// It takes the other nodes in turn (Demers et al. 1987).
     #[describe("Comparison interval")]
     #[serde(rename = "anti_entropy_ms")]
     pub anti_entropy: Micros,
@@ -50,7 +50,7 @@ impl Options {
         }
     }
 
-    /// The first option that makes no sense.
+    /// The first option that is invalid.
     pub(super) fn fault(&self) -> Option<InvalidValue> {
         let span = self.anti_entropy;
         if span != Micros::ZERO && span < Micros::from_ms(1) {
@@ -65,7 +65,7 @@ impl Options {
     }
 }
 
-/// The replicated text with one rule left out. What goes wrong without it is said here.
+/// The replicated text with one rule left out. Each variant says what goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceMutant"))]
@@ -86,7 +86,7 @@ pub enum Mutant {
     NoCausalDelivery,
     /// A letter that is typed next to a deleted one loses its place, and appears elsewhere.
     ///
-    /// And no undo brings a deleted letter back.
+    /// Undo cannot restore a deleted letter either.
     #[describe("forget deleted letters at once", source = "Oster 2006")]
     TombstonesDropped,
     /// Two edits have the same number. A node that knows the first ignores the second.

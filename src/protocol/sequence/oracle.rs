@@ -1,6 +1,6 @@
-//! What a text must be: the order of FugueMax as the paper defines it, built letter by letter from
-//! what authors did. It shares no code with [`crate::text`], knows all edits of a run, and tells for
-//! any version the text that this version is.
+//! The expected text: the order of FugueMax as the paper defines it, built letter by letter from
+//! all edits of a run. It gives the text of any version, and shares no algorithm with
+//! [`crate::text`].
 
 use crate::text::{Edit, ElementId, ReplicaId, Version, What};
 use std::cmp::{Ordering, Reverse};
@@ -16,9 +16,9 @@ enum Made {
     Letter(u32),
     /// Deleted that letter.
     Deleted(u32),
-    /// Took back the same author's operation of that number.
-    TookBack(u32),
-    /// Nothing that is known here.
+    /// Undid the same author's operation with this number.
+    Undid(u32),
+    /// Nothing that the oracle knows about.
     Nothing,
 }
 
@@ -26,8 +26,8 @@ enum Made {
 #[derive(Clone, Copy, Debug)]
 struct Deletion {
     id: ElementId,
-    /// The author's operation that has taken it back.
-    taken_back: Option<u32>,
+    /// The author's operation that undid it.
+    undone_by: Option<u32>,
 }
 
 /// A node of the tree.
@@ -35,9 +35,9 @@ struct Deletion {
 pub(super) struct Letter {
     pub id: ElementId,
     pub letter: char,
-    /// Behind what it was typed; the root for the start.
+    /// The left origin; the root for the start of the text.
     pub left: u32,
-    /// What stood behind that; none for the end.
+    /// The right origin; `None` for the end of the text.
     pub right: Option<u32>,
     /// Children to the left and to the right, each in order.
     children: [Vec<u32>; 2],
@@ -87,8 +87,8 @@ impl Oracle {
         }
     }
 
-    /// Notes what an author who knew `version` did. Returns an operation whose identity was used for
-    /// something else before.
+    /// Records an edit that its author made at `version`. Returns an id that a different operation
+    /// has already used, if there is one.
     pub fn record(&mut self, edit: &Edit, version: &Version) -> Option<ElementId> {
         let mut twice = None;
         let mut letters = match &edit.what {
@@ -112,7 +112,7 @@ impl Oracle {
         twice
     }
 
-    /// Whether an operation did before what the `n`-th of `edit` does.
+    /// Whether the `n`-th operation of `edit` equals an earlier operation.
     fn is_same(&self, before: Made, edit: &Edit, n: u32, scalar: char) -> bool {
         match (before, &edit.what) {
             (Made::Letter(number), What::Insert { left, .. }) => {
@@ -123,7 +123,7 @@ impl Oracle {
             (Made::Deleted(number), What::Delete { target, backwards }) => {
                 self.find(nth(*target, *backwards, n)) == Some(number)
             }
-            (Made::TookBack(known), What::Restore { seq }) => known == seq + n,
+            (Made::Undid(known), What::Restore { seq }) => known == seq + n,
             _ => false,
         }
     }
@@ -142,13 +142,13 @@ impl Oracle {
                 let left = if n > 0 { Some(before) } else { *left };
                 let left = left.and_then(|id| self.find(id)).unwrap_or(ROOT);
                 let right = right.and_then(|id| self.find(id));
-                Made::Letter(self.hang(letter(id, scalar, left, right), version))
+                Made::Letter(self.insert(letter(id, scalar, left, right), version))
             }
             What::Delete { target, backwards } => {
                 let Some(number) = self.find(nth(*target, *backwards, n)) else {
                     return Made::Nothing;
                 };
-                let deletion = Deletion { id, taken_back: None };
+                let deletion = Deletion { id, undone_by: None };
                 self.letters[number as usize].deletions.push(deletion);
                 Made::Deleted(number)
             }
@@ -162,19 +162,20 @@ impl Oracle {
                         (theirs.replica, theirs.seq) == (id.replica, seq)
                     });
                     if let Some(deletion) = taken {
-                        deletion.taken_back = deletion.taken_back.or(Some(id.seq));
+                        deletion.undone_by = deletion.undone_by.or(Some(id.seq));
                     }
                 }
-                Made::TookBack(seq)
+                Made::Undid(seq)
             }
-            // No node brings back a past version.
+            // The nodes of this protocol never restore a past version.
             What::RestoreOthers { .. } => Made::Nothing,
         }
     }
 
-    /// Hangs a new letter into the tree (Fugue, the algorithm's `insert`): as right child of its left
-    /// origin if that had none where it was typed, else as left child of its right origin.
-    fn hang(&mut self, new: Letter, version: &Version) -> u32 {
+    /// Inserts a letter into the tree (Fugue's `insert`). It becomes a right child of its left
+    /// origin if its author saw no such child. Otherwise it becomes a left child of its right
+    /// origin.
+    fn insert(&mut self, new: Letter, version: &Version) -> u32 {
         let number = self.letters.len() as u32;
         let known = |number: &u32| {
             let ElementId { replica, seq } = self.letter(*number).id;
@@ -190,7 +191,7 @@ impl Oracle {
         let siblings = &self.letter(parent).children[side];
         let at = siblings
             .iter()
-            .position(|other| self.stands_before(&new, self.letter(*other), is_right))
+            .position(|other| self.comes_before(&new, self.letter(*other), is_right))
             .unwrap_or(siblings.len());
         let place = self.place_of_child(parent, side, at);
         self.letters.push(new);
@@ -199,9 +200,9 @@ impl Oracle {
         number
     }
 
-    /// Whether one sibling stands before another: right ones by their right origins, the later one
-    /// first (this is what FugueMax adds to Fugue); then by identity.
-    fn stands_before(&self, new: &Letter, other: &Letter, is_right: bool) -> bool {
+    /// The order of siblings. Right children go by their right origins, the later one first:
+    /// FugueMax adds this to Fugue. Ids break ties.
+    fn comes_before(&self, new: &Letter, other: &Letter, is_right: bool) -> bool {
         let by_origin = match is_right && new.right != other.right {
             true => Reverse(self.place(new.right)).cmp(&Reverse(self.place(other.right))),
             false => Ordering::Equal,
@@ -209,13 +210,13 @@ impl Oracle {
         by_origin.then(new.id.cmp(&other.id)) == Ordering::Less
     }
 
-    /// Where a letter stands in the order; behind everything for the end.
+    /// The index of a letter in the order; `usize::MAX` for the end.
     fn place(&self, number: Option<u32>) -> usize {
         let at = number.and_then(|number| self.order.iter().position(|n| *n == number));
         at.unwrap_or(usize::MAX)
     }
 
-    /// Where the tree's walk comes to what would be the `at`-th child of `parent` on a side.
+    /// The index in the order for a new `at`-th child on one side of `parent`.
     fn place_of_child(&self, parent: u32, side: usize, at: usize) -> usize {
         let behind = |number: u32| match number {
             ROOT => 0,
@@ -233,7 +234,7 @@ impl Oracle {
         found.min(self.order.len())
     }
 
-    /// The first or the last letter of those that hang from one, itself included.
+    /// The first or the last letter of a subtree.
     fn edge(&self, mut number: u32, side: usize) -> u32 {
         loop {
             let children = &self.letter(number).children[side];
@@ -245,7 +246,7 @@ impl Oracle {
         }
     }
 
-    /// The letters that whoever knows `version` sees, in order.
+    /// The letters that are visible at `version`, in order.
     pub fn visible<'a>(&'a self, version: &'a Version) -> impl Iterator<Item = u32> + 'a {
         let seen = |number: &u32| {
             let letter = self.letter(*number);
@@ -254,12 +255,12 @@ impl Oracle {
         self.order.iter().copied().filter(seen)
     }
 
-    /// Whether a letter is deleted for whoever knows `version`.
+    /// Whether a letter is deleted at `version`.
     pub fn is_deleted(&self, number: u32, version: &Version) -> bool {
         is_deleted(self.letter(number), version)
     }
 
-    /// The text that whoever knows `version` sees.
+    /// The text at `version`.
     pub fn text(&self, version: &Version) -> String {
         let letters = self.visible(version);
         letters.map(|number| self.letter(number).letter).collect()
@@ -275,7 +276,7 @@ fn is_deleted(letter: &Letter, version: &Version) -> bool {
     let mut deletions = letter.deletions.iter();
     deletions.any(|deletion| {
         let known = version.of(deletion.id.replica);
-        deletion.id.seq < known && deletion.taken_back.is_none_or(|seq| seq >= known)
+        deletion.id.seq < known && deletion.undone_by.is_none_or(|seq| seq >= known)
     })
 }
 

@@ -1,17 +1,16 @@
-//! Under which circumstances the replicated text promises what it does: any, as long as disks are
-//! not made up.
+//! The test setups of the replicated text. It tolerates lost disks and any clocks.
 
 use super::op::{Delete, Insert, Op};
 use super::options::Mutant;
 use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 
-/// More than a minute: no comparison by itself.
+/// An interval so long that the timer never fires on its own.
 const NEVER_MS: u64 = 120_000;
 
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
     let own = named(&Mutant::ALL, mutant);
     let nodes: u16 = match (pace, own) {
-        // Who hears of one and not of the other is a third.
+        // This needs a third node, which receives one edit and misses another.
         (Pace::Natural, Some(Mutant::RightOriginIgnored)) => rng.one(&[3, 4, 5]),
         (Pace::Natural, _) => rng.one(&[2, 3, 3, 4, 5]),
         (Pace::ByHand, Some(Mutant::RightOriginIgnored | Mutant::NoCausalDelivery)) => 3,
@@ -42,7 +41,7 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
     setup
 }
 
-/// Few letters near the start, so that edits meet.
+/// Short edits near the start, so that they conflict.
 pub(super) fn sample(client: ClientId, n: u64, rng: &mut Draws) -> Op {
     const LETTERS: [&str; 6] = ["a", "b", "c", "d", "e", "f"];
     let letter = (u64::from(client) * 2 + n) % LETTERS.len() as u64;

@@ -1,4 +1,4 @@
-//! What a node is, grouped by how long it lives.
+//! The state of a node: what is on disk, and what a crash erases.
 
 use super::edits::name_of;
 use super::milestone::Milestone;
@@ -14,16 +14,16 @@ use std::sync::Arc;
 pub struct Disk {
     /// The document with its history; nothing on an empty disk.
     pub document: Option<Arc<Replica>>,
-    /// What the node says it knows.
+    /// The version vector that the node announces.
     pub known: Version,
     /// The newest request of each client and the answer to it, by which retries are recognised.
     pub sessions: Arc<BTreeMap<ClientId, (u64, Reply)>>,
 }
 
-/// A node's alarm clocks.
+/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It compares what it knows with another node.
+    /// The next comparison with another node is due.
     AntiEntropy,
 }
 
@@ -32,13 +32,13 @@ impl Timer {
     pub const ALL: &'static [Timer] = &[Timer::AntiEntropy];
 }
 
-/// What a node has heard of another.
+/// What a node knows about another node.
 #[derive(Clone, Debug)]
-pub(super) struct Heard {
+pub(super) struct PeerState {
     pub node: NodeId,
-    /// What it said last that it knows.
+    /// The last version vector that it sent.
     pub version: Option<Version>,
-    /// Whether the two were found to know the same, and nothing has changed here since.
+    /// Whether both had the same version, and this node has not changed since.
     pub even: bool,
 }
 
@@ -48,14 +48,14 @@ pub struct Sequence {
     pub(super) id: NodeId,
     pub(super) options: Arc<Options>,
     pub(super) document: Arc<Replica>,
-    /// What the node says it knows: the document's version, as long as no rule is left out.
+    /// The version vector that the node announces. Without a mutant, it is the document's version.
     pub(super) known: Version,
     pub(super) sessions: Arc<BTreeMap<ClientId, (u64, Reply)>>,
-    /// Where each client's cursor is. An editor that is closed forgets it.
+    /// Each client's cursor. A crash erases them.
     pub(super) cursors: Arc<BTreeMap<ClientId, Anchor>>,
-    /// The others, in order.
-    pub(super) others: Vec<Heard>,
-    /// With how many it has compared.
+    /// The other nodes, in order.
+    pub(super) others: Vec<PeerState>,
+    /// Counts comparisons, to choose the next node.
     pub(super) compared: usize,
 }
 
@@ -68,10 +68,10 @@ impl Sequence {
     ) -> Sequence {
         let reborn = disk.document.is_none() && ctx.now > Micros::ZERO;
         let document = disk.document.unwrap_or_else(|| {
-            // A replica that has lost its disk does not know which numbers it has used, so it begins
-            // anew under a name that it has never had: its clock never shows the same time twice
-            // (Almeida et al. 2014, on actors that come back). Under the old one its next edits would
-            // have identities that others know already, for something else.
+            // A replica that has lost its disk does not know which ids it has used. Under its old
+            // name, new edits would get the ids of old ones. So it takes a new name from its clock,
+            // which never shows the same time twice (Almeida et al. 2014, on actors that come
+            // back).
             let born = match options.is(Mutant::ReusedName) {
                 false => ctx.now,
                 true => Micros::ZERO,
@@ -89,8 +89,8 @@ impl Sequence {
             out.set_timer(Timer::AntiEntropy, ctx.between(Micros(1), span));
         }
         let others = ctx.members.iter().filter(|node| **node != ctx.id);
-        let heard = |node: &NodeId| Heard { node: *node, version: None, even: false };
-        let others: Vec<Heard> = others.map(heard).collect();
+        let heard = |node: &NodeId| PeerState { node: *node, version: None, even: false };
+        let others: Vec<PeerState> = others.map(heard).collect();
         Sequence {
             id: ctx.id,
             options: Arc::clone(options),
@@ -98,7 +98,7 @@ impl Sequence {
             known: disk.known,
             sessions: disk.sessions,
             cursors: Arc::default(),
-            // Each begins with its neighbour, so that not all turn to one.
+            // Each node starts with its neighbour, so that they do not all ask the same node.
             compared: others.iter().filter(|other| other.node < ctx.id).count(),
             others,
         }
@@ -109,7 +109,7 @@ impl Sequence {
         self.id
     }
 
-    /// The switches that it runs under.
+    /// Its options.
     pub fn options(&self) -> &Options {
         &self.options
     }
@@ -119,7 +119,7 @@ impl Sequence {
         &self.document
     }
 
-    /// What it says it knows.
+    /// The version vector that it announces.
     pub fn known(&self) -> &Version {
         &self.known
     }
@@ -133,11 +133,11 @@ impl Sequence {
         Disk { document: Some(self.document), known: self.known, sessions: self.sessions }
     }
 
-    /// Notes that the document has changed: what the node knows grows by what is in it.
-    pub(super) fn grow(&mut self) {
+    /// Updates the node's version after the document has changed.
+    pub(super) fn update_version(&mut self) {
         if self.is(Mutant::TombstonesDropped) {
-            // Oster et al. 2006: a deleted letter stays in the document, unseen, for whoever has
-            // typed beside it without knowing of the deletion.
+            // Oster et al. 2006: a deleted letter must stay as a tombstone, because concurrent
+            // insertions may refer to it.
             Arc::make_mut(&mut self.document).forget_deleted();
         }
         self.known.join(&self.document.version());

@@ -1,5 +1,5 @@
-//! What nodes do among each other: edits are taken in as they come, and what was lost on the way is
-//! found by comparing version vectors (Demers et al. 1987, anti-entropy by push and pull).
+//! Replication. A node applies edits as they arrive, and finds lost ones by comparing version
+//! vectors (Demers et al. 1987, anti-entropy by push and pull).
 
 use super::message::{Message, Summary};
 use super::milestone::{Change, Milestone, Way};
@@ -23,10 +23,10 @@ impl Sequence {
             return out.ignore("an edit that no correct node can have made");
         }
         match message {
-            Message::Edits(edits) => self.take_in(from, Way::Push, &edits, out),
-            Message::Repair(edits) => self.take_in(from, Way::Repair, &edits, out),
+            Message::Edits(edits) => self.receive_edits(from, Way::Push, &edits, out),
+            Message::Repair(edits) => self.receive_edits(from, Way::Repair, &edits, out),
             Message::Summary(version) => {
-                self.hears(from, &version);
+                self.note_version(from, &version);
                 let edits = self.lacking(&version);
                 let version = self.known.clone();
                 let summary = Summary { version, edits };
@@ -35,13 +35,13 @@ impl Sequence {
             Message::SummaryReply(summary) => {
                 let Summary { version, edits } = &*summary;
                 if !edits.is_empty() {
-                    self.take_in(from, Way::Repair, edits, out);
+                    self.receive_edits(from, Way::Repair, edits, out);
                 }
                 if self.is(Mutant::VersionOverwritten) && !edits.is_empty() {
-                    // Mattern 1988: vectors merge entry by entry, the greater of two.
+                    // Mattern 1988: a merge must keep the greater of each two counters.
                     self.known.clone_from(version);
                 }
-                if self.hears(from, version) {
+                if self.note_version(from, version) {
                     let edits = self.document.history_len();
                     out.milestone(Milestone::Even { with: from, edits });
                 }
@@ -53,7 +53,7 @@ impl Sequence {
         }
     }
 
-    /// It is time to compare with the next of the others.
+    /// Starts a comparison with the next node.
     pub(super) fn on_comparison_due(&mut self, out: &mut Effects<Sequence>) {
         out.set_timer(Timer::AntiEntropy, self.options.anti_entropy);
         if self.others.is_empty() {
@@ -64,7 +64,7 @@ impl Sequence {
         out.send(next, Message::Summary(Arc::new(self.known.clone())));
     }
 
-    /// What a node with this version lacks of what this one knows.
+    /// The edits of this node that `version` does not cover.
     fn lacking(&self, version: &Version) -> Vec<Edit> {
         if version.covers(&self.known) {
             return Vec::new();
@@ -72,9 +72,8 @@ impl Sequence {
         self.document.edits_since(version)
     }
 
-    /// Another node has said what it knows. Returns whether that is what this one knows, and was not
-    /// before.
-    fn hears(&mut self, from: NodeId, version: &Version) -> bool {
+    /// Notes another node's version. Returns whether the two versions have just become equal.
+    fn note_version(&mut self, from: NodeId, version: &Version) -> bool {
         let even = *version == self.known;
         let Some(other) = self.others.iter_mut().find(|other| other.node == from) else {
             return false;
@@ -83,12 +82,18 @@ impl Sequence {
         even && !std::mem::replace(&mut other.even, even)
     }
 
-    fn take_in(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Effects<Sequence>) {
+    fn receive_edits(
+        &mut self,
+        from: NodeId,
+        way: Way,
+        edits: &[Edit],
+        out: &mut Effects<Sequence>,
+    ) {
         let counted: Vec<Edit>;
         let mut taken = edits;
         if self.is(Mutant::AppliedTwice) {
-            // Shapiro et al. 2011: each operation takes effect exactly once. An edit that comes
-            // again is told by its number.
+            // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises
+            // a duplicate by its id.
             counted = self.as_new(edits);
             taken = &counted;
         }
@@ -113,7 +118,7 @@ impl Sequence {
                 false => Milestone::Knew { from },
             });
         }
-        self.grow();
+        self.update_version();
         out.milestone(Milestone::Took {
             from,
             way,
@@ -123,7 +128,7 @@ impl Sequence {
         });
     }
 
-    /// The edits as the next ones of their authors that this node counts.
+    /// For the mutant: renumbers edits so that duplicates look new.
     fn as_new(&self, edits: &[Edit]) -> Vec<Edit> {
         let mut counts = self.known.clone();
         let mut renumbered = edits.to_vec();

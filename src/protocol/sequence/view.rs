@@ -1,4 +1,4 @@
-//! A node as the outside sees it: in full for the inspector, in few numbers for the stage.
+//! Views of a node: in full for the inspector, and as a few numbers for the picture.
 
 use super::edits::{Entry, entries, node_of, shown_name};
 use super::state::Sequence;
@@ -20,9 +20,9 @@ pub struct View {
     pub name: String,
     /// Its text.
     pub text: String,
-    /// How many letters that is.
+    /// The number of visible letters.
     pub length: u32,
-    /// How many letters were deleted that it still keeps.
+    /// The number of tombstones.
     pub deleted: u32,
     /// How many operations it knows: one for each letter inserted or deleted.
     pub edits: u64,
@@ -30,19 +30,19 @@ pub struct View {
     pub runs: Vec<Run>,
     /// How many letters, deleted ones included, are left out there.
     pub left_out: u32,
-    /// How many operations it says it knows of each replica.
+    /// Its version vector.
     pub version: Vec<Entry>,
-    /// What it has heard of the others.
+    /// What it knows about the other nodes.
     pub peers: Vec<Peer>,
     /// How many edits wait for others that they build on.
     pub waiting: u32,
     /// Where its clients' cursors are.
     pub carets: Vec<Caret>,
-    /// Whether there is an edit of its own to take back.
+    /// Whether it has an edit to undo.
     pub can_undo: bool,
 }
 
-/// Letters side by side of one author, all deleted or none, known to the same nodes.
+/// Adjacent letters with the same author and visibility, which the same nodes know.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceRun"))]
@@ -55,23 +55,22 @@ pub struct Run {
     pub text: String,
     /// Whether they were deleted.
     pub deleted: bool,
-    /// The nodes of which this one has not heard that they know of the letters. (Of their deletion
-    /// nothing is said.)
+    /// The nodes that have not confirmed the insertion of these letters.
     pub unknown_to: Vec<NodeId>,
 }
 
-/// What a node has heard of another.
+/// What a node knows about another node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequencePeer"))]
 pub struct Peer {
-    /// The other.
+    /// The other node.
     pub node: NodeId,
-    /// What it said last that it knows; null before it has said anything.
+    /// The last version vector that it sent; null before the first one.
     pub version: Option<Vec<Entry>>,
-    /// How many operations it lacked then of those known here.
+    /// How many of this node's operations it was missing.
     pub lacks: u64,
-    /// How many it knew that are not known here.
+    /// How many of its operations this node is missing.
     pub ahead: u64,
 }
 
@@ -82,7 +81,7 @@ pub struct Peer {
 pub struct Caret {
     /// The client.
     pub client: u32,
-    /// Before which letter of the text it stands.
+    /// The index of the letter after the cursor.
     pub at: u32,
 }
 
@@ -99,7 +98,7 @@ fn role(node: &Sequence) -> Role {
     if node.document.held_back() > 0 || ahead(node) > 0 { Role::Behind } else { Role::Replica }
 }
 
-/// How many operations this node has heard of at the most and does not know.
+/// The most operations that another node is known to have and this one is missing.
 fn ahead(node: &Sequence) -> u64 {
     let heard = node.others.iter().filter_map(|other| other.version.as_ref());
     heard.map(|version| node.known.behind(version)).max().unwrap_or(0)
@@ -157,19 +156,19 @@ impl View {
     }
 }
 
-/// The nodes that have not said that they know of a letter.
+/// The nodes that have not confirmed a letter.
 fn unknown_to(node: &Sequence, element: &Element) -> Vec<NodeId> {
     let id = element.id;
     let author = node_of(id.replica);
     let unknown = node.others.iter().filter(|other| {
         let known = other.version.as_ref().map_or(0, |v| v.of(id.replica));
-        // Whoever has made it knew it then.
+        // The author needs no confirmation.
         known <= id.seq && other.node != author
     });
     unknown.map(|other| other.node).collect()
 }
 
-fn peer(node: &Sequence, other: &super::state::Heard) -> Peer {
+fn peer(node: &Sequence, other: &super::state::PeerState) -> Peer {
     let nothing = crate::text::Version::new();
     let version = other.version.as_ref();
     Peer {
@@ -180,8 +179,7 @@ fn peer(node: &Sequence, other: &super::state::Heard) -> Peer {
     }
 }
 
-/// What [`glance`] writes, in order. The epoch tells texts apart: nodes with the same text have the
-/// same one.
+/// What [`glance`] writes, in order. The epoch is a hash of the text.
 pub(super) const GLANCE: &[&str] =
     &["role", "epoch", "length", "edits", "waiting", "ahead", "lacking"];
 
@@ -192,7 +190,7 @@ pub(super) fn glance(node: &Sequence, out: &mut Vec<f64>) {
     });
     out.extend([
         f64::from(role(node) as u8),
-        f64::from(print(&node.document.text())),
+        f64::from(text_hash(&node.document.text())),
         node.document.len() as f64,
         node.document.history_len() as f64,
         node.document.held_back() as f64,
@@ -201,8 +199,8 @@ pub(super) fn glance(node: &Sequence, out: &mut Vec<f64>) {
     ]);
 }
 
-/// A number for a text (FNV-1a); 0 for the empty one.
-fn print(text: &str) -> u32 {
+/// The hash of a text (FNV-1a); 0 for the empty text.
+fn text_hash(text: &str) -> u32 {
     const BASIS: u32 = 0x811c_9dc5;
     let step = |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
     text.bytes().fold(BASIS, step) ^ BASIS

@@ -1,5 +1,5 @@
-//! What is counted and promised by nobody: the four session guarantees of Terry and others (*Session
-//! Guarantees for Weakly Consistent Replicated Data*, 1994), each within a key, and stale reads.
+//! What is counted but not promised: stale reads, and the four session guarantees within a key
+//! (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994).
 
 /// What is counted. If a guarantee can hold or be broken, the two counts stand side by side.
 #[derive(Clone, Copy)]

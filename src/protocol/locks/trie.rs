@@ -1,20 +1,20 @@
-//! A map whose clone is one pointer: a trie over the hash of its keys, whose parts two copies share
-//! until one of them changes a part (Bagwell, *Ideal Hash Trees*, 2001). Snapshots and keyframes
-//! clone the whole table of locks, and most of it is the same from one to the next.
+//! A persistent map: a trie over the hashes of its keys (Bagwell, *Ideal Hash Trees*, 2001). Clones
+//! share each part until one of them changes it. Snapshots and keyframes clone the whole lock
+//! table, and most of it stays the same between them.
 
 use std::borrow::Borrow;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// How many ways a branch has, as a power of two.
+/// How many bits of the hash select the child of a branch.
 const BITS: u32 = 4;
 const WAYS: usize = 1 << BITS;
 /// A leaf with more items than this becomes a branch.
 const LEAF_MAX: usize = 8;
 
-/// What a shelf is ordered by: the same on every machine.
-pub trait Label: Eq {
-    /// Well-mixed bits.
+/// A key whose hash is the same on every machine.
+pub trait TrieKey: Eq {
+    /// The hash.
     fn code(&self) -> u64;
 }
 
@@ -23,13 +23,13 @@ const fn mixed(word: u64) -> u64 {
     word ^ (word >> 29)
 }
 
-impl Label for u32 {
+impl TrieKey for u32 {
     fn code(&self) -> u64 {
         mixed(u64::from(*self).wrapping_mul(0x9e37_79b9_7f4a_7c15))
     }
 }
 
-impl Label for str {
+impl TrieKey for str {
     fn code(&self) -> u64 {
         let start = 0xcbf2_9ce4_8422_2325 ^ self.len() as u64;
         let word = |part: &[u8]| part.iter().fold(0, |all, byte| all << 8 | u64::from(*byte));
@@ -40,13 +40,13 @@ impl Label for str {
     }
 }
 
-impl Label for Arc<str> {
+impl TrieKey for Arc<str> {
     fn code(&self) -> u64 {
         (**self).code()
     }
 }
 
-/// What is found one step further, if there is anything.
+/// A child of a branch.
 type Link<K, V> = Option<Arc<Part<K, V>>>;
 
 #[derive(Clone, Debug)]
@@ -57,14 +57,14 @@ enum Part<K, V> {
 
 /// The map.
 #[derive(Clone, Debug)]
-pub struct Shelf<K, V> {
+pub struct HashTrie<K, V> {
     root: Arc<Part<K, V>>,
     len: usize,
 }
 
-impl<K, V> Default for Shelf<K, V> {
-    fn default() -> Shelf<K, V> {
-        Shelf { root: Arc::new(Part::Leaf(Vec::new())), len: 0 }
+impl<K, V> Default for HashTrie<K, V> {
+    fn default() -> HashTrie<K, V> {
+        HashTrie { root: Arc::new(Part::Leaf(Vec::new())), len: 0 }
     }
 }
 
@@ -72,14 +72,14 @@ const fn way(code: u64, depth: u32) -> usize {
     (code >> (depth * BITS)) as usize % WAYS
 }
 
-impl<K: Label, V> Shelf<K, V> {
+impl<K: TrieKey, V> HashTrie<K, V> {
     /// How many items there are.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// What stands under `key`.
-    pub fn get<Q: Label + ?Sized>(&self, key: &Q) -> Option<&V>
+    /// The value of `key`.
+    pub fn get<Q: TrieKey + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
@@ -96,15 +96,15 @@ impl<K: Label, V> Shelf<K, V> {
         None
     }
 
-    /// All items, in an order that is the same on every machine but means nothing.
+    /// All items, in an arbitrary order that is the same on every machine.
     pub fn iter(&self) -> Items<'_, K, V> {
         Items { parts: vec![&self.root], items: [].iter() }
     }
 }
 
-impl<K: Label + Clone, V: Clone> Shelf<K, V> {
-    /// What stands under `key`, to be changed.
-    pub fn get_mut<Q: Label + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
+impl<K: TrieKey + Clone, V: Clone> HashTrie<K, V> {
+    /// The value of `key`, for changing it.
+    pub fn get_mut<Q: TrieKey + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
@@ -120,7 +120,7 @@ impl<K: Label + Clone, V: Clone> Shelf<K, V> {
         }
     }
 
-    /// What stands under `key`, put there first where nothing does.
+    /// The value of `key`. If there is none, `fresh` creates it.
     pub fn entry(&mut self, key: &K, fresh: impl FnOnce() -> V) -> &mut V {
         Self::put(&mut self.root, key, key.code(), 0, fresh, &mut self.len)
     }
@@ -168,8 +168,8 @@ impl<K: Label + Clone, V: Clone> Shelf<K, V> {
         }
     }
 
-    /// Takes away what stands under `key`.
-    pub fn remove<Q: Label + ?Sized>(&mut self, key: &Q) -> Option<V>
+    /// Removes `key`, and returns its value.
+    pub fn remove<Q: TrieKey + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
@@ -180,7 +180,7 @@ impl<K: Label + Clone, V: Clone> Shelf<K, V> {
     }
 }
 
-/// The items of a shelf.
+/// An iterator over a map.
 #[derive(Debug)]
 pub struct Items<'a, K, V> {
     parts: Vec<&'a Part<K, V>>,
@@ -205,18 +205,18 @@ impl<'a, K, V> Iterator for Items<'a, K, V> {
     }
 }
 
-// Two shelves are the same when the same stands on them, however they came to be.
+// Maps with the same items are equal, whatever the shape of their tries.
 
-impl<K: Label, V: PartialEq> PartialEq for Shelf<K, V> {
-    fn eq(&self, other: &Shelf<K, V>) -> bool {
+impl<K: TrieKey, V: PartialEq> PartialEq for HashTrie<K, V> {
+    fn eq(&self, other: &HashTrie<K, V>) -> bool {
         let same = |(key, value): (&K, &V)| other.get(key) == Some(value);
         Arc::ptr_eq(&self.root, &other.root) || self.len == other.len && self.iter().all(same)
     }
 }
 
-impl<K: Label, V: Eq> Eq for Shelf<K, V> {}
+impl<K: TrieKey, V: Eq> Eq for HashTrie<K, V> {}
 
-impl<K: Label, V: Hash> Hash for Shelf<K, V> {
+impl<K: TrieKey, V: Hash> Hash for HashTrie<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let digest = |(key, value): (&K, &V)| crate::base::Digest::of(&(key.code(), value));
         let all = self.iter().map(digest).fold(0, u64::wrapping_add);
@@ -233,31 +233,31 @@ mod tests {
     #[test]
     fn behaves_like_an_ordered_map_and_clones_stay_as_they_were() {
         let mut rng = Draws::new(Chance::from_seed(3));
-        let (mut shelf, mut model) = (Shelf::<u32, u64>::default(), BTreeMap::new());
+        let (mut trie, mut model) = (HashTrie::<u32, u64>::default(), BTreeMap::new());
         let mut kept = Vec::new();
         for n in 0..30_000 {
             let key = rng.between(0, 3_000) as u32;
             if rng.between(0, 2) == 0 {
-                assert_eq!(shelf.remove(&key), model.remove(&key));
+                assert_eq!(trie.remove(&key), model.remove(&key));
             } else {
-                *shelf.entry(&key, || n) += 1;
+                *trie.entry(&key, || n) += 1;
                 *model.entry(key).or_insert(n) += 1;
             }
-            assert_eq!(shelf.get(&key), model.get(&key));
-            assert_eq!(shelf.len(), model.len());
+            assert_eq!(trie.get(&key), model.get(&key));
+            assert_eq!(trie.len(), model.len());
             if n % 3_000 == 0 {
-                kept.push((shelf.clone(), model.clone()));
+                kept.push((trie.clone(), model.clone()));
             }
         }
-        for (shelf, model) in kept {
-            let items: BTreeMap<u32, u64> = shelf.iter().map(|(k, v)| (*k, *v)).collect();
+        for (trie, model) in kept {
+            let items: BTreeMap<u32, u64> = trie.iter().map(|(k, v)| (*k, *v)).collect();
             assert_eq!(items, model);
-            let mut again = Shelf::default();
+            let mut again = HashTrie::default();
             for (key, value) in model.iter().rev() {
                 again.entry(key, || *value);
             }
-            assert_eq!(again, shelf);
-            assert_eq!(crate::base::Digest::of(&again), crate::base::Digest::of(&shelf));
+            assert_eq!(again, trie);
+            assert_eq!(crate::base::Digest::of(&again), crate::base::Digest::of(&trie));
         }
     }
 }
