@@ -2,6 +2,7 @@
 //! The messages of serde name Rust types; this module puts them into plain words.
 
 use super::locate::Located;
+use super::time::Micros;
 use serde::de::{self, DeserializeOwned};
 use serde_json::Value;
 use std::fmt;
@@ -40,6 +41,12 @@ impl InvalidValue {
         let expected = || format!("a whole number from {least} to {greatest}");
         let fits = least <= value && value <= greatest;
         (!fits).then(|| InvalidValue::new(path, value.to_string(), expected()))
+    }
+
+    /// The error for a range of times at `path` whose ends are in the wrong order.
+    pub fn of_range(path: &str, [low, high]: [Micros; 2]) -> Option<InvalidValue> {
+        let found = || format!("[{}, {}]", low.as_ms(), high.as_ms());
+        (low > high).then(|| InvalidValue::new(path, found(), "the smaller number first"))
     }
 
     /// The same error, for a value inside `parent`.
@@ -103,6 +110,8 @@ impl fmt::Display for InvalidValue {
         write!(f, "{path}: found {found}, expected {expected}")
     }
 }
+
+impl std::error::Error for InvalidValue {}
 
 /// Puts `inner` behind `parent` in a JSON path.
 pub fn join(parent: &str, inner: &str) -> String {

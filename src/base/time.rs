@@ -35,6 +35,14 @@ impl Micros {
         (0.0..=Self::MAX_MS).contains(&ms).then(|| Micros((ms * 1_000.0).round() as u64))
     }
 
+    /// The part of this span that a lease holder may use. If its clock is slow by `drift_ppm` and
+    /// the grantor's clock is fast by as much, the holder still stops first.
+    #[must_use]
+    pub fn less_drift(self, drift_ppm: u32) -> Micros {
+        let ppm = u128::from(drift_ppm.min(999_999));
+        Micros((u128::from(self.0) * (1_000_000 - ppm) / (1_000_000 + ppm)) as u64)
+    }
+
     /// The span from `earlier` to this moment; zero when `earlier` is later.
     pub fn since(self, earlier: Micros) -> Micros {
         Micros(self.0.saturating_sub(earlier.0))

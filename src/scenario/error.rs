@@ -1,7 +1,6 @@
-//! What is wrong with a scenario, and where.
+//! The error of the public functions that take a scenario. It converts from [`InvalidValue`].
 
-use crate::base::{InvalidValue, join};
-use crate::sim::ActionError;
+use crate::base::InvalidValue;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -20,18 +19,13 @@ pub struct ScenarioError {
 }
 
 impl ScenarioError {
-    /// At `path` stands `found` where `expected` was expected.
+    /// The value at `path` is `found`, and `expected` was expected.
     pub fn new(
         path: impl Into<String>,
         found: impl Into<String>,
         expected: impl Into<String>,
     ) -> ScenarioError {
         ScenarioError { path: path.into(), found: found.into(), expected: expected.into() }
-    }
-
-    /// An action's error, placed under `parent`.
-    pub(super) fn in_action(parent: &str, error: ActionError) -> ScenarioError {
-        ScenarioError::new(join(parent, &error.path), error.found, error.expected)
     }
 }
 
@@ -51,6 +45,6 @@ impl From<InvalidValue> for ScenarioError {
 }
 
 /// Reads a `T` from `value`, which stands at `parent` in the scenario.
-pub(super) fn read<T: DeserializeOwned>(parent: &str, value: Value) -> Result<T, ScenarioError> {
-    InvalidValue::read(value).map_err(|invalid| invalid.under(parent).into())
+pub(super) fn read<T: DeserializeOwned>(parent: &str, value: Value) -> Result<T, InvalidValue> {
+    InvalidValue::read(value).map_err(|invalid| invalid.under(parent))
 }

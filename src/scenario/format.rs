@@ -3,9 +3,9 @@
 use super::error::{ScenarioError, read};
 use super::expect::Expect;
 use super::registry;
-use crate::base::{DescribeOptions, Micros, OptionInfo, Ratio, beyond_limits, join};
+use crate::base::{DescribeOptions, InvalidValue, Micros, OptionInfo, Ratio, beyond_limits, join};
 use crate::sim::{
-    Action, BANDWIDTH_MAX, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_order,
+    Action, BANDWIDTH_MAX, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_nodes,
 };
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Map, Value, json};
@@ -148,13 +148,17 @@ pub fn action_object(action: &Action) -> Map<String, Value> {
     object
 }
 
-/// Reads an action from an object whose `do` names it. `parent` is where the object stands.
-pub fn read_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, ScenarioError> {
+/// Reads an action from an object whose `do` names it. `parent` is the path of the object.
+pub fn read_action(parent: &str, object: Map<String, Value>) -> Result<Action, ScenarioError> {
+    Ok(parse_action(parent, object)?)
+}
+
+fn parse_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, InvalidValue> {
     let name = match object.remove("do") {
         Some(Value::String(name)) => name,
         other => {
             let found = other.map_or("nothing".to_owned(), |other| other.to_string());
-            return Err(ScenarioError::new(join(parent, "do"), found, "the name of an action"));
+            return Err(InvalidValue::new(join(parent, "do"), found, "the name of an action"));
         }
     };
     let mut tagged = Map::new();
@@ -164,7 +168,7 @@ pub fn read_action(parent: &str, mut object: Map<String, Value>) -> Result<Actio
         let inner = inner.strip_prefix('.').unwrap_or(inner);
         let unknown = inner.is_empty() && error.found.starts_with('`');
         let inner = if unknown { "do" } else { inner };
-        ScenarioError::new(join(parent, inner), error.found, error.expected)
+        InvalidValue::new(join(parent, inner), error.found, error.expected)
     })
 }
 
@@ -272,22 +276,22 @@ impl Scenario {
 }
 
 impl Document {
-    fn check(&self) -> Result<(), ScenarioError> {
+    fn check(&self) -> Result<(), InvalidValue> {
         let within = |path: &str, found: u64, low: u64, high: u64| {
             if (low..=high).contains(&found) {
                 return Ok(());
             }
             let expected = format!("a number from {low} to {high}");
-            Err(ScenarioError::new(path, found.to_string(), expected))
+            Err(InvalidValue::new(path, found.to_string(), expected))
         };
         if self.version != FORMAT_VERSION {
             let expected = format!("{FORMAT_VERSION}, the only version that this build reads");
-            return Err(ScenarioError::new("version", self.version.to_string(), expected));
+            return Err(InvalidValue::new("version", self.version.to_string(), expected));
         }
         let (nodes, seed, clients) = (self.nodes, self.seed, &self.clients);
         let settings = json!({ "nodes": nodes, "seed": seed, "clients": clients });
         if let Some(invalid) = beyond_limits(&settings, &described()) {
-            return Err(invalid.into());
+            return Err(invalid);
         }
         within("clients.attempts", u64::from(self.clients.attempts), 1, u64::from(u32::MAX))?;
         within("script", self.script.len() as u64, 0, SCRIPT_MAX as u64)?;
@@ -299,9 +303,9 @@ impl Document {
 
 /// Checks that objects stand where they must: the reader would take a list for one, its items for
 /// the fields in order.
-fn check_objects(value: &Value) -> Result<(), ScenarioError> {
+fn check_objects(value: &Value) -> Result<(), InvalidValue> {
     let check = |path: String, value: &Value| match value {
-        Value::Array(_) => Err(ScenarioError::new(path, brief(value), "an object")),
+        Value::Array(_) => Err(InvalidValue::new(path, brief(value), "an object")),
         _ => Ok(()),
     };
     for part in ["network", "clients", "expect"] {
@@ -318,7 +322,7 @@ fn check_objects(value: &Value) -> Result<(), ScenarioError> {
 
 /// Takes `bandwidth_mbps` out of a scenario's network. It is a short way to write the action that sets
 /// the limit at the beginning.
-fn take_bandwidth(scenario: &mut Value) -> Result<Option<u32>, ScenarioError> {
+fn take_bandwidth(scenario: &mut Value) -> Result<Option<u32>, InvalidValue> {
     const PATH: &str = "network.bandwidth_mbps";
     let network = scenario.get_mut("network").and_then(Value::as_object_mut);
     let Some(found) = network.and_then(|network| network.remove("bandwidth_mbps")) else {
@@ -330,7 +334,7 @@ fn take_bandwidth(scenario: &mut Value) -> Result<Option<u32>, ScenarioError> {
         None if found.is_null() => Ok(None),
         _ => {
             let expected = format!("a whole number from 1 to {BANDWIDTH_MAX}");
-            Err(ScenarioError::new(PATH, brief(&found), expected))
+            Err(InvalidValue::new(PATH, brief(&found), expected))
         }
     }
 }
@@ -347,8 +351,8 @@ fn with_bandwidth(schema: &mut schemars::Schema) {
     }
 }
 
-fn ordered(path: &str, span: [Micros; 2]) -> Result<(), ScenarioError> {
-    check_order(path, span).map_err(|error| ScenarioError::in_action("", error))
+fn ordered(path: &str, span: [Micros; 2]) -> Result<(), InvalidValue> {
+    InvalidValue::of_range(path, span).map_or(Ok(()), Err)
 }
 
 /// Reads the script and sorts it by time. An error names an entry by its index in the file. Which
@@ -357,45 +361,36 @@ fn read_script(
     script: Vec<Map<String, Value>>,
     nodes: u16,
     protocol: &str,
-) -> Result<Vec<ScriptEntry>, ScenarioError> {
+) -> Result<Vec<ScriptEntry>, InvalidValue> {
     let mut entries = Vec::with_capacity(script.len());
     for (place, object) in script.into_iter().enumerate() {
         let path = format!("script[{place}]");
         let entry = read_entry(&path, object)?;
-        registry::check_action(protocol, &entry.action)
-            .map_err(|error| ScenarioError::in_action(&path, error))?;
-        entries.push((place, entry));
+        let newcomer = registry::check_action(protocol, &entry.action)
+            .map_err(|invalid| invalid.under(&path))?;
+        entries.push((place, entry, newcomer));
     }
-    entries.sort_unstable_by_key(|(place, entry)| (entry.at, *place));
+    entries.sort_unstable_by_key(|(place, entry, _)| (entry.at, *place));
     let mut count = nodes;
-    for (place, entry) in &entries {
-        let path = &format!("script[{place}]");
+    for (place, entry, newcomer) in &entries {
         if let Action::Join {} = entry.action {
             count = count.saturating_add(1).min(NODES_MAX as u16);
         }
-        entry.action.each_node(&mut |field, node| {
-            if node.0 < count {
-                return Ok(());
-            }
-            let expected = format!("a node from 0 to {}", count - 1);
-            let path = join(path, field);
-            Err(ScenarioError::new(path, node.to_string(), expected))
-        })?;
-        registry::check_taken_in(protocol, &entry.action, count)
-            .map_err(|error| ScenarioError::in_action(path, error))?;
+        check_nodes(&entry.action, *newcomer, usize::from(count))
+            .map_err(|invalid| invalid.under(&format!("script[{place}]")))?;
     }
-    Ok(entries.into_iter().map(|(_, entry)| ScriptEntry(entry)).collect())
+    Ok(entries.into_iter().map(|(_, entry, _)| ScriptEntry(entry)).collect())
 }
 
-fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, ScenarioError> {
+fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, InvalidValue> {
     let Some(at) = object.remove("at_ms") else {
         let expected = "the moment in milliseconds";
         let path = join(path, "at_ms");
-        return Err(ScenarioError::new(path, "nothing", expected));
+        return Err(InvalidValue::new(path, "nothing", expected));
     };
     let at: Micros = read(&join(path, "at_ms"), at)?;
     let after = object.remove("after").map_or(Ok(0), |after| read(&join(path, "after"), after))?;
-    let action = read_action(path, object)?;
+    let action = parse_action(path, object)?;
     Ok(Entry { at, after, action })
 }
 

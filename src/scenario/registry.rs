@@ -3,9 +3,10 @@
 use super::error::ScenarioError;
 use super::format::{Scenario, described};
 use crate::base::{
-    Chance, Class, Core, Details, Draws, Membership, Monitor, Named, NodeId, OptionInfo, Wire,
+    Chance, Class, Core, Details, Draws, InvalidValue, Membership, Monitor, Named, NodeId,
+    OptionInfo, Wire,
 };
-use crate::sim::{Action, ActionError, Run, Setup, Simulation, check_newcomer, check_sense};
+use crate::sim::{Action, Run, Script, Setup, Simulation, Step};
 #[cfg(feature = "hunt")]
 use crate::{
     base::{ClientId, Pace, TestSetup},
@@ -117,8 +118,7 @@ type Build = fn(&Scenario, u32) -> Result<Box<dyn Simulation>, ScenarioError>;
 pub struct Protocol {
     name: &'static str,
     build: Build,
-    check: fn(&Action) -> Result<(), ActionError>,
-    newcomer: fn(&Action, usize) -> Result<(), ActionError>,
+    check: fn(&Action) -> Result<Option<NodeId>, InvalidValue>,
     info: fn() -> ProtocolInfo,
     is_there: fn() -> bool,
 }
@@ -176,8 +176,7 @@ const fn entry<C: Core>(name: &'static str) -> Protocol {
     Protocol {
         name,
         build: build_run::<C>,
-        check: check_sense::<C>,
-        newcomer: check_newcomer::<C>,
+        check: |action| Ok(Step::<C>::parse(action)?.newcomer()),
         info: info::<C>,
         is_there: C::is_there,
     }
@@ -305,19 +304,13 @@ pub fn sample_op(
     Ok((find_hunted(protocol)?.op)(workload, client, n, rng))
 }
 
-/// Checks what of an action can be known before the run. An unknown protocol knows nothing; the
-/// scenario is refused for that when it is built.
-pub(super) fn check_action(protocol: &str, action: &Action) -> Result<(), ActionError> {
-    find(protocol).map_or(Ok(()), |protocol| (protocol.check)(action))
-}
-
-/// Checks that a request takes in none but one of the nodes that are there, of which there are `count`.
-pub(super) fn check_taken_in(
+/// Checks an action without a run, and returns the node that it adds to the cluster. An unknown
+/// protocol accepts every action; [`build`] refuses its scenario.
+pub(super) fn check_action(
     protocol: &str,
     action: &Action,
-    count: u16,
-) -> Result<(), ActionError> {
-    find(protocol).map_or(Ok(()), |protocol| (protocol.newcomer)(action, usize::from(count)))
+) -> Result<Option<NodeId>, InvalidValue> {
+    find(protocol).map_or(Ok(None), |protocol| (protocol.check)(action))
 }
 
 fn info<C: Core>() -> ProtocolInfo {
@@ -407,13 +400,11 @@ fn start<C: Core>(scenario: &Scenario, budget: u32) -> Result<Run<C>, ScenarioEr
         None => 0,
         Some(name) => C::WORKLOADS.iter().position(|known| known == name).ok_or_else(|| {
             let expected = format!("one of {}", C::WORKLOADS.join(", "));
-            ScenarioError::new("clients.workload", format!("{name:?}"), expected)
+            InvalidValue::new("clients.workload", format!("{name:?}"), expected)
         })?,
     };
-    for (place, entry) in scenario.script.iter().enumerate() {
-        check_sense::<C>(&entry.0.action)
-            .map_err(|error| ScenarioError::in_action(&format!("script[{place}]"), error))?;
-    }
+    let script = Script::parse(scenario.script.iter().map(|entry| entry.0.clone()).collect());
+    script.check()?;
     let setup = Setup::<C> {
         seed: scenario.seed,
         options: Arc::new(options),
@@ -424,6 +415,5 @@ fn start<C: Core>(scenario: &Scenario, budget: u32) -> Result<Run<C>, ScenarioEr
         workload,
         watch: scenario.invariants,
     };
-    let script = scenario.script.iter().map(|entry| entry.0.clone()).collect();
-    Ok(Run::new(setup, script, budget))
+    Ok(Run::with_script(setup, script, budget))
 }

@@ -6,8 +6,8 @@ use super::client::Client;
 use super::flying::Flying;
 use super::forger::conducts;
 use super::network::{Conditions, Loss};
-use super::node::{Life, Slot};
-use super::sense::{check_newcomer, check_sense};
+use super::node::{Life, Slot, timer_name};
+use super::step::{Step, check_nodes};
 use super::trace::{Body, EventKind, NONE, Peer, Place, Trace};
 use super::world::World;
 use crate::base::{
@@ -21,59 +21,33 @@ pub const NODES_MAX: usize = 128;
 /// The most copies of messages and clients that may be in flight before duplicates are refused.
 const UNDER_WAY_MAX: usize = 1_000_000;
 
-/// Why an action cannot be carried out.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ActionError {
-    /// The JSON name of the field that is wrong.
-    pub path: String,
-    /// The value found there.
-    pub found: String,
-    /// The value expected there.
-    pub expected: String,
-}
-
-impl ActionError {
-    /// Field `path` has the value `found`, and `expected` was expected.
-    pub fn new(
-        path: impl Into<String>,
-        found: impl Into<String>,
-        expected: impl Into<String>,
-    ) -> ActionError {
-        ActionError { path: path.into(), found: found.into(), expected: expected.into() }
-    }
-}
-
-impl fmt::Display for ActionError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: found {}, expected {}", self.path, self.found, self.expected)
-    }
-}
-
-impl std::error::Error for ActionError {}
-
 impl<C: Core> World<C> {
     /// Carries out `action` and what follows at once. An action that is impossible is recorded as
-    /// without effect, because a script may be older than the run in which it is used.
-    pub(super) fn act(&mut self, action: &Action, trace: &mut Trace<C>) {
-        let possible = self.check(action, trace).is_ok();
+    /// without effect, because a script may be older than the run in which it is used. An invalid
+    /// action has no `step`.
+    pub(super) fn act(&mut self, action: &Action, step: Option<&Step<C>>, trace: &mut Trace<C>) {
+        let step = step.filter(|step| self.check(action, step, trace).is_ok());
         let number = trace.action(&mut self.mark, action);
         let place = match (action.node(), action.client()) {
             (Some(node), _) => Place::Node(node.0),
             (None, Some(client)) => Place::Client(client as u16),
             (None, None) => Place::World,
         };
-        let event = self.event(trace, place, NONE, EventKind::Action(number, possible));
-        if possible {
-            self.perform(action, event, trace);
+        let event = self.event(trace, place, NONE, EventKind::Action(number, step.is_some()));
+        if let Some(step) = step {
+            self.perform(action, step, event, trace);
         }
     }
 
     /// Whether `action` is possible at this moment, or why it is not.
-    pub(super) fn check(&self, action: &Action, trace: &Trace<C>) -> Result<(), ActionError> {
+    pub(super) fn check(
+        &self,
+        action: &Action,
+        step: &Step<C>,
+        trace: &Trace<C>,
+    ) -> Result<(), InvalidValue> {
         use Action::*;
-        check_sense::<C>(action)?;
-        self.check_nodes(action)?;
-        check_newcomer::<C>(action, self.nodes.len())?;
+        check_nodes(action, step.newcomer(), self.nodes.len())?;
         match action {
             Restart { node } | Remove { node } if self.slot(*node).is_up() => {
                 refuse("node", node, "up", "down")
@@ -95,49 +69,38 @@ impl<C: Core> World<C> {
                 self.check_pick(&Pick { message: Some(*message), ..Pick::default() }, trace)
             }
             Request { client, .. } => self.client_busy(*client).map_or(Ok(()), |busy| {
-                Err(ActionError::new("client", busy, "a client without an open request"))
+                Err(InvalidValue::new("client", busy, "a client without an open request"))
             }),
             Timeout { node, timer } => self.check_timer(*node, timer.as_deref()),
             Join {} if self.nodes.len() >= NODES_MAX => {
                 let found = format!("{NODES_MAX} nodes already");
-                Err(ActionError::new("do", found, "fewer nodes"))
+                Err(InvalidValue::new("do", found, "fewer nodes"))
             }
             _ => Ok(()),
         }
     }
 
-    fn check_nodes(&self, action: &Action) -> Result<(), ActionError> {
-        let count = self.nodes.len();
-        action.each_node(&mut |path, node| {
-            if node.index() < count {
-                return Ok(());
-            }
-            let expected = format!("a node from 0 to {}", count - 1);
-            Err(ActionError::new(path, node.to_string(), expected))
-        })
-    }
-
-    fn check_pick(&self, pick: &Pick, trace: &Trace<C>) -> Result<(), ActionError> {
+    fn check_pick(&self, pick: &Pick, trace: &Trace<C>) -> Result<(), InvalidValue> {
         match self.find(pick, trace) {
             Some(_) if self.flying.len() < UNDER_WAY_MAX => Ok(()),
             Some(_) => {
                 let found = format!("{UNDER_WAY_MAX} messages in flight");
-                Err(ActionError::new("message", found, "fewer"))
+                Err(InvalidValue::new("message", found, "fewer"))
             }
-            None => Err(ActionError::new("message", pick.to_string(), "a message in flight")),
+            None => Err(InvalidValue::new("message", pick.to_string(), "a message in flight")),
         }
     }
 
-    fn check_client(&self, client: ClientId, paused: bool) -> Result<(), ActionError> {
+    fn check_client(&self, client: ClientId, paused: bool) -> Result<(), InvalidValue> {
         let Some(other) = self.client_state(client, paused) else {
             return Ok(());
         };
         let expected = if paused { "a paused client" } else { "a client that is not paused" };
         let found = format!("{client}, {other}");
-        Err(ActionError::new("client", found, expected))
+        Err(InvalidValue::new("client", found, expected))
     }
 
-    fn check_timer(&self, node: NodeId, timer: Option<&str>) -> Result<(), ActionError> {
+    fn check_timer(&self, node: NodeId, timer: Option<&str>) -> Result<(), InvalidValue> {
         let slot = self.slot(node);
         if !slot.is_up() || slot.paused {
             let state = if slot.paused { "paused" } else { "down" };
@@ -145,10 +108,10 @@ impl<C: Core> World<C> {
         }
         let set: Vec<String> = slot.alarms.iter().map(|alarm| timer_name(&alarm.timer)).collect();
         match timer {
-            None if set.is_empty() => Err(ActionError::new("timer", "no timer set", "a timer")),
+            None if set.is_empty() => Err(InvalidValue::new("timer", "no timer set", "a timer")),
             Some(name) if !set.iter().any(|known| known == name) => {
                 let expected = format!("one that is set: {}", set.join(", "));
-                Err(ActionError::new("timer", format!("{name:?}"), expected))
+                Err(InvalidValue::new("timer", format!("{name:?}"), expected))
             }
             _ => Ok(()),
         }
@@ -158,7 +121,7 @@ impl<C: Core> World<C> {
         &self.nodes[node.index()]
     }
 
-    fn perform(&mut self, action: &Action, event: u32, trace: &mut Trace<C>) {
+    fn perform(&mut self, action: &Action, step: &Step<C>, event: u32, trace: &mut Trace<C>) {
         use Action::*;
         match action {
             Crash { node } => self.crash(*node, false, event, trace),
@@ -196,8 +159,8 @@ impl<C: Core> World<C> {
             Drop(pick) => self.drop_now(pick, event, trace),
             Duplicate(pick) => self.duplicate(pick, event, trace),
             Delay { message, by } => self.delay(*message, *by, trace),
-            Request { node, client, op } => {
-                if let Ok(op) = decode::<C>(op) {
+            Request { node, client, .. } => {
+                if let Some(op) = step.op.clone() {
                     self.ask_by_script(*client, *node, op, event, trace);
                 }
             }
@@ -421,33 +384,9 @@ impl<C: Core> World<C> {
     }
 }
 
-/// The name of a timer in scripts: its own name in lower case.
-pub(super) fn timer_name<T: fmt::Debug>(timer: &T) -> String {
-    let name = format!("{timer:?}");
-    let mut snake = String::with_capacity(name.len() + 4);
-    for (place, letter) in name.chars().enumerate() {
-        if letter.is_uppercase() && place > 0 {
-            snake.push('_');
-        }
-        snake.extend(letter.to_lowercase());
-    }
-    snake
-}
-
-/// Reads a protocol's operation.
-///
-/// # Errors
-/// Which part is invalid, and why.
-pub(super) fn decode<C: Core>(op: &serde_json::Value) -> Result<C::Op, ActionError> {
-    InvalidValue::read(op.clone()).map_err(|invalid| {
-        let InvalidValue { path, found, expected } = invalid.under("op");
-        ActionError::new(path, found, expected)
-    })
-}
-
-fn refuse(path: &str, node: &NodeId, found: &str, expected: &str) -> Result<(), ActionError> {
+fn refuse(path: &str, node: &NodeId, found: &str, expected: &str) -> Result<(), InvalidValue> {
     let found = format!("node {node}, which is {found}");
-    Err(ActionError::new(path, found, format!("a node that is {expected}")))
+    Err(InvalidValue::new(path, found, format!("a node that is {expected}")))
 }
 
 impl fmt::Display for Pick {

@@ -1,10 +1,11 @@
 //! A run as the page sees it, without the protocol's types: frames, details and records.
 
-use super::act::{ActionError, timer_name};
 use super::action::{Action, Entry};
+use super::error::ActionError;
 use super::flying::Flying;
 use super::forger::conducts;
 use super::network::Loss;
+use super::node::timer_name;
 use super::node::{Life, Slot};
 use super::run::{OverBudget, Run};
 use super::simulation::{
@@ -62,7 +63,7 @@ impl<C: Core> Simulation for Run<C> {
         C::model(&self.world.setup.options)
     }
     fn script(&self) -> &[Entry] {
-        &self.script
+        self.script.entries()
     }
     fn traffic(&self, from: Micros) -> Traffic {
         self.traffic_since(from)

@@ -8,6 +8,7 @@ mod agenda;
 mod client;
 mod clock;
 mod detail;
+mod error;
 mod flying;
 mod forger;
 mod keyframes;
@@ -15,10 +16,11 @@ mod network;
 mod node;
 mod reasons;
 mod run;
-mod sense;
+mod script;
 mod setup;
 mod simulation;
 mod spacetime;
+mod step;
 mod trace;
 mod traffic;
 mod uplink;
@@ -27,18 +29,21 @@ mod walk;
 mod words;
 mod world;
 
-pub use act::{ActionError, NODES_MAX};
+pub use act::NODES_MAX;
 pub use action::{Action, Entry, Pick};
 pub use client::CLIENTS_MAX;
 pub use clock::DRIFT_PPM_MAX;
+pub use error::ActionError;
 pub use network::{Conditions, Loss};
 pub use run::{OverBudget, Run};
-pub use sense::{BANDWIDTH_MAX, SEED_MAX, check_newcomer, check_order, check_sense};
+pub(crate) use script::Script;
 pub use setup::{Clients, Setup};
 pub use simulation::{
     Counts, MarkCode, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
     PeerRecord, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
+pub use step::{BANDWIDTH_MAX, SEED_MAX, check_newcomer, check_order, check_sense};
+pub(crate) use step::{Step, check_nodes};
 pub use trace::{
     Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Reply, Request, Spot, Trace,
 };

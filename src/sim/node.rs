@@ -90,3 +90,16 @@ impl<C: Core> Slot<C> {
         self.alarms.retain(|alarm| alarm.timer != timer);
     }
 }
+
+/// The name of a timer in scripts: its own name in lower case.
+pub(super) fn timer_name<T: std::fmt::Debug>(timer: &T) -> String {
+    let name = format!("{timer:?}");
+    let mut snake = String::with_capacity(name.len() + 4);
+    for (place, letter) in name.chars().enumerate() {
+        if letter.is_uppercase() && place > 0 {
+            snake.push('_');
+        }
+        snake.extend(letter.to_lowercase());
+    }
+    snake
+}

@@ -1,11 +1,13 @@
 //! A run: the world at one moment, the trace of all that was simulated, the script, and keyframes.
 //! To go back, a run replays from the nearest keyframe.
 
-use super::act::ActionError;
 use super::action::{Action, Entry};
+use super::error::ActionError;
 use super::keyframes::Keyframes;
+use super::script::Script;
 use super::setup::Setup;
 use super::spacetime::Overview;
+use super::step::Step;
 use super::trace::Trace;
 use super::world::World;
 use crate::base::{Core, Micros};
@@ -38,7 +40,7 @@ impl std::error::Error for OverBudget {}
 pub struct Run<C: Core> {
     pub(super) world: World<C>,
     pub(super) trace: Trace<C>,
-    pub(super) script: Vec<Entry>,
+    pub(super) script: Script<C>,
     keyframes: Keyframes<World<C>>,
     /// How far time has been simulated.
     end: Micros,
@@ -55,6 +57,10 @@ impl<C: Core> Run<C> {
 
     /// A run at time zero, with every node started. `script` is sorted by time.
     pub fn new(setup: Setup<C>, script: Vec<Entry>, budget: u32) -> Run<C> {
+        Run::with_script(setup, Script::parse(script), budget)
+    }
+
+    pub(crate) fn with_script(setup: Setup<C>, script: Script<C>, budget: u32) -> Run<C> {
         let mut trace = Trace::default();
         let world = World::new(Arc::new(setup), &mut trace);
         let mut keyframes = Keyframes::default();
@@ -93,19 +99,19 @@ impl<C: Core> Run<C> {
 
     /// All actions, past and future.
     pub fn script(&self) -> &[Entry] {
-        &self.script
+        self.script.entries()
     }
 
     /// The time of the next event; `NEVER` if there is none.
     pub(super) fn next_event_at(&self) -> Micros {
-        let scripted = self.script.get(self.world.script_done);
+        let scripted = self.script().get(self.world.script_done);
         let scripted = scripted.map_or(Micros::NEVER, |entry| entry.at.max(self.world.now));
         scripted.min(self.world.agenda.next_at())
     }
 
     /// Whether the script has the next event.
     fn script_is_next(&self) -> bool {
-        self.script.get(self.world.script_done).is_some_and(|entry| {
+        self.script().get(self.world.script_done).is_some_and(|entry| {
             let due = self.world.agenda.next_at();
             entry.at < due || (entry.at == due && self.world.agenda.taken() >= entry.after)
         })
@@ -115,10 +121,11 @@ impl<C: Core> Run<C> {
     fn proceed(&mut self) {
         self.world.begins_step = true;
         if self.script_is_next() {
-            let entry = &self.script[self.world.script_done];
+            let entry = &self.script.entries()[self.world.script_done];
+            let step = self.script.step(self.world.script_done);
             self.world.now = self.world.now.max(entry.at);
             self.world.script_done += 1;
-            self.world.act(&entry.action, &mut self.trace);
+            self.world.act(&entry.action, step, &mut self.trace);
         } else {
             self.world.step(&mut self.trace);
         }
@@ -242,12 +249,13 @@ impl<C: Core> Run<C> {
     /// # Errors
     /// When the action is impossible; nothing has changed then.
     pub fn apply(&mut self, action: Action) -> Result<bool, ActionError> {
-        self.world.check(&action, &self.trace)?;
+        let step = Step::parse(&action)?;
+        self.world.check(&action, &step, &self.trace)?;
         let cut = self.cut_future();
         let at = self.world.now;
         let agenda = &self.world.agenda;
         let after = if agenda.has_begun(at) { agenda.taken() } else { 0 };
-        self.script.insert(self.world.script_done, Entry { at, after, action });
+        self.script.insert(self.world.script_done, Entry { at, after, action }, step);
         self.proceed();
         self.touch();
         Ok(cut)
@@ -261,7 +269,7 @@ impl<C: Core> Run<C> {
             self.trace.cut(&self.world.mark);
             self.overview.cut(events);
             self.keyframes.cut(events);
-            self.script.truncate(self.world.script_done);
+            self.script.split_off(self.world.script_done);
             self.end = self.world.now;
         }
         cut
@@ -280,7 +288,7 @@ impl<C: Core> Run<C> {
     /// # Errors
     /// Why it is impossible.
     pub fn check(&self, action: &Action) -> Result<(), ActionError> {
-        self.world.check(action, &self.trace)
+        Ok(self.world.check(action, &Step::parse(action)?, &self.trace)?)
     }
 
     /// Roughly how many bytes the trace and the keyframes take.

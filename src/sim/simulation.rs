@@ -1,7 +1,7 @@
 //! A run without the types of its protocol, and the plain records that it returns.
 
-use super::act::ActionError;
 use super::action::{Action, Entry};
+use super::error::ActionError;
 use super::run::OverBudget;
 use super::traffic::Traffic;
 use crate::base::{Class, ClientId, Micros, NodeId};

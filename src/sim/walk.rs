@@ -1,8 +1,8 @@
 //! A run for a search: which events are possible next, and which moments are equal.
 
-use super::act::timer_name;
 use super::action::{Action, Entry, Pick};
 use super::node::Life;
+use super::node::timer_name;
 use super::run::Run;
 use super::simulation::Simulation;
 use super::trace::{Body, EventKind, Peer};

@@ -1,10 +1,9 @@
 //! Events in words: a sentence for the page, and a canonical line for comparisons.
 
-use super::act::timer_name;
+use super::node::timer_name;
 use super::run::Run;
 use super::trace::{Event, EventKind, NONE, Peer, Place};
 use crate::base::{Core, Milestone, Monitor, NodeId, plain_words};
-use serde::Deserialize;
 use serde_json::Value;
 
 impl<C: Core> Run<C> {
@@ -57,7 +56,7 @@ impl<C: Core> Run<C> {
             EventKind::Action(number, done) => {
                 let action = &trace.actions[number as usize];
                 let effect = if done { "" } else { " (no effect)" };
-                let says = action.sentence(self.world.nodes.len(), &op_words::<C>);
+                let says = action.sentence(self.world.nodes.len(), &|op| self.op_words(number, op));
                 ("action", action.name().to_owned(), format!("{says}{effect}"))
             }
             EventKind::Violation(number) => {
@@ -68,7 +67,13 @@ impl<C: Core> Run<C> {
         }
     }
 
-    /// The same for an event of a client.
+    /// The operation of an action as text. Actions have the same numbers in trace and script.
+    fn op_words(&self, action: u32, json: &Value) -> String {
+        let op = self.script.step(action as usize).and_then(|step| step.op.as_ref());
+        op.map_or_else(|| plain_words(json), ToString::to_string)
+    }
+
+    /// Like [`Run::words`], for an event of a client.
     fn client_words(&self, who: &str, kind: EventKind<C::Timer>) -> (&'static str, String, String) {
         let trace = &self.trace;
         let op = |number: u32| trace.requests[number as usize].op.to_string();
@@ -147,13 +152,5 @@ fn short_peer(peer: Peer) -> String {
     match peer {
         Peer::Node(node) => format!("n{node}"),
         Peer::Client(client) => format!("c{client}"),
-    }
-}
-
-/// An operation of the script in the form of the clients' own events.
-fn op_words<C: Core>(op: &Value) -> String {
-    match C::Op::deserialize(op) {
-        Ok(op) => op.to_string(),
-        Err(_) => plain_words(op),
     }
 }

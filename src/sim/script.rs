@@ -1,0 +1,49 @@
+//! The script of a run: its entries, each parsed once for the run's protocol.
+
+use super::action::Entry;
+use super::step::Step;
+use crate::base::{Core, InvalidValue};
+
+#[derive(Clone)]
+pub(crate) struct Script<C: Core> {
+    entries: Vec<Entry>,
+    /// One for each entry.
+    steps: Vec<Result<Step<C>, InvalidValue>>,
+}
+
+impl<C: Core> Script<C> {
+    pub fn parse(entries: Vec<Entry>) -> Script<C> {
+        let steps = entries.iter().map(|entry| Step::parse(&entry.action)).collect();
+        Script { entries, steps }
+    }
+
+    /// The error of the first invalid entry.
+    pub fn check(&self) -> Result<(), InvalidValue> {
+        for (index, step) in self.steps.iter().enumerate() {
+            if let Err(invalid) = step {
+                return Err(invalid.clone().under(&format!("script[{index}]")));
+            }
+        }
+        Ok(())
+    }
+
+    pub fn entries(&self) -> &[Entry] {
+        &self.entries
+    }
+
+    /// The step of an entry, unless the entry is invalid.
+    pub fn step(&self, index: usize) -> Option<&Step<C>> {
+        self.steps.get(index)?.as_ref().ok()
+    }
+
+    pub fn insert(&mut self, index: usize, entry: Entry, step: Step<C>) {
+        self.entries.insert(index, entry);
+        self.steps.insert(index, Ok(step));
+    }
+
+    /// Removes the entries from `index` on, and returns them.
+    pub fn split_off(&mut self, index: usize) -> Vec<Entry> {
+        self.steps.truncate(index);
+        self.entries.split_off(index)
+    }
+}
