@@ -8,6 +8,8 @@ pub mod commit;
 pub mod crdt;
 #[cfg(feature = "custom")]
 pub mod custom;
+#[cfg(any(feature = "paxos", feature = "raft", feature = "locks"))]
+mod election;
 #[cfg(feature = "kv")]
 pub mod kv;
 #[cfg(feature = "locks")]

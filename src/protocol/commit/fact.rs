@@ -1,8 +1,17 @@
 //! What nodes report.
 
-use super::Decision;
 use crate::base::{CallId, Class, DescribeFacts, Milestone, NodeId};
 use serde::Serialize;
+
+/// How a transaction ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Decision {
+    /// It takes effect on all participants.
+    Commit,
+    /// It has no effect.
+    Abort,
+}
 
 /// What a node reports of a trip.
 #[derive(Clone, Debug, Hash, Serialize, DescribeFacts)]

@@ -14,7 +14,7 @@ mod fact;
 mod options;
 mod properties;
 
-pub use fact::Fact;
+pub use fact::{Decision, Fact};
 pub use options::{Mutant, Options};
 pub use properties::Properties;
 
@@ -44,16 +44,6 @@ pub struct Disk {
     pub prepared: BTreeMap<CallId, u64>,
     /// The decisions. They are kept for good.
     pub decided: BTreeMap<CallId, Decision>,
-}
-
-/// How a transaction ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Decision {
-    /// It takes effect on all participants.
-    Commit,
-    /// It has no effect.
-    Abort,
 }
 
 /// What a client can ask for.

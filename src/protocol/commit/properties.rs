@@ -1,6 +1,6 @@
 //! What must hold in every run (7.3).
 
-use super::{Decision, Fact};
+use super::fact::{Decision, Fact};
 use crate::base::{self, CallId, Milestone, NodeId, Violation};
 use std::collections::BTreeMap;
 

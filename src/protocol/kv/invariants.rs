@@ -5,85 +5,22 @@ mod clients;
 mod copies;
 mod counts;
 mod oracle;
+mod state;
 mod watch;
 
-use super::item::{Context, Item};
+pub use state::Invariants;
+
+use super::item::Context;
 use super::message::Message;
 use super::milestone::Milestone;
 use super::op::{Basis, Op, Reply};
 use super::options::{Clocks, Resolver};
 use super::state::Kv;
 use super::value::Key;
-use crate::base::{ClientId, Monitor, NodeId, RequestId, Violation};
-use counts::Counts;
-use oracle::{Number, Oracle, Session};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::base::{Monitor, NodeId, RequestId, Violation};
+use state::Waiting;
 use std::sync::Arc;
 use watch::Watch;
-
-/// What the checker knows of a key.
-#[derive(Clone, Debug, Default)]
-struct Truth {
-    /// The versions of each node that has some, sorted by node.
-    held: Vec<(NodeId, Held)>,
-    /// The writes in each message that hands the key over and has not arrived yet.
-    under_way: Vec<Vec<Number>>,
-    /// The acknowledged writes that no other acknowledged write has replaced.
-    acknowledged: Vec<Number>,
-    /// The same for the writes whose clients have received the response.
-    confirmed: Vec<Number>,
-    /// Deletions whose tombstones were removed, newest last.
-    reaped: Vec<Number>,
-    /// Deletions whose tombstones were dropped beside a value.
-    dropped: Vec<Number>,
-    /// All deletions, newest last.
-    deletions: Vec<Number>,
-    /// The last node that deleted its copy after handing it over.
-    released_by: Option<NodeId>,
-    sessions: BTreeMap<ClientId, Session>,
-    /// A script has written with a context that covers writes that do not exist yet. The store believes
-    /// it, so from then on nothing is promised for this key.
-    forged: bool,
-}
-
-#[derive(Clone, Debug)]
-struct Held {
-    item: Arc<Item>,
-    heads: Vec<Number>,
-}
-
-/// A request whose client waits for the response.
-#[derive(Clone, Debug)]
-struct Waiting {
-    request: RequestId,
-    /// The confirmed writes to the key when the client asked.
-    confirmed: Vec<Number>,
-    /// What the client knew of the key then.
-    session: Session,
-    /// The write that was last acknowledged for this request.
-    written: Option<Number>,
-}
-
-/// The checker of a whole run.
-#[derive(Clone, Debug, Default)]
-pub struct Invariants {
-    oracle: Oracle,
-    keys: BTreeMap<Key, Arc<Truth>>,
-    /// The reads that each coordinator has started, with the writes that were acknowledged before.
-    reads: BTreeMap<(RequestId, NodeId), Vec<Number>>,
-    clients: BTreeMap<ClientId, Waiting>,
-    /// The requests whose contexts come from a script.
-    scripted: BTreeSet<RequestId>,
-    counts: Counts,
-    /// The ring has changed, or a disk was lost. So a new quorum and an old one may have no common node.
-    quorums_changed: bool,
-    /// The writes before this one may have been on a lost disk.
-    lost_until: Number,
-    /// Whether the last writer wins by its timestamp.
-    lww: bool,
-    /// The violations that were already reported.
-    reported: BTreeSet<(usize, Number)>,
-}
 
 impl Monitor<Kv> for Invariants {
     const NAMES: &'static [&'static str] = &[
@@ -212,15 +149,5 @@ impl Monitor<Kv> for Invariants {
             self.truth(&key).held.retain(|(at, _)| *at != node);
             self.remove_lost(&key);
         }
-    }
-}
-
-impl Invariants {
-    fn truth(&mut self, key: &Key) -> &mut Truth {
-        Arc::make_mut(self.keys.entry(Arc::clone(key)).or_default())
-    }
-
-    fn numbers(&self, item: &Item) -> Vec<Number> {
-        item.heads().filter_map(|id| self.oracle.number(id)).collect()
     }
 }

@@ -16,12 +16,11 @@ pub struct Memory {
     /// The time on the client's clock.
     now: Micros,
     /// When the client began its last operation.
-    asked: Micros,
+    lease_start: Micros,
     /// When the client stops trusting its lease.
     until: Micros,
     /// Whether the client checks its lease before it uses a lock.
     checks_lease: bool,
-    from_answer: bool,
     drift_ppm: u32,
     /// The session to which the locks in `holds` belong.
     session: u64,
@@ -51,11 +50,11 @@ impl Memory {
         drift_ppm: u32,
     ) {
         self.now = now;
-        if asks {
-            self.asked = now;
+        // A lease counts from the request, not from the response (Gray and Cheriton, section 2).
+        if asks || options.is(Mutant::LeaseFromAnswer) {
+            self.lease_start = now;
         }
         self.checks_lease = options.check_lease;
-        self.from_answer = options.is(Mutant::LeaseFromAnswer);
         self.drift_ppm = drift_ppm;
     }
 
@@ -66,10 +65,7 @@ impl Memory {
             self.holds.clear();
             self.session = session;
         }
-        let from = if self.from_answer { self.now } else { self.asked };
-        let ppm = u64::from(self.drift_ppm.min(999_999));
-        let span = u128::from(ttl.0) * u128::from(1_000_000 - ppm) / u128::from(1_000_000 + ppm);
-        self.until = from + Micros(span as u64);
+        self.until = self.lease_start + ttl.less_drift(self.drift_ppm);
     }
 
     /// Whether the client considers its lease valid.

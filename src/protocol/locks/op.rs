@@ -1,6 +1,5 @@
 //! The requests and responses of the lock manager.
 
-use super::options::Options;
 use crate::base::{ClientId, Micros, counted};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display};
@@ -89,7 +88,7 @@ pub enum LockOp {
 
 impl LockOp {
     /// Why the operation is invalid in every state, if it is.
-    pub(super) fn fault(&self, options: &Options) -> Option<Error> {
+    pub(super) fn fault(&self, default_ttl: Micros) -> Option<Error> {
         let name = match self {
             LockOp::Acquire(name, _)
             | LockOp::TryAcquire(name, _)
@@ -104,7 +103,7 @@ impl LockOp {
         }
         match self {
             LockOp::Acquire(_, terms) | LockOp::TryAcquire(_, terms) => {
-                let ttl = terms.ttl.unwrap_or(options.ttl);
+                let ttl = terms.ttl.unwrap_or(default_ttl);
                 let bad = ttl == Micros::ZERO || ttl > TTL_MAX;
                 bad.then_some(Error::BadTtl { ttl })
             }

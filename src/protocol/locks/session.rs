@@ -21,7 +21,8 @@ pub struct Session {
     pub holds: Vec<Arc<str>>,
     /// The client's waiting request.
     pub wait: Option<Wait>,
-    /// When the copy heard of it last, by its own clock: for the mutant that goes by that.
+    /// When it was last renewed, by the replica's own clock. Only a mutant sets it. Snapshots
+    /// contain it, so it is part of the trace hashes in released links.
     pub(super) seen: Micros,
 }
 

@@ -1,6 +1,6 @@
 //! The lock manager's test setups: those of Raft, with busy clients that pause now and then.
 
-use super::Mutant;
+use super::options::Mutant;
 use crate::base::{Draws, Micros, Pace, TestSetup, named};
 use serde_json::json;
 

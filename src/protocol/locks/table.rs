@@ -120,7 +120,7 @@ impl LockTable {
             return Answer::Now(LockOutput::Noted);
         }
         self.cancel_older_wait(step, id);
-        if let Some(error) = op.fault(step.options) {
+        if let Some(error) = op.fault(step.options.ttl) {
             return Answer::Now(LockOutput::Refused(error));
         }
         let done = match op {
@@ -313,7 +313,7 @@ impl LockTable {
     }
 }
 
-/// The copy's own clock, which nothing may depend on, for the mutant that goes by it.
+/// The replica's own clock for the mutant that uses it. Otherwise zero, so that replicas agree.
 pub(super) fn own_clock(step: &Step<'_>) -> Micros {
     if step.options.is(Mutant::ExpiresByOwnClock) { step.now } else { Micros::ZERO }
 }

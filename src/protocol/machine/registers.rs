@@ -1,6 +1,6 @@
 //! The default state machine: named registers, each of which holds a whole number or nothing.
 
-use super::{Answer, NoFact, StateMachine, Step};
+use super::traits::{Answer, NoFact, StateMachine, Step};
 use crate::base::{ClientId, Draws, Micros, RequestId};
 use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;

@@ -497,7 +497,7 @@ impl Handler<'_, '_> {
         let Some(attempt) = &mut node.proposer.attempt else { return };
         let (ballot, promised) = (attempt.ballot, attempt.promised);
         let first = node.learner.next();
-        let last = reported.bound.last_key_value().map_or(0, |(slot, _)| *slot);
+        let last = reported.votes.last_key_value().map_or(0, |(slot, _)| *slot);
         let last = last.max(node.learner.ledger.end() - 1).max(first - 1);
         attempt.phase = Phase::Leading(Leading {
             next: last + 1,
@@ -527,7 +527,7 @@ impl Handler<'_, '_> {
         let bound = if ignores_reports {
             node.accepted(slot).map(|proposal| &proposal.value)
         } else {
-            reported.bound.get(&slot).map(|bound| &bound.value)
+            reported.binding(slot, &node.options).map(|bound| &bound.value)
         };
         node.chosen(slot).or(bound).cloned().unwrap_or_else(|| {
             self.out.milestone(Milestone::GapFilled { slot });

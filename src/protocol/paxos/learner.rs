@@ -22,8 +22,8 @@ pub(super) struct Tally {
     pub ballot: Ballot,
     pub value: Option<Value>,
     pub voters: Voters,
-    /// Votes that arrived twice. Only a mutant counts them.
-    repeated: usize,
+    /// How many votes count towards the quorum.
+    votes: usize,
 }
 
 /// What a learner knows: its ledger, which survives a crash, and what follows from it.
@@ -136,11 +136,11 @@ impl Learner {
             }
             *tally = Tally { ballot, value: Some(value.clone()), ..Tally::default() };
         }
-        let is_new = tally.voters.insert(acceptor);
-        if !is_new && options.is(Mutant::VotesNotVoters) {
-            tally.repeated += 1;
+        // A quorum consists of acceptors, so a duplicated vote counts once.
+        if tally.voters.insert(acceptor) || options.is(Mutant::VotesNotVoters) {
+            tally.votes += 1;
         }
-        (tally.voters.len() + tally.repeated >= quorum).then_some(tally.voters)
+        (tally.votes >= quorum).then_some(tally.voters)
     }
 
     /// Writes into the ledger that a value is chosen; returns whether that is news.

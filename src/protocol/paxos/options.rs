@@ -3,6 +3,7 @@
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits, quorum::majority,
 };
+use crate::protocol::election::invalid_timeout;
 use serde::{Deserialize, Serialize};
 
 /// The options of Paxos, with the defaults of a small cluster on a local network.
@@ -142,9 +143,7 @@ impl Options {
     /// How long a lease lasts after the leader has requested it: the shortest election timeout, less
     /// the greatest difference that the assumed drift can make (Live, 5.2).
     pub(super) fn lease(&self) -> Micros {
-        let ppm = u64::from(self.lease_drift_ppm.min(999_999));
-        let span = u128::from(self.election_timeout[0].0);
-        Micros((span * u128::from(1_000_000 - ppm) / u128::from(1_000_000 + ppm)) as u64)
+        self.election_timeout[0].less_drift(self.lease_drift_ppm)
     }
 
     /// The first option that is invalid for a cluster of `nodes`.
@@ -162,25 +161,9 @@ impl Options {
                 let mut counts = counts.into_iter();
                 counts.find_map(|(path, value, ends)| InvalidValue::of_number(path, value, ends))
             })
-            .or_else(|| self.invalid_times())
+            .or_else(|| InvalidValue::of_range("back_off_ms", self.back_off_span))
+            .or_else(|| invalid_timeout(self.election_timeout, self.heartbeat))
             .or_else(|| self.invalid_quorums(u32::from(n)))
-    }
-
-    fn invalid_times(&self) -> Option<InvalidValue> {
-        for (option, [low, high]) in
-            [("back_off_ms", self.back_off_span), ("election_timeout_ms", self.election_timeout)]
-        {
-            if low > high {
-                let found = format!("[{}, {}]", low.as_ms(), high.as_ms());
-                return Some(InvalidValue::new(option, found, "the smaller number first"));
-            }
-        }
-        let (least, heartbeat) = (self.election_timeout[0], self.heartbeat.as_ms());
-        (least <= self.heartbeat).then(|| {
-            let found = format!("a shortest time of {}", least.as_ms());
-            let expected = format!("more than the heartbeat interval of {heartbeat}");
-            InvalidValue::new("election_timeout_ms", found, expected)
-        })
     }
 
     /// Flexible, section 3: each quorum of phase 1 must share an acceptor with each quorum of phase 2.

@@ -53,9 +53,9 @@ pub(super) enum Phase {
     Leading(Leading),
 }
 
-/// A reported vote that decides what a proposer must propose.
+/// A vote that an acceptor has reported in its promise.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Bound {
+pub(super) struct ReportedVote {
     pub ballot: Ballot,
     pub value: Value,
     pub acceptor: NodeId,
@@ -64,10 +64,8 @@ pub(super) struct Bound {
 /// What the promises of a ballot have reported.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Reported {
-    /// For each slot, the vote that binds the proposer.
-    pub bound: BTreeMap<u64, Bound>,
-    /// How often each value was reported, by slot and digest. Only a mutant counts that.
-    counts: BTreeMap<(u64, u64), usize>,
+    /// For each slot, the reported votes in order of arrival.
+    pub votes: BTreeMap<u64, Vec<ReportedVote>>,
 }
 
 /// A proposed value, with the ballot and the acceptor of the vote that made it necessary; without
@@ -90,22 +88,25 @@ pub(super) struct Leading {
 impl Reported {
     /// P2c (Simple, 2.2): the proposer must propose "the value of the highest-numbered proposal
     /// among all proposals numbered less than n accepted by the acceptors in S", its quorum.
-    fn add(&mut self, acceptor: NodeId, report: &Report, options: &Options) {
-        let Report { slot, ballot, ref value, .. } = *report;
-        if options.is(Mutant::MostFrequent) {
-            *self.counts.entry((slot, value.digest())).or_default() += 1;
-        }
-        let count = |value: &Value| self.counts.get(&(slot, value.digest()));
-        let binds = self.bound.get(&slot).is_none_or(|bound| match options.mutant {
-            Some(Mutant::LowestAccepted) => ballot < bound.ballot,
-            Some(Mutant::MostFrequent) => {
-                (count(value), ballot) > (count(&bound.value), bound.ballot)
+    pub(super) fn binding(&self, slot: u64, options: &Options) -> Option<&ReportedVote> {
+        let votes = self.votes.get(&slot)?;
+        let mut best = votes.first()?;
+        for (index, vote) in votes.iter().enumerate() {
+            let is_better = match options.mutant {
+                Some(Mutant::LowestAccepted) => vote.ballot < best.ballot,
+                Some(Mutant::MostFrequent) => {
+                    let count = |value: &Value| {
+                        votes[..=index].iter().filter(|it| it.value == *value).count()
+                    };
+                    (count(&vote.value), vote.ballot) > (count(&best.value), best.ballot)
+                }
+                _ => vote.ballot > best.ballot,
+            };
+            if is_better {
+                best = vote;
             }
-            _ => ballot > bound.ballot,
-        });
-        if binds {
-            self.bound.insert(slot, Bound { ballot, value: value.clone(), acceptor });
         }
+        Some(best)
     }
 }
 
@@ -205,7 +206,10 @@ impl Proposer {
             return Err("a promise that is already counted");
         }
         let accepted = promise.reports.as_slice().iter().filter(|report| !report.ballot.is_none());
-        accepted.for_each(|report| reported.add(acceptor, report, options));
+        for Report { slot, ballot, value, .. } in accepted {
+            let vote = ReportedVote { ballot: *ballot, value: value.clone(), acceptor };
+            reported.votes.entry(*slot).or_default().push(vote);
+        }
         Ok(())
     }
 
@@ -224,13 +228,15 @@ impl Proposer {
     /// Phase 2 (a) of single-decree Paxos (Simple, 2.2): it proposes "a value v, where v is the
     /// value of the highest-numbered proposal among the responses, or is any value if the responses
     /// reported no proposals".
-    pub(super) fn choose(&self, mut reported: Reported, options: &Options) -> Option<Choice> {
+    pub(super) fn choose(&self, reported: Reported, options: &Options) -> Option<Choice> {
         let own = self.wish.clone().map(|value| (value, None));
         if options.is(Mutant::KeepsOwnValue) && own.is_some() {
             return own;
         }
-        match reported.bound.remove(&1) {
-            Some(Bound { ballot, value, acceptor }) => Some((value, Some((ballot, acceptor)))),
+        match reported.binding(1, options).cloned() {
+            Some(ReportedVote { ballot, value, acceptor }) => {
+                Some((value, Some((ballot, acceptor))))
+            }
             None => own,
         }
     }

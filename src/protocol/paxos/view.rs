@@ -3,7 +3,7 @@
 use super::ballot::{Ballot, Voters};
 use super::message::Report;
 use super::options::{Mode, Reads};
-use super::proposer::{Attempt, Bound, Phase};
+use super::proposer::{Attempt, Phase, ReportedVote};
 use super::record::Notes;
 use super::state::{Paxos, RoleName};
 use super::value::Value;
@@ -217,8 +217,8 @@ fn proposer_view(paxos: &Paxos) -> Option<ProposerView> {
     };
     Some(match &attempt.phase {
         Phase::Preparing(reported) => {
-            let bound = reported.bound.get(&1).filter(|_| paxos.is_single());
-            let must = bound.map(|Bound { ballot, value, acceptor }| MustView {
+            let bound = reported.binding(1, &paxos.options).filter(|_| paxos.is_single());
+            let must = bound.map(|ReportedVote { ballot, value, acceptor }| MustView {
                 value: value.clone(),
                 ballot: *ballot,
                 acceptor: *acceptor,
@@ -322,7 +322,7 @@ pub(super) fn glance(paxos: &Paxos, out: &mut Vec<f64>) {
 pub(super) fn weight(paxos: &Paxos) -> usize {
     let slots = paxos.acceptor.accepted.len() + paxos.learner.ledger.len();
     let attempt = paxos.proposer.attempt.as_ref().map_or(0, |attempt| match &attempt.phase {
-        Phase::Preparing(reported) => 256 + reported.bound.len() * 64,
+        Phase::Preparing(reported) => 256 + reported.votes.len() * 64,
         _ => 256,
     });
     let tallies = paxos.learner.tallies.len() * 64;

@@ -29,7 +29,7 @@ pub(super) struct Faulty<'a> {
     out: &'a mut Effects<Pbft>,
 }
 
-/// Where other files call this one.
+/// Only `handle.rs` (inputs) and `outbox.rs` (outputs) call these.
 impl Outbox<'_> {
     /// `None` for a correct replica.
     pub fn faulty<'a>(&'a mut self, replica: &'a Pbft) -> Option<Faulty<'a>> {

@@ -1,7 +1,7 @@
 //! How a view begins (section 4.4). The new primary derives its first pre-prepares from the view
 //! changes, and every backup checks them.
 
-use super::message::{Checkpoint, Message, NewView, Note, Phase, PrePrepare, ViewChange};
+use super::message::{Checkpoint, Message, NewView, Note, Phase, ViewChange};
 use super::milestone::Milestone;
 use super::options::Mutant;
 use super::outbox::Outbox;
@@ -50,17 +50,12 @@ impl Pbft {
         if changes.len() < self.quorum() {
             return;
         }
-        let Some(mut plan) = self.plan(&changes) else {
+        let Some(plan) = self.plan(&changes) else {
             return;
         };
-        out.falsify_plan(&mut plan);
-        let numbered = (plan.start.seq + 1..).zip(plan.chosen);
-        let pre_prepares = numbered.map(|(seq, (digest, request))| {
-            Arc::new(self.seal(PrePrepare { view, seq, digest, request }))
-        });
-        let new_view = NewView { view, pre_prepares: pre_prepares.collect(), changes };
-        let sealed = self.announce(Message::NewView, new_view, out);
-        self.enter_view(sealed, plan.start, out);
+        let start = plan.start;
+        let sealed = self.announce_new_view(changes, plan, out);
+        self.enter_view(sealed, start, out);
     }
 
     /// NEW-VIEW, at a backup: "a backup accepts a new-view message for view v + 1 if it is signed

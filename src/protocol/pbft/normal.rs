@@ -29,12 +29,8 @@ impl Pbft {
             let Some(request) = self.waiting.get(place).map(Arc::clone) else {
                 return;
             };
-            let id = request.id();
-            if !self.has_number(id) {
-                self.order(request, out);
-                if let Some(old) = out.faulty_repetition(self, id) {
-                    self.order(old, out);
-                }
+            if !self.has_number(request.id()) {
+                self.propose(request, out);
             }
         }
     }
@@ -48,7 +44,7 @@ impl Pbft {
     }
 
     /// Assigns the next number to a request (section 4.2).
-    fn order(&mut self, request: Arc<Request>, out: &mut Outbox) {
+    pub(super) fn order(&mut self, request: Arc<Request>, out: &mut Outbox) {
         self.disk.last_assigned = self.disk.last_assigned.max(self.low()) + 1;
         let (view, seq) = (self.disk.view, self.disk.last_assigned);
         out.milestone(Milestone::Ordered { view, seq, request: request.id() });

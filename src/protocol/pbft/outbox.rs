@@ -2,10 +2,11 @@
 //! (byzantine.rs). The rest of the protocol runs the same code on all replicas.
 
 use super::conduct::Liar;
-use super::message::{Message, Note};
+use super::message::{Message, NewView, Note, PrePrepare, ViewChange};
 use super::milestone::Milestone;
+use super::plan::Plan;
 use super::proof::Party;
-use super::request::{Answer, Reply};
+use super::request::{Answer, Reply, Request};
 use super::seal::{Body, Sealed};
 use super::state::{Pbft, Timer};
 use crate::base::{Effects, Micros, NodeId};
@@ -77,6 +78,42 @@ impl Pbft {
         let sealed = Arc::new(self.seal(body));
         self.broadcast(kind(Arc::clone(&sealed)), out);
         sealed
+    }
+
+    /// Sends PRE-PREPARE for a request, with the next sequence number.
+    pub(super) fn propose(&mut self, request: Arc<Request>, out: &mut Outbox) {
+        let id = request.id();
+        self.order(request, out);
+        if let Some(old) = out.faulty_repetition(self, id) {
+            self.order(old, out);
+        }
+    }
+
+    /// Sends VIEW-CHANGE. Returns what was sent.
+    pub(super) fn announce_view_change(
+        &self,
+        mut change: ViewChange,
+        out: &mut Outbox,
+    ) -> Arc<Sealed<ViewChange>> {
+        out.falsify_view_change(self, &mut change);
+        self.announce(Message::ViewChange, change, out)
+    }
+
+    /// Sends NEW-VIEW, with a pre-prepare for each number of the plan. Returns what was sent.
+    pub(super) fn announce_new_view(
+        &self,
+        changes: Vec<Arc<Sealed<ViewChange>>>,
+        mut plan: Plan,
+        out: &mut Outbox,
+    ) -> Arc<Sealed<NewView>> {
+        out.falsify_plan(&mut plan);
+        let view = self.disk.view;
+        let numbered = (plan.start.seq + 1..).zip(plan.chosen);
+        let pre_prepares = numbered.map(|(seq, (digest, request))| {
+            Arc::new(self.seal(PrePrepare { view, seq, digest, request }))
+        });
+        let new_view = NewView { view, pre_prepares: pre_prepares.collect(), changes };
+        self.announce(Message::NewView, new_view, out)
     }
 
     /// Sends a short message to one replica.

@@ -1,7 +1,7 @@
 //! View changes (sections 4.4 and 4.5.2): a replica leaves its view and reports what it has
 //! prepared.
 
-use super::message::{Certificate, Checkpoint, Claim, Message, NewView, Phase, ViewChange};
+use super::message::{Certificate, Checkpoint, Claim, NewView, Phase, ViewChange};
 use super::milestone::Milestone;
 use super::options::Mutant;
 use super::outbox::Outbox;
@@ -25,12 +25,11 @@ impl Pbft {
     /// Section 4.4: "the backup starts a view change to move the system to view v + 1. It stops
     /// accepting messages (other than checkpoint, view-change, and new-view messages)".
     fn start_view_change(&mut self, view: u64, out: &mut Outbox) {
-        let mut change = self.view_change_to(view);
-        out.falsify_view_change(self, &mut change);
+        let change = self.view_change_to(view);
         self.set_view(view, None, out);
         self.view_changes_in_a_row += 1;
         out.milestone(Milestone::ViewChangeStarted { view });
-        let sealed = self.announce(Message::ViewChange, change, out);
+        let sealed = self.announce_view_change(change, out);
         self.changes[self.me.index()] = Some(Arc::clone(&sealed));
         self.disk.view_change = Some(sealed);
         self.start_status_timer(out);

@@ -166,9 +166,7 @@ impl<M: StateMachine> Monitor<Raft<M>> for Invariants<M::Watch> {
 
     fn crashed(&mut self, node: NodeId, _disk_lost: bool) {
         // After a restart it applies its log again from its snapshot. That is no step back.
-        if let Some(applied) = self.log.applied.get_mut(node.index()) {
-            *applied = 0;
-        }
+        *self.log.applied_mut(node) = 0;
         self.machine.crashed(node);
     }
 }
@@ -197,7 +195,8 @@ impl LogWatch {
                 self.matches(node, *index, *term, *chain, found);
             }
             Milestone::Applied { index, term, chain } => {
-                self.applies(node, *index, *term, *chain, found);
+                *self.applied_mut(node) = *index;
+                self.agrees(node, *index, *term, *chain, found);
             }
             Milestone::Acknowledged { request, index, chain } => {
                 let (index, term, chain) = (*index, core.term(), *chain);
@@ -291,28 +290,14 @@ impl LogWatch {
         }
     }
 
-    /// State machine safety: no two nodes apply different entries at one index.
-    fn applies(
-        &mut self,
-        node: NodeId,
-        index: u64,
-        term: u64,
-        chain: u64,
-        found: &mut Vec<Violation>,
-    ) {
-        if let Some(applied) = self.applied_mut(node) {
-            *applied = index;
-        }
-        self.agrees(node, index, term, chain, found);
-    }
-
-    fn applied_mut(&mut self, node: NodeId) -> Option<&mut u64> {
+    fn applied_mut(&mut self, node: NodeId) -> &mut u64 {
         if self.applied.len() <= node.index() {
             self.applied.resize(node.index() + 1, 0);
         }
-        self.applied.get_mut(node.index())
+        &mut self.applied[node.index()]
     }
 
+    /// State machine safety: no two nodes apply different entries at one index.
     fn agrees(
         &mut self,
         node: NodeId,
@@ -355,15 +340,13 @@ impl LogWatch {
         chain: u64,
         found: &mut Vec<Violation>,
     ) {
-        if let Some(applied) = self.applied_mut(node) {
-            let before = std::mem::replace(applied, index);
-            if index < before {
-                let text = format!(
-                    "Node {node} has applied entry {before}, and goes back to a snapshot that ends \
+        let before = std::mem::replace(self.applied_mut(node), index);
+        if index < before {
+            let text = format!(
+                "Node {node} has applied entry {before}, and goes back to a snapshot that ends \
                      with entry {index}"
-                );
-                report(found, STATE_MACHINE_SAFETY, &[node], text);
-            }
+            );
+            report(found, STATE_MACHINE_SAFETY, &[node], text);
         }
         self.agrees(node, index, term, chain, found);
     }

@@ -1,12 +1,13 @@
 //! What a node does as the leader: it writes entries, sends them, and handles responses (sections 5.2 and 5.3).
 //! `peer.rs` has its record of each follower, `replicate.rs` the sending, `commit.rs` the commit rule.
 
+use super::leader_state::Leader;
 use super::log::{Entry, Payload};
 use super::message::{AppendReply, AppendResult};
 use super::milestone::{Milestone, StepDown};
 use super::options::{Mutant, Reads};
 use super::peer::Peer;
-use super::replicate::{Leader, NodeParts};
+use super::replicate::NodeParts;
 use super::state::{Raft, Role, Timer};
 use crate::base::{Context, Effects, NodeId};
 use crate::protocol::machine::{INTERNAL, StateMachine};
@@ -139,7 +140,7 @@ impl<M: StateMachine> Raft<M> {
         }
         peer.heard = Some(self.now);
         peer.active = true;
-        let newly = !peer.confirmed && reply.round == leader.rounds.token();
+        let newly = !peer.confirmed && reply.round == leader.rounds.token;
         peer.confirmed |= newly;
         match reply.result {
             AppendResult::Accepted { matched } => {

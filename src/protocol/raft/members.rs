@@ -5,6 +5,7 @@
 //! committed, the change is done, and a leader that is not in C_new steps down.
 
 use super::config::Config;
+use super::leader_state::MemberChange;
 use super::log::Payload;
 use super::milestone::{Milestone, StepDown};
 use super::options::Mutant;
@@ -13,27 +14,6 @@ use super::state::{Raft, Role};
 use crate::base::{Context, Effects, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
-
-/// A membership change that a client waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct MemberChange {
-    pub request: RequestId,
-    node: NodeId,
-    /// Whether the node is to become a voter. Otherwise it is to leave.
-    votes: bool,
-}
-
-impl MemberChange {
-    fn is_done(&self, config: &Config) -> bool {
-        if self.votes { config.voters.contains(&self.node) } else { !config.knows(self.node) }
-    }
-
-    /// Whether this change is done once the change in progress, of which `config` is a step, is done.
-    fn will_be_done(&self, config: &Config) -> bool {
-        let stays = config.voters.contains(&self.node) || config.learners.contains(&self.node);
-        stays == self.votes
-    }
-}
 
 impl<M: StateMachine> Raft<M> {
     /// A client asks for a change of the cluster.

@@ -152,6 +152,7 @@ pub enum AppendResult {
 }
 
 /// Entries that several messages share.
+#[derive(PartialEq, Eq)]
 pub struct Batch<O>(Option<Arc<[Arc<Entry<O>>]>>);
 
 impl<O> Batch<O> {
@@ -186,14 +187,6 @@ impl<O> Clone for Batch<O> {
         Batch(self.0.clone())
     }
 }
-
-impl<O: PartialEq> PartialEq for Batch<O> {
-    fn eq(&self, other: &Batch<O>) -> bool {
-        self.as_slice() == other.as_slice()
-    }
-}
-
-impl<O: Eq> Eq for Batch<O> {}
 
 impl<O: Hash> Hash for Batch<O> {
     fn hash<H: Hasher>(&self, state: &mut H) {

@@ -3,6 +3,7 @@
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, beyond_limits,
 };
+use crate::protocol::election::invalid_timeout;
 use crate::protocol::machine::Switches;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -174,9 +175,7 @@ impl<O: Switches> Options<O> {
     /// How long a lease lasts from the moment its round was sent: the least election timeout,
     /// shortened so that it has ended by any clock within the assumed drift (thesis 6.4.1).
     pub(super) fn lease(&self) -> Micros {
-        let ppm = u64::from(self.lease_drift_ppm.min(999_999));
-        let span = u128::from(self.election_timeout[0].0);
-        Micros((span * u128::from(1_000_000 - ppm) / u128::from(1_000_000 + ppm)) as u64)
+        self.election_timeout[0].less_drift(self.lease_drift_ppm)
     }
 
     /// The descriptions of all options, the machine's first. If both have an option of the same
@@ -196,24 +195,10 @@ impl<O: Switches> Options<O> {
     /// The first option that is invalid for a cluster of `nodes`.
     pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
         let described = Self::DESCRIBED.iter().chain(O::DESCRIBED);
-        let invalid = beyond_limits(self, described);
-        if let Some(invalid) = invalid.or_else(|| InvalidValue::of_number("nodes", nodes, [1, 101]))
-        {
-            return Some(invalid);
-        }
-        let [low, high] = self.election_timeout.map(Micros::as_ms);
-        if low > high {
-            let found = format!("[{low}, {high}]");
-            let expected = "the smaller number first";
-            return Some(InvalidValue::new("election_timeout_ms", found, expected));
-        }
-        let heartbeat = self.heartbeat.as_ms();
-        if low <= heartbeat {
-            let found = format!("a shortest time of {low}");
-            let expected = format!("more than the heartbeat interval of {heartbeat}");
-            return Some(InvalidValue::new("election_timeout_ms", found, expected));
-        }
-        self.machine.fault().map(|invalid| invalid.under("machine"))
+        beyond_limits(self, described)
+            .or_else(|| InvalidValue::of_number("nodes", nodes, [1, 101]))
+            .or_else(|| invalid_timeout(self.election_timeout, self.heartbeat))
+            .or_else(|| self.machine.fault().map(|invalid| invalid.under("machine")))
     }
 }
 

@@ -8,82 +8,10 @@
 use super::milestone::{Milestone, ReadRight};
 use super::options::Mutant;
 use super::reply::Reply;
+use super::rounds::Read;
 use super::state::{Raft, Role};
 use crate::base::{Effects, Micros, RequestId};
 use crate::protocol::machine::StateMachine;
-use std::collections::VecDeque;
-
-/// A read that waits.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Read<O> {
-    pub id: RequestId,
-    op: O,
-    /// The round that has to be confirmed; none yet while the leader does not know how far the
-    /// log is committed.
-    round: Option<u64>,
-}
-
-/// A leader's rounds, and what waits for them.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Rounds<M: StateMachine> {
-    /// How many rounds were begun.
-    begun: u64,
-    /// What messages of the present round carry. With the term it is unique: answers to older
-    /// rounds confirm nothing.
-    token: u64,
-    /// The present round is not confirmed yet.
-    open: bool,
-    /// When the present round began.
-    started: Micros,
-    /// Up to where the log was committed when the present round began.
-    commit: u64,
-    pub reads: VecDeque<Read<M::Op>>,
-    /// Until when nobody else can have been elected, by the leader's clock (thesis, 6.4.1).
-    lease_until: Option<Micros>,
-    /// No lease is granted in this term any more.
-    lease_disabled: bool,
-}
-
-impl<M: StateMachine> Default for Rounds<M> {
-    fn default() -> Rounds<M> {
-        Rounds {
-            begun: 0,
-            token: 0,
-            open: false,
-            started: Micros::ZERO,
-            commit: 0,
-            reads: VecDeque::new(),
-            lease_until: None,
-            lease_disabled: false,
-        }
-    }
-}
-
-impl<M: StateMachine> Rounds<M> {
-    pub(super) fn token(&self) -> u64 {
-        self.token
-    }
-
-    /// The commit index that a follower must have, if it responds to `round` and matches up to
-    /// `matched`.
-    pub(super) fn commit_known(&self, round: u64, matched: u64) -> u64 {
-        if round == self.token { self.commit.min(matched) } else { 0 }
-    }
-
-    pub(super) fn lease_until(&self) -> Option<Micros> {
-        self.lease_until
-    }
-
-    pub(super) fn end_lease(&mut self) {
-        self.lease_until = None;
-    }
-
-    /// Ends the lease for the rest of the term.
-    pub(super) fn disable_lease(&mut self) {
-        self.lease_until = None;
-        self.lease_disabled = true;
-    }
-}
 
 impl<M: StateMachine> Raft<M> {
     /// A leader's read: answered under its lease, or after the next round.

@@ -1,36 +1,15 @@
-//! The state that only a leader has, and how it sends its log to the others (section 5.3).
+//! How a leader sends its log to the other nodes (section 5.3).
 
-use super::config::{Config, reached_by_quorum};
+use super::leader_state::Leader;
 use super::log::{Log, Position};
-use super::members::MemberChange;
 use super::message::{Append, Batch, Message};
 use super::options::Options;
-use super::peer::{Mode, Peer};
-use super::reads::Rounds;
+use super::peer::Mode;
 use super::reply::Reply;
 use super::state::{Disk, Raft};
-use super::transfer::Transfer;
 use crate::base::{Effects, Micros, NodeId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
-
-/// The state that only a leader has (figure 2, "volatile state on leaders"). Each election creates it again.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Leader<M: StateMachine> {
-    /// All other nodes by number. A removed node stays until it knows that it has been removed.
-    pub peers: Vec<Peer>,
-    /// Whether the leader itself votes in the configuration, and in the old one while the configuration is joint.
-    pub own_votes: [bool; 2],
-    /// The entries of the last append, because most followers get the same ones.
-    cache: (u64, u64, Batch<M::Op>),
-    pub rounds: Rounds<M>,
-    pub transfer: Option<Transfer>,
-    /// The membership changes that clients wait for.
-    pub changes: Vec<MemberChange>,
-    pub clocks: M::Clocks,
-    /// Reused for each count; empty between inputs.
-    values: Vec<u64>,
-}
 
 /// The parts of a node that its leader role reads when it sends messages.
 pub(super) struct NodeParts<'a, M: StateMachine> {
@@ -41,71 +20,6 @@ pub(super) struct NodeParts<'a, M: StateMachine> {
 }
 
 impl<M: StateMachine> Leader<M> {
-    pub(super) fn new(id: NodeId, config: &Config, last: u64) -> Leader<M> {
-        let mut leader = Leader {
-            peers: Vec::new(),
-            own_votes: [false; 2],
-            cache: (0, 0, Batch::EMPTY),
-            rounds: Rounds::default(),
-            transfer: None,
-            changes: Vec::new(),
-            clocks: M::take_office(last),
-            values: Vec::new(),
-        };
-        leader.apply_config(id, config, last);
-        leader
-    }
-
-    /// Applies a new configuration: adds new nodes and updates who votes. A removed node stays until it
-    /// has the entry that removes it.
-    pub(super) fn apply_config(&mut self, id: NodeId, config: &Config, last: u64) {
-        for node in config.everybody() {
-            if let Err(place) = self.place(node)
-                && node != id
-            {
-                self.peers.insert(place, Peer::new(node, last.saturating_add(1)));
-            }
-        }
-        for peer in &mut self.peers {
-            peer.voter = config.voters.binary_search(&peer.node).is_ok();
-            peer.outgoing = config.outgoing.binary_search(&peer.node).is_ok();
-        }
-        self.own_votes = [config.voters.contains(&id), config.outgoing.contains(&id)];
-    }
-
-    /// The index of `node` among the peers, or the index at which it would be inserted.
-    pub(super) fn place(&self, node: NodeId) -> Result<usize, usize> {
-        self.peers.binary_search_by_key(&node, |peer| peer.node)
-    }
-
-    /// The peer `node`.
-    pub(super) fn peer(&self, node: NodeId) -> Option<&Peer> {
-        self.place(node).ok().map(|place| &self.peers[place])
-    }
-
-    /// Whether the leader and the peers for which `yes` holds are a majority. While the configuration is
-    /// joint, they need a majority of both sets of voters (section 6).
-    pub(super) fn majority(&mut self, half: bool, yes: impl Fn(&Peer) -> bool) -> bool {
-        self.reached(1, half, |peer| u64::from(yes(peer))) == 1
-    }
-
-    /// The greatest value that a majority has reached, where the leader's own value is `own`. While the
-    /// configuration is joint, a majority of both sets of voters counts (section 6).
-    pub(super) fn reached(&mut self, own: u64, half: bool, value: impl Fn(&Peer) -> u64) -> u64 {
-        let Leader { peers, own_votes, values, .. } = self;
-        values.extend(own_votes[0].then_some(own));
-        values.extend(peers.iter().filter(|peer| peer.voter).map(&value));
-        let mut reached = reached_by_quorum(values, half);
-        values.clear();
-        values.extend(own_votes[1].then_some(own));
-        values.extend(peers.iter().filter(|peer| peer.outgoing).map(&value));
-        if !values.is_empty() {
-            reached = reached.min(reached_by_quorum(values, half));
-            values.clear();
-        }
-        reached
-    }
-
     /// Sends a peer all entries that the window allows. With `force` it sends at least a heartbeat.
     pub(super) fn send_entries(
         &mut self,
@@ -182,7 +96,7 @@ impl<M: StateMachine> Leader<M> {
     ) {
         let append = Append {
             term: parts.disk.term,
-            round: self.rounds.token(),
+            round: self.rounds.token,
             prev,
             commit: parts.commit,
             entries,

@@ -1,6 +1,6 @@
 //! Raft's test setups: clusters of three to five nodes with all combinations of options.
 
-use super::Mutant;
+use super::options::Mutant;
 use crate::base::{Draws, Hardships, Micros, Pace, TestSetup, named};
 use crate::protocol::machine::{StateMachine, Switches};
 use serde_json::Value;

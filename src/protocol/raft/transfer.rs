@@ -1,20 +1,12 @@
 //! Leadership transfer (thesis, section 3.10).
 
+use super::leader_state::Transfer;
 use super::message::Message;
 use super::milestone::Milestone;
 use super::reply::Reply;
 use super::state::{Raft, Role, Timer};
 use crate::base::{Effects, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
-
-/// A transfer in progress. The leader accepts no requests until the successor has its whole log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Transfer {
-    pub to: NodeId,
-    pub request: RequestId,
-    /// Whether the successor has been asked to start an election.
-    pub sent: bool,
-}
 
 impl<M: StateMachine> Raft<M> {
     /// Thesis, 3.10, step 1: "the prior leader stops accepting new client requests".

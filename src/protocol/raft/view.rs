@@ -168,7 +168,7 @@ impl<M: StateMachine> View<M> {
             reads_waiting: leader.map_or(0, |leader| leader.rounds.reads.len()),
             lease_until: leader
                 .filter(|_| raft.options.reads == super::options::Reads::Lease)
-                .and_then(|leader| leader.rounds.lease_until()),
+                .and_then(|leader| leader.rounds.lease_until),
             transfer_to: leader.and_then(|leader| leader.transfer.map(|transfer| transfer.to)),
             dials: leader.filter(|_| size_of::<M::Dials>() > 0).map(|leader| {
                 let machine = &raft.state.machine;

@@ -1,7 +1,7 @@
 //! What nodes send each other.
 
-use super::edits::{Line, Vector, node_of, shown, shown_version};
-use crate::base::{DescribeMessages, Draws, Wire};
+use super::edits::{Line, Vector, shown, shown_version};
+use crate::base::{DescribeMessages, Wire};
 use crate::text::{Edit, Version};
 use serde::Serialize;
 use std::fmt;
@@ -64,28 +64,6 @@ impl Message {
             Message::Summary(_) => &[],
             Message::SummaryReply(summary) => &summary.edits,
         }
-    }
-}
-
-impl Wire for Message {
-    const KINDS: &'static [&'static str] = Self::NAMES;
-
-    fn kind(&self) -> usize {
-        self.place()
-    }
-
-    fn is_reply(&self) -> bool {
-        Self::DESCRIBED[self.place()].reply
-    }
-
-    /// One more than the node that made the first of the edits carried; 0 where there are none.
-    fn epoch(&self) -> u64 {
-        let first = self.edits().first();
-        first.map_or(0, |edit| u64::from(node_of(edit.id.replica).0) + 1)
-    }
-
-    fn garbage(rng: &mut Draws) -> Message {
-        super::garbage::garbage(rng)
     }
 }
 

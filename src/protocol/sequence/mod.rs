@@ -27,7 +27,6 @@
 mod client;
 mod edit;
 mod edits;
-mod garbage;
 mod handle;
 mod invariants;
 mod message;
@@ -39,6 +38,7 @@ mod setup;
 mod state;
 mod sync;
 mod view;
+mod wire;
 
 pub use client::Memory;
 pub use edits::{EditView, Entry, name_of, node_of, shown_name};

@@ -5,7 +5,7 @@ use super::super::item::Context;
 use super::super::value::Key;
 use super::counts::Count;
 use super::oracle::Number;
-use super::{Invariants, Waiting};
+use super::state::{Invariants, Waiting};
 use crate::base::ClientId;
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! Which writes still have a copy, or were replaced by one that has.
 
 use super::super::value::Key;
-use super::Invariants;
 use super::counts::Count;
 use super::oracle::Number;
+use super::state::Invariants;
 use crate::base::NodeId;
 use std::sync::Arc;
 

@@ -6,7 +6,7 @@ use super::super::vector::Dot;
 use super::super::version::{Version, WriteId};
 use super::counts::Count;
 use super::oracle::Number;
-use super::{Held, Invariants};
+use super::state::{Held, Invariants};
 use crate::base::{NodeId, RequestId, Violation};
 use std::sync::Arc;
 

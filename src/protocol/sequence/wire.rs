@@ -1,13 +1,35 @@
-//! Messages that no correct node sends, for tests of what a node refuses.
+//! What the simulator needs to know about messages, and invalid ones that a node must refuse.
 
-use super::edits::name_of;
+use super::edits::{name_of, node_of};
 use super::message::{Message, Summary};
-use crate::base::{Draws, Micros, NodeId};
+use crate::base::{Draws, Micros, NodeId, Wire};
 use crate::text::{Edit, ElementId, Version, What};
 use std::sync::Arc;
 
+impl Wire for Message {
+    const KINDS: &'static [&'static str] = Self::NAMES;
+
+    fn kind(&self) -> usize {
+        self.place()
+    }
+
+    fn is_reply(&self) -> bool {
+        Self::DESCRIBED[self.place()].reply
+    }
+
+    /// One more than the node that made the first of the edits carried; 0 where there are none.
+    fn epoch(&self) -> u64 {
+        let first = self.edits().first();
+        first.map_or(0, |edit| u64::from(node_of(edit.id.replica).0) + 1)
+    }
+
+    fn garbage(rng: &mut Draws) -> Message {
+        garbage(rng)
+    }
+}
+
 /// A message with a valid edit and one that breaks a rule of [`Edit::is_sound`].
-pub(super) fn garbage(rng: &mut Draws) -> Message {
+fn garbage(rng: &mut Draws) -> Message {
     let edits = vec![sound(), unsound(rng)];
     match rng.between(0, 2) {
         0 => Message::Edits(edits.into()),
