@@ -35,7 +35,7 @@ struct Draft {
     reads: &'static str,
     /// How many nodes there are, those that joined included.
     nodes: u64,
-    /// Nodes that lost their disks: Raft does not let them return.
+    /// Nodes that lost their disks: Raft is not safe if they return as voters.
     lost: BTreeSet<u64>,
 }
 
@@ -46,7 +46,7 @@ impl Draft {
         let node = random.between(0, self.nodes - 1);
         let other = (node + random.between(1, self.nodes.max(2) - 1)) % self.nodes;
         let kind = match random.between(0, 22) {
-            // Whoever is alone has no links.
+            // A single node has no links.
             5 | 6 | 15 if self.nodes == 1 => 17,
             kind => kind,
         };
@@ -198,7 +198,7 @@ fn has_majority(run: &dyn Simulation) -> bool {
 }
 
 /// The most messages that are usual in a second with so many requests: heartbeats, rounds and appends
-/// with their answers, and the vote requests of nodes that nobody told of their removal.
+/// with their answers, and the vote requests of nodes that do not know of their removal.
 fn usual(nodes: u64, requests: u64) -> u64 {
     nodes * (100 + 12 * requests)
 }
@@ -279,4 +279,32 @@ fn raft_answers_after_changes_of_its_members() {
 #[test]
 fn locks_are_granted_after_changes_of_the_members() {
     every_cluster_answers("locks", &json!({ "acquire": ["last"] }));
+}
+
+/// The same leader stays, and still remembers how long the follower's log was. In the end it needs
+/// that follower for a majority.
+#[test]
+fn a_follower_that_lost_its_disk_catches_up() {
+    for (is_replaced, snapshot_every) in [(false, 0), (false, 2), (true, 0), (true, 2)] {
+        let mut script = vec![
+            json!({ "at_ms": 10, "do": "timeout", "node": 0, "timer": "election" }),
+            json!({ "at_ms": 200, "do": "request", "op": { "put": ["x", 1] } }),
+            json!({ "at_ms": 500, "do": "disk_loss", "node": 1 }),
+            json!({ "at_ms": 650, "do": "restart", "node": 1 }),
+            json!({ "at_ms": 2000, "do": "crash", "node": 2 }),
+            json!({ "at_ms": 2100, "do": "request", "op": { "put": ["x", 2] } }),
+        ];
+        if is_replaced {
+            script.push(json!({ "at_ms": 510, "do": "request", "node": 0, "op": { "remove": 1 } }));
+            script.push(json!({ "at_ms": 700, "do": "request", "node": 0, "op": { "add": 1 } }));
+        }
+        let options = json!({ "snapshot_every": snapshot_every });
+        let document =
+            json!({ "protocol": "raft", "nodes": 3, "options": options, "script": script });
+        let scenario = Scenario::read(document.clone()).expect("a valid scenario");
+        let mut run = build(&scenario, BUDGET).expect("valid options");
+        advance(run.as_mut(), 5_000).expect("within budget");
+        assert!(run.history().iter().all(answered), "{document}");
+        assert!(run.violations().is_empty(), "{document}");
+    }
 }

@@ -136,6 +136,10 @@ impl<M: StateMachine> Raft<M> {
             AppendResult::Refused { prev: 0, .. } => {
                 return out.ignore("a refusal of entries that fit every log");
             }
+            // Some mutants lose acknowledged entries on purpose. A repair would hide their effect.
+            AppendResult::Refused { last, .. } if last == 0 || self.options.mutant.is_none() => {
+                peer.check_for_lost_log(last, self.options.election_timeout[1]);
+            }
             _ => {}
         }
         peer.heard = Some(self.now);
@@ -146,7 +150,7 @@ impl<M: StateMachine> Raft<M> {
             AppendResult::Accepted { matched } => {
                 let commit = leader.rounds.commit_known(reply.round, matched);
                 peer.commit = peer.commit.max(commit);
-                leader.peers[place].on_accepted(matched);
+                leader.peers[place].on_accepted(matched, self.now);
                 self.after_match(place, ctx, out);
             }
             AppendResult::Refused { prev, last, conflict } => {
@@ -180,7 +184,7 @@ impl<M: StateMachine> Raft<M> {
         }
         leader.peers[place].heard = Some(self.now);
         leader.peers[place].active = true;
-        leader.peers[place].on_accepted(matched);
+        leader.peers[place].on_accepted(matched, self.now);
         self.after_match(place, ctx, out);
     }
 

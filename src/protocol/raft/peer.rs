@@ -39,6 +39,8 @@ pub(super) struct Peer {
     pub in_flight: VecDeque<u64>,
     /// When the leader received its last response.
     pub heard: Option<Micros>,
+    /// When it last accepted an append or a snapshot.
+    accepted: Micros,
     /// It has responded since the last quorum check.
     pub active: bool,
     /// It has confirmed the current round (thesis, 6.4).
@@ -59,6 +61,7 @@ impl Peer {
             mode: Mode::Probe { waiting: false },
             in_flight: VecDeque::new(),
             heard: None,
+            accepted: Micros::ZERO,
             active: true,
             confirmed: false,
             voter: false,
@@ -73,7 +76,8 @@ impl Peer {
     }
 
     /// The follower has accepted an append, so its log matches up to `matched`.
-    pub(super) fn on_accepted(&mut self, matched: u64) {
+    pub(super) fn on_accepted(&mut self, matched: u64, now: Micros) {
+        self.accepted = now;
         self.matched = self.matched.max(matched);
         match self.mode {
             Mode::Snapshot { index, .. } if self.matched < index => return,
@@ -92,6 +96,20 @@ impl Peer {
         self.next = self.next.max(self.matched.saturating_add(1));
         while self.in_flight.front().is_some_and(|to| *to <= matched) {
             self.in_flight.pop_front();
+        }
+    }
+
+    /// The follower says that its log ends at `last`. If that is before `matched`, the response is
+    /// usually just late. But if the follower has sent only refusals for `timeout`, it has lost its
+    /// disk, and the leader starts again from the end of its log.
+    ///
+    /// The paper assumes that disks survive, so its matchIndex never decreases. Such a follower would
+    /// then never catch up under this leader, even if an operator removed it and added it again.
+    pub(super) fn check_for_lost_log(&mut self, last: u64, timeout: Micros) {
+        let only_refuses = self.heard.is_some_and(|heard| heard.since(self.accepted) >= timeout);
+        if last < self.matched && only_refuses {
+            (self.matched, self.commit) = (0, 0);
+            self.probe_from(last + 1);
         }
     }
 
