@@ -58,7 +58,7 @@ fn a_participant_sets_aside_what_it_promises() {
     }
 }
 
-/// 7.4, recovery: a Yes binds a participant through a crash. It asks until it is told.
+/// 7.4, recovery: a Yes binds a participant through a crash. It asks until it learns the decision.
 #[test]
 fn a_participant_in_doubt_asks() {
     let mut cluster = cluster();
@@ -112,7 +112,7 @@ fn the_coordinator_aborts_if_a_vote_is_missing() {
     assert_eq!(late, ["ignored: the vote is over"]);
 }
 
-/// 7.4, recovery: a decision on disk holds; if there is none, nobody has been told to commit.
+/// 7.4, recovery: a decision on disk holds; if there is none, no node has received a commit.
 #[test]
 fn a_coordinator_that_returns_goes_by_its_disk() {
     let asks = || Message::DecisionRequest(trip(1));
@@ -209,7 +209,7 @@ fn all_decide_the_same_whatever_happens() {
             let of = report.history.iter().filter(|asked| u64::from(asked.client) == client);
             of.map(|asked| asked.id).max()
         };
-        // Whoever has been answered a moment ago may ask again before all participants know the decision.
+        // A client that was answered a moment ago may ask again before all participants know the decision.
         let decided_just_now = |trip: &str| {
             let history = &mut report.history.iter();
             let asked = history.find(|asked| format!("c{}#{}", asked.client, asked.id) == trip);

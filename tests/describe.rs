@@ -1,4 +1,4 @@
-//! What protocols tell of themselves: everything has its words, and the limits that are told are those that hold.
+//! The descriptions of protocols: everything has a label, and the described limits are enforced.
 #![cfg(not(target_arch = "wasm32"))]
 
 use serde_json::{Map, Value, json};
@@ -14,12 +14,12 @@ fn everybody() -> impl Iterator<Item = ProtocolInfo> {
 fn every_part_of_a_protocol_has_its_words() {
     for info in everybody() {
         let ProtocolInfo { name, details, .. } = &info;
-        let mut told: Vec<_> = details.options.iter().map(|it| it.name.to_owned()).collect();
+        let mut described: Vec<_> = details.options.iter().map(|it| it.name.to_owned()).collect();
         let mut known = Vec::new();
         names_within("", &info.options, &mut known);
-        told.sort();
+        described.sort();
         known.sort();
-        assert_eq!(told, known, "the options of {name}");
+        assert_eq!(described, known, "the options of {name}");
         let names = |list: &[Named]| list.iter().map(|it| it.name.to_owned()).collect::<Vec<_>>();
         assert_eq!(names(&details.messages), info.kinds);
         assert_eq!(names(&details.roles), info.roles);
@@ -49,7 +49,7 @@ fn speaks_plainly(protocol: &str, label: &str, help: &str) {
     assert!(!label.is_empty(), "{protocol}: nothing is called “{help}”");
     assert!(
         help.ends_with(['.', '?', '!']) && !help.contains(['`', '[', '*']),
-        "{protocol}: {label} is told as “{help}”"
+        "{protocol}: {label} has the help text “{help}”"
     );
 }
 
@@ -64,7 +64,7 @@ fn names_within(before: &str, options: &Value, names: &mut Vec<String>) {
 }
 
 #[test]
-fn what_is_told_of_a_fact_is_what_its_events_say() {
+fn the_description_of_a_fact_matches_its_events() {
     for info in everybody() {
         let folder = format!("www/lessons/{}", info.name);
         let index = fs::read_to_string(format!("{folder}/index.json")).expect("there are lessons");
@@ -82,13 +82,14 @@ fn what_is_told_of_a_fact_is_what_its_events_say() {
                     Value::String(key) => (key.as_str(), &Value::Null),
                     fact => fact.as_object().and_then(one).expect("one key"),
                 };
-                let told = info.details.facts.iter().find(|told| told.key == key);
-                let told = told.unwrap_or_else(|| panic!("nothing is told of {fact}"));
-                assert_eq!(told.name, event.name);
-                let mut told: Vec<_> = told.fields.iter().map(|field| field.name).collect();
-                told.sort_unstable();
+                let described = info.details.facts.iter().find(|described| described.key == key);
+                let described = described.unwrap_or_else(|| panic!("no description of {fact}"));
+                assert_eq!(described.name, event.name);
+                let mut described: Vec<_> =
+                    described.fields.iter().map(|field| field.name).collect();
+                described.sort_unstable();
                 let says = says.as_object().into_iter().flat_map(Map::keys);
-                assert_eq!(told, says.collect::<Vec<_>>(), "{fact}");
+                assert_eq!(described, says.collect::<Vec<_>>(), "{fact}");
                 seen += 1;
             }
         }
@@ -103,7 +104,7 @@ fn one(object: &Map<String, Value>) -> Option<(&str, &Value)> {
 }
 
 #[test]
-fn the_limits_that_are_told_are_those_that_hold() {
+fn the_described_limits_are_enforced() {
     for info in everybody() {
         for option in &info.details.options {
             let place = format!("options.{}", option.name);
@@ -188,7 +189,7 @@ fn beside(protocol: &str, option: &str) -> Value {
 }
 
 #[test]
-fn every_choice_that_is_told_is_accepted() {
+fn every_described_choice_is_accepted() {
     for info in everybody() {
         for option in &info.details.options {
             for choice in option.choices {

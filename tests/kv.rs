@@ -55,7 +55,7 @@ fn a_doubled_answer_counts_once() {
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
 }
 
-/// A read brings together what R replicas have, and whoever has less gets it (section 5).
+/// A read brings together what R replicas have, and repairs those that have less (section 5).
 #[test]
 fn a_read_merges_and_repairs() {
     for read_repair in [true, false] {
@@ -68,8 +68,9 @@ fn a_read_merges_and_repairs() {
         assert!(found.conflict && found.values.len() == 2, "{found}");
         let repaired = if read_repair { 2 } else { 0 };
         assert_eq!(desk.values(2, "theme").len(), repaired);
-        let told = desk.facts.iter().filter(|(_, fact)| matches!(fact, Milestone::Repaired { .. }));
-        assert_eq!(told.count(), if read_repair { 2 } else { 0 }, "nodes 0 and 1");
+        let repairs =
+            desk.facts.iter().filter(|(_, fact)| matches!(fact, Milestone::Repaired { .. }));
+        assert_eq!(repairs.count(), if read_repair { 2 } else { 0 }, "nodes 0 and 1");
     }
 }
 
@@ -87,7 +88,7 @@ fn a_read_is_answered_by_r_replicas() {
 
 /// Too few answers: no answer to the client, and a fact that says so.
 #[test]
-fn a_missed_quorum_is_told() {
+fn a_missed_quorum_is_reported() {
     let mut desk = Desk::new(3, strict(3, 2, 2));
     let request = desk.request(0, 1, put("theme", text("dark")));
     desk.letters.clear();

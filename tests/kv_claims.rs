@@ -48,7 +48,7 @@ fn a_claim_does_not_swallow_honest_writes() {
     }
 }
 
-/// A client's own counter has an end; whoever claims to have reached it is refused, and the key is as
+/// A client's own counter has an end; a write that claims to have reached it is refused, and the key is as
 /// good as before.
 #[test]
 fn nobody_counts_beyond_the_end() {
@@ -77,7 +77,7 @@ fn comparing_takes_its_time() {
     assert!(with("0").is_ok() && with("1").is_ok());
 }
 
-/// Where a resolver answers, the fact says what the client was told, beside what stands.
+/// Where a resolver answers, the fact says what the client received, and the stored versions.
 #[test]
 fn a_fact_says_what_a_resolver_has_made() {
     for (resolver, made, words) in [
@@ -94,11 +94,11 @@ fn a_fact_says_what_a_resolver_has_made() {
         desk.request(1, 2, blind("x", Value::Number(9)));
         desk.deliver_all();
         assert_eq!(desk.read(0, 3, "x").values[..], made[..]);
-        let told = desk.facts.iter().find_map(|(id, fact)| match fact {
+        let reported = desk.facts.iter().find_map(|(id, fact)| match fact {
             Milestone::Answered { values, .. } => Some((*id, fact, values)),
             _ => None,
         });
-        let (id, fact, values) = told.expect("it was answered");
+        let (id, fact, values) = reported.expect("it was answered");
         assert_eq!(values[..], made[..]);
         let sentence = synod::base::Milestone::sentence(fact, id);
         assert!(sentence.ends_with(words), "{sentence}");

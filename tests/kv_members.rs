@@ -57,7 +57,7 @@ fn enough_stay_when_several_leave_at_once() {
     goes_on(&played(3, &options, &[leave(3, 1, 0), leave(4, 2, 1)]));
 }
 
-/// Each half is told that the other will not return.
+/// In each half, an operator removes the other half.
 #[test]
 fn halves_that_take_each_other_for_gone_keep_their_data() {
     let options = json!({ "n": 2, "r": 1, "w": 1 });

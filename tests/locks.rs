@@ -36,13 +36,13 @@ fn one_holds_it_alone_or_many_share_it() {
     let mut desk = desk();
     desk.granted(0, SHARE);
     desk.granted(1, SHARE);
-    assert_eq!(desk.told(2, ALONE), "waits");
+    assert_eq!(desk.response(2, ALONE), "waits");
     assert_eq!(holders(&desk, "a"), [0, 1]);
     desk.ask(0, RELEASE);
     assert_eq!(desk.served(), []);
     desk.ask(1, RELEASE);
     assert_eq!(desk.served(), [(2, 3)]);
-    assert_eq!(desk.told(0, SHARE), "waits");
+    assert_eq!(desk.response(0, SHARE), "waits");
     desk.ask(2, RELEASE);
     assert_eq!(holders(&desk, "a"), [0]);
     desk.ask(0, RELEASE);
@@ -54,7 +54,7 @@ fn who_comes_first_is_served_first_and_nobody_overtakes() {
     let mut desk = desk();
     desk.granted(0, SHARE);
     for (client, how) in [(1, ALONE), (2, SHARE), (3, SHARE), (4, ALONE), (5, SHARE)] {
-        assert_eq!(desk.told(client, how), "waits", "client {client}");
+        assert_eq!(desk.response(client, how), "waits", "client {client}");
     }
     assert_eq!(queue(&desk, "a"), [1, 2, 3, 4, 5]);
     desk.ask(0, RELEASE);
@@ -73,16 +73,16 @@ fn who_comes_first_is_served_first_and_nobody_overtakes() {
 fn what_is_acquired_twice_is_released_twice() {
     let mut desk = desk();
     let token = desk.granted(0, ALONE);
-    assert_eq!(desk.told(1, ALONE), "waits");
+    assert_eq!(desk.response(1, ALONE), "waits");
     for count in 2..=3 {
         let expected = format!(
             r#"{{"granted":{{"lock":"a","mode":"exclusive","token":{token},"count":{count},"ttl_ms":1000.0,"session":1}}}}"#
         );
-        assert_eq!(desk.told(0, ALONE), expected, "the same grant, past the queue");
+        assert_eq!(desk.response(0, ALONE), expected, "the same grant, past the queue");
     }
     for left in [2, 1] {
         let expected = format!(r#"{{"released":{{"lock":"a","left":{left}}}}}"#);
-        assert_eq!(desk.told(0, RELEASE), expected);
+        assert_eq!(desk.response(0, RELEASE), expected);
         assert_eq!(desk.served(), []);
     }
     desk.ask(0, RELEASE);
@@ -90,7 +90,7 @@ fn what_is_acquired_twice_is_released_twice() {
     for _ in 1..COUNT_MAX {
         desk.granted(1, ALONE);
     }
-    assert_eq!(desk.told(1, ALONE), r#"{"refused":"too_deep"}"#);
+    assert_eq!(desk.response(1, ALONE), r#"{"refused":"too_deep"}"#);
 }
 
 #[test]
@@ -102,8 +102,8 @@ fn one_that_shares_it_may_want_it_alone() {
     desk.ask(0, RELEASE);
     desk.granted(0, SHARE);
     desk.granted(1, SHARE);
-    assert_eq!(desk.told(2, SHARE.replace("shared", "exclusive").as_str()), "waits");
-    assert_eq!(desk.told(0, ALONE), "waits");
+    assert_eq!(desk.response(2, SHARE.replace("shared", "exclusive").as_str()), "waits");
+    assert_eq!(desk.response(0, ALONE), "waits");
     assert_eq!(queue(&desk, "a"), [0, 2], "before those that do not hold it");
     assert_eq!(desk.granted(1, SHARE), 4, "one that shares it already does not wait to share it");
     desk.ask(1, RELEASE);
@@ -131,8 +131,8 @@ fn tokens_grow_over_all_locks() {
 fn a_wait_ends_when_its_time_is_up_and_only_that_one() {
     let mut desk = desk();
     desk.granted(0, ALONE);
-    assert_eq!(desk.told(1, r#"{"acquire": ["a", {"timeout_ms": 100}]}"#), "waits");
-    assert_eq!(desk.told(2, ALONE), "waits");
+    assert_eq!(desk.response(1, r#"{"acquire": ["a", {"timeout_ms": 100}]}"#), "waits");
+    assert_eq!(desk.response(2, ALONE), "waits");
     desk.propose(&LockOp::EndWait { client: 1, serial: 7 });
     assert_eq!(queue(&desk, "a"), [1, 2], "of another request");
     desk.propose(&LockOp::EndWait { client: 1, serial: 1 });
@@ -141,12 +141,12 @@ fn a_wait_ends_when_its_time_is_up_and_only_that_one() {
     desk.propose(&LockOp::EndWait { client: 1, serial: 1 });
     assert_eq!(desk.answers.len(), 1, "it is over already");
     // One that waits behind somebody whose wait ends may be next.
-    assert_eq!(desk.told(0, RELEASE), r#"{"released":{"lock":"a","left":0}}"#);
+    assert_eq!(desk.response(0, RELEASE), r#"{"released":{"lock":"a","left":0}}"#);
     desk.answers.clear();
     desk.ask(2, RELEASE);
     desk.granted(0, SHARE);
-    assert_eq!(desk.told(1, ALONE), "waits");
-    assert_eq!(desk.told(2, SHARE), "waits");
+    assert_eq!(desk.response(1, ALONE), "waits");
+    assert_eq!(desk.response(2, SHARE), "waits");
     desk.propose(&LockOp::EndWait { client: 1, serial: 2 });
     assert_eq!(holders(&desk, "a"), [0, 2]);
 }
@@ -156,8 +156,8 @@ fn a_session_ends_with_all_that_it_held() {
     let mut desk = desk();
     desk.granted(0, ALONE);
     desk.granted(0, r#"{"acquire": ["b"]}"#);
-    assert_eq!(desk.told(1, ALONE), "waits");
-    assert_eq!(desk.told(2, r#"{"acquire": ["b"]}"#), "waits");
+    assert_eq!(desk.response(1, ALONE), "waits");
+    assert_eq!(desk.response(2, r#"{"acquire": ["b"]}"#), "waits");
     let old = desk.table().session(0).map_or(0, |session| session.renewed);
     desk.ask(0, r#""renew""#);
     desk.propose(&LockOp::Expire { client: 0, renewed: old });
@@ -165,9 +165,9 @@ fn a_session_ends_with_all_that_it_held() {
     desk.expire(0);
     assert_eq!(desk.served(), [(1, 3), (2, 4)], "in the order in which they were granted");
     for text in [RELEASE, r#""renew""#, r#"{"release": ["b", 2]}"#] {
-        assert_eq!(desk.told(0, text), r#"{"refused":"expired"}"#, "{text}");
+        assert_eq!(desk.response(0, text), r#"{"refused":"expired"}"#, "{text}");
     }
-    assert_eq!(desk.told(0, ALONE), "waits");
+    assert_eq!(desk.response(0, ALONE), "waits");
     let session = desk.table().session(0).expect("a new one");
     assert!(!session.expired && session.holds.is_empty());
     // What waits goes with the session, too.
@@ -186,7 +186,7 @@ fn a_request_is_done_once_however_often_it_is_asked() {
         other => panic!("{other:?}"),
     };
     assert_eq!(token(desk.apply(id(0, 1), &op(ALONE))), (1, 1));
-    assert_eq!(desk.told(1, ALONE), "waits");
+    assert_eq!(desk.response(1, ALONE), "waits");
     let again = desk.apply(id(1, 1), &op(ALONE));
     assert_eq!(again, Outcome::Later { again: true });
     assert_eq!(queue(&desk, "a"), [1], "one place in the queue");
@@ -205,8 +205,8 @@ fn a_request_is_done_once_however_often_it_is_asked() {
 fn one_that_asks_for_something_else_waits_no_more() {
     let mut desk = desk();
     desk.granted(0, ALONE);
-    assert_eq!(desk.told(1, ALONE), "waits");
-    assert_eq!(desk.told(1, r#"{"read": "x"}"#), r#"{"value":{"value":null,"token":0}}"#);
+    assert_eq!(desk.response(1, ALONE), "waits");
+    assert_eq!(desk.response(1, r#"{"read": "x"}"#), r#"{"value":{"value":null,"token":0}}"#);
     assert!(queue(&desk, "a").is_empty());
     desk.ask(0, RELEASE);
     assert!(desk.answers.is_empty() && desk.table().lock("a").is_none());
@@ -248,8 +248,8 @@ fn what_cannot_be_done_is_refused_in_words_and_changes_nothing() {
     desk.expire(2);
     for (client, text, expected) in refusals() {
         let before = desk.table().clone();
-        let told = desk.told(client, &text);
-        assert_eq!(told, format!(r#"{{"refused":{expected}}}"#), "client {client}: {text}");
+        let response = desk.response(client, &text);
+        assert_eq!(response, format!(r#"{{"refused":{expected}}}"#), "client {client}: {text}");
         assert_eq!(*desk.table(), before, "client {client}: {text}");
     }
 }
@@ -258,7 +258,7 @@ fn what_cannot_be_done_is_refused_in_words_and_changes_nothing() {
 fn what_nobody_may_ask_is_refused() {
     let mut desk = desk();
     desk.granted(0, ALONE);
-    assert_eq!(desk.told(3, r#"{"try_acquire": ["a"]}"#), r#"{"refused":"busy"}"#);
+    assert_eq!(desk.response(3, r#"{"try_acquire": ["a"]}"#), r#"{"refused":"busy"}"#);
     assert!(queue(&desk, "a").is_empty());
     for operation in
         [LockOp::Expire { client: 0, renewed: 1 }, LockOp::EndWait { client: 0, serial: 1 }]
@@ -291,9 +291,9 @@ fn the_fence_looks_at_the_token_alone() {
         desk.expire(0);
         desk.granted(1, ALONE);
         // Nobody has written under the newer token yet: the resource cannot know of it.
-        assert_eq!(desk.told(0, r#"{"write": ["r", 1, 10]}"#), r#"{"written":{"token":1}}"#);
-        assert_eq!(desk.told(1, r#"{"write": ["r", 2, 20]}"#), r#"{"written":{"token":2}}"#);
-        let late = desk.told(0, r#"{"write": ["r", 1, 11]}"#);
+        assert_eq!(desk.response(0, r#"{"write": ["r", 1, 10]}"#), r#"{"written":{"token":1}}"#);
+        assert_eq!(desk.response(1, r#"{"write": ["r", 2, 20]}"#), r#"{"written":{"token":2}}"#);
+        let late = desk.response(0, r#"{"write": ["r", 1, 11]}"#);
         let (expected, value) = if fencing {
             (r#"{"refused":{"old_token":{"newest":2}}}"#, 20)
         } else {
@@ -301,7 +301,7 @@ fn the_fence_looks_at_the_token_alone() {
         };
         assert_eq!(late, expected);
         let read = format!(r#"{{"value":{{"value":{value},"token":2}}}}"#);
-        assert_eq!(desk.told(1, r#"{"read": "r"}"#), read);
+        assert_eq!(desk.response(1, r#"{"read": "r"}"#), read);
     }
 }
 
@@ -309,7 +309,7 @@ fn the_fence_looks_at_the_token_alone() {
 fn a_leader_counts_from_when_it_sees_and_says_so_once() {
     let mut desk = desk();
     desk.granted(0, ALONE);
-    assert_eq!(desk.told(1, r#"{"acquire": ["a", {"timeout_ms": 300}]}"#), "waits");
+    assert_eq!(desk.response(1, r#"{"acquire": ["a", {"timeout_ms": 300}]}"#), "waits");
     let mut clocks = Default::default();
     assert_eq!(desk.due(&mut clocks, 5_000), [""; 0], "a new leader has seen nothing yet");
     assert_eq!(desk.due(&mut clocks, 5_299), [""; 0]);

@@ -20,7 +20,7 @@ fn a_leader_crash_is_survived() {
 }
 
 #[test]
-fn more_nodes_than_a_protocol_takes_are_told_at_their_place() {
+fn more_nodes_than_a_protocol_takes_are_refused_with_their_path() {
     let scenario = Scenario::parse(r#"{ "protocol": "pbft", "nodes": 32 }"#).expect("well formed");
     let error = run(&scenario, BUDGET).expect_err("too many replicas");
     assert_eq!(error.path, "nodes");
@@ -50,23 +50,23 @@ fn what_is_wrong_is_said_with_its_place() {
     }
 }
 
-/// What the script asks for is told as it is where clients ask by themselves.
+/// Requests of the script read like those of built-in clients.
 #[test]
-fn what_is_asked_by_hand_is_told_in_words() {
+fn a_scripted_request_is_shown_in_words() {
     let text = r#"{ "protocol": "locks", "nodes": 3, "script": [
         { "at_ms": 5, "do": "request", "client": 1, "node": 0, "op": { "write": ["a", 2, 3000] } },
         { "at_ms": 6, "do": "partition", "groups": [[1]] }], "until_ms": 10 }"#;
     let scenario = Scenario::parse(text).expect("it is sound");
     let mut run = build(&scenario, BUDGET).expect("it is sound");
     run.advance(scenario.until).expect("it fits its budget");
-    let told: Vec<String> = run
+    let shown: Vec<String> = run
         .events(0, run.length())
         .into_iter()
         .filter(|event| event.kind == "action")
         .map(|event| event.text)
         .collect();
     assert_eq!(
-        told,
+        shown,
         ["Client 1 asks node 0: write a 3000 token 2", "The network is split into {1} and {0, 2}"]
     );
 }
@@ -170,11 +170,11 @@ fn a_run_tells_the_options_that_it_was_given() {
             let text =
                 format!(r#"{{ "protocol": "{protocol}", "options": {{ "mutant": "{mutant}" }} }}"#);
             let scenario = Scenario::parse(&text).expect("it is sound");
-            let told = build(&scenario, 10).expect("it is sound").options();
-            assert_eq!(told["mutant"], mutant.as_str(), "{protocol}");
-            let again = Scenario { options: told.clone(), ..scenario };
-            let again = build(&again, 10).expect("what is told is read").options();
-            assert_eq!(again, told, "{protocol} {mutant}");
+            let shown = build(&scenario, 10).expect("it is sound").options();
+            assert_eq!(shown["mutant"], mutant.as_str(), "{protocol}");
+            let again = Scenario { options: shown.clone(), ..scenario };
+            let again = build(&again, 10).expect("written options can be read").options();
+            assert_eq!(again, shown, "{protocol} {mutant}");
         }
     }
 }

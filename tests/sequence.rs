@@ -28,7 +28,7 @@ fn without(mutant: Mutant) -> Options {
 }
 
 #[test]
-fn an_edit_is_made_at_once_and_told_to_all() {
+fn an_edit_is_made_at_once_and_sent_to_all() {
     let mut desk = Desk::new(3, Options::default());
     desk.insert(0, 0, "Hi");
     assert_eq!(desk.text(0), "Hi");
@@ -37,7 +37,7 @@ fn an_edit_is_made_at_once_and_told_to_all() {
     assert_eq!(desk.letters[0].2.epoch(), 1, "the author's colour");
     desk.deliver_all();
     assert_eq!([desk.text(1), desk.text(2)], ["Hi", "Hi"]);
-    assert!(desk.letters.is_empty(), "what was told is not passed on");
+    assert!(desk.letters.is_empty(), "received edits are not passed on");
     assert_eq!(desk.found, []);
 }
 
@@ -82,7 +82,7 @@ fn comparing_sends_exactly_what_is_lacking() {
     desk.give(0, 1, rest);
     assert!(desk.letters.is_empty());
     assert_eq!([desk.text(0), desk.text(1)], ["xabcdef", "xabcdef"]);
-    // Who knows the same is told so, once.
+    // Equal versions are reported once.
     desk.compare(0);
     desk.deliver_all();
     desk.compare(0);

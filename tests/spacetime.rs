@@ -1,4 +1,4 @@
-//! What a space-time diagram is drawn from, held against the trace as it is told in words.
+//! What a space-time diagram is drawn from, compared with the list of events.
 #![cfg(not(target_arch = "wasm32"))]
 
 use serde_json::{Value, json};
@@ -158,7 +158,7 @@ fn a_window_holds_each_message_under_way_in_it() {
 }
 
 #[test]
-fn too_many_events_are_counted_and_not_told() {
+fn too_many_events_are_counted_and_not_listed() {
     let run = troubled("raft");
     let total = window(run.as_ref(), 0, 1_500, u32::MAX).head[0];
     let found = window(run.as_ref(), 0, 1_500, total as u32 - 1);
@@ -354,7 +354,7 @@ fn a_loss_names_the_deed_that_it_is_for() {
 }
 
 #[test]
-fn a_loss_by_chance_from_the_start_and_one_by_hand_are_told_apart() {
+fn a_loss_by_chance_from_the_start_and_one_by_hand_are_distinguished() {
     let mut run = run_of(json!({
         "protocol": "raft",
         "nodes": 3,
@@ -380,7 +380,7 @@ fn a_loss_by_chance_from_the_start_and_one_by_hand_are_told_apart() {
 #[test]
 fn after_a_cut_the_overview_is_that_of_the_new_run() {
     let mut run = troubled("raft");
-    // In one part, so that it is told by whole blocks.
+    // In one part, so that it is counted by whole blocks.
     sums(run.as_mut(), 0, 1_600_000, 1, false);
     run.seek(Micros::from_ms(450)).expect("within budget");
     run.apply(Action::Crash { node: NodeId(0) }).expect("it is up");
@@ -399,11 +399,11 @@ fn lives_begin_end_and_stand_still() {
     let run = troubled("raft");
     let mut out = Vec::new();
     run.lives(0, &mut out);
-    let told: Vec<_> = out.chunks(4).map(|row| (row[1], row[2], row[3])).collect();
+    let reported: Vec<_> = out.chunks(4).map(|row| (row[1], row[2], row[3])).collect();
     let first: Vec<_> = (0..5).map(|node| (0.0, f64::from(node), 1.0)).collect();
-    assert_eq!(told[..5], first);
+    assert_eq!(reported[..5], first);
     let rest = [(300.0, 1.0, 2.0), (420.0, 2.0, 3.0), (600.0, 2.0, 4.0), (800.0, 1.0, 1.0)];
-    assert_eq!(told[5..], rest);
+    assert_eq!(reported[5..], rest);
     run.lives(out[out.len() - 4] as u32, &mut out);
     assert_eq!(out.len(), 4, "only from the event that is asked for");
 }

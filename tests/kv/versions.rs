@@ -5,7 +5,7 @@ use synod::base::Micros;
 use synod::protocol::kv::{Clocks, Milestone, Options, Reply, Resolver, Value};
 
 /// The exercise's own example: two stores that have not talked take two themes for one key; once
-/// they have synchronised, both show the conflict. Whoever resolves it replaces both.
+/// they have synchronised, both show the conflict. The write that resolves it replaces both.
 #[test]
 fn two_themes_are_a_conflict_until_somebody_resolves_it() {
     let mut desk = Desk::new(2, strict(2, 1, 1));
@@ -157,13 +157,13 @@ fn truncated_vectors_make_false_siblings() {
     assert!(versions(4) > 1);
 }
 
-fn told(desk: &Desk) -> Vec<&Milestone> {
+fn losses(desk: &Desk) -> Vec<&Milestone> {
     let overtaken = |fact: &&Milestone| matches!(fact, Milestone::Overtaken { .. });
     desk.facts.iter().map(|(_, fact)| fact).filter(overtaken).collect()
 }
 
 /// The last writer wins by timestamp: by the clock of the node that took the write, whatever that
-/// clock is worth. What is lost is told.
+/// clock is worth. What is lost is reported.
 #[test]
 fn the_last_writer_wins_by_its_nodes_clock() {
     let mut desk = Desk::new(2, Options { resolver: Resolver::Lww, ..strict(2, 1, 1) });
@@ -178,7 +178,7 @@ fn the_last_writer_wins_by_its_nodes_clock() {
     for id in [0, 1] {
         assert_eq!(desk.values(id, "x"), ["early, by a fast clock"]);
     }
-    assert_eq!(told(&desk).len(), 1, "and its loss is told once");
+    assert_eq!(losses(&desk).len(), 1, "and its loss is reported once");
     desk.clocks[1] = Micros::from_ms(6_000);
     desk.request(1, 2, put("x", text("last")));
     desk.deliver_all();

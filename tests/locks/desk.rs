@@ -45,8 +45,8 @@ impl Desk {
         let mut step = Step::new(&self.options, self.index, Micros::ZERO);
         let outcome = self.state.apply(&mut step, id, op, true);
         self.facts.extend(step.facts);
-        let told = step.answers.into_iter();
-        self.answers.extend(told.map(|(id, output)| (id.client, output)));
+        let response = step.answers.into_iter();
+        self.answers.extend(response.map(|(id, output)| (id.client, output)));
         outcome
     }
 
@@ -62,8 +62,8 @@ impl Desk {
         }
     }
 
-    /// What a client is told at once, in JSON.
-    pub fn told(&mut self, client: ClientId, text: &str) -> String {
+    /// The immediate response to a client, in JSON.
+    pub fn response(&mut self, client: ClientId, text: &str) -> String {
         let output = self.ask(client, text);
         output.as_ref().map_or_else(|| "waits".to_owned(), json)
     }

@@ -133,9 +133,9 @@ fn a_victim_loses_its_wait_and_nothing_else() {
         desk.granted(1, r#"{"acquire": ["b"]}"#);
         desk.granted(2, r#"{"acquire": ["c"]}"#);
         desk.granted(2, r#"{"acquire": ["c0"]}"#);
-        assert_eq!(desk.told(1, r#"{"acquire": ["c"]}"#), "waits");
-        assert_eq!(desk.told(2, r#"{"acquire": ["a"]}"#), "waits");
-        assert_eq!(desk.told(0, r#"{"acquire": ["b"]}"#), "waits");
+        assert_eq!(desk.response(1, r#"{"acquire": ["c"]}"#), "waits");
+        assert_eq!(desk.response(2, r#"{"acquire": ["a"]}"#), "waits");
+        assert_eq!(desk.response(0, r#"{"acquire": ["b"]}"#), "waits");
         let (victim, error) = desk.answers.pop().expect("somebody is refused");
         assert_eq!(victim, expected, "{policy:?}");
         assert_eq!(super::desk::json(&error), r#"{"refused":{"deadlock":[0,1,2]}}"#);
@@ -153,9 +153,9 @@ fn a_long_queue_costs_the_search_nothing_and_is_named_where_it_matters() {
     desk.granted(0, r#"{"acquire": ["a", {"mode": "shared"}]}"#);
     desk.granted(1, r#"{"acquire": ["b"]}"#);
     // Client 2 wants a alone; client 1 could share it with 0, but must not overtake 2.
-    assert_eq!(desk.told(2, r#"{"acquire": ["a"]}"#), "waits");
-    assert_eq!(desk.told(1, r#"{"acquire": ["a", {"mode": "shared"}]}"#), "waits");
-    assert_eq!(desk.told(0, r#"{"acquire": ["b"]}"#), "waits");
+    assert_eq!(desk.response(2, r#"{"acquire": ["a"]}"#), "waits");
+    assert_eq!(desk.response(1, r#"{"acquire": ["a", {"mode": "shared"}]}"#), "waits");
+    assert_eq!(desk.response(0, r#"{"acquire": ["b"]}"#), "waits");
     let cycle = desk.facts.iter().find_map(|fact| match fact {
         Fact::Deadlock { cycle, .. } => Some(cycle.to_vec()),
         _ => None,

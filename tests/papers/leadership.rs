@@ -15,15 +15,15 @@ fn leadership_is_handed_over() {
     assert!(desk.cores[2].is_leader() && !desk.cores[0].is_leader());
 }
 
-/// A cluster whose leader 0 has told node 2 to take over; that letter is held back.
+/// A cluster whose leader 0 has asked node 2 to take over; that letter is held back.
 fn handing_over(options: Options) -> (Desk, Letter) {
     let mut desk = Desk::new(3, options);
     desk.elect(0);
     desk.ask(0, 9, 1, Op::Admin(Admin::Transfer(node(2))));
-    let mut told = desk.hold(|letter| matches!(letter.2, Message::TimeoutNow { .. }));
-    let told = told.pop().expect("its log is the leader's already");
+    let mut timeout_now = desk.hold(|letter| matches!(letter.2, Message::TimeoutNow { .. }));
+    let timeout_now = timeout_now.pop().expect("its log is the leader's already");
     desk.deliver_all();
-    (desk, told)
+    (desk, timeout_now)
 }
 
 /// Thesis, section 3.10: a transfer is done when the node that was asked for leads, and not
@@ -44,16 +44,16 @@ fn a_transfer_is_done_when_the_node_leads_that_was_asked_for() {
     }
     assert!(!desk.cores[0].is_leader());
     assert_eq!(desk.answers(9), [&ask_there]);
-    // The node lags behind, so that it has not been told.
+    // The node lags behind, so that it has not been asked.
     let mut desk = Desk::new(3, unprotected());
     desk.elect(0);
     desk.ask(0, 1, 1, put("x", 1));
     desk.ask(0, 9, 1, Op::Admin(Admin::Transfer(node(2))));
     desk.hand(1, 0, ask_vote(2, at(0, 0)));
     assert_eq!(desk.answers(9), [&Reply::NotLeader(None)]);
-    // It succeeds; the client asks there, as it is told to.
-    let (mut desk, told) = handing_over(Options::default());
-    desk.letters.push_back(told);
+    // It succeeds; the client follows the redirection.
+    let (mut desk, timeout_now) = handing_over(Options::default());
+    desk.letters.push_back(timeout_now);
     desk.deliver_all();
     assert_eq!(desk.answers(9), [&ask_there]);
     desk.ask(2, 9, 1, Op::Admin(Admin::Transfer(node(2))));
@@ -63,15 +63,15 @@ fn a_transfer_is_done_when_the_node_leads_that_was_asked_for() {
 /// Thesis, sections 6.4.1 and 3.10: every voter lets the election through that a TimeoutNow asks
 /// for, and that may arrive long after the transfer was given up.
 #[test]
-fn there_is_no_lease_once_somebody_was_told_to_take_over() {
+fn there_is_no_lease_once_a_node_was_asked_to_take_over() {
     let lease = Options { reads: Reads::Lease, ..Options::default() };
-    let (mut desk, told) = handing_over(lease.clone());
+    let (mut desk, timeout_now) = handing_over(lease.clone());
     desk.fire(0, Timer::Transfer);
     assert!(matches!(desk.answers(9)[..], [Reply::Refused(_)]));
     desk.fire(0, Timer::Heartbeat);
     desk.deliver_all();
     // All in the same moment, by perfect clocks.
-    let campaign = desk.hand(0, 2, told.2);
+    let campaign = desk.hand(0, 2, timeout_now.2);
     desk.letters.extend(campaign);
     let cut_off = |(from, to, _): &Letter| from.index() == 0 || to.index() == 0;
     desk.deliver(cut_off);

@@ -133,7 +133,7 @@ fn a_removal_is_no_part_of_an_addition() {
     assert!(config.votes(node(2)) && config.votes(node(4)) && !config.is_joint());
 }
 
-/// What is part of the change under way is answered when that is done, whoever else waits for it.
+/// What is part of the change under way is answered when that is done, even if others wait for it.
 #[test]
 fn everybody_who_waits_for_a_change_is_answered() {
     let mut desk = growing(4);
@@ -233,7 +233,7 @@ fn a_node_that_is_being_removed_stands_for_election() {
     desk.elect(1);
 }
 
-/// A node that was removed is told that this is committed, so that it does not stand for election.
+/// A node that was removed learns that this is committed, so that it does not stand for election.
 #[test]
 fn a_removed_node_does_not_stand_for_election() {
     let mut desk = Desk::new(4, Options::default());
