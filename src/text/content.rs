@@ -1,6 +1,8 @@
 //! The text that one replica ever inserted, in the order of its insertions. Spans of the document
 //! point into it; deleting never removes from it.
 
+use super::Error;
+
 /// Scalars between two noted byte offsets.
 const STRIDE: usize = 64;
 
@@ -35,12 +37,13 @@ impl Content {
         self.chars
     }
 
-    /// The content that is this text.
-    pub fn of(text: String) -> Content {
+    /// Reads saved text.
+    pub fn from_utf8(bytes: Vec<u8>) -> Result<Content, Error> {
         let mut content = Content::new();
-        content.text = text;
+        content.text =
+            String::from_utf8(bytes).map_err(|_| Error::Corrupt("text that is not UTF-8"))?;
         content.count(0);
-        content
+        Ok(content)
     }
 
     /// Appends `text`, which is `chars` scalars long.

@@ -16,7 +16,7 @@ pub enum Bias {
 /// A place between two scalars that survives edits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Anchor {
-    /// The element it holds on to; none is the edge of the document on that side.
+    /// The element that it is attached to. `None` means the edge of the document on that side.
     pub element: Option<ElementId>,
     /// On which side of the cursor that element is.
     pub bias: Bias,

@@ -1,6 +1,5 @@
-//! What replicas tell each other, in the open: the same changes that `encode` writes as bytes, as
-//! values that can be shown, looked through and made up. And the rules that a replica can be told
-//! to leave out.
+//! The changes that `encode` writes as bytes, as plain values that the simulator can show and tests can
+//! build. Also the rules that a mutant leaves out.
 
 use super::encode::{Change, Update};
 use super::id::{ElementId, Id, ReplicaId, Version};
@@ -26,9 +25,10 @@ pub struct Edit {
 pub enum What {
     /// Inserts scalars, one an operation: the first behind `left`, each other behind the one before.
     Insert {
-        /// What stood before the first of them; none is the start of the document.
+        /// The left origin of the first scalar. `None` means the start of the document.
         left: Option<ElementId>,
-        /// What stood right behind that, deleted or not; none is the end of the document.
+        /// The right origin: the next element at that time, deleted or not. `None` means the end of the
+        /// document.
         right: Option<ElementId>,
         /// The scalars.
         text: Arc<str>,
@@ -37,7 +37,7 @@ pub enum What {
     Delete {
         /// The first that is deleted.
         target: ElementId,
-        /// Whether each other is the element before by number, as a backspace goes, not the next.
+        /// Whether the deletion runs towards lower sequence numbers, as Backspace does.
         backwards: bool,
     },
     /// Takes back the same replica's deletions, one an operation, from this number on.
@@ -55,18 +55,18 @@ pub enum What {
 /// A rule that a replica leaves out, so that one can see what it is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Omission {
-    /// Insertions with the same neighbours stand by their authors' names. Without: the later they
-    /// came, the further in front.
+    /// Insertions with the same origins are ordered by replica name. Without this rule, the one that arrives
+    /// last comes first.
     Ties,
-    /// Insertions behind one element stand by what was behind it then. Without: by their authors'
-    /// names alone.
+    /// Insertions after one element are ordered by their right origins. Without this rule, only the replica
+    /// names count.
     RightOrigins,
-    /// A change waits for what it builds on. Without: what is not there yet counts as nothing.
+    /// A change waits for its dependencies. Without this rule, a replica ignores the missing ones.
     Waiting,
 }
 
 impl Edit {
-    /// Whether a replica can have done this, as far as it can be told from the edit alone.
+    /// Whether the edit is valid, as far as the edit alone shows.
     pub fn is_sound(&self) -> bool {
         let id = self.id;
         let end = id.seq.checked_add(self.len);
@@ -104,8 +104,8 @@ impl Edit {
         let mut local = |id: ElementId| Id { agent: number(id.replica), seq: id.seq };
         let mut text = "";
         let op = match &self.what {
-            What::Insert { left, right, text: told } => {
-                text = told;
+            What::Insert { left, right, text: inserted } => {
+                text = inserted;
                 Op::Insert {
                     left: left.map_or(Id::EDGE, &mut local),
                     right: right.map_or(Id::EDGE, &mut local),
@@ -129,8 +129,8 @@ impl Edit {
 }
 
 impl Replica {
-    /// Everything that who has `version` does not know yet: what
-    /// [`changes_since`](Replica::changes_since) writes as bytes.
+    /// The edits that a replica at `version` lacks. [`changes_since`](Replica::changes_since) gives them as
+    /// bytes.
     pub fn edits_since(&self, version: &Version) -> Vec<Edit> {
         let mut edits = Vec::new();
         for (agent, number) in self.log.agents.iter().zip(0..) {
@@ -170,8 +170,8 @@ impl Replica {
         self.log.omitted = rule;
     }
 
-    /// Forgets all deleted elements, so that whoever names one as a neighbour names nobody. Replicas
-    /// that do so come apart: it is there to show that.
+    /// Drops all tombstones, so later edits may refer to missing elements. A mutant uses this to show that
+    /// replicas then diverge.
     pub fn forget_deleted(&mut self) {
         let shown = self.tree.spans().filter(|span| span.dels == 0);
         let mut shown: Vec<Span> = shown.copied().collect();

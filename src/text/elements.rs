@@ -1,4 +1,4 @@
-//! Every element with what decided its place: for who wants to look at the order itself.
+//! Lists every element with its origins, for pages that show how the order arises.
 
 use super::Replica;
 use super::id::{ElementId, Id};
@@ -10,9 +10,9 @@ pub struct Element {
     pub id: ElementId,
     /// The scalar.
     pub letter: char,
-    /// What it was typed behind; none is the start of the document.
+    /// The left origin. `None` means the start of the document.
     pub left: Option<ElementId>,
-    /// What stood right behind that, deleted or not; none is the end of the document.
+    /// The right origin: the next element at that time, deleted or not. `None` means the end of the document.
     pub right: Option<ElementId>,
     /// Whether it is in the text; if not, it was deleted.
     pub visible: bool,

@@ -3,15 +3,16 @@
 
 mod bytes;
 mod column;
+mod compress;
 mod cuts;
 mod document;
 mod earlier;
 mod open;
-mod squeeze;
 mod update;
+mod visible;
 mod weave;
 
-pub(super) use document::Writer as Saved;
+pub(super) use document::{Writer as Saved, visible_text};
 pub(super) use update::{Change, Update, Writer, read};
 
 use super::{Error, ME, Replica, ReplicaId, Version};
@@ -27,8 +28,7 @@ pub(super) fn is_document(bytes: &[u8]) -> bool {
 }
 
 impl Replica {
-    /// Everything that who has `version` does not know yet. It is cut from the runs, so that what
-    /// was typed in a row is one run in it; and it is the whole document if nothing of it is known.
+    /// The changes that a replica at `version` lacks. If it lacks all of them, this is the whole document.
     pub fn changes_since(&self, version: &Version) -> Vec<u8> {
         let mut known = self.log.agents.iter().map(|agent| version.of(agent.name));
         if !self.log.arrivals.is_empty() && known.all(|n| n == 0) {
@@ -37,7 +37,7 @@ impl Replica {
         self.news_since(version)
     }
 
-    /// The same, never as a document.
+    /// Like `changes_since`, but always an update and never a document.
     pub(super) fn news_since(&self, version: &Version) -> Vec<u8> {
         let agents = self.log.agents.iter().zip(0..);
         let mut news: Vec<(u32, u32)> = agents
@@ -61,13 +61,13 @@ impl Replica {
 
     /// The whole document with its history.
     pub fn encode(&self) -> Vec<u8> {
-        document::Writer::default().write(&self.log)
+        document::Writer::default().write(&self.log, &self.tree)
     }
 
-    /// The same, where it is asked for again and again: what was written the last time is kept, and only what is
-    /// new is looked at. The bytes may be others than those of [`encode`](Replica::encode).
+    /// Like [`encode`](Replica::encode), for repeated saving: it keeps its work and compresses only what is
+    /// new. The bytes may differ from those of `encode`.
     pub fn save(&mut self) -> Vec<u8> {
-        self.saved.get_or_insert_default().write(&self.log)
+        self.saved.get_or_insert_default().write(&self.log, &self.tree)
     }
 
     /// A replica called `name` of the document that [`encode`](Replica::encode) wrote.

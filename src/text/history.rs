@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 /// A stretch of text that one replica wrote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Author {
-    /// Who.
+    /// The replica that wrote it.
     pub replica: ReplicaId,
-    /// How much.
+    /// Its length.
     pub len: Extent,
 }
 
@@ -19,7 +19,7 @@ pub struct Author {
 pub struct Snapshot {
     /// The text.
     pub text: String,
-    /// Its authors, neighbours being different.
+    /// Its authors. Neighbouring entries have different replicas.
     pub authors: Vec<Author>,
 }
 
@@ -83,7 +83,7 @@ impl Replica {
                 let Op::Restore { deletion } = piece.op else {
                     continue;
                 };
-                // A deletion that is not known then is none that is taken back.
+                // Ignore the undo of a deletion that this version does not contain.
                 let owner = &agents[deletion.agent as usize];
                 let end = (deletion.seq + piece.len).min(limit(owner.name));
                 let own = &mut restored[deletion.agent as usize];
@@ -137,7 +137,7 @@ pub(super) fn outside(stretches: &[(u32, u32)], start: u32, end: u32) -> Vec<(u3
     found
 }
 
-/// Where a number that starts at zero, and changes so, is not zero.
+/// The ranges in which a counter is not zero, given the positions and sizes of its changes.
 fn stretches(mut changes: Vec<(u32, i32)>) -> Vec<(u32, u32)> {
     changes.sort_unstable();
     let mut found: Vec<(u32, u32)> = Vec::new();

@@ -81,7 +81,7 @@ impl Version {
         other.iter().map(missing).map(u64::from).sum()
     }
 
-    /// The version as bytes, to be told to others. Equal versions have equal bytes.
+    /// The version as bytes, to send to other replicas. Equal versions have equal bytes.
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(12 * self.0.len());
         for (replica, count) in self.iter() {

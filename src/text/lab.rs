@@ -71,7 +71,7 @@ impl Algorithm {
         }
     }
 
-    /// An empty text, edited at `site`, which nobody else is called.
+    /// An empty text for `site`, which must be unique.
     pub fn replica(self, site: ReplicaId) -> Box<dyn Sequence> {
         match self {
             Algorithm::Logoot => Box::new(logoot::Logoot::new(site, position::Strategy::Logoot)),
@@ -144,7 +144,7 @@ pub enum Edit {
     Delete(usize),
 }
 
-/// What replicas of one algorithm tell each other.
+/// A message between replicas of one algorithm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Body {
     Logoot(logoot::Op),
@@ -159,9 +159,9 @@ pub struct Row {
     pub letter: char,
     /// The site that wrote it.
     pub site: ReplicaId,
-    /// Its identifier, for people: see each algorithm's words.
+    /// Its identifier as text. Each algorithm's module explains the notation.
     pub id: String,
-    /// What it carries to say who it is and where it stands, in bytes; see [Units](self#units).
+    /// The size of its identity and position in bytes; see [Units](self#units).
     pub bytes: usize,
     /// How many levels its identifier has: more than one only with Logoot and LSEQ.
     pub levels: usize,
@@ -178,7 +178,7 @@ pub struct Origin {
     pub left: Option<usize>,
     /// What stood right behind that then. RGA does not look at it, and has none.
     pub right: Option<usize>,
-    /// Its parent in the tree that is the document when read in order; none is the root.
+    /// Its parent in the tree whose in-order traversal is the document. `None` means the root.
     pub parent: Option<usize>,
     /// On which side of its parent it hangs.
     pub side: Side,
@@ -194,7 +194,7 @@ pub enum Side {
     Right,
 }
 
-/// What a list of rows comes to.
+/// Totals of a list of rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub struct Totals {
     /// Rows.

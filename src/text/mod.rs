@@ -1,4 +1,4 @@
-//! A text that several people edit at once: a sequence CRDT of our own, standing alone.
+//! A text that several people edit at once: a sequence CRDT. It uses nothing else of this crate.
 //!
 //! Each person edits a [`Replica`]; replicas exchange bytes, in any order and any number of times,
 //! and those that have seen the same edits hold the same text.
@@ -26,12 +26,12 @@
 //! - `order` decides where concurrent insertions go (FugueMax: they never interleave more than they
 //!   must, forwards or backwards). An element is visible while no deletion of it is in force; undo
 //!   of a deletion takes that deletion back, so that what others deleted too stays deleted.
-//! - `revert` brings back a past version, by taking deletions back, whoever made them.
+//! - `revert` restores a past version by undoing the deletions of any replica.
 //! - `remote` applies what comes from others: early changes wait for what they build on.
-//! - `encode` writes changes and whole documents, and trusts no byte on the way back.
-//! - `edits` tells the same changes in the open, for who looks on; a replica can be told to leave a
-//!   rule out.
-//! - [`lab`] puts other algorithms beside this one, to be looked at; nothing here builds on it.
+//! - `encode` writes changes and whole documents, and validates every byte that it reads. `lazy` opens a
+//!   document without reading its history yet.
+//! - `edits` gives the same changes as plain values, for the simulator. It also has the mutants.
+//! - [`lab`] has other algorithms for comparison; nothing here depends on it.
 //!
 //! # Units
 //!
@@ -48,6 +48,7 @@ mod error;
 mod history;
 mod id;
 pub mod lab;
+mod lazy;
 mod oplog;
 mod order;
 mod remote;
@@ -61,6 +62,7 @@ pub use elements::Element;
 pub use error::Error;
 pub use history::{Author, Snapshot};
 pub use id::{ElementId, ReplicaId, Version};
+pub use lazy::LazyReplica;
 
 use id::Id;
 use oplog::{Log, Op};
@@ -96,7 +98,7 @@ pub struct Patch {
     pub text: String,
 }
 
-/// One copy of the document, edited here. See the [module](self)'s words.
+/// One editable copy of the document. See the [module](self) for an example.
 #[derive(Clone, Debug)]
 pub struct Replica {
     log: Log,

@@ -19,8 +19,7 @@ pub(super) enum Op {
     Delete { target: Id },
     /// Deletes `target`, then the element before it by sequence number, and so on.
     Backspace { target: Id },
-    /// Takes back deletions, whoever made them: `deletion` and the same replica's next ones. What takes
-    /// back itself does nothing.
+    /// Undoes deletions of any replica, starting at `deletion`. An operation that names itself is a no-op.
     Restore { deletion: Id },
 }
 
@@ -114,7 +113,7 @@ impl Agent {
         self.runs.push(Run { seq, op });
     }
 
-    /// Calls `f` with each stretch of `[start, end)` and the operation it starts with.
+    /// The runs of operations in `[start, end)`, cut to that range.
     pub fn pieces(&self, me: u32, start: u32, end: u32) -> Pieces<'_> {
         let index = if start < end { self.run_at(start) } else { 0 };
         Pieces { agent: self, me, index, at: start, end: end.min(self.next) }

@@ -28,9 +28,9 @@ fn lower(log: &Log, a: Id, b: Id) -> bool {
     (log.name(a.agent), a.seq) < (log.name(b.agent), b.seq)
 }
 
-/// The origins themselves if they can be ones. What is no element is read as the edge, and a right
-/// origin that cannot have stood right behind the left one as that one's own. What can be is the same
-/// in every replica, so that bad messages cannot drive replicas apart.
+/// Repairs invalid origins. An origin that is not an element becomes the edge. An impossible right origin
+/// becomes the right origin of the left one. All replicas decide alike, so invalid messages cannot make them
+/// diverge.
 pub(super) fn possible(tree: &mut Tree, log: &Log, left: Id, right: Id) -> (Id, Id) {
     let at_left = tree.locate(left);
     let left = if at_left.is_some() { left } else { Id::EDGE };
@@ -121,7 +121,8 @@ impl Scan<'_> {
     /// a rival, each other one follows its own predecessor.
     fn run(&self, next: Option<Place>) -> Option<Place> {
         let mut behind = self.at_left;
-        // Set while what we passed goes behind us, unless something later is before us after all.
+        // Set while the scanned elements seem to belong after the new one. A later element can still disprove
+        // that.
         let mut undecided = false;
         let mut at = next;
         while let Some(place) = at {
@@ -183,8 +184,8 @@ impl Scan<'_> {
         }
     }
 
-    /// The same where right siblings stand by identity alone: plain Fugue, as the paper has it before
-    /// FugueMax. Left children are no rivals of theirs; nothing is said of two of these.
+    /// The comparison of plain Fugue, which orders right siblings by identity alone. It does not order left
+    /// children.
     #[cold]
     fn by_name_alone(&self, right: Id) -> Option<std::cmp::Ordering> {
         use std::cmp::Ordering::{Equal, Greater, Less};
@@ -203,8 +204,7 @@ impl Scan<'_> {
         }
     }
 
-    /// Whether a left origin lies before the new element's: then what has it is no longer ours to
-    /// pass.
+    /// Whether a left origin lies before that of the new element. The scan stops at such an element.
     fn is_outside(&self, left: Id) -> bool {
         match (self.tree.locate_mapped(left), self.at_left) {
             (Some(a), Some(b)) => self.tree.precedes(a, b),

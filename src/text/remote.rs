@@ -1,5 +1,4 @@
-//! Changes made elsewhere: applied as soon as what they build on is known, held back until then,
-//! ignored when known already.
+//! Applies remote changes. A change waits until its dependencies have arrived. Duplicates are ignored.
 
 use super::content;
 use super::encode::{self, Change, Update};
@@ -9,8 +8,7 @@ use super::tree::{Count, Span};
 use super::{Error, Extent, Omission, Patch, Replica};
 use std::collections::BTreeMap;
 
-/// Changes that came early: by the operation that they wait for, and by their own first one, so that
-/// what comes again is kept once.
+/// Buffered changes, keyed by the missing operation and then by their own id, so a duplicate is stored once.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Held {
     waiting: BTreeMap<Id, BTreeMap<Id, Early>>,
@@ -73,7 +71,7 @@ impl Replica {
         self.take_in(encode::read(encode::UPDATE, bytes)?)
     }
 
-    /// Applies a message that was read, or nothing of it.
+    /// Applies a decoded message. An invalid message changes nothing.
     pub(super) fn take_in(&mut self, update: Update<'_>) -> Result<Vec<Patch>, Error> {
         let numbers: Vec<u32> = update.names.iter().map(|&n| self.log.intern(n)).collect();
         let mut changes = update.changes;
@@ -91,7 +89,7 @@ impl Replica {
         self.apply(&bytes).unwrap_or_default()
     }
 
-    /// Whether nothing was done here, and nothing came.
+    /// Whether this replica has neither made nor received a change.
     fn is_untouched(&self) -> bool {
         self.log.arrivals.is_empty() && self.held.waiting.is_empty()
     }
@@ -186,9 +184,8 @@ impl Replica {
         }
     }
 
-    /// What can be made of a change, from its `skip`-th operation on, that nothing waits for: what is
-    /// not known is no neighbour, and a deletion of it does nothing (it is noted as taking back
-    /// itself).
+    /// For the mutant that does not wait: the change from its `skip`-th operation on, without its missing
+    /// dependencies. A missing origin becomes the edge, and a deletion of a missing element becomes a no-op.
     fn as_far_as_known(&self, op: Op, change: &Change<'_>, skip: u32) -> Op {
         let known = |id: Id| if self.log.knows(id) { id } else { Id::EDGE };
         let last = match op {
@@ -252,8 +249,8 @@ impl Replica {
         }
     }
 
-    /// Adds a deletion to the log. What it deletes is no element where bad changes were held back:
-    /// there it is noted as taking back itself, which does nothing.
+    /// Adds a deletion to the log. An invalid buffered change may name a target that is not an element; that
+    /// part is logged as a no-op.
     fn log_deletion(&mut self, agent: u32, len: u32, op: Op) {
         let mut rest = len;
         while rest > 0 {
@@ -301,7 +298,7 @@ impl Replica {
         note_insert(patches, before.into(), text);
     }
 
-    /// Adds `delta` deletions to `len` elements from `first` on; what is no element is left out.
+    /// Adds `delta` deletions to `len` elements from `first` on. Skips ids that are not elements.
     fn mark_all(&mut self, first: Id, len: u32, delta: i32, patches: &mut Vec<Patch>) {
         let (mut id, end) = (first, first.seq + len);
         while id.seq < end {
@@ -331,7 +328,7 @@ impl Replica {
         }
     }
 
-    /// Takes back `len` deletions of one replica; what is no deletion is left out.
+    /// Undoes `len` deletions of one replica. Skips operations that are not deletions.
     fn restore(&mut self, deletion: Id, len: u32, patches: &mut Vec<Patch>) {
         let Id { agent, seq } = deletion;
         let mut ranges: Vec<(Id, u32)> = Vec::new();
@@ -349,22 +346,21 @@ impl Replica {
     }
 }
 
-/// Whether what the changes refer to are elements, as far as that is known here or told by the
-/// changes themselves. What is told later and proves wrong is read as the edge of the document, the
-/// same everywhere.
+/// Checks that origins and targets are elements, as far as the log and these changes show. If an origin
+/// proves invalid later, every replica reads it as the edge of the document.
 fn check(log: &Log, changes: &[Change<'_>]) -> Result<(), Error> {
-    let mut told: Vec<&Change<'_>> = changes.iter().collect();
-    told.sort_by_key(|change| change.id);
+    let mut sorted: Vec<&Change<'_>> = changes.iter().collect();
+    sorted.sort_by_key(|change| change.id);
     for change in changes {
         let fine = match change.op {
             Op::Insert { left, right, .. } => {
                 let mut origins = [left, right].into_iter().filter(|id| !id.is_edge());
-                origins.all(|id| are_elements(log, &told, id, 1))
+                origins.all(|id| are_elements(log, &sorted, id, 1))
             }
-            Op::Delete { target } => are_elements(log, &told, target, change.len),
+            Op::Delete { target } => are_elements(log, &sorted, target, change.len),
             Op::Backspace { target } => {
                 let first = Id { seq: target.seq - (change.len - 1), ..target };
-                are_elements(log, &told, first, change.len)
+                are_elements(log, &sorted, first, change.len)
             }
             Op::Restore { .. } => true,
         };
@@ -376,7 +372,7 @@ fn check(log: &Log, changes: &[Change<'_>]) -> Result<(), Error> {
 }
 
 /// Whether `len` operations from `first` on all insert, as far as they are known.
-fn are_elements(log: &Log, told: &[&Change<'_>], first: Id, len: u32) -> bool {
+fn are_elements(log: &Log, sorted: &[&Change<'_>], first: Id, len: u32) -> bool {
     let (mut id, end) = (first, first.seq + len);
     while id.seq < end {
         let (inserts, stop) = if log.knows(id) {
@@ -385,8 +381,8 @@ fn are_elements(log: &Log, told: &[&Change<'_>], first: Id, len: u32) -> bool {
             let inserts = matches!(agent.runs[run].op, Op::Insert { .. });
             (inserts, agent.run_end(run))
         } else {
-            let at = told.partition_point(|change| change.id <= id);
-            let Some(change) = at.checked_sub(1).map(|at| told[at]) else {
+            let at = sorted.partition_point(|change| change.id <= id);
+            let Some(change) = at.checked_sub(1).map(|at| sorted[at]) else {
                 return true;
             };
             let stop = change.id.seq + change.len;

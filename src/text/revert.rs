@@ -1,7 +1,7 @@
 //! Bringing back a past version of the text.
 //!
-//! Deleted elements come back as themselves, by taking back the deletions, whoever made them. So two who
-//! bring back the same version at once have it once, which copies of the text would not give.
+//! A restore undoes deletions and inserts no copies. So the text appears once, even if two replicas restore
+//! the same version concurrently.
 
 use super::history::outside;
 use super::id::{Id, Version};

@@ -120,7 +120,7 @@ struct Node {
     parent: u32,
 }
 
-/// The tree. See the module's words.
+/// The B-tree of spans.
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     leaves: Vec<Leaf>,
@@ -137,7 +137,7 @@ pub(super) struct Tree {
     ends: Vec<u32>,
     /// The last place asked for by position: a span, and how many scalars are visible before it.
     near: Option<(u32, u32, u32)>,
-    /// What the ancestors of one leaf have yet to be told.
+    /// A change of one leaf's count that its ancestors do not include yet.
     owed: (u32, Count),
 }
 

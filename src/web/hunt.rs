@@ -56,7 +56,7 @@ impl WebHunt {
     /// A hunt that has not begun.
     ///
     /// # Errors
-    /// Where the order is wrong.
+    /// When the order is invalid.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "HuntOrder")] order: JsValue,
@@ -106,13 +106,12 @@ impl WebHunt {
     }
 }
 
-/// Makes a scenario that violates something smaller; with the order of the hunt that found it, also
-/// by hunting for the same violation anew. `tell` hears how many entries its script has by now, how
-/// many scenarios were tried, whether the hunt goes on anew, and the smallest scenario where that is a
-/// new one; where it answers false, the work ends with what there is.
+/// Shrinks a scenario that violates a property. With `order`, it also hunts for the same violation again.
+/// `tell` receives the length of the script, the number of scenarios tried, whether the new hunt has begun,
+/// and the smallest scenario if that has changed. It returns false to stop early.
 ///
 /// # Errors
-/// Where the scenario, the breach or the order is none.
+/// When the scenario, the violation or the order is invalid.
 #[wasm_bindgen(unchecked_return_type = "Shrunk")]
 pub fn shrink(
     #[wasm_bindgen(unchecked_param_type = "Partial<Scenario>")] scenario: JsValue,
@@ -128,8 +127,8 @@ pub fn shrink(
     let scenario = read_scenario(scenario)?;
     let breach: Breach = read(breach)?;
     let order: Option<Order> = read(order)?;
-    let patience = Micros::try_from_ms(patience_ms).unwrap_or_default();
-    let mut told = |progress: Progress, best: Option<&Scenario>| {
+    let timeout = Micros::try_from_ms(patience_ms).unwrap_or_default();
+    let mut report = |progress: Progress, best: Option<&Scenario>| {
         let entries = JsValue::from(progress.entries as u32);
         let tried = JsValue::from(progress.tried as u32);
         let best = best.and_then(|best| to_js(best).ok());
@@ -137,13 +136,13 @@ pub fn shrink(
         let on = tell.apply(&JsValue::NULL, &all.iter().collect());
         on.is_ok_and(|on| on.is_truthy())
     };
-    to_js(&hunt::shrink(&scenario, &breach, patience, order.as_ref(), most, &mut told))
+    to_js(&hunt::shrink(&scenario, &breach, timeout, order.as_ref(), most, &mut report))
 }
 
 /// How likely the violation is when the run is left after an event and goes on at random.
 ///
 /// # Errors
-/// Where the scenario or the breach is none.
+/// When the scenario or the violation is invalid.
 #[wasm_bindgen(js_name = noReturn, unchecked_return_type = "Fate")]
 pub fn no_return(
     #[wasm_bindgen(unchecked_param_type = "Partial<Scenario>")] scenario: JsValue,

@@ -1,5 +1,5 @@
-//! Reading plain JavaScript values, without trusting their depth: each level takes room on the
-//! stack of the wasm module, and one that has overflowed is of no use ever after.
+//! Reads plain JavaScript values and limits their depth. Each level uses the wasm stack, and a module does
+//! not recover from a stack overflow.
 
 use crate::scenario::ScenarioError;
 use js_sys::{Array, Map, Object, Symbol};

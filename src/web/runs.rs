@@ -1,5 +1,4 @@
-//! Runs without their walking: the protocols there are, a scenario run to its end, and what is
-//! thrown where one is wrong.
+//! Lists and describes the protocols, and runs a scenario to its end.
 
 use super::wrong::{Wrong, thrown};
 use super::{plain, to_js};
@@ -39,7 +38,7 @@ pub fn run(
     Ok(to_js(&report)?.into())
 }
 
-/// Panics, as a defect would: the page's way of going on after one is tried with it.
+/// Panics on purpose. Tests use it to check that the page recovers.
 #[wasm_bindgen]
 pub fn panic_for_test() {
     panic!("a panic asked for by a test");

@@ -10,7 +10,7 @@ use js_sys::Float64Array;
 use serde_json::{Map, Value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-/// The most parts of time that are told of at once: more than a screen has pixels across.
+/// The maximum number of time buckets in one response: more than a screen has pixels across.
 const PARTS_MAX: u32 = 10_000;
 
 /// A run that can be walked on and back, acted upon, and looked at.
@@ -157,14 +157,14 @@ impl WebSimulation {
         self.give(into)
     }
 
-    /// When nodes and clients began, ceased, stood still and went on, by the recorded events from
-    /// `from` on: event, time in milliseconds, place, and 1 to 4 in that order.
+    /// When nodes and clients started, stopped, paused and resumed, from event `from` on. Each entry is the
+    /// event, the time in milliseconds, the process, and a code from 1 to 4 in that order.
     pub fn lives(&mut self, from: u32) -> Float64Array {
         self.run.lives(from, &mut self.numbers);
         Float64Array::from(self.numbers.as_slice())
     }
 
-    /// A node in full; undefined when there is none of that number.
+    /// The details of a node; undefined for an unknown number.
     ///
     /// # Errors
     /// When the protocol's view cannot cross to JavaScript, which is a defect.
@@ -173,7 +173,7 @@ impl WebSimulation {
         to_js(&self.run.node(NodeId(id)))
     }
 
-    /// A message in full; undefined when there is none of that number.
+    /// The details of a message; undefined for an unknown number.
     ///
     /// # Errors
     /// When the message cannot cross to JavaScript, which is a defect.
@@ -200,7 +200,7 @@ impl WebSimulation {
         to_js(&self.run.violations())
     }
 
-    /// What the protocol counts that is no violation, by name, up to now.
+    /// The protocol's counters by name, up to the current time.
     ///
     /// # Errors
     /// When a count cannot cross to JavaScript, which is a defect.
@@ -265,7 +265,7 @@ impl WebSimulation {
     }
 }
 
-/// A moment from a number of milliseconds; what is no such number is brought into range.
+/// Converts milliseconds to a time, and clamps values that are out of range.
 fn moment(ms: f64) -> Micros {
     let ms = if ms.is_nan() { 0.0 } else { ms.clamp(0.0, Micros::MAX_MS) };
     Micros::try_from_ms(ms).unwrap_or(Micros::ZERO)

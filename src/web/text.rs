@@ -2,9 +2,10 @@
 //! `Uint8Array`s, sequence numbers are numbers, and replicas' names are 16 hexadecimal digits.
 
 use super::shown;
-use crate::text::{Anchor, Bias, Error, Patch, Replica, ReplicaId, Snapshot, Version};
+use crate::text::{Anchor, Bias, Error, LazyReplica, Patch, Replica, ReplicaId, Snapshot, Version};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+use wasm_bindgen::throw_val;
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"/** One change of the text: at `at`, `deleted` units give way to `text`. A list of them is carried out in order. */
@@ -30,7 +31,19 @@ extern "C" {
 /// One copy of a document. Free it when it is no longer needed.
 #[wasm_bindgen(js_name = TextReplica)]
 pub struct WebTextReplica {
-    replica: Replica,
+    replica: LazyReplica,
+}
+
+/// Both throw if the history of a decoded document turns out to be invalid.
+impl WebTextReplica {
+    fn replica(&self) -> &Replica {
+        self.replica.get().unwrap_or_else(|error| throw_val(wrong(error).into()))
+    }
+
+    #[inline]
+    fn replica_mut(&mut self) -> &mut Replica {
+        self.replica.get_mut().unwrap_or_else(|error| throw_val(wrong(error).into()))
+    }
 }
 
 /// A patch, in JavaScript's unit.
@@ -59,31 +72,33 @@ impl WebTextReplica {
     /// An empty document, edited under `name`: 16 hexadecimal digits that nobody else has or had.
     ///
     /// # Errors
-    /// When `name` is no such name.
+    /// When `name` is not 16 hexadecimal digits.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str) -> Result<WebTextReplica, JsError> {
-        Ok(WebTextReplica { replica: Replica::new(read_name(name)?) })
+        Ok(WebTextReplica { replica: Replica::new(read_name(name)?).into() })
     }
 
     /// A replica called `name` of the document that [`encode`](WebTextReplica::encode) wrote.
+    /// It reads the history at the first call other than `text`. That call throws if the history is invalid
+    /// although the checksum is correct. For bytes that may be forged use `apply`, which checks everything at once.
     ///
     /// # Errors
-    /// When the bytes are no whole document.
+    /// When the bytes are damaged or are not a whole document.
     pub fn decode(bytes: &[u8], name: &str) -> Result<WebTextReplica, JsError> {
-        let replica = Replica::decode(bytes, read_name(name)?).map_err(wrong)?;
+        let replica = LazyReplica::decode(bytes, read_name(name)?).map_err(wrong)?;
         Ok(WebTextReplica { replica })
     }
 
     /// The name under which this replica edits.
     #[wasm_bindgen(getter)]
     pub fn name(&self) -> String {
-        show_name(self.replica.name())
+        show_name(self.replica().name())
     }
 
     /// The length of the text.
     #[wasm_bindgen(getter)]
     pub fn length(&self) -> usize {
-        self.replica.len_utf16()
+        self.replica().len_utf16()
     }
 
     /// The whole text.
@@ -112,7 +127,7 @@ impl WebTextReplica {
     /// # Errors
     /// When the range is not in the text, or cuts a surrogate pair.
     pub fn replace(&mut self, index: usize, len: usize, text: &str) -> Result<(), JsError> {
-        self.replica.replace_utf16(index, len, text).map_err(wrong)
+        self.replica_mut().replace_utf16(index, len, text).map_err(wrong)
     }
 
     /// Puts one scalar, given by its code point, in the place of `len` units: what `replace` does
@@ -155,93 +170,93 @@ impl WebTextReplica {
     /// # Errors
     /// When the bytes are damaged or say something impossible; the replica is as it was.
     pub fn apply(&mut self, bytes: &[u8]) -> Result<JsPatches, JsError> {
-        let patches = self.replica.apply(bytes).map_err(wrong)?;
+        let patches = self.replica_mut().apply(bytes).map_err(wrong)?;
         Ok(show_patches(&patches))
     }
 
-    /// The same, for who does not want to know how the text changed.
+    /// Like `apply`, without returning the patches.
     ///
     /// # Errors
     /// As for `apply`.
     #[wasm_bindgen(js_name = applyQuietly)]
     pub fn apply_quietly(&mut self, bytes: &[u8]) -> Result<(), JsError> {
-        self.replica.apply(bytes).map(drop).map_err(wrong)
+        self.replica_mut().apply(bytes).map(drop).map_err(wrong)
     }
 
     /// Takes in everything that another replica knows. Returns how the text changed.
     pub fn merge(&mut self, other: &WebTextReplica) -> JsPatches {
-        show_patches(&self.replica.merge(&other.replica))
+        show_patches(&self.replica_mut().merge(other.replica()))
     }
 
     /// Our own changes since this was last called, to be sent to everybody else; empty if none.
     #[wasm_bindgen(js_name = takeChanges)]
     pub fn take_changes(&mut self) -> Vec<u8> {
-        self.replica.take_changes()
+        self.replica_mut().take_changes()
     }
 
-    /// Everything that who has `version` (see [`version`](WebTextReplica::version)) does not know.
+    /// The changes that a replica at `version` lacks (see [`version`](WebTextReplica::version)).
     ///
     /// # Errors
-    /// When `version` is none.
+    /// When `version` is not a valid version.
     #[wasm_bindgen(js_name = changesSince)]
     pub fn changes_since(&self, version: &[u8]) -> Result<Vec<u8>, JsError> {
         let version = Version::from_bytes(version).map_err(wrong)?;
-        Ok(self.replica.changes_since(&version))
+        Ok(self.replica().changes_since(&version))
     }
 
     /// Which operations are known: a version vector, as bytes.
     pub fn version(&self) -> Vec<u8> {
-        self.replica.version().to_bytes()
+        self.replica().version().to_bytes()
     }
 
     /// How many operations in `version` are not known here.
     ///
     /// # Errors
-    /// When `version` is none.
+    /// When `version` is not a valid version.
     pub fn behind(&self, version: &[u8]) -> Result<f64, JsError> {
         let other = Version::from_bytes(version).map_err(wrong)?;
-        Ok(self.replica.version().behind(&other) as f64)
+        Ok(self.replica().version().behind(&other) as f64)
     }
 
     /// How many operations known here are not in `version`.
     ///
     /// # Errors
-    /// When `version` is none.
+    /// When `version` is not a valid version.
     pub fn ahead(&self, version: &[u8]) -> Result<f64, JsError> {
         let other = Version::from_bytes(version).map_err(wrong)?;
-        Ok(other.behind(&self.replica.version()) as f64)
+        Ok(other.behind(&self.replica().version()) as f64)
     }
 
     /// How many changes wait for others that they build on.
     #[wasm_bindgen(getter, js_name = heldBack)]
     pub fn held_back(&self) -> usize {
-        self.replica.held_back()
+        self.replica().held_back()
     }
 
     /// The whole document with its history, as bytes. Later calls take less time: they look only at what is new.
     pub fn encode(&mut self) -> Vec<u8> {
-        self.replica.save()
+        self.replica_mut().save()
     }
 
     /// How many operations are known: there are so many past versions, and one more.
     #[wasm_bindgen(getter, js_name = historyLength)]
     pub fn history_length(&self) -> f64 {
-        self.replica.history_len() as f64
+        self.replica().history_len() as f64
     }
 
     /// The version after the first `n` operations, in the order in which they came here.
     #[wasm_bindgen(js_name = versionAfter)]
     pub fn version_after(&self, n: f64) -> Vec<u8> {
-        self.replica.version_after(n.max(0.0) as u64).to_bytes()
+        self.replica().version_after(n.max(0.0) as u64).to_bytes()
     }
 
     /// The text as it was when just the operations in `version` had been made.
     ///
     /// # Errors
-    /// When `version` is none.
+    /// When `version` is not a valid version.
     pub fn at(&self, version: &[u8]) -> Result<JsSnapshot, JsError> {
         let version = Version::from_bytes(version).map_err(wrong)?;
-        let Snapshot { text, authors } = self.replica.at(&version);
+        let Snapshot { text, authors } = self.replica().at(&version);
         let authors = authors.iter().map(web_author).collect();
         let text = &text;
         Ok(shown(&WebSnapshot { text, authors }).into())
@@ -249,7 +264,7 @@ impl WebTextReplica {
 
     /// Who wrote the text as it is now, from its start to its end.
     pub fn attribution(&self) -> JsAuthors {
-        let authors: Vec<WebAuthor> = self.replica.attribution().iter().map(web_author).collect();
+        let authors: Vec<WebAuthor> = self.replica().attribution().iter().map(web_author).collect();
         shown(&authors).into()
     }
 
@@ -260,7 +275,7 @@ impl WebTextReplica {
     /// When `index` is outside the text or inside a surrogate pair.
     pub fn anchor(&mut self, index: usize, holds_next: bool) -> Result<Vec<u8>, JsError> {
         let bias = if holds_next { Bias::After } else { Bias::Before };
-        let anchor = self.replica.anchor_utf16(index, bias).map_err(wrong)?;
+        let anchor = self.replica_mut().anchor_utf16(index, bias).map_err(wrong)?;
         Ok(anchor.to_bytes())
     }
 
@@ -268,55 +283,55 @@ impl WebTextReplica {
     /// holds on to has not come here.
     ///
     /// # Errors
-    /// When the bytes are no anchor.
+    /// When the bytes are not a valid anchor.
     pub fn resolve(&mut self, anchor: &[u8]) -> Result<Option<usize>, JsError> {
         let anchor = Anchor::from_bytes(anchor).map_err(wrong)?;
-        Ok(self.replica.resolve(&anchor).map(|extent| extent.utf16))
+        Ok(self.replica_mut().resolve(&anchor).map(|extent| extent.utf16))
     }
 
     /// Makes the text again what it was at `version`, as one step of undo. What was inserted since `seen`
     /// stays. Returns how the text changed.
     ///
     /// # Errors
-    /// When one of them is no version.
+    /// When `version` or `seen` is not a valid version.
     pub fn revert(&mut self, version: &[u8], seen: &[u8]) -> Result<JsPatches, JsError> {
         let version = Version::from_bytes(version).map_err(wrong)?;
         let seen = Version::from_bytes(seen).map_err(wrong)?;
-        Ok(show_patches(&self.replica.revert(&version, &seen)))
+        Ok(show_patches(&self.replica_mut().revert(&version, &seen)))
     }
 
     /// Takes back the last step of our own that still shows. Returns how the text changed.
     pub fn undo(&mut self) -> JsPatches {
-        show_patches(&self.replica.undo())
+        show_patches(&self.replica_mut().undo())
     }
 
     /// Does again what was undone last. Returns how the text changed.
     pub fn redo(&mut self) -> JsPatches {
-        show_patches(&self.replica.redo())
+        show_patches(&self.replica_mut().redo())
     }
 
     /// Whether there is a step to undo.
     #[wasm_bindgen(getter, js_name = canUndo)]
     pub fn can_undo(&self) -> bool {
-        self.replica.can_undo()
+        self.replica().can_undo()
     }
 
     /// Whether there is a step to redo.
     #[wasm_bindgen(getter, js_name = canRedo)]
     pub fn can_redo(&self) -> bool {
-        self.replica.can_redo()
+        self.replica().can_redo()
     }
 
     /// Ends the step that typing on would continue: after a pause, say.
     #[wasm_bindgen(js_name = sealStep)]
     pub fn seal_step(&mut self) {
-        self.replica.seal_step();
+        self.replica_mut().seal_step();
     }
 
     /// Makes the next edit part of the last step: the second cursor's, say.
     #[wasm_bindgen(js_name = joinStep)]
     pub fn join_step(&mut self) {
-        self.replica.join_step();
+        self.replica_mut().join_step();
     }
 }
 

@@ -1,4 +1,4 @@
-//! What is wrong, as it is thrown.
+//! Converts errors for JavaScript.
 
 use wasm_bindgen::prelude::{JsError, JsValue};
 

@@ -1,7 +1,7 @@
 //! Saved documents and messages: what is written is read back, and nothing else is.
 
 use crate::pair::Rng;
-use synod::text::{Anchor, Bias, Error, Extent, Replica, ReplicaId, Version};
+use synod::text::{Anchor, Bias, Error, Extent, LazyReplica, Replica, ReplicaId, Version};
 
 /// A document with everything in it: several authors, every width, deletions, undo.
 fn sample(seed: u64) -> Replica {
@@ -83,7 +83,7 @@ fn documents_are_read_back_as_they_were() {
     }
 }
 
-/// Who saves again and again writes the same document as who writes it anew.
+/// Incremental saving writes the same document as a fresh encoding.
 #[test]
 fn saving_again_and_again_tells_the_same() {
     for seed in 0..100 {
@@ -103,9 +103,13 @@ fn saving_again_and_again_tells_the_same() {
             let end = other.len();
             other.insert(end, "more").unwrap();
             if rng.below(3) > 0 {
-                let mut opened = Replica::decode(&saved.save(), ReplicaId(77)).unwrap();
-                assert_equal(&mut opened, &mut saved, &mut rng);
+                let mut lazy = LazyReplica::decode(&saved.save(), ReplicaId(77)).unwrap();
+                assert_eq!(lazy.text(), saved.text(), "before the history is read");
+                let opened = lazy.get_mut().unwrap();
+                assert_equal(opened, &mut saved, &mut rng);
                 assert_eq!(opened.encode(), saved.encode());
+                opened.insert(0, "!").unwrap();
+                assert_eq!(lazy.text(), format!("!{}", saved.text()));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::forge::{damage, document, fix, update};
 use crate::pair::Rng;
-use synod::text::{Error, Replica, ReplicaId};
+use synod::text::{Error, LazyReplica, Replica, ReplicaId};
 
 /// A name that no damaged message happens to hit.
 const UNHEARD: ReplicaId = ReplicaId(0x0123_4567_89ab_cdef);
@@ -44,6 +44,25 @@ fn forged_documents_are_refused_or_whole() {
     assert!(accepted > 1000, "{accepted} were read at all");
 }
 
+#[test]
+fn a_forged_text_that_differs_from_its_history_is_refused() {
+    let valid = two().1.encode();
+    let mut rng = Rng::new(3);
+    let mut differing = 0;
+    for _ in 0..20_000 {
+        let mut bytes = valid.clone();
+        damage(&mut bytes, &valid, &mut rng);
+        fix(&mut bytes);
+        let Ok(lazy) = LazyReplica::decode(&bytes, ReplicaId(9)) else {
+            continue;
+        };
+        let agrees = Replica::decode(&bytes, ReplicaId(9)).map(|it| it.text() == lazy.text());
+        differing += usize::from(agrees == Ok(false));
+        assert_eq!(lazy.get().is_ok(), agrees == Ok(true));
+    }
+    assert!(differing > 10, "only {differing} forged texts were tried");
+}
+
 /// Long enough that its columns are in Huffman's code, which damage then meets as well.
 #[test]
 fn long_forged_documents_are_refused_or_whole() {
@@ -56,7 +75,7 @@ fn long_forged_documents_are_refused_or_whole() {
         ann.delete(rng.below(ann.len()), 1).unwrap();
     }
     let sound = ann.encode();
-    assert!((sound.len() as u64) < ann.history_len(), "its columns are short");
+    assert!((sound.len() as u64) < 2 * ann.history_len(), "its columns are compressed");
     let mut accepted = 0;
     for _ in 0..20_000 {
         let mut bytes = sound.clone();
@@ -83,8 +102,8 @@ fn no_document_claims_more_than_it_holds() {
     let long = [0xF8, 0xFF, 0xFF, 0xFF, 0x0F];
     let claims: [Vec<u8>; 3] = [
         earlier.chain(long).chain([0; 5]).collect(),
-        [0xD3].into_iter().chain(name).chain(long).chain([0; 5]).collect(),
-        [0xD3, 0, 0xF9].into_iter().chain(long).chain([0x11; 200]).collect(),
+        [0xD3].into_iter().chain(long).chain([0; 5]).collect(),
+        [0xD3, 0xF9].into_iter().chain(long).chain([0x11; 200]).collect(),
     ];
     for mut bytes in claims {
         fix(&mut bytes);

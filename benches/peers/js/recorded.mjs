@@ -35,10 +35,12 @@ export function local(library, recording) {
     text = library.text(opened);
   });
   check("what was opened", text, recording.expected);
+  // Synod and Loro read the history only when something needs it.
+  const ready = open + timed(() => library.edit(opened, [[0, 0, "!"]]));
   library.edit(doc, [[0, 0, "!"]]);
   const again = timed(() => library.save(doc));
   for (const one of [...docs, opened]) library.free?.(one);
-  return { local, save, again, open, size: bytes.length };
+  return { local, save, again, open, ready, size: bytes.length };
 }
 
 /**

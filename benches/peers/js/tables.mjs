@@ -13,6 +13,7 @@ export const COLUMNS = [
   { title: "with updates, ns/edit", job: "sending", column: "sending", scale: (r) => 1e6 / edits(r) },
   { title: "remote, ns/update", job: "remote", column: "remote", scale: (r) => 1e6 / r.steps.length },
   { title: "open, ms", job: "local", column: "open", scale: () => 1 },
+  { title: "open and edit, ms", job: "local", column: "ready", scale: () => 1 },
   { title: "save, ms", job: "local", column: "save", scale: () => 1 },
   { title: "save after an edit, ms", job: "local", column: "again", scale: () => 1 },
   { title: "saved, KiB", job: "local", column: "size", scale: () => 1 / 1024, history: true },

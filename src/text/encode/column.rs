@@ -18,7 +18,8 @@ const READY: usize = 5;
 /// Numbers below are bytes as they are.
 const PLAIN: u32 = 32;
 
-/// A number as a byte, which tells its first bits and how many more there are; and that many.
+/// Splits a number into a byte, which encodes its leading bits and its size, and the count of the remaining
+/// bits.
 fn short(n: u32) -> (u8, u32) {
     if n < PLAIN {
         return (n as u8, 0);
@@ -27,7 +28,7 @@ fn short(n: u32) -> (u8, u32) {
     ((PLAIN + (more - 2) * 8 + (n >> more & 7)) as u8, more)
 }
 
-/// For each byte the number whose first bits it tells, the other ones being zero, and how many these are.
+/// The inverse of [`short`]: for each byte its smallest number and the count of the remaining bits.
 const FIRSTS: [(u32, u32); 256] = {
     let mut firsts = [(0, 0); 256];
     let mut byte = 0;
@@ -186,8 +187,10 @@ fn depths(used: &[u64]) -> Vec<u8> {
 
 /// The bytes that have code words, the shortest word first: in this order words count upwards.
 fn in_order(lengths: &[u8; 256]) -> impl Iterator<Item = u8> {
-    let of = move |len| (0..=255).filter(move |&byte| lengths[usize::from(byte)] == len);
-    (1..16).flat_map(of)
+    let used = (0..256).zip(lengths).filter(|&(_, &len)| len > 0);
+    let mut used: Vec<u64> = used.map(|(byte, &len)| u64::from(len) << 8 | byte).collect();
+    used.sort_unstable();
+    used.into_iter().map(|word| word as u8)
 }
 
 /// Half a byte for each length; a zero is followed by how many more there are.

@@ -1,27 +1,31 @@
-//! A whole document as bytes: every operation in the order in which it came here.
+//! A whole document as bytes: every operation, in order of arrival.
 //!
-//! `0xD3`, the replicas' names in the order in which they first did something (eight bytes each), and
-//! then [`Columns`]: the *turns*, which say whose operations come next and how many *entries* they are;
-//! the entries, each a stretch of operations of one kind; and the text of all insertions in one piece.
+//! The layout: `0xD3`; all inserted text, compressed; the ranges of it that are [`Visible`]; the replicas'
+//! names in order of their first operation (eight bytes each); the other [`Columns`]; a checksum. A *turn*
+//! says whose operations come next, and how many *entries* they fill. An entry is a run of operations of one
+//! kind.
 //!
-//! The elements are counted through as they were inserted, whoever did it. An entry starts with its
-//! length and its kind. It tells places by how far they are from the replica's *cursor*, which is
-//! where its last entry left off, so that most are told in a few bits or not at all. Where an insertion
-//! stands is told by its left origin; the right one mostly follows from it: see [`Kind`].
+//! The elements of all replicas are numbered in order of insertion. An entry starts with its length and its
+//! kind. It stores positions relative to the replica's *cursor*, the end of its previous entry, so most
+//! positions take a few bits or none. An insertion stores its left origin. That usually implies the right
+//! one: see [`Kind`].
 //!
-//! What is referred to is always earlier, so that no document can be read whose operations do not
-//! build on each other, and the order of the elements is not told at all: it follows (`weave`).
+//! References always point backwards, so no document can lack a dependency. A replica never takes the order
+//! of the elements from the bytes: `weave` derives it from the origins.
 
 use super::super::Error;
+use super::super::content::Content;
 use super::super::id::{Id, NONE, ReplicaId};
 use super::super::oplog::{Log, Op, Piece};
-use super::bytes::{Reader, put, seal, zigzag};
+use super::super::tree::Tree;
+use super::bytes::{Reader, put, seal, unseal, zigzag};
 use super::column::{bytes, numbers, put_bytes, put_numbers};
-use super::squeeze::{Squeezed, expand};
+use super::compress::{Compressed, expand};
+use super::visible::Visible;
 
 pub(super) const DOCUMENT: u8 = 0xD3;
 
-/// What an entry does, and how it tells where.
+/// The operation of an entry, and how its position is encoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Kind {
@@ -33,7 +37,7 @@ pub(super) enum Kind {
     /// The right origin is the first element of the replica's last insertion, as it is when
     /// something is typed anew in front of what was just deleted.
     InsertBefore,
-    /// The right origin is told.
+    /// The right origin is stored.
     InsertBetween,
     /// A deletion forwards.
     Delete,
@@ -62,11 +66,11 @@ impl Kind {
 /// A length of this or more is in a column of its own; the head of its entry has only this.
 pub(super) const LONG: u32 = 31;
 
-/// What a document tells, each thing in a column with others of its kind.
+/// The contents of a document. Each column holds values of one kind.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
     pub names: Vec<ReplicaId>,
-    /// Whose turn it is: how many replicas are skipped from the last one to the next. It is told if there are
+    /// Whose turn it is: how many replicas are skipped from the last one to the next. It is stored if there are
     /// more than two.
     pub skipped: Vec<u32>,
     /// How many entries each turn has.
@@ -79,7 +83,7 @@ pub(super) struct Columns {
     pub inserted: Vec<u32>,
     /// The same of what is deleted.
     pub deleted: Vec<u32>,
-    /// Right origins that are told, by how many elements ago they were inserted, and deletions taken back.
+    /// Right origins that are stored, by how many elements ago they were inserted, and deletions taken back.
     pub others: Vec<u32>,
     pub text: Vec<u8>,
 }
@@ -104,9 +108,11 @@ impl Columns {
         ]
     }
 
-    fn write(&mut self, squeezed: &mut Squeezed) -> Vec<u8> {
+    fn write(&mut self, compressed: &mut Compressed, visible: &Visible) -> Vec<u8> {
         let mut out = Vec::with_capacity(self.heads.len() * 3 + self.text.len() / 2 + 64);
         out.push(DOCUMENT);
+        compressed.write(&mut out, &self.text);
+        visible.write(&mut out);
         put(&mut out, self.names.len() as u64);
         for name in &self.names {
             out.extend(name.0.to_le_bytes());
@@ -115,27 +121,39 @@ impl Columns {
         for column in self.numbers() {
             put_numbers(&mut out, column);
         }
-        squeezed.write(&mut out, &self.text);
         seal(&mut out);
         out
     }
 
     pub fn read(mut reader: Reader<'_>) -> Result<Columns, Error> {
+        let text = expand(&mut reader)?;
+        Visible::read(&mut reader)?; // The history determines these ranges.
         let names = (0..reader.count(8)?).map(|_| reader.word().map(ReplicaId));
         let mut columns = Columns {
             names: names.collect::<Result<_, _>>()?,
             heads: bytes(&mut reader)?,
+            text,
             ..Columns::default()
         };
         for column in columns.numbers() {
             *column = numbers(&mut reader)?;
         }
-        columns.text = expand(&mut reader)?;
         match reader.0 {
             [] => Ok(columns),
             _ => Err(Error::Corrupt("bytes behind the end")),
         }
     }
+}
+
+/// The visible text of a document, without its history. `None` for any other format.
+pub(in super::super) fn visible_text(bytes: &[u8]) -> Result<Option<String>, Error> {
+    if bytes.first() != Some(&DOCUMENT) {
+        return Ok(None);
+    }
+    let mut reader = Reader(unseal(bytes)?);
+    reader.byte()?;
+    let inserted = Content::from_utf8(expand(&mut reader)?)?;
+    Visible::read(&mut reader)?.text(&inserted).map(Some)
 }
 
 /// Where a replica's last entry left off. Places are one more than the element's number; zero is
@@ -166,12 +184,12 @@ struct Writing {
     /// How many of its operations are in the columns.
     known: u32,
     /// How many scalars of its content are.
-    told: u32,
+    scalars: u32,
     cursor: Cursor,
     own: Vec<Written>,
 }
 
-/// What comes before the last entry, which grows if the document goes on where it is.
+/// The state before the last entry. The next save writes that entry again, because it may have grown.
 #[derive(Clone, Copy, Debug)]
 struct Mark {
     number: u32,
@@ -190,7 +208,7 @@ struct Mark {
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct Writer {
     columns: Columns,
-    squeezed: Squeezed,
+    compressed: Compressed,
     /// The replicas in the order in which they first did something.
     names: Vec<u32>,
     /// How many elements there are.
@@ -203,8 +221,8 @@ pub(in super::super) struct Writer {
 }
 
 impl Writer {
-    /// The document of a log that is the last one, or what became of it.
-    pub fn write(&mut self, log: &Log) -> Vec<u8> {
+    /// Writes the document. `log` must extend the log of the previous call.
+    pub fn write(&mut self, log: &Log, tree: &Tree) -> Vec<u8> {
         self.replicas.resize_with(log.agents.len(), Writing::default);
         self.go_back();
         // The last turn may have gone on.
@@ -212,8 +230,25 @@ impl Writer {
         for &(number, upto) in &log.arrivals[self.turns.len()..] {
             self.turn(log, number, upto);
         }
-        self.tell_turns(log);
-        self.columns.write(&mut self.squeezed)
+        self.write_turns(log);
+        let visible = self.visible(tree);
+        self.columns.write(&mut self.compressed, &visible)
+    }
+
+    fn visible(&self, tree: &Tree) -> Visible {
+        let mut visible = Visible::default();
+        for span in tree.spans().filter(|span| span.dels == 0) {
+            // A span that was typed over several turns is in several entries.
+            let mut done = 0;
+            while done < span.len {
+                let written = self.written(span.id(done));
+                let offset = span.seq + done - written.seq;
+                let len = (written.len - offset).min(span.len - done);
+                visible.push(written.start + offset, len);
+                done += len;
+            }
+        }
+        visible
     }
 
     fn turn(&mut self, log: &Log, number: u32, upto: u32) {
@@ -223,7 +258,7 @@ impl Writer {
             self.names.push(number);
         }
         // What a replica inserts lies in its content in one piece.
-        let start = self.replicas[number as usize].told;
+        let start = self.replicas[number as usize].scalars;
         let mut end = start;
         for piece in agent.pieces(number, known, upto) {
             if piece.seq + piece.len == upto {
@@ -237,7 +272,7 @@ impl Writer {
         let text = agent.content.slice(start, end - start);
         self.columns.text.extend(text.as_bytes());
         let replica = &mut self.replicas[number as usize];
-        (replica.known, replica.told) = (upto, end);
+        (replica.known, replica.scalars) = (upto, end);
         self.turns.push((number, self.columns.heads.len() as u32));
     }
 
@@ -273,7 +308,7 @@ impl Writer {
         self.columns.others.truncate(mark.others);
     }
 
-    fn tell_turns(&mut self, log: &Log) {
+    fn write_turns(&mut self, log: &Log) {
         let names = self.names.len();
         let mut indexes = vec![0; log.agents.len()];
         for (index, &number) in self.names.iter().enumerate() {
@@ -319,14 +354,14 @@ impl Writer {
             Op::Backspace { target } => self.backspace(number, target, piece.len),
             Op::Restore { deletion } => {
                 self.columns.entry(Kind::Restore, piece.len);
-                let told = if deletion.agent == number {
+                let reference = if deletion.agent == number {
                     [0, piece.seq - deletion.seq]
                 } else {
                     let names = self.names.iter();
                     let before = names.take_while(|&&name| name != deletion.agent).count();
                     [before as u32 + 1, deletion.seq]
                 };
-                self.columns.others.extend(told);
+                self.columns.others.extend(reference);
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Documents as they were written before `0xD3`: `0xD2`, the names, the turns, the entries one after the
-//! other, and the text as a block in LZ4's format. What they tell is the same.
+//! Reads documents of format `0xD2`: the names, the turns, the entries in sequence, and the text as an LZ4
+//! block.
 
 use super::super::Error;
 use super::super::id::ReplicaId;
@@ -84,6 +84,6 @@ fn expand(block: &[u8], len: usize) -> Result<Vec<u8>, Error> {
     bytes.resize(len, 0);
     match lz4_flex::block::decompress_into(block, &mut bytes) {
         Ok(n) if n == len => Ok(bytes),
-        _ => Err(Error::Corrupt("a squeezed text")),
+        _ => Err(Error::Corrupt("a compressed text")),
     }
 }

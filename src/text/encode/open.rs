@@ -110,7 +110,7 @@ impl Opening<'_> {
             let is_first =
                 number == fresh || number == ME && !self.authors.iter().any(|a| a.number == ME);
             if !is_first {
-                return Err(Error::Corrupt("a name that is told twice"));
+                return Err(Error::Corrupt("a name that appears twice"));
             }
             self.authors.push(Author { number, ..Author::default() });
         }
@@ -205,19 +205,19 @@ impl Opening<'_> {
     /// The first of `len` deletions that our operation number `seq` takes back.
     fn deletion(&mut self, seq: u32, len: u32) -> Result<Id, Error> {
         const YET: Error = Error::Corrupt("a deletion that is yet to be made");
-        let (other, told) = (next(&mut self.others)?, next(&mut self.others)?);
+        let (other, stored) = (next(&mut self.others)?, next(&mut self.others)?);
         let Some(other) = other.checked_sub(1) else {
-            return Ok(Id { agent: self.now.number, seq: seq.checked_sub(told).ok_or(YET)? });
+            return Ok(Id { agent: self.now.number, seq: seq.checked_sub(stored).ok_or(YET)? });
         };
         let agent = self.authors.get(other as usize).ok_or(YET)?.number;
-        let known = told.checked_add(len).is_some_and(|end| end <= self.log.next(agent));
+        let known = stored.checked_add(len).is_some_and(|end| end <= self.log.next(agent));
         if agent == self.now.number || !known {
             return Err(YET);
         }
-        Ok(Id { agent, seq: told })
+        Ok(Id { agent, seq: stored })
     }
 
-    /// A place that is told by its distance from another one.
+    /// A place that is stored by its distance from another one.
     fn place(&self, from: u32, distance: u32) -> Result<u32, Error> {
         match u32::try_from(i64::from(from) + unzigzag(distance.into())) {
             Ok(place) if place <= self.elements => Ok(place),
@@ -292,7 +292,7 @@ impl Opening<'_> {
         Ok(())
     }
 
-    /// Where an element with these origins hangs in the tree that `order` tells of: from which
+    /// Where an element with these origins hangs in the tree that `order` describes: from which
     /// insertion, and in which slot.
     fn parent(&self, left: Origin, right: Origin) -> (u32, u32) {
         if !right.is_edge() && left_of(&self.typed, right) == left {
@@ -356,8 +356,7 @@ impl Opening<'_> {
 
     /// Gives each replica its part of the text. Returns whether all of it is within the basic plane.
     fn text(&mut self, text: Vec<u8>) -> Result<bool, Error> {
-        let text = String::from_utf8(text).map_err(|_| Error::Corrupt("text that is not UTF-8"))?;
-        let content = Content::of(text);
+        let content = Content::from_utf8(text)?;
         let plain = content.wide(0, content.len()) == 0;
         if content.len() != self.elements {
             return Err(Error::Corrupt("a text of another length"));
@@ -373,7 +372,7 @@ impl Opening<'_> {
         Ok(plain)
     }
 
-    /// Takes deletions back, as the log tells it.
+    /// Takes deletions back, as the log records.
     fn take_back(&mut self) {
         if self.restores.is_empty() {
             return;

@@ -2,7 +2,7 @@
 //!
 //! `0xA1`, the names that are mentioned (eight bytes each), then for each replica with news its
 //! index among the names, the first operation's number, and the runs. A run starts with its length
-//! and a tag: its kind, and for an insertion how its origins are told. The inserted text follows
+//! and a tag: its kind, and for an insertion how its origins are stored. The inserted text follows
 //! behind all runs in one piece.
 
 use super::super::Error;
@@ -49,16 +49,16 @@ const INSERT: u64 = 0;
 const DELETE: u64 = 1;
 const BACKSPACE: u64 = 2;
 const RESTORE: u64 = 3;
-/// Deletions of another replica are taken back: the first of them is told in full.
+/// Deletions of another replica are taken back: the first of them is stored in full.
 const RESTORE_OTHERS: u64 = 4 | RESTORE;
 
-/// How an origin is told: not at all, as the element before (left) or the same as in the run before
-/// (right), or in full.
+/// How an origin is encoded: omitted, implied, or in full. The implied left origin is the previous element;
+/// the implied right origin is that of the previous run.
 const EDGE: u64 = 0;
 const IMPLIED: u64 = 1;
 const FULL: u64 = 2;
 
-/// Writes changes. It can be kept, so that the next message finds its room.
+/// Writes changes. Keep it to reuse its buffers.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct Writer {
     names: Vec<u32>,
@@ -69,7 +69,7 @@ pub(in super::super) struct Writer {
 }
 
 impl Writer {
-    /// What somebody lacks who knows so many operations of each of these replicas. They are sorted by name.
+    /// Writes the operations of each listed replica from the given number on. The list is sorted by name.
     pub fn write(&mut self, format: u8, log: &Log, news: &[(u32, u32)]) -> Vec<u8> {
         self.runs.clear();
         self.text.clear();

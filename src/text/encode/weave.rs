@@ -1,5 +1,4 @@
-//! The order of all elements of a document, from what was inserted where: FugueMax, without playing
-//! it through.
+//! Derives the FugueMax order of all elements from their origins, without replaying the edits.
 //!
 //! `order` says how origins make a tree. Here that tree is built, a node a run, and walked in full,
 //! backwards: then what is behind the elements that are to be placed has its place already, and the
@@ -43,7 +42,7 @@ pub(super) struct Typed {
     pub len: u32,
     pub left: Origin,
     pub right: Origin,
-    /// The insertion from which it hangs in the tree; none is the root.
+    /// The parent insertion in the tree; `NONE` means the root.
     pub parent: u32,
     /// Where there it hangs. Element `n` has its left children in slot `2n` and its right ones, but
     /// for the element that goes on the insertion, in slot `2n + 1`.
@@ -84,8 +83,8 @@ enum Task {
     Siblings(u32, u32, u32, Side),
 }
 
-/// Which right children: those that are before or behind the element that goes on their parent, or
-/// all, if there is none.
+/// Which right children to visit: those before or those after the element that continues their parent's run.
+/// `All` if the run ends there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Side {
     All,
@@ -220,8 +219,7 @@ impl Weaver<'_> {
         });
     }
 
-    /// Puts down what is to be done for an insertion: its elements from the last to the first, and
-    /// between them what hangs there.
+    /// Schedules the tasks for an insertion: its elements from last to first, with their children in between.
     fn visit(&mut self, home: u32) -> Result<(), Error> {
         let typed = &self.typed[home as usize];
         self.check(typed)?;
@@ -252,8 +250,8 @@ impl Weaver<'_> {
         Ok(())
     }
 
-    /// Puts down the right children that are behind all of what goes on their parent: those of the
-    /// first element are the last in the document, and so the first here.
+    /// Schedules the right children that follow the rest of their parent's run. Those of the first element
+    /// are last in the document, so the backward walk visits them first.
     fn behind(&mut self, home: u32, from: u32, to: u32, last: u32) {
         let mut end = to;
         while end > from {
@@ -310,7 +308,7 @@ impl Weaver<'_> {
         Ok(())
     }
 
-    /// By what an element stands among its siblings: the later right origin first, then by identity.
+    /// The sort key among siblings: the later right origin first, then the identity.
     fn key(&self, typed: &Typed, element: u32) -> Result<(u64, ReplicaId, u32), Error> {
         let id = typed.id(element);
         let rank = self.rank(typed.right)?;

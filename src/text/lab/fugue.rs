@@ -6,9 +6,9 @@
 //! identifier in the lab says which: `A5 right of A4`, or `A5 left of B2`. A5 is operation number 5 of
 //! site A, counted from 0, deletions included.
 //!
-//! **Why it interleaves neither way.** Who types forwards hangs each letter right of the one before;
-//! who types backwards hangs each letter left of the one before. Either way a word is a chain, and a
-//! subtree is never torn apart. Siblings are sorted so that this also holds for three and more.
+//! **Why it interleaves neither way.** Typing forwards makes each letter the right child of the previous one.
+//! Typing backwards makes it the left child. Either way a word is a chain, and a subtree is never split. The
+//! order of siblings keeps this true for three or more writers.
 
 use super::{Body, Change, Origin, Row, Sequence, Side, bytes_of, site_name};
 use crate::text::{Element, ElementId, Error, Replica, ReplicaId};

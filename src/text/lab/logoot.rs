@@ -59,7 +59,7 @@ pub struct Logoot {
     outbox: Vec<Change>,
 }
 
-/// What replicas tell each other.
+/// A message between replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Op {
     Insert(Vec<(Position, char)>),
@@ -218,7 +218,7 @@ impl Seen {
     }
 }
 
-/// Chance that repeats: the finishing steps of SplitMix64, over who inserts what.
+/// A reproducible random number: the finaliser of SplitMix64, applied to the site and its insertion.
 fn scramble(id: ElementId) -> u64 {
     let mut z = id.replica.0.rotate_left(32) ^ u64::from(id.seq);
     z = z.wrapping_add(0x9e37_79b9_7f4a_7c15);

@@ -1,5 +1,5 @@
 //! RGA, the replicated growable array (Roh, Jeon, Kim and Lee, "Replicated Abstract Data Types:
-//! Building Blocks for Collaborative Applications", JPDC 71(3), 2011), told as a timestamped
+//! Building Blocks for Collaborative Applications", JPDC 71(3), 2011), described as a timestamped
 //! insertion tree (Attiya, Burckhardt, Gotsman, Morrison, Yang and Zawirski, "Specification and
 //! Complexity of Collaborative Text Editing", PODC 2016).
 //!
@@ -8,12 +8,11 @@
 //! before what hangs from it, siblings newest first. An identifier in the lab reads `3@A`. Deleting
 //! leaves a tombstone, for others may hang something from it yet.
 //!
-//! **Why it keeps forward runs apart.** Who types on hangs each letter from the one before: a word
-//! is a chain, and a subtree is never torn apart.
+//! **Why it keeps forward runs apart.** Typing forwards makes each letter a child of the previous one. A word
+//! is a chain, and a subtree is never split.
 //!
-//! **Why it interleaves backward ones.** Who types each letter in front of the last hangs all of them
-//! from the same letter. Two people who do so at once make siblings, and these are sorted by time:
-//! their counters run alike, so the letters alternate.
+//! **Why it interleaves backward ones.** Typing backwards gives all letters the same parent. Siblings are
+//! sorted by timestamp. The counters of two concurrent writers grow alike, so their letters alternate.
 
 use super::{Body, Change, Origin, Row, Sequence, Side, bytes_of, check_range, site_name};
 use crate::text::{Error, ReplicaId};
@@ -33,7 +32,7 @@ impl Stamp {
     }
 }
 
-/// What replicas tell each other.
+/// A message between replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Op {
     /// Letters with timestamps from `first` on, the first of them behind `left`, each other behind

@@ -9,7 +9,7 @@ const LEAF_FILL: usize = LEAF * 3 / 4;
 const FAN_FILL: usize = FAN * 3 / 4;
 
 impl Tree {
-    /// The tree of these spans, told from the last to the first, by so many replicas.
+    /// Builds the tree from spans in reverse document order. `agents` is the number of replicas.
     pub fn of(spans: &[Span], agents: usize) -> Tree {
         let mut tree = Tree::default();
         if spans.is_empty() {

@@ -239,7 +239,7 @@ impl Tree {
         }
     }
 
-    /// Notes that what is visible in a leaf changed; the nodes above are told when it matters.
+    /// Records a change of a leaf's count. Its ancestors are updated when something reads them.
     fn owe(&mut self, leaf: u32, change: Count) {
         if self.owed.0 != leaf {
             self.settle();
@@ -248,7 +248,7 @@ impl Tree {
         self.owed.1 += change;
     }
 
-    /// Tells the nodes above what they have not been told yet.
+    /// Adds the pending change to the counts of the ancestors.
     pub(super) fn settle(&mut self) {
         let (leaf, change) = self.owed;
         if change == Count::default() {

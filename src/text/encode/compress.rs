@@ -1,4 +1,4 @@
-//! Text made small: what was there before is told by where, the rest as it is, both in columns.
+//! LZ77 compression: repeated text becomes a reference, the rest stays literal. Both go into columns.
 //!
 //! Deleted text is often pasted again far from where it was, so a match may be as far back as it likes.
 
@@ -10,7 +10,7 @@ use super::column::{bytes, numbers, put_bytes, put_numbers};
 const LEAST: usize = 4;
 /// And at most this, so that no few bytes can claim to be a huge text.
 const MOST: usize = 255;
-/// A length of this or more is told in two parts.
+/// A length of this or more is stored in two parts.
 const LONG: usize = 15;
 /// How many earlier places are looked at for each one.
 const TRIES: usize = 8;
@@ -27,34 +27,34 @@ const LISTS: u32 = 15;
 /// How many bytes are copied at once.
 const CHUNK: usize = 16;
 
-/// What a text is made of: some bytes as they are, then a match, and so on; last, bytes as they are. It is
-/// kept from one time to the next, so that only what was added to the text is looked at.
+/// A text as literals and matches in turn, ending with literals. It is kept between saves, so that only new
+/// text is compressed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Squeezed {
-    told: Vec<u8>,
-    /// Of each match: 16 times how many bytes are told before it, and how much longer than [`LEAST`] it is;
-    /// neither is more than [`LONG`] here.
+pub(super) struct Compressed {
+    literals: Vec<u8>,
+    /// For each match: the number of literals before it in the high four bits, and its length above [`LEAST`]
+    /// in the low four. Both stop at [`LONG`].
     heads: Vec<u8>,
-    /// By how much the long ones of the first and of the second are longer.
+    /// The excess over [`LONG`] of literal runs and of match lengths.
     runs: Vec<u32>,
     lengths: Vec<u32>,
     /// How far back each match is, less one.
     backs: Vec<u32>,
-    /// How much of the text these are.
+    /// How many bytes of the text the columns cover.
     len: usize,
 }
 
-impl Squeezed {
+impl Compressed {
     /// Writes a text that starts with the last one.
     pub fn write(&mut self, out: &mut Vec<u8>, text: &[u8]) {
         let mut places = Places::new(text, self.len);
         // What is near the end is not kept: more text may make for longer matches there.
         self.follow(&mut places, text.len().saturating_sub(UNSURE));
         let kept = [&self.runs, &self.lengths, &self.backs].map(Vec::len);
-        let (told, len) = (self.told.len(), self.len);
+        let (literals, len) = (self.literals.len(), self.len);
         self.follow(&mut places, text.len().saturating_sub(LEAST));
-        self.told.extend(&text[self.len..]);
-        put_bytes(out, &self.told);
+        self.literals.extend(&text[self.len..]);
+        put_bytes(out, &self.literals);
         put_bytes(out, &self.heads);
         for (column, kept) in
             [&mut self.runs, &mut self.lengths, &mut self.backs].into_iter().zip(kept)
@@ -63,7 +63,7 @@ impl Squeezed {
             column.truncate(kept);
         }
         self.heads.truncate(self.backs.len());
-        self.told.truncate(told);
+        self.literals.truncate(literals);
         self.len = len;
     }
 
@@ -73,7 +73,7 @@ impl Squeezed {
         let mut at = self.len;
         while at < end {
             let Some(mut found) = places.find(at, 0) else {
-                // What has found nothing for long is passed more quickly.
+                // Take larger steps through text that does not compress.
                 at += 1 + ((at - self.len) >> 6);
                 continue;
             };
@@ -86,7 +86,7 @@ impl Squeezed {
             }
             let before = found.before(text, at, self.len);
             let start = at - before;
-            self.told.extend(&text[self.len..start]);
+            self.literals.extend(&text[self.len..start]);
             let run = short(start - self.len, &mut self.runs);
             let len = short(found.len + before - LEAST, &mut self.lengths);
             self.heads.push(run << 4 | len);
@@ -116,8 +116,8 @@ struct Match {
 
 impl Match {
     /// By how much it can start earlier.
-    fn before(&self, bytes: &[u8], at: usize, told: usize) -> usize {
-        let most = (at - told).min(at - self.back).min(MOST - self.len);
+    fn before(&self, bytes: &[u8], at: usize, covered: usize) -> usize {
+        let most = (at - covered).min(at - self.back).min(MOST - self.len);
         let same = |&n: &usize| bytes[at - n] == bytes[at - n - self.back];
         (1..=most).take_while(same).count()
     }
@@ -126,7 +126,7 @@ impl Match {
 /// Where each four bytes were seen, the last place first.
 struct Places<'a> {
     bytes: &'a [u8],
-    /// Places count from 1 here, so that 0 is none.
+    /// Positions start at 1, so 0 means an empty list.
     heads: Vec<u32>,
     /// By place: the one before it.
     before: Vec<u32>,
@@ -210,8 +210,8 @@ fn same(a: &[u8], b: &[u8]) -> usize {
 
 /// Reads a text.
 pub(super) fn expand(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
-    const WRONG: Error = Error::Corrupt("a squeezed text");
-    let mut told = bytes(reader)?;
+    const WRONG: Error = Error::Corrupt("a compressed text");
+    let mut literals = bytes(reader)?;
     let heads = bytes(reader)?;
     let [runs, lengths, backs] = [numbers(reader)?, numbers(reader)?, numbers(reader)?];
     if heads.len() != backs.len() || lengths.iter().any(|&rest| rest as usize > MOST) {
@@ -219,14 +219,14 @@ pub(super) fn expand(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     }
     let short = heads.iter().map(|head| usize::from(head & 15) + LEAST);
     let long = lengths.iter().map(|&rest| rest as usize);
-    let len = told.len() + short.sum::<usize>() + long.sum::<usize>();
+    let len = literals.len() + short.sum::<usize>() + long.sum::<usize>();
     let (mut runs, mut lengths) = (runs.iter(), lengths.iter());
     let mut text = Vec::new();
     // Whole chunks are copied, so that there has to be room behind the last one on either side.
     text.try_reserve_exact(len + 2 * CHUNK).map_err(|_| Error::Full)?;
     text.resize(len + 2 * CHUNK, 0);
-    let mut rest = told.len();
-    told.resize(rest + CHUNK, 0);
+    let mut rest = literals.len();
+    literals.resize(rest + CHUNK, 0);
     let (mut at, mut from) = (0, 0);
     for (&head, &back) in heads.iter().zip(&backs) {
         let (mut run, mut len) = (usize::from(head >> 4), usize::from(head & 15));
@@ -238,9 +238,9 @@ pub(super) fn expand(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
         }
         let (len, back) = (len + LEAST, (back as usize).saturating_add(1));
         rest = rest.checked_sub(run).ok_or(WRONG)?;
-        copy(&mut text, at, &told, from);
+        copy(&mut text, at, &literals, from);
         if run > CHUNK {
-            text[at..at + run].copy_from_slice(&told[from..from + run]);
+            text[at..at + run].copy_from_slice(&literals[from..from + run]);
         }
         from += run;
         at += run;
@@ -260,7 +260,7 @@ pub(super) fn expand(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     if at + rest != len {
         return Err(WRONG);
     }
-    text[at..len].copy_from_slice(&told[from..from + rest]);
+    text[at..len].copy_from_slice(&literals[from..from + rest]);
     text.truncate(len);
     Ok(text)
 }
@@ -302,10 +302,10 @@ mod tests {
     #[test]
     fn a_text_that_grows_is_read_back_each_time() {
         let text = sample();
-        let mut squeezed = Squeezed::default();
+        let mut compressed = Compressed::default();
         for end in [0, 1, 3, 4, 5, 17, 800, 801, 9000, text.len(), text.len()] {
             let mut out = Vec::new();
-            squeezed.write(&mut out, &text[..end]);
+            compressed.write(&mut out, &text[..end]);
             assert!(expand(&mut Reader(&out)).as_deref() == Ok(&text[..end]));
             assert!(end < 9000 || out.len() * 8 < end);
         }
