@@ -106,6 +106,8 @@ export interface StageState {
   detail: (id: number) => NodeDetail | null;
   /** The protocol's, of the run that is shown. */
   options?: Record<string, any>;
+  /** The kinds of the messages that an event has sent and that are still in flight. */
+  inFlight?: (event: TraceEvent) => string[];
   /** The clients that stand still. */
   still?: Set<number>;
 }

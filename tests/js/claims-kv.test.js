@@ -36,6 +36,8 @@ const upViews = ({ nodes, detail }) =>
   nodes.filter(({ status }) => status === "up").map(({ id }) => ({ id, ...detail(id)?.view }));
 
 holdClaims("kv", [
+  { says: /A tombstone stays until/, holds: ({ state }) => state.options?.mutant !== "early_reap" },
+  { says: /The store keeps them all/, holds: ({ state }) => state.options?.mutant !== "overwrite_on_merge" },
   {
     says: /^(?:Both|All (\d+)|The (\d+)) nodes(?: that are up)? agree on every key$/,
     holds: ({ state }, all = 2, some = all) => {

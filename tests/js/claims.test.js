@@ -91,6 +91,8 @@ const announced = {
 const words = ["no", "one", "two", "three", "four", "five", "six", "seven"];
 
 holdClaims("raft", [
+  { says: /(?:both|all) lead term/, holds: ({ state }) => state.violation !== null },
+  { says: /a majority of the old ones/, holds: ({ state }) => state.options?.mutant !== "half_quorum" },
   {
     says: /[Nn]ode (\d+) (?:leads|is elected leader of|still thinks it leads) term (\d+)/,
     holds: ({ state }, id, term) =>
@@ -262,13 +264,14 @@ holdClaims("raft", [
  * @param {Moment} moment
  * @returns {string[]}
  */
-function chosenNow({ state }) {
+function chosenNow({ state, run }) {
   /** @type {Map<string, Set<number>>} */
   const votes = new Map();
   let needed = Infinity;
   for (const { id } of state.nodes) {
     const view = /** @type {any} */ (state.detail(id)).view;
-    needed = view.quorums[1];
+    // Not the number that the node waits for: a mutant may get that wrong.
+    needed = run.scenario.options.phase2_quorum || majority(view.acceptors);
     for (const { ballot, accepted } of view.ballots)
       if (accepted) {
         const key = `${ballot} ${accepted}`;
@@ -290,6 +293,8 @@ function choosesOf(moment, id) {
 }
 
 holdClaims("paxos", [
+  { says: /Two values are (?:chosen|learnt)/, holds: ({ state }) => state.violation !== null },
+  { says: /Later slots have to wait/, holds: ({ state }) => state.options?.mutant !== "skips_holes" },
   announced,
   {
     says: /^(\S+) is chosen(?:$|, and nobody)/,
@@ -380,7 +385,7 @@ holdClaims("paxos", [
   },
   {
     lesson: true,
-    says: /Both clients are told (\w+)/,
+    says: /Both clients receive (\w+)/,
     holds: ({ run }, value) => run.report.history.every((/** @type {any} */ { result }) => result === value),
   },
 ]);

@@ -48,13 +48,16 @@ function seen(lesson, ms) {
   return { ...view.headline(state), nodes: state.nodes, sim };
 }
 
-test("the headline is the latest fact that matters, and the roles are told below", () => {
+test("the headline is the latest fact that matters, and the roles stand below", () => {
   const before = seen("all-agree", 10);
   assert.equal(before.headline, "Nothing has happened yet");
   assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip c0#1");
   const blocked = seen("coordinator-crashes", 500);
   assert.match(blocked.headline, /^Node \d is in doubt about trip c0#1/);
-  assert.equal(blocked.watch, "Nodes 1, 2 and 3 are in doubt. Node 0 is down.");
+  assert.equal(
+    blocked.watch,
+    "Its decision timer has run out. A participant that has voted Yes asks for the decision. Nodes 1, 2 and 3 are in doubt. Node 0 is down.",
+  );
 });
 
 test("roles differ by their rings, and the legend tells which is which", () => {
@@ -70,4 +73,11 @@ test("of a node that is down only its disk is shown", () => {
     fieldsOf(/** @type {any} */ (sim.node(id))).map(({ name }) => name);
   assert.deepEqual(names(0), ["decided", "free", "prepared"]);
   assert.ok(names(1).includes("voting on"));
+});
+
+test("nodes that report nothing and name no role are described by what they receive", () => {
+  const { headline, sim } = seen("all-agree", 25);
+  assert.equal(headline, "Node 0 receives Request from client 0");
+  const node = { ...sim.node(1), view: { role: "node" } };
+  assert.deepEqual(view.explain(/** @type {NodeDetail} */ (node)), ["Node 1 is up."]);
 });

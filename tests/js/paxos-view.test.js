@@ -64,7 +64,7 @@ test("a chosen value is not said to be replaced where another one is only propos
   const [first] = sim.report().violations;
   const broken = sim.report().violations.filter((/** @type {any} */ { at_ms }) => at_ms === first.at_ms);
   assert.ok(broken.every((/** @type {any} */ { invariant }) => invariant !== "at most one value chosen"));
-  assert.equal(brokenWords(first.invariant), "A later ballot proposes another value than the chosen one");
+  assert.equal(brokenWords(first.invariant), "A later ballot contradicts the chosen value");
 });
 
 test("a gap is known to be empty where only the order of execution is left out", () => {

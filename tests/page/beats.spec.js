@@ -1,6 +1,7 @@
 // Playback waits at each new headline, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { seek } from "./runs.js";
 
 /** @param {import("@playwright/test").Page} page @param {string} address */
 async function open(page, address) {
@@ -38,6 +39,7 @@ test("a clicker's keys go from headline to headline", async ({ page }) => {
   await open(page, "./#/paxos");
   const headline = page.locator("#headline");
   await page.evaluate(() => window.synod.player.pause());
+  await page.locator("#faces").getByRole("button", { name: "Ring" }).click();
   await page.keyboard.press("Home");
   const seen = [];
   for (const key of ["PageDown", "ArrowDown", "PageDown", "PageUp"]) {
@@ -52,6 +54,13 @@ test("a clicker's keys go from headline to headline", async ({ page }) => {
     proposes,
   ]);
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
+});
+
+test("the next headline is a stale read, though no node reports it", async ({ page }) => {
+  await open(page, "./#/raft?lesson=stale-read");
+  await seek(page, 650);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#headline")).toHaveText("The responses fit no single order");
 });
 
 test("six presses of a clicker tell how PBFT changes its view, and the inspector goes along", async ({
@@ -183,6 +192,11 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
     await page.keyboard.press("Space");
     expect(await playing(), String(target)).toBe(false);
   }
+  // A list keeps the focus after a choice with the mouse.
+  await page.getByLabel("At each new headline").focus();
+  await page.keyboard.press("Space");
+  expect(await playing()).toBe(true);
+  await page.keyboard.press("Space");
   // In a field it is a space.
   const key = page.locator("#request input").first();
   await key.click();

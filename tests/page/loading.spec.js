@@ -30,6 +30,32 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
+test("scenarios that could not be fetched come at the next try", async ({ page }) => {
+  await page.route("**/points/paxos.json", (route) => route.abort(), { times: 1 });
+  await page.goto("./#/paxos");
+  await expect(page.locator("#notices")).toContainText("The scenarios of Paxos could not be loaded");
+  await page.locator("#nav a[href='#/paxos']").first().click();
+  await expect(page.locator("#gallery .rules")).toBeVisible();
+});
+
+test("a scenario whose protocol arrives late does not replace the one that was chosen since", async ({
+  page,
+}) => {
+  await page.goto("./#/raft");
+  await page.waitForFunction(() => window.synod?.player?.sim);
+  let release = () => {};
+  const released = new Promise((resolve) => (release = () => resolve(null)));
+  await page.route("**/pkg/kv.js*", (route) => released.then(() => route.continue()));
+  const asked = page.waitForRequest("**/pkg/kv.js*");
+  const loaded = page.evaluate(() => window.synod.load({ protocol: "kv" }).catch(String));
+  await asked;
+  await page.getByRole("link", { name: "Paxos" }).click();
+  await expect(page).toHaveURL(/paxos\?lesson/);
+  release();
+  expect(await loaded).toContain("you went to another page");
+  expect(await page.evaluate(() => window.synod.page.info.name)).toBe("paxos");
+});
+
 test("an old browser is told which ones the page works in", async ({ page }) => {
   await page.goto("./");
   await expect(page.locator(".old-browser")).toHaveCount(0);

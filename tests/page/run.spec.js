@@ -445,7 +445,7 @@ test("a protocol that cannot be fetched is said to be missing, and comes when it
   const refused = await page.evaluate(() =>
     window.synod.load({ protocol: "pbft" }).catch((/** @type {Error} */ error) => error.message),
   );
-  expect(refused).toContain("What runs PBFT cannot be fetched");
+  expect(refused).toContain("The simulator for PBFT cannot be fetched");
 
   await page.unroute("**/pbft_bg.wasm");
   await page.getByRole("link", { name: "PBFT" }).click();

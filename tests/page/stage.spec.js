@@ -19,7 +19,7 @@ for (const protocol of PROTOCOLS)
     await page.setViewportSize({ width: 1280, height: 720 });
     await openLesson(page, protocol);
     expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-    await page.keyboard.press("f");
+    await page.keyboard.press("F");
     await expect(page.locator("#gallery")).toBeHidden();
     await expect(page.locator("#headline")).toBeVisible();
     const opened = await page.evaluate(() => window.synod.page.view.face ?? "own");
@@ -29,6 +29,22 @@ for (const protocol of PROTOCOLS)
     }
     await page.keyboard.press("Escape");
     await expect(page.locator("#gallery")).toBeVisible();
+
+    // The same with a rule left out, where the run breaks or ends.
+    await page.evaluate(() => {
+      const { page: run, player } = window.synod;
+      run.openLesson(run.lesson, 0);
+      player.pause();
+      player.seek(player.until);
+      run.drawPanelsNow();
+    });
+    await expect(page.locator("#watch")).not.toContainText("✕");
+    await page.keyboard.press("v");
+    await page.evaluate(() => window.synod.page.drawPanelsNow());
+    await expect(page.locator("#recap")).toBeInViewport({ ratio: 1 });
+    await expect(page.locator("#verdict button").last()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator("#gallery .out")).toContainText("Left out:");
+    expect(await share(page)).toBeGreaterThanOrEqual(0.6);
   });
 
 /** @param {Page} page the words of the picture that are less than 20 pixels high */

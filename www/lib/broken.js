@@ -17,7 +17,7 @@ const BROKEN = {
   "at most one value chosen": "Two values are chosen",
   "only chosen values learnt": "A node has learnt a value that is not chosen",
   "a promise is never broken": "An acceptor has broken its promise",
-  "a chosen value never changes": "A later ballot proposes another value than the chosen one",
+  "a chosen value never changes": "A later ballot contradicts the chosen value",
   "learners agree": "Nodes have learnt different values",
   "one value to a ballot": "One ballot has two values",
   "the same commands in the same order": "Nodes have executed different commands",

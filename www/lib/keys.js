@@ -42,21 +42,31 @@ export function listenForKeys(commands) {
     taken = false;
   });
   document.addEventListener("keydown", (event) => {
-    if (event.defaultPrevented || event.altKey || takesText(event.target)) return;
-    if (document.querySelector("dialog[open]")) return;
+    if (event.defaultPrevented || event.altKey || document.querySelector("dialog[open]")) return;
     const name = keyName(event);
-    const target = event.target instanceof Element ? event.target : null;
-    const isControl = target?.closest("button, a, summary, [role=button], input") != null;
-    if (isControl && (name === "Enter" || (name === "Space" && tabbed))) return;
-    if (
-      name.includes("Arrow") &&
-      target?.closest("[role=slider], [role=tablist], [role=menu], [role=group], input, .rows")
-    )
-      return;
-    const command = commands().find((c) => c.keys.includes(name) && (c.when?.() ?? true));
+    if (event.target instanceof Element && keepsKey(event.target, name, tabbed)) return;
+    // A letter counts also with Shift or Caps Lock.
+    const key = name.length === 1 ? name.toLowerCase() : name;
+    const command = commands().find((c) => c.keys.includes(key) && (c.when?.() ?? true));
     if (!command) return;
     event.preventDefault();
     taken = name === "Space";
     command.run();
   });
+}
+
+/**
+ * Whether the focused element needs a key for itself. After a click, the keys of playback go to the run.
+ * @param {Element} target
+ * @param {string} name of the key
+ * @param {boolean} tabbed whether the focus came there by the keyboard
+ */
+function keepsKey(target, name, tabbed) {
+  if (target instanceof HTMLSelectElement) return tabbed;
+  if (takesText(target)) return true;
+  if (name === "Enter" || (name === "Space" && tabbed))
+    return target.closest("button, a, summary, [role=button], input") !== null;
+  if (!name.includes("Arrow")) return false;
+  if (target.closest("[role=slider], [role=tablist], [role=menu], input, .rows")) return true;
+  return tabbed && target.closest("[role=group]") !== null;
 }

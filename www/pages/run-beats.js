@@ -35,13 +35,15 @@ export function tellStory(run) {
   if (headline() === told) return;
   followStory(run);
   if (!player.playing || player.speed > SPEED_MOST || isCalm) return;
+  // The panels must show the same moment as the headline.
+  run.panelsAt = 0;
   const letters = headline().length + (watch() === watched ? 0 : watch().length);
   player.hold(PACES[paceNow()].times * Math.min(READ_MS_MOST, LOOK_MS + letters * LETTER_MS));
 }
 
 /** The inspector goes to the node that the headline names, or the sentence below it where something broke. @param {RunPage} run */
 function followStory(run) {
-  const isNamed = /\bnode \d/i.test(headline());
+  const isNamed = /\bnodes? \d/i.test(headline());
   run.follow(isNamed || !run.player.violationNow ? headline() : watch());
 }
 
@@ -58,6 +60,7 @@ export function toHeadline(run, way) {
     player.frame();
     return drawStory(run) ? "" : headline();
   };
+  const start = player.position;
   const first = now();
   const isNews = (/** @type {string} */ words) => words !== "" && words !== first;
   const began = performance.now();
@@ -72,6 +75,10 @@ export function toHeadline(run, way) {
     if (pause && !between) player.seekEvent(there - 1);
     found = between || now();
   }
+  // A response that fits no order is known only once the history is checked. The search must not pass over it.
+  player.judge(0);
+  const { violationNow: passed } = player;
+  if (way > 0 && passed && passed.event >= start) player.seekEvent(passed.event);
   // Back to where this headline began.
   while (way < 0 && isNews(found)) {
     const { position } = player;

@@ -2,7 +2,7 @@
 
 import { brokenWords, violationWords } from "../lib/broken.js";
 import { stillClients } from "../lib/clients.js";
-import { peerName } from "../lib/format.js";
+import { inMs, peerName } from "../lib/format.js";
 import { openDialog } from "../panels/dialog.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
@@ -14,9 +14,9 @@ const RECENT = 160;
  * What happens now, and what to watch for.
  * @param {Player} player
  * @param {View} view
- * @returns {ReturnType<View["headline"]>}
+ * @returns {ReturnType<View["headline"]> & { broken?: boolean }} `broken`: whether both describe a violation
  */
-export function storyOf(player, view) {
+export function headlineOf(player, view) {
   const { simulation, violationNow, frameReader: frame, scenario } = player;
   /** @type {Map<number, NodeDetail>} */
   const details = new Map();
@@ -26,6 +26,12 @@ export function storyOf(player, view) {
     nodes: frame.everyNode(),
     cuts: frame.everyCut(),
     recent: recentOf(player),
+    inFlight: ({ id, node, at_ms }) =>
+      frame
+        .everyFlight()
+        .filter(({ from, sent }) => from === node && sent === at_ms)
+        .map((flight) => simulation.message(flight.id))
+        .flatMap(({ sent_by, kind }) => (sent_by === id ? [kind] : [])),
     violation: violationNow,
     detail: (id) => {
       if (!details.has(id)) details.set(id, simulation.node(id));
@@ -33,10 +39,23 @@ export function storyOf(player, view) {
     },
     options: scenario.options ?? {},
   });
-  if (!violationNow) return story;
-  const watch = violationWords(violationNow);
-  if (frame.now - violationNow.at_ms >= BROKEN_MS) return { ...story, watch };
-  return { headline: brokenWords(violationNow.invariant), watch };
+  if (!violationNow || frame.now - violationNow.at_ms >= BROKEN_MS) return story;
+  return { headline: brokenWords(violationNow.invariant), watch: violationWords(violationNow), broken: true };
+}
+
+/**
+ * The same for a scene. It has no bar of properties, so its sentence names an earlier violation, with its time.
+ * @param {Player} player
+ * @param {View} view
+ */
+export function storyOf(player, view) {
+  const story = headlineOf(player, view);
+  const { violationNow: past } = player;
+  if (!past || story.broken) return story;
+  return {
+    ...story,
+    watch: `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`,
+  };
 }
 
 /** The events that were looked back on last: most of them are looked at again. */

@@ -231,10 +231,10 @@ export class Hands {
     const all = frame.everyFlight();
     all.sort((a, b) => (a.flags & FLAG.held ? 0 : a.due) - (b.flags & FLAG.held ? 0 : b.due));
     const name = (/** @type {number} */ end) => (end < 0 ? `client ${-end - 1}` : `${end}`);
-    const kind = (/** @type {number} */ k) =>
-      k === -1 ? "request" : k === -2 ? "reply" : this.page.info.kinds[k];
+    const kind = (/** @type {{ kind: number, id: number }} */ { kind: k, id }) =>
+      k === -1 ? "request" : k === -2 ? "reply" : this.player.simulation.message(id).kind;
     this.openList("Messages under way", all, (flight, at) => ({
-      label: `${name(flight.from)} → ${name(flight.to)} ${kind(flight.kind)}`,
+      label: `${name(flight.from)} → ${name(flight.to)} ${kind(flight)}`,
       hint: flight.flags & FLAG.held ? "waits" : inMs(flight.due),
       run: () => this.openMessage(flight.id, { x: at.x + 130, y: at.y + 40 }),
     }));

@@ -13,15 +13,15 @@
 /**
  * The scenario without a rule.
  * @param {Scenario} scenario
- * @param {Pick<Rule, "without" | "also">} rule
+ * @param {Pick<Rule, "without" | "also"> & Partial<Rule>} rule
  * @returns {Scenario}
  */
-export function without(scenario, { without: change, also = [] }) {
-  // What to watch for was said of the run as it was, and so was what it comes to.
+export function without(scenario, { without: change, also = [], then = "" }) {
+  // The lead-in, the description and the expected result are about the unchanged run.
   const { watch: _, expect: __, ...kept } = /** @type {Scenario & { expect?: unknown }} */ (scenario);
   const { script = [], ...changed } = merged(kept, change);
   // What is done at one moment is done in this order.
-  return { ...changed, script: [...script, ...also].sort((a, b) => a.at_ms - b.at_ms) };
+  return { ...changed, about: then, script: [...script, ...also].sort((a, b) => a.at_ms - b.at_ms) };
 }
 
 /**

@@ -1,5 +1,6 @@
 // What belongs to one protocol on the page of a run: it stays as it was left while another one is shown.
 
+import { once } from "../lib/once.js";
 import { Steps } from "../lib/steps.js";
 import { Player } from "../player.js";
 import { viewOf } from "../views/index.js";
@@ -25,7 +26,8 @@ export class Seat {
     this.face = this.view.face ?? "own";
     /** The ready scenarios, once they are read. @type {Lesson[]} */
     this.lessons = [];
-    this.read = this.readLessons();
+    /** Fetches them once; after a failure it tries again. */
+    this.load = once(() => this.readLessons());
     /** The one that is shown. @type {string | null} */
     this.lesson = null;
     /** Which of its rules was turned: left out, or put back; -1 for none. */
@@ -42,18 +44,32 @@ export class Seat {
     this.resumes = false;
   }
 
+  /** Resolves when the ready scenarios have arrived. */
+  get read() {
+    return this.load();
+  }
+
   async readLessons() {
-    const read = async (/** @type {string} */ path) =>
-      (await fetch(new URL(`${path}.json`, document.baseURI))).json();
+    const read = async (/** @type {string} */ path) => {
+      try {
+        return await (await fetch(new URL(`${path}.json`, document.baseURI))).json();
+      } catch (cause) {
+        throw new Error(
+          `The scenarios of ${this.view.title} could not be loaded. Check the connection, then try again.`,
+          { cause },
+        );
+      }
+    };
     const { name: protocol } = this.info;
-    // What a scenario teaches is nothing that its run needs.
-    const points = read(`points/${protocol}`).catch(() => ({}));
-    /** @type {string[]} */
-    const names = await read(`lessons/${protocol}/index`);
+    /** @type {[string[], Record<string, Partial<Lesson>>]} */
+    const [names, points] = await Promise.all([
+      read(`lessons/${protocol}/index`),
+      read(`points/${protocol}`),
+    ]);
     this.lessons = await Promise.all(
       names.map(async (name) => {
         const scenario = await read(`lessons/${protocol}/${name}`);
-        const { answer = "", rules = [] } = (await points)[name] ?? {};
+        const { answer = "", rules = [] } = points[name] ?? {};
         return { name, scenario, answer, rules };
       }),
     );

@@ -2,7 +2,7 @@
 
 import { byId } from "../lib/dom.js";
 import { setWords } from "../lib/terms.js";
-import { storyOf } from "./run-data.js";
+import { headlineOf } from "./run-data.js";
 
 /** How long an everyday headline is left alone, in real milliseconds. */
 const SEEN_MS = 900;
@@ -12,7 +12,7 @@ const HINT_MS = 10;
 /** Draws both, and answers whether what happens is everyday work. @param {RunPage} run @returns {boolean} */
 export function drawStory({ player, view, seat }) {
   const { now, violationNow } = player;
-  let { headline, watch, calm = false, step } = storyOf(player, view);
+  let { headline, watch, calm = false, broken = false, step } = headlineOf(player, view);
   seat.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
   calm ||= seat.steps.isKnown(step, headline, now);
   if (!violationNow) {
@@ -24,12 +24,16 @@ export function drawStory({ player, view, seat }) {
     calm &&= !isOpening;
   }
   // Everyday headlines stay long enough to be seen.
-  const isShort = calm && player.playing && performance.now() - seat.writtenAt < SEEN_MS;
+  const isShort =
+    calm &&
+    !byId("watch").classList.contains("broken") &&
+    player.playing &&
+    performance.now() - seat.writtenAt < SEEN_MS;
   if (isShort) return calm;
   seat.writtenAt = performance.now();
   setWords(byId("headline"), headline, view.terms);
   setWords(byId("watch"), watch, view.terms);
-  byId("watch").classList.toggle("broken", violationNow !== null);
+  byId("watch").classList.toggle("broken", broken);
   return calm;
 }
 

@@ -130,7 +130,7 @@ export class RunPage {
     this.commands = commandsOf(this);
     // Some diagrams are laid out by the room that they have.
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
-    listenForKeys(() => (this.isShown ? this.commands : []));
+    listenForKeys(() => (this.isShown && this.player.sim ? this.commands : []));
     for (const fold of document.querySelectorAll("[data-fold]")) drawFold(fold, this);
     render(
       html`<button @click=${() => openHelp(this)}>Help</button
@@ -264,12 +264,15 @@ export class RunPage {
   async fetchRuns(scenario) {
     const { protocol = "" } = scenario ?? {};
     if (!Object.hasOwn(views, protocol)) return "";
+    const { page } = parseRoute(location.hash);
     try {
       await startRuns(protocol);
     } catch (error) {
-      return `What runs ${views[protocol].title} cannot be fetched. ${errorWords(error)}`;
+      return `The simulator for ${views[protocol].title} cannot be fetched. ${errorWords(error)}`;
     }
-    return prepareRun(scenario ?? {}).then(() => "", errorWords);
+    const wrong = await prepareRun(scenario ?? {}).then(() => "", errorWords);
+    const isLeft = ![page, protocol].includes(parseRoute(location.hash).page);
+    return wrong || (isLeft ? "The scenario was not opened, because you went to another page." : "");
   }
 
   /**
@@ -282,6 +285,7 @@ export class RunPage {
     const { protocol = this.info.name } = scenario;
     if (protocol !== this.info.name && Object.hasOwn(views, protocol)) {
       this.turn(protocol);
+      this.seat.read.catch((error) => notice(errorWords(error), { bad: true }));
       history.replaceState(null, "", routeHash(protocol));
     }
     try {
@@ -469,7 +473,7 @@ export class RunPage {
 
   /** Looks at the node that a headline is about. @param {string} headline */
   follow(headline) {
-    const [, id] = /\bnode (\d+)/i.exec(headline) ?? [];
+    const [, id] = /\bnodes? (\d+)/i.exec(headline) ?? [];
     const { node, message, event } = this.shown;
     if (!this.follows || id === undefined || Number(id) === node || message >= 0 || event >= 0) return;
     this.state.set({ node: Number(id), marked: Number(id) });

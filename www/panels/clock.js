@@ -51,7 +51,7 @@ export function drawClock({ player, commands, shown }) {
     </div>
     <div class="pacing">
       <label
-        ><span>${held > 0 ? waits : speedWords(speed * haste)}</span>
+        ><span>${held > 0 ? waits : speedWords(playing ? speed * haste : speed)}</span>
         <input
           type="range"
           aria-label="Speed"
@@ -66,7 +66,11 @@ export function drawClock({ player, commands, shown }) {
         "At each new headline",
         paceNow(),
         Object.entries(PACES).map(([pace, { label }]) => [pace, label]),
-        (pace) => prefer("pace", pace),
+        (pace) => {
+          prefer("pace", pace);
+          // The wait that is under way follows the new choice.
+          if (player.held > 0) player.hold(pace === "key" ? Infinity : 0);
+        },
       )}
     </div>`;
 }

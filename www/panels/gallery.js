@@ -21,7 +21,7 @@ export function drawGallery(run) {
           ${
             name === current
               ? html`<div class="about">
-                  <p>${withTerms(scenario.about ?? "", run.view.terms)}</p>
+                  <p>${withTerms(rules[run.seat.turned]?.then ?? scenario.about ?? "", run.view.terms)}</p>
                   ${drawRules(run, rules)}
                 </div>`
               : nothing
@@ -36,6 +36,8 @@ export function showLesson() {
   const gallery = byId("gallery");
   const list = gallery.parentElement;
   // On small screens the list scrolls with the page.
-  if (list && list.scrollHeight > list.clientHeight)
-    gallery.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+  if (!list || list.scrollHeight <= list.clientHeight) return;
+  // Its rules come last. If there is not room for everything, they are what must be in sight.
+  for (const part of gallery.querySelectorAll("[aria-current], .about > :last-child"))
+    part.scrollIntoView({ block: "nearest" });
 }

@@ -69,7 +69,7 @@ function nodePart(run, recent) {
   const drift = node.drift_ppm ? `, ${node.drift_ppm} ppm` : "";
   /** @type {Rows} */
   const timers = node.timers.map(({ timer, due_ms }) => [
-    `${spaced(timer)} timer`,
+    `${timer === "patience" ? "Request" : capital(spaced(timer))} timer`,
     `in ${duration(Math.max(0, due_ms - now))}`,
   ]);
   return html`<section>

@@ -22,7 +22,8 @@ export function drawRecap(run) {
       ${
         rule && !turned
           ? html`<p>
-              ${rule.missing ? "This rule is missing here:" : "One rule that holds it together:"} ${rule.rule}
+              ${rule.missing ? "This run leaves out the rule:" : "One rule that holds it together:"}
+              ${rule.rule}
             </p>`
           : nothing
       }

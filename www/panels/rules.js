@@ -24,7 +24,8 @@ export const drawRules = (run, rules) =>
         ${rules.map(
           (rule, k) =>
             html`<p class=${isInForce(run, rule, k) ? "" : "out"}>
-              ${rule.rule} ${ruleButton(run, rule, k)}
+              ${isInForce(run, rule, k) ? rule.rule : html`<b>Left out:</b> <s>${rule.rule}</s>`}
+              ${ruleButton(run, rule, k)}
             </p>`,
         )}
       </section>`;

@@ -27,7 +27,7 @@ import { drawMark } from "./spacetime-marks.js";
  * @property {number} focus the event that is looked at, or -1
  * @property {number} arrow the message that is looked at, or -1
  * @property {number} [node] the node that is looked at
- * @property {(kind: number) => string} labelOf a kind of message
+ * @property {(kind: number, id: number) => string} labelOf a message
  */
 
 /** Its times are virtual milliseconds. @typedef {import("../lib/process-lines.js").Plot & Contents} Scene */
@@ -176,8 +176,8 @@ function drawArrows(pen, scene, palette) {
     if (lost) dash = [4, 4];
     setPen(pen, color, { width: thick, alpha, dash });
     stroke(pen, x0, y0, x1, y1);
-    if (chosen) labels.unshift({ ...arrow, text: scene.labelOf(flight.kind), alpha });
-    else if (named) labels.push({ ...arrow, text: scene.labelOf(flight.kind), alpha });
+    if (chosen) labels.unshift({ ...arrow, text: scene.labelOf(flight.kind, flight.id), alpha });
+    else if (named) labels.push({ ...arrow, text: scene.labelOf(flight.kind, flight.id), alpha });
     if (lost) drawMark(pen, palette, KIND.lose, x1, y1, 0.8);
     if (endedBy < 0) continue;
     if (lost && endedBy === focus) drawFocus(pen, palette, x1, y1);

@@ -269,7 +269,9 @@ export class Spacetime {
       ...{ from, to, now: sim.now_ms, end: sim.end_ms },
       ...{ stretch, parts: stretch.isWhole ? null : this.parts, partCount, lives, quiet },
       ...this.looked(),
-      labelOf: (kind) => BETWEEN_CLIENTS[kind] ?? look(kinds[kind] ?? "").label,
+      // A message of a user's own code may have a type that is not among the kinds. It counts as the first kind.
+      labelOf: (kind, id) =>
+        BETWEEN_CLIENTS[kind] ?? look((kind === 0 && sim.message(id)?.kind) || (kinds[kind] ?? "")).label,
       font: getComputedStyle(this.host).fontFamily.replaceAll('"', "'"),
     };
   }

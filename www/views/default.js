@@ -1,6 +1,6 @@
 // The view of a protocol that has none of its own, made from what the protocol says of itself.
 
-import { counted } from "../lib/format.js";
+import { counted, spaced } from "../lib/format.js";
 import { requestKinds } from "./default-requests.js";
 import { drawState, stateFacts } from "./default-state.js";
 import { TITLES } from "../lib/titles.js";
@@ -14,12 +14,17 @@ const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "
 const FIGURE_MOST = 10;
 /** How long a fact is the headline, in virtual milliseconds, though lesser ones have followed. */
 const FRESH_MS = 150;
+/** The role of a node whose code names none. */
+const NO_ROLE = "node";
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
 export function defaultView({ name, roles, kinds, requests, details }) {
   const rings = inTurn(roles, RINGS);
   const called = new Map(details.roles.map((role) => [role.name, role.label]));
-  const roleOf = (/** @type {{ role?: string } | undefined} */ from) => called.get(from?.role ?? "") ?? "";
+  const roleOf = (/** @type {{ role?: string } | undefined} */ from) =>
+    called.get(from?.role ?? "") ?? from?.role ?? "";
+  // What a message of a user's own code means is not known, whatever its name.
+  const helps = new Map(name === "custom" ? [] : details.messages.map((kind) => [kind.name, kind.help]));
   return {
     protocol: name,
     title: TITLES[name],
@@ -38,12 +43,22 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       });
     },
     wantsDetail: () => false,
-    headline: (state) => ({ headline: headline(state), watch: whoIsWhat(state.nodes, called) }),
+    headline: (state) => {
+      const roles = whoIsWhat(state.nodes, called);
+      if (state.nodes.every((node) => node.status !== "up"))
+        return { headline: "No node is running", watch: roles };
+      const event = latest(state);
+      if (!event) return { headline: "Nothing has happened yet", watch: roles };
+      const watch = said(explanation(event, state, helps), roles).join(" ");
+      return { headline: event.text, watch, step: isNews(event) ? undefined : event.kind };
+    },
     explain: ({ id, status, view }) =>
       status === "crashed"
         ? [`Node ${id} is down. Its memory is lost; what is on its disk is kept.`]
         : said(
-            view?.role ? `Node ${id} is ${withArticle(roleOf(view))}.` : `Node ${id} is up.`,
+            view?.role && view.role !== NO_ROLE
+              ? `Node ${id} is ${withArticle(roleOf(view))}.`
+              : `Node ${id} is up.`,
             status === "paused" && "It is paused; incoming messages wait.",
           ),
     facts: (detail) => [
@@ -64,26 +79,55 @@ export function defaultView({ name, roles, kinds, requests, details }) {
 const inTurn = (names, looks) =>
   Object.fromEntries(names.map((name, place) => [name, looks[place % looks.length]]));
 
-/** @param {StageState} state the latest fact; a decision or a change stays longer than a step on the way */
-function headline({ now, nodes, recent }) {
-  if (nodes.every((node) => node.status !== "up")) return "No node is running";
-  const facts = recent.filter((event) => event.kind === "milestone");
+/** Whether a node reports a fact, crashes or restarts. @param {TraceEvent} event */
+const isNews = ({ kind, name }) =>
+  kind === "milestone" || (kind === "action" && ["crash", "restart"].includes(name));
+
+/**
+ * The event for the headline. A decision or a change stays longer than a step on the way. If the nodes report nothing,
+ * it is the last thing that happened.
+ * @param {StageState} state
+ */
+function latest({ now, recent }) {
+  const facts = recent.filter(isNews);
   const important = facts.findLast((fact) => fact.class !== "step" && now - fact.at_ms < FRESH_MS);
-  return (important ?? facts.at(-1))?.text ?? "Nothing has happened yet";
+  const reported = recent.findLast(({ kind }) => kind === "milestone");
+  return important ?? (reported ? facts.at(-1) : recent.findLast(({ kind }) => ACTIVITY.includes(kind)));
+}
+
+/** The kinds of events that show what nodes do. */
+const ACTIVITY = ["deliver", "lose", "fire", "answer"];
+
+/**
+ * Explains an event by the help of the message that the node sent in that step, or else of the one that it received.
+ * @param {TraceEvent} event
+ * @param {StageState} state
+ * @param {Map<string, string>} helps by the kind of message
+ */
+function explanation(event, { recent, inFlight }, helps) {
+  if (event.kind === "action")
+    return event.name === "crash" ? "It loses its memory." : "It knows only what is on its disk.";
+  const step = event.kind === "milestone" ? recent.find(({ id }) => id === event.cause) : event;
+  if (!step) return "";
+  const arrived = recent.filter(({ cause, message }) => cause === step.id && message != null);
+  const kinds = [...(inFlight?.(step) ?? []), ...arrived.map(({ name }) => name), step.name];
+  const timer = step !== event && step.kind === "fire" && `Its ${spaced(step.name)} timer has run out.`;
+  return said(timer, kinds.map((kind) => helps.get(kind)).find(Boolean)).join(" ");
 }
 
 /** Who has which role, and who is down. @param {NodeGlance[]} nodes @param {Map<string, string>} called what each role is called */
 function whoIsWhat(nodes, called) {
   const groups = [
     ...[...called].map(([role, what]) => ({
-      one: withArticle(what),
-      many: COUNTED.test(what) ? `${what}s` : what,
+      one: role === NO_ROLE ? "up" : withArticle(what),
+      many: role === NO_ROLE ? "up" : COUNTED.test(what) ? `${what}s` : what,
       who: nodes.filter((node) => node.status === "up" && node.role === role),
     })),
     { one: "paused", many: "paused", who: nodes.filter((node) => node.status === "paused") },
     { one: "down", many: "down", who: nodes.filter((node) => node.status === "crashed") },
   ];
-  if (groups[0].who.length === nodes.length) return `All ${counted(nodes.length, "node")} are up.`;
+  if (nodes.length > 1 && groups[0].who.length === nodes.length)
+    return `All ${counted(nodes.length, "node")} are up.`;
   return groups
     .filter(({ who }) => who.length > 0)
     .map(({ one, many, who }) => `${subject(who, `is ${one}`, `are ${many}`)}.`)

@@ -74,6 +74,15 @@ function values(versions) {
 /** What a read makes of several versions, where it makes one of them. @type {Record<string, string>} */
 const MADE = { union: "their union", max: "the greatest of them" };
 
+/** What becomes of conflicting versions without a rule, by its mutant. @type {Record<string, string | undefined>} */
+const WRONG_MERGES = {
+  overwrite_on_merge: "Here a rule is left out, so the next merge can drop one of the versions.",
+  drop_concurrent:
+    "Here a rule is left out, so the next write drops even versions that its client has not read.",
+  keep_dominated:
+    "Here a rule is left out, so a write does not replace the versions that its client has read.",
+};
+
 /** Why versions stand beside each other: as far as they themselves say what was read. @param {Version[]} versions */
 function whyBoth(versions) {
   const read = new Set(versions.flatMap((version) => version.read));
@@ -114,7 +123,9 @@ const news = {
         },
   conflict: ({ item: { key, versions } }, node, { options }) => ({
     headline: `Node ${node} has conflicting versions of ${key}`,
-    watch: `${whyBoth(versions)} A client that reads gets ${MADE[options.resolver] ?? (versions.length === 2 ? "both" : "all")}.`,
+    watch:
+      WRONG_MERGES[options.mutant ?? ""] ??
+      `${whyBoth(versions)} A client that reads gets ${MADE[options.resolver] ?? (versions.length === 2 ? "both" : "all")}.`,
   }),
   overtaken: ({ key, lost, winner }, node, { detail }) => {
     const holder = detail(node);
@@ -147,9 +158,10 @@ const news = {
   }),
   reaped: ({ item }, node, { options }) => ({
     headline: `Node ${node} removes the tombstone of ${item.key}`,
-    watch: options.mutant
-      ? "It should first ask every node twice, and no node may accept an older message. Here one rule is left out."
-      : "Every node was asked twice. None has an older value, and none accepts an older message.",
+    watch:
+      options.mutant === "early_reap" || options.mutant === "take_old_messages"
+        ? "It should first ask every node twice, and no node may accept an older message. Here one rule is left out."
+        : "Every node was asked twice. None has an older value, and none accepts an older message.",
   }),
   hinted: ({ key, owner }, node) => ({
     headline: `Node ${node} takes a write for node ${owner}`,
@@ -295,9 +307,13 @@ function atRest(state, up) {
     const made = MADE[options.resolver];
     return {
       headline: `${key ? `“${key.key}”` : "A key"} has conflicting versions: ${values(key?.versions ?? [])}`,
-      watch: made
-        ? `A read returns ${made}. A client can then write that value in place of all versions.`
-        : "The store keeps them all. A client that reads them can write one value in their place.",
+      watch: said(
+        made && `A read returns ${made}.`,
+        WRONG_MERGES[options.mutant ?? ""] ??
+          (made
+            ? "A client can then write that value in place of all versions."
+            : "The store keeps them all. A client that reads them can write one value in their place."),
+      ).join(" "),
       calm: true,
     };
   }
@@ -314,7 +330,10 @@ function atRest(state, up) {
   if (graves > 0)
     return {
       headline: `${graves === 1 ? "A deleted key still has its" : `${graves} deleted keys still have their`} tombstone`,
-      watch: "A tombstone stays until every node has been asked whether it still has the value.",
+      watch:
+        options.mutant === "early_reap"
+          ? "A tombstone should stay until every node has been asked, but that rule is left out."
+          : "A tombstone stays until every node has been asked whether it still has the value.",
       step: "graves",
     };
   if (most("keys") === 0)

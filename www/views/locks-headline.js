@@ -76,7 +76,7 @@ const news = {
       headline:
         by === null
           ? `The service takes lock ${lock} back from client ${client}`
-          : `Client ${client} releases lock ${lock}`,
+          : `Client ${by} releases lock ${lock}${by === client ? "" : `, which client ${client} held`}`,
       watch: held ? behindWords(held) : "No client waits for it, so it is free.",
     };
   },
@@ -171,8 +171,10 @@ function waitingWords({ client, upgrade }, lock) {
   if (upgrade)
     return "It shares the lock and wants to be the only holder. It waits until no other client shares the lock, ahead of the queue.";
   const before =
-    place === 0 ? "it is first in the queue" : `${counted(place, "client is", "clients are")} before it`;
-  return `${holdersWords(lock, "hold")} the lock, and ${before}. It waits for its turn.`;
+    place === 0
+      ? `Client ${client} is first`
+      : `${counted(place, "client is", "clients are")} ahead of client ${client}`;
+  return `${holdersWords(lock, "hold")} the lock. ${before} in the queue.`;
 }
 
 /**

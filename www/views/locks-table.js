@@ -115,7 +115,7 @@ function bars({ truth, believed, ttl }, knows, counts) {
     </span>`;
   return html`<span class="leases">
     ${bar("service", "truth", truth, counts ? "not seen yet" : "no leader")}
-    ${bar("client", "belief", knows ? believed : null, "not told yet")}
+    ${bar("client", "belief", knows ? believed : null, "no response yet")}
   </span>`;
 }
 

@@ -25,7 +25,7 @@ const SLOTS = 40;
 /** @param {HTMLElement} host @param {DiagramData} data */
 export function drawPaxos(host, { nodes, glances, hands }) {
   const single = nodes[0].view.mode === "single";
-  const { drawing, end } = single ? ballots(nodes, hands.options.mutant) : slots(nodes);
+  const { drawing, end } = single ? ballots(nodes, hands.options) : slots(nodes);
   render(html`${drawing}${more(glances.length - nodes.length, "nodes")}`, host);
   followEnd(host, end, (scroller) => {
     scroller.scrollTop = scroller.scrollHeight;
@@ -42,11 +42,12 @@ function order(ballot) {
 /** @param {string | null} ballot */
 const toneClass = (ballot) => `tone-${ballot ? toneOf(order(ballot)) : 0}`;
 
-/** Single-decree Paxos: a row a ballot, a column an acceptor. @param {PaxosDetail[]} nodes @param {string} [mutant] */
-function ballots(nodes, mutant) {
+/** Single-decree Paxos: a row a ballot, a column an acceptor. @param {PaxosDetail[]} nodes @param {DiagramData["hands"]["options"]} options */
+function ballots(nodes, options) {
   const rows = rowsOf(nodes);
   const acceptors = nodes.filter((node) => node.view.acceptor);
-  const chosen = chosenVotes(nodes).map(({ ballot }) => ballot);
+  const votes = chosenVotes(nodes, options);
+  const chosen = votes.map(({ ballot }) => ballot);
   const newest = rows.findLast((row) => row.values.length > 0);
   const binding = newest ? reporters(newest, rows) : [];
   const heads = html`<th scope="col">ballot</th>
@@ -69,7 +70,7 @@ function ballots(nodes, mutant) {
       heads,
       body.length > 0 ? body : none,
     )}
-    ${meeting(nodes, rows, newest && why(newest, binding, rows, mutant))}`;
+    ${meeting(nodes, miss(votes, rows), newest && why(newest, binding, rows, options.mutant))}`;
   return { drawing, end: `${rows.length} ${rows.at(-1)?.ballot}` };
 }
 
@@ -117,11 +118,10 @@ export function why({ ballot, must, quorum }, binding, rows, mutant) {
  * What is to be said of quorums: that two have missed each other, or else what a ballot heard of its own, and whether
  * they always meet where that is not a matter of course.
  * @param {PaxosDetail[]} nodes
- * @param {Row[]} rows of single-decree Paxos
+ * @param {string} missed which quorums share no acceptor; "" for none
  * @param {string} [heard]
  */
-function meeting(nodes, rows, heard) {
-  const missed = miss(nodes, rows);
+function meeting(nodes, missed, heard) {
   if (missed) return html`<p class="note bad">${missed}</p>`;
   const words = quorumWords(nodes[0].view);
   return [
@@ -140,9 +140,9 @@ export function quorumWords({ acceptors, quorums: [first, second] }) {
     : `${sizes} need not share an acceptor, because ${first} + ${second} is not more than ${acceptors}.`;
 }
 
-/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {PaxosDetail[]} nodes @param {Row[]} rows */
-function miss(nodes, rows) {
-  for (const { ballot, nodes: voters } of chosenVotes(nodes)) {
+/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {ReturnType<typeof chosenVotes>} votes @param {Row[]} rows */
+function miss(votes, rows) {
+  for (const { ballot, nodes: voters } of votes) {
     const later = rows.find(
       (row) =>
         order(row.ballot) > order(ballot) &&
@@ -214,7 +214,7 @@ function slots(nodes) {
       [NODE_HEAD, html`<th scope="col">promised</th>`, numberHeads(numbers)],
       nodes.map((node) => slotRow(node, numbers, leader?.promised.includes(node.id))),
     )}
-    ${meeting(nodes, [], leader && `The underlined promises are for ballot ${leader.ballot}.`)}`;
+    ${meeting(nodes, "", leader && `The underlined promises are for ballot ${leader.ballot}.`)}`;
   return { drawing, end: String(last) };
 }
 

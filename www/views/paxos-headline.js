@@ -38,6 +38,7 @@ const proposerOf = (state, { id }) => state.detail(id)?.view.proposer;
 function staysChosen(state) {
   const { quorums, acceptors } = viewOf(state, 0);
   const mutant = state.options?.mutant;
+  if (state.violation && !mutant) return false;
   // In which order commands are executed does not matter to what is chosen.
   return (!mutant || mutant === "skips_holes") && quorums[0] + quorums[1] > acceptors;
 }
@@ -45,13 +46,22 @@ function staysChosen(state) {
 /** What becomes of a chosen value in later ballots. @param {StageState} state @param {string} value */
 function later(state, value) {
   if (staysChosen(state)) return `Every later ballot must propose ${value} too.`;
-  return state.options?.mutant
-    ? "Here a rule is left out, so a later ballot may choose another value."
+  if (state.options?.mutant) return "Here a rule is left out, so a later ballot may choose another value.";
+  return state.violation
+    ? "A property is already broken, so a later ballot may choose another value."
     : "With these quorum sizes, a later ballot can still choose another value.";
 }
 
-/** Values that a quorum has accepted in one ballot, whether anybody knows it or not. @param {NodeDetail<PaxosView>[]} nodes */
-export function chosenVotes(nodes) {
+/**
+ * Values that a quorum has accepted in one ballot, whether anybody knows it or not. Nodes that are content with fewer votes do
+ * not make the quorum smaller.
+ * @param {NodeDetail<PaxosView>[]} nodes
+ * @param {StageState["options"]} options
+ */
+export function chosenVotes(nodes, options) {
+  const { quorums, acceptors } = nodes[0].view;
+  const needed =
+    options?.mutant === "half_quorum" ? options.phase2_quorum || Math.floor(acceptors / 2) + 1 : quorums[1];
   /** @type {Map<string, { value: string, ballot: string, nodes: number[] }>} */
   const votes = new Map();
   for (const { id, view } of nodes)
@@ -61,21 +71,24 @@ export function chosenVotes(nodes) {
       const vote = votes.get(key) ?? { value, ballot, nodes: [] };
       votes.set(key, { ...vote, nodes: [...vote.nodes, id] });
     }
-  return [...votes.values()].filter((vote) => vote.nodes.length >= nodes[0].view.quorums[1]);
+  return [...votes.values()].filter((vote) => vote.nodes.length >= needed);
 }
 
 /** @param {StageState} state @param {NodeGlance[]} up @returns {Told} */
 function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
-  const votes = chosenVotes(state.nodes.map(({ id }) => /** @type {NodeDetail} */ (state.detail(id))));
+  const votes = chosenVotes(
+    state.nodes.map(({ id }) => /** @type {NodeDetail} */ (state.detail(id))),
+    state.options,
+  );
   const chosen = [...new Set(votes.map(({ value }) => value))];
-  const watch = "This must never happen: clients can be told different values.";
+  const watch = "This must never happen: clients can receive different values.";
   if (chosen.length > 1) return { headline: `Two values are chosen: ${listed(chosen)}`, watch };
   // What was learnt need not have been chosen, where a rule is left out.
   if (values.length > 1) return { headline: `Two values are learnt: ${listed(values)}`, watch };
   const [value] = values;
-  const [vote] = votes;
+  const [vote] = votes.toSorted((a, b) => Number.parseInt(b.ballot) - Number.parseInt(a.ballot));
   if (value) {
     const headline = `${subject(learnt, "has", "have")} learnt ${value}`;
     if (vote && vote.value !== value)
@@ -86,15 +99,18 @@ function single(state, up) {
       watch: `Here a rule is left out: no quorum of acceptors remembers that it accepted ${value} in one ballot.`,
     };
   }
-  if (vote) {
+  const active = up.filter(isAtWork);
+  const working = latestFirst(active.filter((node) => !node.glance.backs_off));
+  // A proposer that comes after the choice shows how Paxos finds the chosen value.
+  const isRecovering =
+    working.length === 1 && votes.every(({ ballot }) => Number.parseInt(ballot) < working[0].glance.round);
+  if (vote && !isRecovering) {
     const voters = state.nodes.filter(({ id }) => vote.nodes.includes(id));
     return {
       headline: `${vote.value} is chosen, and nobody knows it yet`,
       watch: `${subject(voters, "has", "have")} accepted it in ballot ${vote.ballot}. ${later(state, vote.value)} ${whoFindsOut(state, vote.ballot)}`,
     };
   }
-  const active = up.filter(isAtWork);
-  const working = latestFirst(active.filter((node) => !node.glance.backs_off));
   if (working.length > 1) return rivals(state, working);
   if (working.length === 1) return alone(state, working[0]);
   if (active.length > 0) return giveWay(state, active);
@@ -111,7 +127,7 @@ function whoFindsOut(state, ballot) {
 
 /** @param {StageState} state @param {NodeGlance[]} up @param {NodeGlance[]} learnt @param {string} value */
 function decided(state, up, learnt, value) {
-  let watch = `Every node that is up knows it. A client that proposes another value is told ${value}.`;
+  let watch = `Every node that is up knows it. A client that proposes another value receives ${value}.`;
   const others = up.filter((node) => !learnt.includes(node)).map(({ id }) => id);
   if (others.length > 0)
     watch = `${subject(learnt, "knows", "know")} it; ${nodesListed(others)} ${others.length === 1 ? "does" : "do"} not know it yet.`;
@@ -151,6 +167,7 @@ function alone(state, node) {
   if (phase === 1) {
     let bound = `If no acceptor reports a value, it is free to propose ${viewOf(state, node.id).wish ?? "any value"}.`;
     if (must) bound = `Acceptor ${must.acceptor} accepted ${must.value} in ballot ${must.ballot}.`;
+    if (mutant === "keeps_own_value") bound = "It will propose its own value, whatever the acceptors report.";
     if (must && !mutant) bound += ` It must propose ${must.value} too.`;
     return {
       headline: `Node ${node.id} prepares ballot ${ballot}`,
@@ -241,7 +258,10 @@ function tooFew(state, until) {
 /** @param {StageState} state */
 function needs(state) {
   const [promises, votes] = viewOf(state, 0).quorums;
-  return `It takes ${counted(promises, "promise")} and ${counted(votes, "vote")} to choose a value`;
+  const both = `${counted(promises, "promise")} and ${counted(votes, "vote")}`;
+  return state.options?.mutant === "half_quorum"
+    ? `Here a proposer waits for only ${both}`
+    : `It takes ${both} to choose a value`;
 }
 
 /** Nobody proposes. @param {StageState} state @param {NodeGlance[]} up */
@@ -335,7 +355,7 @@ function leading(state, leader) {
   const done =
     glance.executed === 0
       ? "It has executed no command yet."
-      : `It has executed every slot up to ${glance.executed}.`;
+      : `It has executed ${state.options?.mutant === "skips_holes" ? "slot" : "every slot up to"} ${glance.executed}.`;
   return {
     headline: elected ?? `Node ${id} leads with ballot ${ballot}`,
     watch: `${done} Nodes that hear its heartbeats do not try to take over.`,
@@ -347,8 +367,10 @@ function leading(state, leader) {
 function whyNoop(state) {
   if (state.options?.mutant === "gaps_unasked")
     return "The leader ignores what its quorum reported, so this no-op may replace a chosen command.";
+  const waits =
+    state.options?.mutant === "skips_holes" ? "" : " Later slots have to wait until the gap is filled.";
   return staysChosen(state)
-    ? "Its quorum has accepted nothing there, so nothing was chosen there. Later slots have to wait until the gap is filled."
+    ? `Its quorum has accepted nothing there, so nothing was chosen there.${waits}`
     : "Its quorum reported nothing there. Here that does not prove that nothing was chosen.";
 }
 

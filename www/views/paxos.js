@@ -135,7 +135,7 @@ function fallen(id, { promised, accepted, decided, mode, last, round }) {
   const kept = said(
     promised && `its promise of ballot ${promised}`,
     accepted && `that it accepted ${accepted.value} in ballot ${accepted.ballot}`,
-    decided && `that ${decided} is chosen`,
+    decided && `that it learnt ${decided}`,
     mode === "multi" && last > 0 && `its log up to slot ${last}`,
   );
   return kept.length > 0 ? downWords(id, kept) : downWords(id, ["the rounds it has used"], "are");
@@ -165,7 +165,9 @@ function explainSingle(id, { decided, proposer, wish }, mutant) {
   if (phase === 1)
     return said(
       `Node ${id} is in phase 1 of ballot ${ballot}. It has ${promised.length} of the ${needed} promises it needs.`,
-      !must && `No acceptor has reported a value, so it is still free to propose ${wish ?? "any value"}.`,
+      !must &&
+        mutant !== "keeps_own_value" &&
+        `No acceptor has reported a value, so it is still free to propose ${wish ?? "any value"}.`,
       must &&
         !mutant &&
         `It must propose ${must.value}: acceptor ${must.acceptor} accepted it in ballot ${must.ballot}.`,

@@ -108,11 +108,12 @@ function certain({ nodes, options }) {
 }
 
 /** How many liars there are, against how many PBFT tolerates. @param {StageState} state */
-function tolerated({ nodes, options }) {
+function tolerated({ nodes, options, violation }) {
   const { faulty, replicas, most } = faults(nodes);
   const have = `${faulty} of ${replicas} replicas ${faulty === 1 ? "is" : "are"} faulty.`;
   if (faulty > most)
     return `${have} PBFT tolerates ${most ? `only ${most}` : "none"} here, so agreement may break.`;
+  if (violation && !options?.mutant) return have;
   return `${have} PBFT tolerates ${most} here${options?.mutant ? ", but one of its rules is left out" : ", so agreement holds"}.`;
 }
 
@@ -145,9 +146,11 @@ function takenOver({ chosen, nulls }, { options }) {
       `It keeps ${counted(kept, "number")} from before, because a request that may have been executed must keep its number.`,
     nulls > 0 && `It leaves ${counted(nulls, "number")} empty.`,
     chosen === 0 && "It keeps no request from earlier views.",
-    options?.mutant === "new_view_unchecked"
-      ? "Each backup should compare this with the view changes, but that rule is left out."
-      : "Each backup compares this with the view changes.",
+    options?.mutant === "drops_prepared"
+      ? "It should keep every prepared request, but that rule is left out."
+      : options?.mutant === "new_view_unchecked"
+        ? "Each backup should compare this with the view changes, but that rule is left out."
+        : "Each backup compares this with the view changes.",
   ).join(" ");
 }
 

@@ -22,14 +22,14 @@ export function raftHeadline(state) {
   const candidates = up.filter((node) => node.role === "candidate" && node.epoch === term);
   const asking = up.find((node) => node.role === "pre-candidate");
   const [leader] = leaders;
+  const unelected = leaders.find(({ id, glance }) => glance.voted_for !== id);
+  if (unelected && state.options?.mutant === "keeps_leading") return staysInOffice(unelected);
   if (leaders.length > 1) return twoLeaders(state, leaders);
   const removed = news(state, "truncated", FRESH_MS);
-  if (removed && !state.violation)
+  if (removed)
     return {
       headline: removed.text,
-      watch: state.options?.mutant
-        ? "Raft never removes a committed entry. Here a rule is left out, so that can happen."
-        : "Raft removes only entries that were never committed. No client was told that they are done.",
+      watch: whatIsRemoved(state),
       step: "truncated",
     };
   const apart = leader ? standingApart(state, leader) : [];
@@ -43,6 +43,23 @@ export function raftHeadline(state) {
   if (leader) return leading(state, leader);
   return asking ? election(state, asking) : leaderless(state, up, term);
 }
+
+/** @param {StageState} state */
+function whatIsRemoved({ options, violation }) {
+  if (options?.mutant) return "Here a rule is left out, so a node may remove even committed entries.";
+  if (violation) return "A property is already broken, so a node may remove even committed entries.";
+  return "Raft removes only entries that were never committed. No client has received a response for them.";
+}
+
+/**
+ * A leader that has taken a later term without stepping down. That alone breaks no property.
+ * @param {NodeGlance} node
+ */
+const staysInOffice = ({ id, epoch }) => ({
+  headline: `Node ${id} does not step down in term ${epoch}`,
+  watch:
+    "It was not elected in this term. If it writes an entry and another node wins the election, the term has two leaders.",
+});
 
 /** @param {NodeGlance} node */
 export const isStanding = ({ role }) => role === "candidate" || role === "pre-candidate";
@@ -78,9 +95,10 @@ function aside(apart) {
 /** @param {StageState} state @param {NodeGlance[]} leaders newest first */
 function twoLeaders(state, leaders) {
   const [newer, older] = leaders;
-  if (newer.epoch === older.epoch)
+  const ids = leaders.filter(({ epoch }) => epoch === newer.epoch).map(({ id }) => id);
+  if (ids.length > 1)
     return {
-      headline: `Nodes ${listed(leaders.map(({ id }) => id))} both lead term ${newer.epoch}`,
+      headline: `Nodes ${listed(ids)} ${ids.length === 2 ? "both" : "all"} lead term ${newer.epoch}`,
       watch: "A term must never have two leaders: they can commit different entries.",
     };
   const stepsDown =
@@ -100,11 +118,20 @@ function lacksMajority(state, { id, glance }, who) {
   return `${who} reaches ${counted(reach, "node")}, itself included, and needs ${glance.needed}, so it cannot commit new requests.`;
 }
 
-/** What a candidate still needs. @param {RaftView} view @param {string} votes where the members are not changing */
-export const electionNeeds = ({ config }, votes) =>
-  config.outgoing.length > 0
-    ? "The members are changing, so it needs a majority of the old ones and a majority of the new ones."
-    : votes;
+/** Who must agree while the members change. @param {StageState["options"]} options */
+function jointQuorum(options) {
+  const part = options?.mutant === "half_quorum" ? "half" : "a majority";
+  return `${part} of the old ones and ${part} of the new ones`;
+}
+
+/**
+ * What a candidate still needs.
+ * @param {RaftView} view
+ * @param {string} votes where the members are not changing
+ * @param {StageState["options"]} options
+ */
+export const electionNeeds = ({ config }, votes, options) =>
+  config.outgoing.length > 0 ? `The members are changing, so it needs ${jointQuorum(options)}.` : votes;
 
 /** What a node that stands for election is at. @param {number} id @param {string} role @param {number} term */
 export const candidacy = (id, role, term) =>
@@ -116,7 +143,7 @@ export const candidacy = (id, role, term) =>
 function election(state, { id, role, epoch, glance: { votes, needed } }, leader) {
   const isReal = role === "candidate";
   const what = isReal ? "votes it needs" : "pre-votes it needs to start an election";
-  const tally = electionNeeds(viewOf(state, id), `It has ${votes} of the ${needed} ${what}.`);
+  const tally = electionNeeds(viewOf(state, id), `It has ${votes} of the ${needed} ${what}.`, state.options);
   const lost = leader ? "" : lostLeader(state, id);
   return {
     headline: candidacy(id, role, epoch),
@@ -211,7 +238,7 @@ function copying(state, { id: leader, epoch, glance: { commit, last, needed } })
     members.filter((id) => id === leader || peers?.some((peer) => peer.node === id && peer.match >= last))
       .length;
   if (outgoing.length > 0)
-    return `The members are changing, so a majority of the old ones and a majority of the new ones must have each entry. So far, ${copies(outgoing)} of ${outgoing.length} old members and ${copies(voters)} of ${voters.length} new ones have confirmed entry ${last}.`;
+    return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${copies(outgoing)} of ${outgoing.length} old members and ${copies(voters)} of ${voters.length} new ones have confirmed entry ${last}.`;
   const counts = `Entry ${last} needs ${needed} copies. The leader knows of ${copies(voters)} so far.`;
   const old = log.entries.filter((entry) => entry.index > commit && entry.term < epoch).length;
   if (old === 0) return counts;

@@ -91,13 +91,14 @@ function votes({ glance }, view) {
 /**
  * @param {NodeDetail<RaftView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
+ * @param {StageState["options"]} [options]
  */
-function explain(detail, now = detail.clock_ms) {
+function explain(detail, now = detail.clock_ms, options) {
   const { id, status, view, timers } = detail;
   if (status === "crashed") return [fallen(id, view)];
   const [timer] = timers;
   return said(
-    ...doing(detail),
+    ...doing(detail, options),
     status === "paused"
       ? "It is paused; incoming messages wait."
       : timer && timerSentence(view, timer.due_ms - now, view.config.voters.includes(id)),
@@ -112,14 +113,16 @@ function fallen(id, { term, voted_for: votedFor, log }) {
   return downWords(id, said("its term", vote, log.last > 0 && `its log up to entry ${log.last}`));
 }
 
-/** What a node is at. @param {NodeDetail<RaftView>} detail */
-function doing(detail) {
+/** What a node is at. @param {NodeDetail<RaftView>} detail @param {StageState["options"]} options */
+function doing(detail, options) {
   const { id, view } = detail;
   const { role, term, election, log, voted_for: votedFor } = view;
   if (role === "leader") {
     const behind = (view.peers ?? []).filter((peer) => peer.match < log.last).map((peer) => peer.node);
     return [
-      `Node ${id} leads term ${term}.`,
+      options?.mutant === "keeps_leading" && votedFor !== id
+        ? `Node ${id} acts as leader in term ${term}, but was not elected in it.`
+        : `Node ${id} leads term ${term}.`,
       behind.length === 0
         ? "Every other node has confirmed the whole log."
         : `${capital(nodesListed(behind))} ${behind.length === 1 ? "has" : "have"} not confirmed the whole log yet.`,
@@ -128,7 +131,7 @@ function doing(detail) {
   if (election) {
     const missing = election.needed - election.granted.length;
     const lacks = missing > 0 ? `It needs ${counted(missing, "more vote")}.` : "It has enough votes.";
-    return [`${candidacy(id, role, term)}. ${electionNeeds(view, lacks)}`];
+    return [`${candidacy(id, role, term)}. ${electionNeeds(view, lacks, options)}`];
   }
   if (role === "learner")
     return [

@@ -30,6 +30,8 @@ export function nextTimer({ now }, nodes) {
 export function nextElection(state, up, who, stands) {
   const next = nextTimer(state, up);
   if (!next) return "";
+  if (up.length > 1 && up.every(({ timerDue }) => timerDue === up[0].timerDue))
+    return `All election timers run out at the same moment, in ${next.left}.`;
   return state.nodes.every((node) => node.epoch === 0)
     ? `Node ${next.id}'s election timer runs out first, in ${next.left}.`
     : `The first ${who} whose election timer runs out ${stands}.`;

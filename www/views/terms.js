@@ -39,7 +39,7 @@ const protocols = {
     "ballot (\\d+)\\.(\\d+)": (round, node) =>
       `Round ${round}, started by node ${node}. The ballot with the higher round is later. In the same round, it is the one with the higher node number.`,
     "acceptors?":
-      "A node that votes. A value is chosen once a majority of acceptors has accepted it in one ballot.",
+      "A node that votes. A value is chosen once a quorum of acceptors, usually a majority, has accepted it in one ballot.",
     "promises?":
       "An acceptor promises to take part in no earlier ballot, and reports what it has accepted so far.",
     "phase 1": "The proposer asks for promises, and learns what may have been chosen already.",
