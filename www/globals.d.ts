@@ -8,6 +8,7 @@ type TraceEvent = import("./types").TraceEvent;
 type Violation = import("./types").Violation;
 /** `Report` is a type of the browser's own. */
 type RunReport = import("./types").Report;
+type ProtocolOptions = import("./types").ProtocolOptions;
 type Peer = import("./types").Peer;
 type NodeDetail<V = any> = import("./types").NodeDetail<V>;
 type MessageDetail = import("./types").MessageDetail;

@@ -25,7 +25,7 @@ import { lookAt, simulate, troubleOf } from "./wasm.js";
  * @typedef {object} Listener
  * @property {() => void} onChange there is something to be drawn
  * @property {() => void} onJump another moment or another run is shown
- * @property {(kind: "budget" | "panic" | "refused", error: any) => void} onTrouble
+ * @property {(kind: "budget" | "panic" | "refused", error: unknown) => void} onTrouble
  * @property {(name: string) => void} onForgotten too many runs were kept, and this one went
  */
 
@@ -460,7 +460,7 @@ export class Player {
     this.judgedTo = this.position;
     if (this.linear !== report.linearizable) this.version++;
     this.linear = report.linearizable;
-    // Of each client the last: whoever gave up may have gone on.
+    // Of each client the last: a client that gave up may have gone on.
     const last = new Map(report.history.map((asked) => [asked.client, asked]));
     this.waiting = [...last.values()].filter(({ return_ms }) => return_ms === null);
     if (report.linearizable !== false || report.blamed === null) return;

@@ -34,6 +34,20 @@ export type LabRow = import("./pkg/text").LabRow;
 
 export type LabReplica = import("./pkg/text").LabReplica;
 
+/** The options whose names several protocols use with different values. */
+type Own<T> = Partial<Omit<T, "mutant" | "reads" | "machine">>;
+
+/** The options of a run. Each protocol has some of them. */
+export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
+  Own<import("./pkg/types").PaxosOptions> &
+  Own<import("./pkg/types").PbftOptions> &
+  Own<import("./pkg/types").KvOptions> &
+  Own<import("./pkg/types").SequenceOptions> & {
+    mutant?: string;
+    reads?: string;
+    machine?: Partial<import("./pkg/types").LockOptions>;
+  };
+
 export type Peer = { node?: number; client?: number };
 
 /** A node in full. What its `view` holds is the protocol's own affair. */
@@ -105,7 +119,7 @@ export interface StageState {
   /** A node in full. */
   detail: (id: number) => NodeDetail | null;
   /** The protocol's, of the run that is shown. */
-  options?: Record<string, any>;
+  options?: ProtocolOptions;
   /** The kinds of the messages that an event has sent and that are still in flight. */
   inFlight?: (event: TraceEvent) => string[];
   /** The clients that stand still. */
@@ -113,10 +127,10 @@ export interface StageState {
 }
 
 /** Everything the page knows about one protocol: how it looks, and what it tells of itself. */
-export type View = Omit<OwnView, "glyphs" | "rings" | "signs"> & Told;
+export type View = Omit<OwnView, "glyphs" | "rings" | "signs"> & Description;
 
 /** What a view has from the protocol itself, by `describe`. */
-export interface Told {
+export interface Description {
   /** What the protocol calls its epoch: term, ballot, view. */
   epochName: string;
   /** What a space-time diagram may leave out, in words: messages that only tell that their sender is there (`Wire::is_heartbeat`) and their answers; empty where there are none. */
@@ -147,7 +161,7 @@ export interface OwnView {
   wantsDetail: (node: NodeGlance) => boolean;
   headline: (
     state: StageState,
-    told?: Details,
+    details?: Details,
   ) => {
     headline: string;
     watch: string;
@@ -156,15 +170,15 @@ export interface OwnView {
     /** The kind of a step that comes again and again: playback waits at the first ones alone. */
     step?: string;
   };
-  explain: (detail: NodeDetail, now?: number, options?: Record<string, any>, told?: Details) => string[];
-  facts: (detail: NodeDetail, told?: Details) => [name: string, value: string][];
+  explain: (detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details) => string[];
+  facts: (detail: NodeDetail, details?: Details) => [name: string, value: string][];
   question: (node: NodeGlance) => string;
   diagramTitle: string;
   /** What is shown first, if not the diagram alone. */
   face?: import("./pages/run").Face;
   /** How many nodes of a large cluster the diagram shows, if not the page's number. */
   diagramNodes?: number;
-  diagram: (host: HTMLElement, data: DiagramData, told?: Details) => void;
+  diagram: (host: HTMLElement, data: DiagramData, details?: Details) => void;
   /** Whether who is said to have sent it did. */
   seal?: (message: MessageDetail) => { text: string; good: boolean } | null;
   /** What the protocol adds to a node's menu. */
@@ -172,17 +186,17 @@ export interface OwnView {
   /** What else there is to know, in the help. */
   notes?: [title: string, sentences: string[]][];
   /** What to warn of beside an option, by all of them. */
-  warn?: Record<string, (options: Record<string, any>) => string | null>;
+  warn?: Record<string, (options: ProtocolOptions) => string | null>;
   /** What an option is set to, in words, where its name and value say too little. */
   settings?: Record<string, (value: any) => string>;
   /** Whether clients can ask for put, get, cas and delete. */
   requests: boolean;
   /** What they can ask for instead, under these options. */
-  asks?: (options: Record<string, any>) => RequestKind[] | undefined;
+  asks?: (options: ProtocolOptions) => RequestKind[] | undefined;
   /** What somebody should know who asks for this by hand; empty for nothing. */
   caution?: (op: any, scenario: Scenario) => string;
   /** Which of the watched properties these options promise, and what for, where that is not all of them. */
-  claims?: (names: string[], options: Record<string, any>) => string[];
+  claims?: (names: string[], options: ProtocolOptions) => string[];
   /** What these marks on the line of the run stand for, where it is nothing like an election or a commitment. */
   marks?: { leadership: string; decision: string };
 }
@@ -207,7 +221,7 @@ export interface DiagramData {
 
 export interface DiagramHands {
   /** The protocol's, of the run that is shown. */
-  options: Record<string, any>;
+  options: ProtocolOptions;
   tallies: () => import("./pkg/types").Tally[];
   /** Whether it was done. */
   act: (action: Action) => boolean;

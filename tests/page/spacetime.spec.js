@@ -101,7 +101,7 @@ test("what is told stays with its event, or goes with it", async ({ page }) => {
       const { diagram } = window.synod.page.face;
       const { event, arrow } = diagram.near(diagram.pointer.x, diagram.pointer.y);
       const about = event >= 0 ? event : diagram.endOfArrow(arrow);
-      return about === (diagram.tip.hidden ? -1 : diagram.told.id);
+      return about === (diagram.tip.hidden ? -1 : diagram.tipEvent.id);
     });
   const elected = await find(page, "elected");
   await page.mouse.move(elected.x, elected.y);
@@ -144,7 +144,7 @@ test("what is told stays with its event, or goes with it", async ({ page }) => {
     page.evaluate(() => {
       const { diagram } = window.synod.page.face;
       const { offsetLeft: left, offsetWidth: wide } = diagram.tip;
-      const { x } = diagram.pointOf(diagram.told);
+      const { x } = diagram.pointOf(diagram.tipEvent);
       return Math.max(left - x, x - left - wide);
     });
   const was = await tip.boundingBox();

@@ -27,7 +27,7 @@ export function drawWithin(draw, ms) {
   if (!later.has(draw)) later.set(draw, setTimeout(drawSoon, ms, draw));
 }
 
-/** Draws what waits for the next frame at once: for whoever has to measure it, or to put the focus into it. */
+/** Draws what waits for the next frame at once: for code that has to measure it, or to put the focus into it. */
 export function drawNow() {
   if (!frame) return;
   cancelAnimationFrame(frame);

@@ -1,7 +1,7 @@
 // Runs code that somebody has typed where it can reach nothing: in a worker inside of a frame without
-// an origin, whose policy allows no connection. Whoever takes too long is stopped.
+// an origin, whose policy allows no connection. Code that takes too long is stopped.
 
-/** What a piece of code came to: its value, or why there is none. @typedef {{ value: any } | { error: string }} Outcome */
+/** What a piece of code came to: its value, or why it has no value. @typedef {{ value: any } | { error: string }} Outcome */
 
 /** What runs in the frame. The page's policy in index.html allows no other inline script: it names the hash of this one. */
 export const frameScript = `
@@ -10,7 +10,7 @@ export const frameScript = `
       const worker = new Worker(URL.createObjectURL(new Blob([data.source], { type: "text/javascript" })));
       worker.onmessage = (event) => port.postMessage(event.data);
       worker.onerror = (event) => {
-        event.preventDefault(); // it is told where it belongs
+        event.preventDefault(); // it is reported where it belongs
         port.postMessage({ error: event.message || "it could not be read" });
       };
       worker.postMessage(data.given);
@@ -54,7 +54,7 @@ const START_MS = 20_000;
  * Calls a function that `code` defines, with values that can be written down.
  * @param {string} code
  * @param {string} name of the function
- * @param {any[]} given
+ * @param {unknown[]} given
  * @param {{ ms?: number }} [how] after how many milliseconds it is stopped, once it has begun
  * @returns {Promise<Outcome>}
  */

@@ -1,4 +1,4 @@
-// Which steps of a run have been told often enough: what happens again and again is read twice, and then passed over quickly.
+// Which steps of a run have been shown often enough: what happens again and again is read twice, and then passed over quickly.
 
 /** So many steps of one kind are read. */
 const READ = 2;
@@ -13,11 +13,11 @@ export class Steps {
     this.run = "";
     /** The first ones of each kind, in the order of the run. @type {Map<string, Span[]>} */
     this.first = new Map();
-    /** The one that was told last. @type {Span | null} */
+    /** The one that was shown last. @type {Span | null} */
     this.last = null;
   }
 
-  /** Forgets them once another run is told, or one in which something was done by hand since. @param {string} run */
+  /** Forgets them once another run is shown, or one in which something was done by hand since. @param {string} run */
   follow(run) {
     if (run === this.run) return;
     this.run = run;

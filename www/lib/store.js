@@ -1,4 +1,4 @@
-// What a page shows of its data, in one place: whoever changes it does so here, and whoever draws reads it here.
+// What a page shows of its data, in one place: commands change it here, and drawing code reads it here.
 
 /** @template {object} T */
 export class Store {

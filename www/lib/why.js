@@ -1,4 +1,4 @@
-// Why something happened: what led to it, told backwards in sentences.
+// Why something happened: what led to it, listed backwards in sentences.
 
 import { capital, nodesListed } from "./format.js";
 
@@ -11,12 +11,12 @@ import { capital, nodesListed } from "./format.js";
  * @property {string} text a whole sentence
  * @property {TraceEvent[]} others what came of the same question before, of which this was the last that was needed
  * @property {{ event: TraceEvent, text: string } | null} reason for which deed a message was lost, beside what led to its sending
- * @property {boolean} begins whether what is told began here: with a timer, a request, or a deed from outside
+ * @property {boolean} begins whether the chain began here: with a timer, a request, or a deed from outside
  */
 
-/** Steps told at once. */
+/** Steps shown at once. */
 export const STEPS = 12;
-/** Steps told of what was before the beginning. */
+/** Steps shown of what was before the beginning. */
 const BEFORE = 1;
 /** Events looked through for others of the same kind. */
 const AMONG = 3000;
@@ -26,7 +26,7 @@ const AMONG = 3000;
  * it, and one step further.
  * @param {Traced} sim
  * @param {number} id
- * @param {number} [most] steps that are told at most; more than `STEPS` go on beyond the beginning
+ * @param {number} [most] steps that are shown at most; more than `STEPS` go on beyond the beginning
  * @returns {{ steps: Step[], more: boolean }} `more`: whether it goes on
  */
 export function whyOf(sim, id, most = STEPS) {
@@ -66,7 +66,7 @@ const BEGINNINGS = ["fire", "request", "retry", "action"];
 /**
  * @param {TraceEvent} event
  * @param {TraceEvent | null} cause
- * @param {TraceEvent | null} later what it led to, in the chain that is told
+ * @param {TraceEvent | null} later what it led to, in the chain that is shown
  */
 function sentence(event, cause, later) {
   const set = later?.kind === "fire" && event.kind !== "action" ? ", when that timer was set" : "";

@@ -25,14 +25,14 @@ const watch = () => byId("watch").textContent ?? "";
 
 /** Draws the headline. Where it is a new one, playback waits until it can be read. @param {RunPage} run */
 export function tellStory(run) {
-  const [told, watched] = [headline(), watch()];
+  const [before, watched] = [headline(), watch()];
   const { player } = run;
   const isCalm = drawStory(run);
   const { seat } = run;
   if (!isCalm || player.now < seat.newsAt) seat.newsAt = player.now;
   const haste = Math.min(HASTE_MOST, HASTE + (player.now - seat.newsAt) / HASTE_MS);
   player.haste = isCalm && player.speed <= SPEED_MOST ? haste : 1;
-  if (headline() === told) return;
+  if (headline() === before) return;
   followStory(run);
   if (!player.playing || player.speed > SPEED_MOST || isCalm) return;
   // The panels must show the same moment as the headline.

@@ -1,4 +1,4 @@
-// What a run gives to whoever shows it: its own page, and the scenes in other pages.
+// What a run gives to the code that shows it: its own page, and the scenes in other pages.
 
 import { brokenWords, violationWords } from "../lib/broken.js";
 import { stillClients } from "../lib/clients.js";

@@ -293,9 +293,9 @@ export class Hands {
   }
 
   /**
-   * @param {any} op
+   * @param {Record<string, unknown>} op
    * @param {number | null} node
-   * @param {number | null} [client] who asks, if not whoever is free
+   * @param {number | null} [client] who asks, if not any free client
    */
   request(op, node, client = null) {
     const caution = this.page.view.caution?.(op, this.player.scenario);

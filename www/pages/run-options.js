@@ -39,7 +39,12 @@ export function openOptions(page) {
  * @param {number} nodes
  */
 function fits(entry, nodes) {
-  const { node, from, to, groups = [] } = /** @type {Record<string, any>} */ (entry);
+  const {
+    node,
+    from,
+    to,
+    groups = [],
+  } = /** @type {{ node?: number, from?: number, to?: number, groups?: number[][] }} */ (entry);
   const named = [node, from, to, ...groups.flat()];
   return named.every((id) => id == null || id < nodes);
 }

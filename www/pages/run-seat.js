@@ -32,9 +32,9 @@ export class Seat {
     this.lesson = null;
     /** Which of its rules was turned: left out, or put back; -1 for none. */
     this.turned = -1;
-    /** Which of its steps have been told often enough. */
+    /** Which of its steps have been shown often enough. */
     this.steps = new Steps();
-    /** When something but everyday work was told last, in virtual milliseconds. */
+    /** When something but everyday work was shown last, in virtual milliseconds. */
     this.newsAt = 0;
     /** When the headline was written last while time went on, in real milliseconds. */
     this.writtenAt = 0;

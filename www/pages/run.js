@@ -60,7 +60,7 @@ const AT_FIRST = {
   ...NOTHING,
   node: 0, // the one that is looked at where nothing else is
   marked: 0, // that one, or the one at which the event happened
-  verb: "", // of the next request; the first there is where this is none
+  verb: "", // of the next request; empty for the first kind
   whom: "", // the next request is for: a node's number, or "" for any
   face: /** @type {Face} */ ("own"),
   tab: "inspect", // the panel that is seen where there is room for one
@@ -109,7 +109,7 @@ export class RunPage {
     });
     /** When the headline and the panels were drawn, and what they showed. */
     this.storyAt = this.panelsAt = 0;
-    this.told = this.seen = -1;
+    this.storyVersion = this.seen = -1;
     /** Whether the inspector goes with the story: until somebody chooses a node. */
     this.follows = true;
     /** @type {Map<string, Seat>} */
@@ -171,7 +171,7 @@ export class RunPage {
 
   /** The words for the rule that is left out of the protocol, if one is. */
   get leftOut() {
-    const { mutant } = /** @type {Record<string, any>} */ (this.player.scenario.options ?? {});
+    const { mutant } = /** @type {ProtocolOptions} */ (this.player.scenario.options ?? {});
     return leftOut(this.view, mutant);
   }
 
@@ -395,7 +395,7 @@ export class RunPage {
     this.player.changed();
   }
 
-  /** Draws them at once, for whoever has to go on with what is in them. */
+  /** Draws them at once, for code that has to go on with what is in them. */
   drawPanelsNow() {
     this.hurry();
     drawNow();
@@ -417,8 +417,8 @@ export class RunPage {
     const { version, playing } = player;
     // What is passed over quickly is looked at as often.
     const pace = Math.max(1, player.haste / 3);
-    if (playing ? (realNow - this.storyAt) * pace > STORY_MS : version !== this.told) {
-      [this.storyAt, this.told] = [realNow, version];
+    if (playing ? (realNow - this.storyAt) * pace > STORY_MS : version !== this.storyVersion) {
+      [this.storyAt, this.storyVersion] = [realNow, version];
       tellStory(this);
     }
     if (playing ? realNow - this.panelsAt > PANEL_MS : version !== this.seen) {
@@ -528,15 +528,16 @@ export class RunPage {
     notice(`Only so many runs are kept: the oldest, “${name}”, has been let go.`);
   }
 
-  /** @param {"budget" | "panic" | "refused"} kind @param {any} error */
+  /** @param {"budget" | "panic" | "refused"} kind @param {unknown} error */
   onTrouble(kind, error) {
+    const { expected, message } = /** @type {{ expected?: string, message?: string }} */ (error ?? {});
     if (kind === "budget") {
-      const most = String(error?.expected ?? "no more").replace(/\d+/, (count) =>
+      const most = String(expected ?? "no more").replace(/\d+/, (count) =>
         Number(count).toLocaleString("en"),
       );
       notice(`The run has come to its end: it can have ${most}. Go back, or start again.`, { bad: true });
     } else if (kind === "panic") {
-      openFailure(this.player, String(error?.message ?? error));
+      openFailure(this.player, String(message ?? error));
     } else {
       notice(errorWords(error), { bad: true });
     }

@@ -1,4 +1,4 @@
-// How a node behaves: the ways in which a protocol's nodes can be told to misbehave, to be switched while
+// How a node behaves: the ways in which a protocol's nodes can be made to misbehave, to be switched while
 // the run goes on.
 
 import { html, nothing } from "../lib/dom.js";

@@ -1,4 +1,4 @@
-// Copying text, for whoever wants to paste it elsewhere.
+// Copying text to the clipboard.
 
 import { notice } from "./notices.js";
 

@@ -161,7 +161,7 @@ const asJson = (value) =>
     <pre tabindex="0">${JSON.stringify(value, null, 1)}</pre>
   </details>`;
 
-/** The fields of a message's body as words. @param {any} body @returns {Rows} */
+/** The fields of a message's body as words. @param {unknown} body @returns {Rows} */
 function fields(body) {
   if (body === null || typeof body !== "object") return [["says", String(body)]];
   const entries = Object.entries(body);
@@ -170,7 +170,7 @@ function fields(body) {
   return entries.map(([name, value]) => [spaced(name), words(value)]);
 }
 
-/** @param {any} value @returns {string} */
+/** @param {unknown} value @returns {string} */
 function words(value) {
   if (Array.isArray(value)) return value.length === 0 ? "none" : value.map(words).join("; ");
   if (value === null || typeof value !== "object") return String(value);

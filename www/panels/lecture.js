@@ -67,7 +67,7 @@ export function stepTo(to) {
   else location.hash = item.link;
 }
 
-/** Whoever lectures goes on by key: Shift with an arrow, where the bar is seen. In a text these keys select letters. */
+/** A lecturer goes on by key: Shift with an arrow, where the bar is seen. In a text these keys select letters. */
 export function listenForLecture() {
   addEventListener("keydown", (event) => {
     const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key];

@@ -40,11 +40,12 @@ export function dropOfAddress() {
   for (const box of byId("notices").querySelectorAll(".of-address")) box.remove();
 }
 
-/** What an error says, in one sentence. @param {any} error */
+/** What an error says, in one sentence. @param {unknown} error */
 export function errorWords(error) {
-  if (error?.found && error?.expected) {
-    const where = error.path ? `${error.path}: ` : "";
-    return `${where}found ${error.found}, expected ${error.expected}.`;
+  const { found, expected, path, message } = /** @type {Record<string, string | undefined>} */ (error ?? {});
+  if (found && expected) {
+    const where = path ? `${path}: ` : "";
+    return `${where}found ${found}, expected ${expected}.`;
   }
-  return String(error?.message ?? error);
+  return String(message ?? error);
 }

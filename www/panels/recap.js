@@ -15,7 +15,7 @@ export function drawRecap(run) {
   const turned = seat.turned >= 0 && rule;
   const next = isOver && place >= 0 && !turned ? lessons[place + 1] : undefined;
   const wrong = leftOut ? `Wrong here on purpose: ${leftOut}.` : "Playback has stopped where this happened.";
-  // What is wrong is told above, and the rule says why.
+  // What is wrong stands above, and the rule says why.
   const said = turned ? turned.then : isOver ? answer || "The scenario ends here." : rule ? "" : wrong;
   return html`<div class="said">
       ${said ? html`<p>${said}</p>` : nothing}

@@ -24,7 +24,7 @@ export function openSaving({ player, view, face }) {
   let share = null;
   /** @param {number} lines */
   const tell = (lines) => {
-    // Whoever stops it, or closes the dialog, has no use for it any more.
+    // A user who stops it, or closes the dialog, has no use for it any more.
     if (share === null || !isOpen()) return false;
     share = lines / Math.max(1, events);
     redrawDialog();

@@ -76,10 +76,10 @@ function drawFate(run) {
   const often = html`${violated} of ${tried} random continuations ${come}`;
   const before = fates.filter((fate) => fate.event < event).at(-1);
   if (!before) return html`<span>From the beginning on, ${often}.</span>`;
-  const [told] = run.player.simulation.trace(event, event + 1);
+  const [decisive] = run.player.simulation.trace(event, event + 1);
   return html`<span>
     From <button class="link" @click=${() => run.openEvent(event)}>event ${event}</button> on, at
-    ${inMs(at_ms)}, “${told?.text ?? `event ${event}`}”, ${often}. Just before it, ${before.violated} of
+    ${inMs(at_ms)}, “${decisive?.text ?? `event ${event}`}”, ${often}. Just before it, ${before.violated} of
     ${before.tried} did.
   </span>`;
 }

@@ -11,7 +11,7 @@ const MADE = ["leader", "primary", "changing view"];
 
 /** What led to the event that is explained: it takes long to find out. @type {ReturnType<typeof keepLast<ReturnType<typeof reasonsOf>>>} */
 const known = keepLast();
-/** Of which event more is told than at first, and how many steps. */
+/** Of which event more is shown than at first, and how many steps. */
 let further = { root: -1, most: STEPS };
 
 /** @param {RunPage} run @param {string} question @param {number} [root] the event that is explained */

@@ -11,7 +11,7 @@ import { CODE } from "./spacetime-data.js";
 const SHOWN_MS = 1100;
 /** Two moments that are closer than this are the same one, in virtual milliseconds. */
 const SAME_MS = 0.0005;
-/** What is told over the whole picture too, by the names of the facts; the rest only at its node. @type {Record<string, string>} */
+/** What is shown over the whole picture too, by the names of the facts; the rest only at its node. @type {Record<string, string>} */
 const WON = { elected: "Elected", view_entered: "New view" };
 /** @type {Record<string, string>} */
 const DECIDED = { chosen: "Chosen", decided: "Decided" };

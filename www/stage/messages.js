@@ -62,7 +62,7 @@ export class MessageLayer {
       setPen(context, tones[toneOf(epoch)], { width: 1.5, alpha: 0.55 });
       stroke(context, x - ux * 8, y - uy * 8, x - ux * tail, y - uy * tail);
     }
-    // A crowd is drawn smaller, so that its streams can be told apart.
+    // A crowd is drawn smaller, so that its streams can be distinguished.
     const size = SPRITE * (ring.dots ? 0.72 : 1) * (frame.flights > 1000 ? 0.5 : many ? 0.75 : 1);
     setPen(context, accent, { width: 2 });
     for (const { id, x, y, kind, epoch, flags } of this.placed) {

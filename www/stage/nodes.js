@@ -36,7 +36,7 @@ export class NodeLayer {
     this.focused = 0;
   }
 
-  /** Lays them out anew; what is seen of them is told afterwards. @param {Ring} ring */
+  /** Lays them out anew; what is seen of them is set afterwards. @param {Ring} ring */
   place(ring) {
     this.ring = ring;
     this.widthOf = rulerOf(this.root, NAME_SIZE);

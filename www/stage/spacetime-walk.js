@@ -143,7 +143,7 @@ export class Walk {
     const { diagram } = this;
     const event = eventAt(this.sim, id);
     if (!event) return;
-    Object.assign(diagram, { focus: id, hover: -1, arrow: -1, pointer: null, told: event });
+    Object.assign(diagram, { focus: id, hover: -1, arrow: -1, pointer: null, tipEvent: event });
     this.reveal(event);
     this.speak(whyOf(this.sim, id, 1).steps[0].text);
     diagram.redraw();

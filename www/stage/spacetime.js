@@ -98,7 +98,7 @@ export class Spacetime {
     /** Where the pointer is; null when it is elsewhere, or when keys were used since. @type {{ x: number, y: number } | null} */
     this.pointer = null;
     /** What the tip tells. @type {TraceEvent | null} */
-    this.told = null;
+    this.tipEvent = null;
     this.stretch = new Stretch();
     this.parts = new Parts();
     this.lives = new Lives();
@@ -339,20 +339,26 @@ export class Spacetime {
     this.surface.classList.toggle("on-event", about >= 0);
     if (about === this.hover && arrow === this.arrow) return false;
     [this.hover, this.arrow] = [about, arrow];
-    this.told = about >= 0 ? (state.sim.trace(about, about + 1)[0] ?? null) : null;
+    this.tipEvent = about >= 0 ? (state.sim.trace(about, about + 1)[0] ?? null) : null;
     return true;
   }
 
-  /** Puts what is told beside what it is told of; of what is out of sight nothing is told. */
+  /** Puts the tooltip beside its event, or hides it if the event is out of sight. */
   placeTip() {
-    const { tip, surface, told, pointer, scene } = this;
-    const pointed = pointer !== null && told?.id === this.hover;
-    const by = !told ? null : pointed ? pointer : told.id === this.focus ? this.pointOf(told) : null;
+    const { tip, surface, tipEvent, pointer, scene } = this;
+    const pointed = pointer !== null && tipEvent?.id === this.hover;
+    const by = !tipEvent
+      ? null
+      : pointed
+        ? pointer
+        : tipEvent.id === this.focus
+          ? this.pointOf(tipEvent)
+          : null;
     const inSight =
       by && by.x >= scene.left && by.x <= scene.width && by.y >= scene.top && by.y <= scene.height;
     tip.hidden = !inSight;
-    if (!told || !inSight) return;
-    tip.textContent = `${told.at_ms.toFixed(1)} ms: ${told.text}`;
+    if (!tipEvent || !inSight) return;
+    tip.textContent = `${tipEvent.at_ms.toFixed(1)} ms: ${tipEvent.text}`;
     const size = { wide: tip.offsetWidth, high: tip.offsetHeight };
     const room = { wide: surface.clientWidth, high: surface.clientHeight };
     const lines = scene.lanes.map((lane) => lane.y);
@@ -363,7 +369,7 @@ export class Spacetime {
   }
 
   hideTip() {
-    this.told = null;
+    this.tipEvent = null;
     this.tip.hidden = true;
   }
 

@@ -77,7 +77,7 @@ export class Timeline {
     this.span = Math.max(1, end * 1.02, scenario.until_ms ?? 0, ...akin.map((branch) => branch.end_ms));
     const context = this.canvas.begin(width, height);
     this.drawBranches();
-    // One red below the other could not be told from it.
+    // One red below the other could not be distinguished from it.
     if (doom) this.drawFates(doom);
     else this.drawBands(scenario);
     this.drawLine();

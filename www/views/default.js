@@ -6,9 +6,9 @@ import { drawState, stateFacts } from "./default-state.js";
 import { TITLES } from "../lib/titles.js";
 import { nodeLook, pausedWords, said, subject } from "./words.js";
 
-/** How roles are told apart, in the order in which the protocol lists them. */
+/** How roles are distinguished, in the order in which the protocol lists them. */
 const RINGS = /** @type {const} */ (["plain", "dashed", "double", "halo"]);
-/** How kinds of messages are told apart, in the same way. */
+/** How kinds of messages are distinguished, in the same way. */
 const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "hexagon"]);
 /** So many letters have room inside a node. */
 const FIGURE_MOST = 10;

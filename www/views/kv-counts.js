@@ -4,7 +4,7 @@ import { html } from "../lib/dom.js";
 import { table } from "../lib/table.js";
 import { region } from "./parts.js";
 
-/** What the quorums promise. @param {Record<string, any>} options */
+/** What the quorums promise. @param {ProtocolOptions} options */
 export function promise({ n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", resolver = "siblings" }) {
   const sum = `R + W = ${r + w}, N = ${n}`;
   if (resolver === "lww")
@@ -23,7 +23,7 @@ export function promise({ n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", re
  * The properties that are watched, as far as these options promise them: a quorum that need not meet another
  * says nothing, and the last writer's timestamp may take the place of any write.
  * @param {string[]} names
- * @param {Record<string, any>} options
+ * @param {ProtocolOptions} options
  */
 export function claims(names, { n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", resolver = "siblings" }) {
   const meet = !sloppy && r + w > n && clocks === "dvv" && resolver !== "lww";

@@ -163,7 +163,7 @@ export function unread(versions) {
 /** Compares names as people order them: `item 9` before `item 10`. */
 export const byName = new Intl.Collator("en", { numeric: true }).compare;
 
-/** A value as one says it. @param {any} value @returns {string} */
+/** A value as one says it. @param {unknown} value @returns {string} */
 export function valueWords(value) {
   if (value === null || value === undefined) return "deleted";
   if (Array.isArray(value)) return value.length ? value.join(", ") : "empty";
@@ -177,7 +177,7 @@ export function shortened(text, most) {
   return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }
 
-/** A value as a sentence names it: in quotes, unless it is a number or a deletion; a long one in part. @param {any} value */
+/** A value as a sentence names it: in quotes, unless it is a number or a deletion; a long one in part. @param {unknown} value */
 export function quoted(value) {
   if (value === null || value === undefined) return "a deletion";
   return typeof value === "number" ? String(value) : `“${shortened(valueWords(value), 40)}”`;

@@ -8,13 +8,14 @@ import { said, subject } from "./words.js";
 const FRESH_MS = 45;
 const REFUSED_MS = 120;
 
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("./kv-events.js").Item} Item */
 /** @typedef {Pick<Item["versions"][number], "id" | "value" | "read">} Version */
-/** @typedef {StageState & { options: Record<string, any> }} State */
+/** @typedef {StageState & { options: ProtocolOptions & { resolver: string } }} State */
 
-/** @param {StageState} stage @returns {Told} */
+/** @param {StageState} stage @returns {Headline} */
 export function kvHeadline(stage) {
+  /** @type {State} */
   const state = { ...stage, options: { sloppy: true, resolver: "siblings", ...stage.options } };
   const { now, recent } = state;
   const up = state.nodes.filter((node) => node.status === "up");
@@ -26,13 +27,13 @@ export function kvHeadline(stage) {
   for (const [name, tell] of Object.entries(news)) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
-    const told = event && tell(event.fact[name] ?? {}, Number(event.node), state);
-    if (told) return { ...told, step: name, calm: isKnown(event, recent) };
+    const result = event && tell(event.fact[name] ?? {}, Number(event.node), state);
+    if (result) return { ...result, step: name, calm: isKnown(event, recent) };
   }
   return atRest(state, up);
 }
 
-/** @param {TraceEvent} event a client is told that it cannot have what it asked for */
+/** @param {TraceEvent} event a client learns that it cannot have what it asked for */
 function refusal({ client, name, text }) {
   const why = text.slice(text.lastIndexOf("refused: ") + "refused: ".length);
   return {
@@ -96,7 +97,7 @@ function whyBoth(versions) {
 
 /**
  * What is news, the rarest first.
- * @type {Record<string, (fact: any, node: number, state: State) => Told | undefined>}
+ * @type {Record<string, (fact: any, node: number, state: State) => Headline | undefined>}
  */
 const news = {
   reborn: ({ name, joins }, node) =>
@@ -180,7 +181,7 @@ const news = {
   suspected: (_, node, { nodes, detail, options }) => {
     const up = nodes.filter(({ status }) => status === "up").map(({ id }) => id);
     const all = new Set(up.flatMap((id) => detail(id)?.view.suspects ?? []));
-    // Whoever is up is down for some alone: it has to be said for whom.
+    // A node that is up seems down only to some nodes, so the headline names one.
     const some = up.some((id) => all.has(id));
     const missed = some ? (detail(node)?.view.suspects ?? []) : [...all].sort((a, b) => a - b);
     if (missed.length === 0) return undefined;
@@ -202,12 +203,12 @@ const news = {
     headline: `A read repairs ${key} at node ${to}`,
     watch: `Node ${to} did not have all versions. Now it gets the missing ones.`,
   }),
-  answered: ({ key, item, values: told, copies, request }, node, { options }) => {
-    const made = item?.conflict && told.length === 1 && MADE[options.resolver];
+  answered: ({ key, item, values: result, copies, request }, node, { options }) => {
+    const made = item?.conflict && result.length === 1 && MADE[options.resolver];
     const found = values(item?.versions ?? []);
     const read = made
-      ? quoted(told[0])
-      : item && told.length === 0
+      ? quoted(result[0])
+      : item && result.length === 0
         ? "nothing, because it was deleted"
         : found;
     const conflict = made ? ` They hold ${found}, and a read returns ${made}.` : " The client has to choose.";
@@ -250,7 +251,7 @@ function writer(id) {
 
 /**
  * A key of which those of its keepers who are up hold different versions, with what each has; null where
- * they all hold the same, and undefined where that cannot be told: of very many nodes or keys.
+ * they all hold the same, and undefined where that is not known: of very many nodes or keys.
  * @param {StageState} state
  * @param {NodeGlance[]} up
  * @returns {{ key: string, held: Held[] } | null | undefined}
@@ -276,7 +277,7 @@ function formOf({ versions }) {
   return versions.map(({ id }) => id).join(" ");
 }
 
-/** @param {State} state @param {{ key: string, held: Held[] }} differing @returns {Told} */
+/** @param {State} state @param {{ key: string, held: Held[] }} differing @returns {Headline} */
 function apart({ cuts, options }, { key, held }) {
   const [first] = held;
   const other = held.find((each) => formOf(each) !== formOf(first)) ?? first;
@@ -295,7 +296,7 @@ function apart({ cuts, options }, { key, held }) {
   };
 }
 
-/** @param {State} state @param {NodeGlance[]} up @returns {Told} */
+/** @param {State} state @param {NodeGlance[]} up @returns {Headline} */
 function atRest(state, up) {
   const { options } = state;
   const most = (/** @type {string} */ what) => Math.max(...up.map((node) => node.glance[what]));

@@ -95,15 +95,15 @@ function choicesOf(item) {
 /** The most bytes that a value may take. */
 const VALUE_MOST = 4096;
 
-/** How many bytes a value takes, as the store counts. @param {any} value @returns {number} */
+/** How many bytes a value takes, as the store counts. @param {unknown} value @returns {number} */
 function sizeOf(value) {
   if (typeof value === "string") return new TextEncoder().encode(value).length;
   if (Array.isArray(value)) return value.reduce((sum, each) => sum + 2 + sizeOf(each), 0);
   if (typeof value !== "object") return 8;
-  return Object.entries(value).reduce((sum, [name, each]) => sum + 4 + sizeOf(name) + sizeOf(each), 0);
+  return Object.entries(value ?? {}).reduce((sum, [name, each]) => sum + 4 + sizeOf(name) + sizeOf(each), 0);
 }
 
-/** Why a value cannot be stored, or nothing. @param {any} value */
+/** Why a value cannot be stored, or nothing. @param {unknown} value */
 export function unfit(value) {
   const parts = value !== null && typeof value === "object" ? Object.values(value) : [value];
   if (!parts.every((part) => typeof part === "string" || Number.isSafeInteger(part)))
@@ -115,7 +115,7 @@ export function unfit(value) {
 /**
  * What a resolver that has returned `value` writes: a put that knows all that was read.
  * @param {string} key
- * @param {any} value
+ * @param {unknown} value
  * @param {Item} item what was read
  */
 export function putOf(key, value, item) {
@@ -133,7 +133,7 @@ export function openResolver(key, story, latest) {
   const { hands } = latest();
   hands.openDialog(`Resolve ${key}`, (close, redraw) => {
     /** Has a client ask for something; closes where that can be done. */
-    const ask = (/** @type {{ client?: number, op: any }} */ request) => {
+    const ask = (/** @type {{ client?: number, op: Record<string, unknown> }} */ request) => {
       if (!hands.act({ do: "request", ...request })) return false;
       close();
       hands.play();
@@ -151,7 +151,7 @@ export function openResolver(key, story, latest) {
         <p class="note">Open this dialog again when the response has arrived.</p>`;
     const { client, at, item } = read;
     /** Writes a value in place of what was read. */
-    const write = (/** @type {any} */ value) => {
+    const write = (/** @type {unknown} */ value) => {
       // It is the reader who writes, unless it waits for something else by now.
       const last = story.of(null, latest().position).findLast(({ place }) => place === `c${client}`);
       return ask({ ...(last?.kind === "heard" ? { client } : {}), op: putOf(key, value, item) });
@@ -211,7 +211,7 @@ export function openResolver(key, story, latest) {
   });
 }
 
-/** What a client has not read, where there is something. @param {{ value: any }[]} missed @param {() => void} readAgain */
+/** What a client has not read, where there is something. @param {{ value: unknown }[]} missed @param {() => void} readAgain */
 function staleWords(missed, readAgain) {
   if (missed.length === 0) return "";
   const values = listed(missed.slice(0, 3).map(({ value }) => quoted(value)));

@@ -177,7 +177,7 @@ function labelOf(node, detail) {
 /**
  * @param {KvNode} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {Record<string, any>} [options]
+ * @param {ProtocolOptions} [options]
  */
 function explain({ id, status, view, timers, clock_ms }, now = clock_ms, options = {}) {
   const stored = counted(view.key_count, "key");

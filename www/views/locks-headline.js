@@ -6,13 +6,13 @@ import { lockFact } from "./locks-story.js";
 import { raftHeadline } from "./raft-headline.js";
 import { said } from "./words.js";
 
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types.js").LockTableView} Table */
 /** @typedef {import("../pkg/types.js").LockView} Lock */
 
 /**
  * How long each fact is the headline, in virtual milliseconds. Of several facts the last one in the first of these
- * groups is told.
+ * groups is shown.
  * @type {Record<string, number>[]}
  */
 const FRESH_MS = [
@@ -22,7 +22,7 @@ const FRESH_MS = [
   { queued: 90 },
 ];
 
-/** @param {StageState} state @returns {Told} */
+/** @param {StageState} state @returns {Headline} */
 export function locksHeadline(state) {
   const { nodes, recent, now, options = {}, still = new Set() } = state;
   const beneath = raftHeadline(state);
@@ -32,12 +32,13 @@ export function locksHeadline(state) {
   if (!view?.machine) return beneath;
   const takenOver = lastTakenOver(view);
   const facts = recent.flatMap((event) => {
-    const told = event.node === leaders[0].id ? lockFact(event) : null;
-    return told && told.index > takenOver ? [{ ...told, age: now - event.at_ms }] : [];
+    const reported = event.node === leaders[0].id ? lockFact(event) : null;
+    return reported && reported.index > takenOver ? [{ ...reported, age: now - event.at_ms }] : [];
   });
   for (const group of FRESH_MS) {
-    const told = facts.findLast(({ name, age }) => age < group[name]);
-    if (told) return { ...news[told.name](told.fact, view.machine, options), step: told.name };
+    const reported = facts.findLast(({ name, age }) => age < group[name]);
+    if (reported)
+      return { ...news[reported.name](reported.fact, view.machine, options), step: reported.name };
   }
   return standing(view.machine, beneath, still);
 }
@@ -51,7 +52,7 @@ function lastTakenOver({ term, log: { entries, snapshot } }) {
   return older?.index ?? (snapshot && snapshot.term < term ? snapshot.index : 0);
 }
 
-/** @type {Record<string, (fact: any, table: Table, options: Record<string, any>) => Told>} */
+/** @type {Record<string, (fact: any, table: Table, options: ProtocolOptions) => Headline>} */
 const news = {
   granted: ({ lock, client, mode, token }, table, { mutant }) => ({
     headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " to share" : ""}`,
@@ -144,7 +145,7 @@ function holdersWords({ holders }, verb) {
 /** @param {Table} table @param {string} name */
 const lockOf = ({ locks }, name) => locks.find((lock) => lock.name === name);
 
-/** @param {number} token under which a write was made @param {Lock | undefined} lock @param {Record<string, any>} options */
+/** @param {number} token under which a write was made @param {Lock | undefined} lock @param {ProtocolOptions} options */
 function whyAccepted(token, lock, { machine, mutant }) {
   const holder = lock?.holders.some((each) => each.token === token) ? undefined : lock?.holders[0];
   const other = holder ? ` Client ${holder.client} holds the lock now, with token ${holder.token}.` : "";
@@ -180,9 +181,9 @@ function waitingWords({ client, upgrade }, lock) {
 /**
  * What stands when nothing has just happened.
  * @param {Table} table
- * @param {Told} beneath
+ * @param {Headline} beneath
  * @param {Set<number>} still the clients that are paused
- * @returns {Told}
+ * @returns {Headline}
  */
 function standing(table, beneath, still) {
   if (table.deadlock)

@@ -22,7 +22,7 @@ import { Follower } from "./follow.js";
 /**
  * What a client believes.
  * @typedef {object} Belief
- * @property {Map<string, number>} holds locks, with the tokens under which it was told that it has them
+ * @property {Map<string, number>} holds locks, with the tokens under which they were granted
  * @property {number | null} from when it began to count its lease
  * @property {string} gives the lock that it has asked to give back, while it has no answer
  * @property {boolean} paused
@@ -36,9 +36,9 @@ const LOOK_BACK = 12_000;
 /** The fact of the table of locks that an event states. @param {TraceEvent} event */
 export function lockFact({ kind, fact }) {
   if (kind !== "milestone" || !fact?.machine) return null;
-  const { fact: told, index } = fact.machine;
-  const [name] = Object.keys(told);
-  return { name, fact: told[name], index };
+  const { fact: reported, index } = fact.machine;
+  const [name] = Object.keys(reported);
+  return { name, fact: reported[name], index };
 }
 
 /** What of a run concerns locks and clients, kept between two drawings. */
@@ -99,7 +99,7 @@ export class Story extends Follower {
 /** After these refusals a client knows that it holds nothing. */
 const HOLDS_NOTHING = ["expired", "no_session", "not_held"];
 
-/** @param {Belief} of @param {any} result what the client is told @param {number} from when it counts its lease */
+/** @param {Belief} of @param {any} result what the client receives @param {number} from when it counts its lease */
 function hear(of, result, from) {
   const { granted, renewed, released, refused } = result ?? {};
   if (granted) of.holds.set(granted.lock, granted.token);
@@ -114,8 +114,8 @@ function hear(of, result, from) {
 function pointOf(event) {
   const { id, at_ms: at, kind, name, data } = event;
   const client = event.client ?? -1;
-  const told = lockFact(event);
-  if (told) return { id, at, kind: "fact", client: -1, name: told.name, fact: told.fact };
+  const reported = lockFact(event);
+  if (reported) return { id, at, kind: "fact", client: -1, name: reported.name, fact: reported.fact };
   if (kind === "request") return { id, at, kind: "asked", client, name, fact: data.op };
   if (kind === "answer") return { id, at, kind: "heard", client, name, fact: data.result };
   if (kind !== "action" || !/^(pause|resume)_client$/.test(name)) return null;
@@ -142,7 +142,7 @@ export function speaker(nodes) {
  * @param {number} client
  * @param {Belief | undefined} belief
  * @param {number} now
- * @param {Record<string, any>} options
+ * @param {ProtocolOptions} options
  * @param {ScriptEntry[]} [script] what clocks were set to
  */
 export function leaseOf(node, client, belief, now, options, script = []) {

@@ -32,7 +32,8 @@ export function waitsOf({ node, story, data: { position, now } }) {
     ended: false,
   }));
   if (victim !== null && !edges.some(({ from, to }) => from === victim && to === next(victim))) {
-    const isIt = (/** @type {any} */ { client, why }) => client === victim && why === "deadlock";
+    const isIt = (/** @type {{ client: number, why: string }} */ { client, why }) =>
+      client === victim && why === "deadlock";
     const lock = story.last("wait_ended", position, isIt)?.fact.lock ?? "";
     edges.push({ from: victim, to: next(victim), lock, holds: true, lit: true, ended: true });
   }

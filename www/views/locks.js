@@ -100,18 +100,19 @@ export function asks() {
 
 /**
  * A session that ends before its client, which waits, is heard from again.
- * @param {any} op
+ * @param {{ acquire?: (string | Record<string, number>)[] }} op
  * @param {{ options?: any, clients?: any }} scenario
  */
 export function caution({ acquire }, { options, clients }) {
   if (!acquire) return "";
-  const { timeout_ms: wait = Infinity, ttl_ms: lease = options?.machine?.ttl_ms ?? 1000 } = acquire[1] ?? {};
+  const { timeout_ms: wait = Infinity, ttl_ms: lease = options?.machine?.ttl_ms ?? 1000 } =
+    typeof acquire[1] === "object" ? acquire[1] : {};
   const again = clients?.timeout_ms ?? 500;
   if (lease === 0 || lease > again || wait <= lease) return "";
   return `A waiting client repeats its request every ${again} ms. With a lease of ${lease} ms, its session ends before that, and it loses its place in the queue.`;
 }
 
-/** @param {LocksNode} detail @param {number} [now] @param {Record<string, any>} [options] */
+/** @param {LocksNode} detail @param {number} [now] @param {ProtocolOptions} [options] */
 function explain(detail, now, options = {}) {
   const lines = raft.explain(detail, now, options);
   const { view, status } = detail;

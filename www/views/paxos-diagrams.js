@@ -42,7 +42,7 @@ function order(ballot) {
 /** @param {string | null} ballot */
 const toneClass = (ballot) => `tone-${ballot ? toneOf(order(ballot)) : 0}`;
 
-/** Single-decree Paxos: a row a ballot, a column an acceptor. @param {PaxosDetail[]} nodes @param {DiagramData["hands"]["options"]} options */
+/** Single-decree Paxos: a row a ballot, a column an acceptor. @param {PaxosDetail[]} nodes @param {ProtocolOptions} options */
 function ballots(nodes, options) {
   const rows = rowsOf(nodes);
   const acceptors = nodes.filter((node) => node.view.acceptor);

@@ -7,10 +7,10 @@ import { fallenLeader, latestFirst, news, nextElection, nextTimer, reachable } f
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 30;
 
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types").PaxosView} PaxosView */
 
-/** @param {StageState} state @returns {Told} */
+/** @param {StageState} state @returns {Headline} */
 export function paxosHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
@@ -56,7 +56,7 @@ function later(state, value) {
  * Values that a quorum has accepted in one ballot, whether anybody knows it or not. Nodes that are content with fewer votes do
  * not make the quorum smaller.
  * @param {NodeDetail<PaxosView>[]} nodes
- * @param {StageState["options"]} options
+ * @param {ProtocolOptions} [options]
  */
 export function chosenVotes(nodes, options) {
   const { quorums, acceptors } = nodes[0].view;
@@ -74,7 +74,7 @@ export function chosenVotes(nodes, options) {
   return [...votes.values()].filter((vote) => vote.nodes.length >= needed);
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Told} */
+/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline} */
 function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
@@ -142,7 +142,7 @@ function decided(state, up, learnt, value) {
 /** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeGlance} node */
 function outOfReach(state, node) {
   const { phase, needed, ballot, promised, accepted } = proposerOf(state, node);
-  // Whoever has answered counts, whatever became of it: the answer may be under way.
+  // An acceptor that has answered counts, whatever became of it: the answer may be under way.
   const answered = state.nodes.filter(({ id }) => {
     const view = viewOf(state, id);
     return ballot === (phase === 1 ? view.promised : view.accepted?.ballot);
@@ -218,7 +218,7 @@ function rivals(state, working) {
         : "Each prepares a higher ballot before another has its votes, so no value is chosen. If the others waited a little, one could finish.",
       step: "duel",
     };
-  const told = (/** @type {NodeGlance} */ node) => {
+  const progress = (/** @type {NodeGlance} */ node) => {
     const { phase, promised, accepted, needed, value } = proposerOf(state, node);
     const [have, what] = phase === 1 ? [promised, "promises"] : [accepted, `votes for ${value}`];
     return `ballot ${ballotOf(node)} has ${have.length} of ${needed} ${what}`;
@@ -226,7 +226,7 @@ function rivals(state, working) {
   const refused = " Acceptors that have promised the later ballot refuse the earlier one.";
   return {
     headline: `${who} ${both}propose`,
-    watch: `${capital(told(latest))}; ${told(other)}.${state.options?.mutant ? "" : refused}`,
+    watch: `${capital(progress(latest))}; ${progress(other)}.${state.options?.mutant ? "" : refused}`,
   };
 }
 
@@ -275,7 +275,7 @@ function idle(state, up) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Told} */
+/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline} */
 function multi(state, up) {
   const [leader, older] = latestFirst(up.filter((node) => node.role === "leader"));
   const preparing = latestFirst(up.filter((node) => node.role === "preparing"));
@@ -328,7 +328,7 @@ function takingOver(state, preparing, leader) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance} leader @returns {Told} */
+/** @param {StageState} state @param {NodeGlance} leader @returns {Headline} */
 function leading(state, leader) {
   const { id, glance } = leader;
   const ballot = ballotOf(leader);

@@ -68,7 +68,7 @@ export const paxos = {
 
 /** @typedef {import("../pkg/types").PaxosView} PaxosView */
 
-/** What a node proposes when it is told to: A, B, C. @param {number} id */
+/** What a node proposes when it is asked to: A, B, C. @param {number} id */
 const letter = (id) => String.fromCharCode(65 + (id % 26));
 
 /** @type {RequestKind} */
@@ -113,7 +113,7 @@ function votes({ glance }, view) {
 /**
  * @param {NodeDetail<PaxosView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {Record<string, any>} [options]
+ * @param {ProtocolOptions} [options]
  */
 function explain(detail, now = detail.clock_ms, { mutant } = {}) {
   const { id, status, view, timers, drift_ppm: drift } = detail;

@@ -6,15 +6,15 @@ import { news } from "./telling.js";
 import { said, subject } from "./words.js";
 
 /** @typedef {import("../types.js").Details} Details */
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
-/** For how long a refusal that a request waits behind is told. */
+/** For how long a refusal that a request waits behind is shown. */
 const REFUSED_MS = 300;
 
-/** @param {StageState} state @param {Details} [told] @returns {Told} */
-export function pbftHeadline(state, told) {
+/** @param {StageState} state @param {Details} [details] @returns {Headline} */
+export function pbftHeadline(state, details) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
     return {
@@ -22,16 +22,16 @@ export function pbftHeadline(state, told) {
       watch: "The replicas can go on when enough of them are up again.",
     };
   return (
-    justHappened(state, told) ??
+    justHappened(state, details) ??
     viewChange(state, up) ??
     working(state, up) ??
-    refusing(state, up, told) ??
-    resting(state, up, told)
+    refusing(state, up, details) ??
+    resting(state, up, details)
   );
 }
 
-/** What should not be missed. @param {StageState} state @param {Details} [told] @returns {Told | null} */
-function justHappened(state, told) {
+/** What should not be missed. @param {StageState} state @param {Details} [details] @returns {Headline | null} */
+function justHappened(state, details) {
   const { nodes, options } = state;
   const refused = news(state, "new_view_refused", FRESH_MS);
   if (refused)
@@ -54,7 +54,7 @@ function justHappened(state, told) {
   const liar = nodes.find((node) => node.id === conduct?.node && node.conduct.length > 0);
   if (liar)
     return {
-      headline: `Node ${liar.id} misbehaves: it ${deedsOf(liar.conduct, told)}`,
+      headline: `Node ${liar.id} misbehaves: it ${deedsOf(liar.conduct, details)}`,
       watch: tolerated(state),
     };
   const conflicts = disagreements(state);
@@ -74,7 +74,7 @@ function justHappened(state, told) {
 const seqOf = ({ fact }) => fact.conflict.seq;
 
 /**
- * How replicas came to disagree about each number, as long as that is news. Two numbers are often told of in turn, so all
+ * How replicas came to disagree about each number, as long as that is news. Two numbers are often reported in turn, so all
  * stay until nothing more is heard of any.
  * @param {StageState} state
  */
@@ -104,7 +104,7 @@ function faults(nodes) {
 /** Whether only one request can be prepared for a number of a view. @param {StageState} state */
 function certain({ nodes, options }) {
   const { faulty, most } = faults(nodes);
-  return faulty <= most && !VOTES_TWICE.includes(options?.mutant);
+  return faulty <= most && !VOTES_TWICE.includes(options?.mutant ?? "");
 }
 
 /** How many liars there are, against how many PBFT tolerates. @param {StageState} state */
@@ -117,7 +117,7 @@ function tolerated({ nodes, options, violation }) {
   return `${have} PBFT tolerates ${most} here${options?.mutant ? ", but one of its rules is left out" : ", so agreement holds"}.`;
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Told | null} */
+/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline | null} */
 function viewChange(state, up) {
   const isPrimary = (/** @type {TraceEvent} */ event) => event.fact.view_entered.primary;
   const begun = news(state, "view_entered", 2 * FRESH_MS, isPrimary);
@@ -196,7 +196,7 @@ function alone(state, up) {
 /** @param {number} view @param {NodeGlance[]} nodes */
 const primaryOf = (view, nodes) => view % replicasOf(nodes);
 
-/** A request on its way through the phases. @param {StageState} state @param {NodeGlance[]} up @returns {Told | null} */
+/** A request on its way through the phases. @param {StageState} state @param {NodeGlance[]} up @returns {Headline | null} */
 function working(state, up) {
   // Who has left the view by now is alone with that.
   const here = up.filter((node) => node.role !== "changing view");
@@ -214,7 +214,7 @@ function working(state, up) {
   const detail = state.detail(at[0].id);
   const what = detail?.view.log.find((slot) => slot.seq === number)?.op;
   const request = `Request number ${number}${what ? ` (${what})` : ""}`;
-  const rest = patience(state, at) + alone(state, up);
+  const rest = nextTimeout(state, at) + alone(state, up);
   if (done > 0)
     return {
       headline: `Request number ${number} is executed`,
@@ -247,7 +247,7 @@ function unordered(state, up, some) {
       : `Node ${primary}, the primary, is ${status}`;
   return {
     headline: `${subject(waits, "waits", "wait")} for a request to be ordered`,
-    watch: `${why}.${patience(state, waits)}${alone(state, up)}`,
+    watch: `${why}.${nextTimeout(state, waits)}${alone(state, up)}`,
   };
 }
 
@@ -255,11 +255,13 @@ function unordered(state, up, some) {
  * A request of which nobody takes what the primary says.
  * @param {StageState} state
  * @param {NodeGlance[]} up
- * @param {Details} [told]
- * @returns {Told | null}
+ * @param {Details} [details]
+ * @returns {Headline | null}
  */
-function refusing({ recent, now }, up, told) {
-  const dropped = recent.findLast((event) => event.kind === "ignore" && told?.refusals.includes(event.name));
+function refusing({ recent, now }, up, details) {
+  const dropped = recent.findLast(
+    (event) => event.kind === "ignore" && details?.refusals.includes(event.name),
+  );
   const waits = up.some((node) => node.glance.waiting > 0);
   if (!dropped || !waits || now - dropped.at_ms > REFUSED_MS) return null;
   return {
@@ -275,8 +277,8 @@ function answers({ options }, quorum) {
   return needed === 1 || options?.mutant === "first_reply" ? "one reply" : `${needed} matching replies`;
 }
 
-/** When the first of those who wait loses patience, if nothing moves any more. @param {StageState} state @param {NodeGlance[]} waiting */
-function patience({ detail, recent, now }, waiting) {
+/** When the first waiting replica times out, if nothing moves any more. @param {StageState} state @param {NodeGlance[]} waiting */
+function nextTimeout({ detail, recent, now }, waiting) {
   const moved = recent.findLast((event) => event.kind === "milestone");
   if (moved && now - moved.at_ms < 2 * FRESH_MS) return "";
   const timers = waiting.flatMap(({ id }) => {
@@ -289,12 +291,12 @@ function patience({ detail, recent, now }, waiting) {
     : "";
 }
 
-/** Who misbehaves how: those together who do the same. @param {NodeGlance[]} liars @param {Details} [told] */
-function misdeeds(liars, told) {
+/** Who misbehaves how: those together who do the same. @param {NodeGlance[]} liars @param {Details} [details] */
+function misdeeds(liars, details) {
   /** @type {Map<string, number[]>} */
   const by = new Map();
   for (const { id, conduct } of liars) {
-    const deeds = deedsOf(conduct, told);
+    const deeds = deedsOf(conduct, details);
     by.set(deeds, [...(by.get(deeds) ?? []), id]);
   }
   const sentences = [...by].map(([deeds, ids]) =>
@@ -303,8 +305,8 @@ function misdeeds(liars, told) {
   return sentences.join(" ");
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @param {Details} [told] @returns {Told} */
-function resting(state, up, told) {
+/** @param {StageState} state @param {NodeGlance[]} up @param {Details} [details] @returns {Headline} */
+function resting(state, up, details) {
   const { nodes } = state;
   const here = up.filter((node) => node.role !== "changing view");
   const view = Math.max(...(here.length > 0 ? here : up).map((node) => node.glance.view));
@@ -329,6 +331,6 @@ function resting(state, up, told) {
       watch: `${log} A replica that is behind asks the others for the missing messages, or for their whole state.${lone}`,
       step: "behind",
     };
-  const lies = liars.length > 0 ? ` ${misdeeds(liars, told)} ${tolerated(state)}` : "";
+  const lies = liars.length > 0 ? ` ${misdeeds(liars, details)} ${tolerated(state)}` : "";
   return { headline: `View ${view}: ${who}`, watch: log + lies + lone, calm: true };
 }

@@ -29,9 +29,9 @@ let story;
 /** The number that is looked at; undefined for what is newest. @type {number | undefined} */
 let chosen;
 
-/** @param {HTMLElement} host @param {DiagramData} data @param {import("../types.js").Details} [told] */
-export function drawPhases(host, data, told) {
-  story ??= new Story(told?.refusals ?? []);
+/** @param {HTMLElement} host @param {DiagramData} data @param {import("../types.js").Details} [details] */
+export function drawPhases(host, data, details) {
+  story ??= new Story(details?.refusals ?? []);
   if (story.histories !== data.histories) chosen = undefined;
   story.read(data);
   const picked = story.pick(data, chosen);

@@ -2,7 +2,7 @@
 
 import { listed, spaced } from "../lib/format.js";
 
-/** Whoever waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
+/** A replica that waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
 export const ENDLESS_MS = 60_000;
 
 /** @typedef {import("../types.js").Details} Details */
@@ -10,9 +10,9 @@ export const ENDLESS_MS = 60_000;
 /** What some ways to misbehave are called beside a node, where there is little room. @type {Record<string, string>} */
 const names = { lie_view_change: "hides", equivocate: "two versions" };
 
-/** What a replica does in some ways to misbehave: "sends nothing". @param {string[]} ways @param {Details} [told] */
-export function deedsOf(ways, told) {
-  const known = new Map(told?.conducts.map(({ name, label }) => [name, label]));
+/** What a replica does in some ways to misbehave: "sends nothing". @param {string[]} ways @param {Details} [details] */
+export function deedsOf(ways, details) {
+  const known = new Map(details?.conducts.map(({ name, label }) => [name, label]));
   return listed(ways.map((way) => known.get(way) ?? spaced(way)));
 }
 
@@ -34,7 +34,7 @@ export function nameOf(node) {
 /**
  * How many matching messages prepare a request, and how many commits execute it: fewer where that rule is left out.
  * @param {number} quorum
- * @param {Record<string, any>} [options]
+ * @param {ProtocolOptions} [options]
  */
 export function neededOf(quorum, { mutant } = {}) {
   return {
@@ -46,7 +46,7 @@ export function neededOf(quorum, { mutant } = {}) {
 /** How many replicas some nodes are: a replica and its twin are one. @param {NodeGlance[]} nodes */
 export const replicasOf = (nodes) => new Set(nodes.map((node) => node.glance.replica)).size;
 
-/** Whether enough replicas are in one view to go on there, whoever has left it. @param {NodeGlance[]} nodes */
+/** Whether enough replicas are in one view to go on there, even if others have left it. @param {NodeGlance[]} nodes */
 export function goesOn(nodes) {
   const active = nodes.filter((node) => node.status === "up" && node.role !== "changing view");
   return active.some(({ glance: { view, quorum } }) => {

@@ -103,10 +103,10 @@ function seal({ body, from }) {
 /**
  * @param {NodeDetail<PbftView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {Record<string, any>} [options]
- * @param {Details} [told]
+ * @param {ProtocolOptions} [options]
+ * @param {Details} [details]
  */
-function explain(detail, now = detail.clock_ms, options = {}, told) {
+function explain(detail, now = detail.clock_ms, options = {}, details) {
   const { id, status, view, timers } = detail;
   if (status === "crashed")
     return [
@@ -121,7 +121,7 @@ function explain(detail, now = detail.clock_ms, options = {}, told) {
   const due = Math.max(0, (timer?.due_ms ?? 0) - now);
   const left = duration(due);
   return said(
-    conductSentence(detail, told),
+    conductSentence(detail, details),
     // Who begins the view counts for all: the others hear of each other at other times.
     changes &&
       `It has left its view and wants view ${view.view}.${view.primary === view.replica ? ` ${have}` : ""}`,
@@ -142,15 +142,15 @@ function explain(detail, now = detail.clock_ms, options = {}, told) {
   );
 }
 
-/** @param {NodeDetail<PbftView>} detail @param {Details} [told] */
-function conductSentence({ id, conduct, view }, told) {
-  if (conduct.length > 0) return `Node ${id} misbehaves: it ${deedsOf(conduct, told)}.`;
+/** @param {NodeDetail<PbftView>} detail @param {Details} [details] */
+function conductSentence({ id, conduct, view }, details) {
+  if (conduct.length > 0) return `Node ${id} misbehaves: it ${deedsOf(conduct, details)}.`;
   if (view.replica !== id)
     return `Node ${id} runs as replica ${view.replica}, with the same key. Together they count as one faulty replica.`;
   return view.faulty && `Node ${id} counts as faulty: it has misbehaved, or another node has the same key.`;
 }
 
-/** @param {PbftView["log"][number]} slot @param {PbftView} view @param {Record<string, any>} options */
+/** @param {PbftView["log"][number]} slot @param {PbftView} view @param {ProtocolOptions} options */
 function slotSentence({ prepares, commits, seq, prepared, committed }, { quorum }, options) {
   const needed = neededOf(quorum, options);
   if (committed)
@@ -160,8 +160,8 @@ function slotSentence({ prepares, commits, seq, prepared, committed }, { quorum 
   return `Request number ${seq} has ${prepares.length} of the ${needed.matching} matching messages it needs, including the primary's pre-prepare.`;
 }
 
-/** @param {NodeDetail<PbftView>} detail @param {Details} [told] */
-function facts(detail, told) {
+/** @param {NodeDetail<PbftView>} detail @param {Details} [details] */
+function facts(detail, details) {
   const { id, view } = detail;
   const checkpoints = view.checkpoints.map(
     ({ seq, digest, stable, by }) =>
@@ -182,7 +182,7 @@ function facts(detail, told) {
     ["View-change timeout", duration(view.patience_ms)],
     [
       "Conduct",
-      view.conduct.length > 0 ? capital(deedsOf(view.conduct, told)) : view.faulty && "counts as faulty",
+      view.conduct.length > 0 ? capital(deedsOf(view.conduct, details)) : view.faulty && "counts as faulty",
     ],
     ["Allies", view.allies.length > 0 && nodesListed(view.allies)],
     ["Values", valuesOf(view)],

@@ -4,15 +4,15 @@ import { capital, counted, duration, listed } from "../lib/format.js";
 import { stretch, subject } from "./words.js";
 import { fallenLeader, latestFirst, news, nextElection, reachable } from "./telling.js";
 
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types").RaftView} RaftView */
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
-/** How long it is told what a new leader saved. */
+/** How long the headline says what a new leader saved. */
 const SAVED_MS = 150;
 
-/** @param {StageState} state @returns {Told} */
+/** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
@@ -34,8 +34,8 @@ export function raftHeadline(state) {
     };
   const apart = leader ? standingApart(state, leader) : [];
   if (apart.length > 0) {
-    const told = leading(state, leader);
-    return { ...told, watch: `${told.watch} ${aside(apart)}` };
+    const story = leading(state, leader);
+    return { ...story, watch: `${story.watch} ${aside(apart)}` };
   }
   const [candidate, rival] = candidates;
   if (candidate && (!leader || term > leader.epoch))
@@ -118,7 +118,7 @@ function lacksMajority(state, { id, glance }, who) {
   return `${who} reaches ${counted(reach, "node")}, itself included, and needs ${glance.needed}, so it cannot commit new requests.`;
 }
 
-/** Who must agree while the members change. @param {StageState["options"]} options */
+/** Who must agree while the members change. @param {ProtocolOptions} [options] */
 function jointQuorum(options) {
   const part = options?.mutant === "half_quorum" ? "half" : "a majority";
   return `${part} of the old ones and ${part} of the new ones`;
@@ -128,7 +128,7 @@ function jointQuorum(options) {
  * What a candidate still needs.
  * @param {RaftView} view
  * @param {string} votes where the members are not changing
- * @param {StageState["options"]} options
+ * @param {ProtocolOptions} [options]
  */
 export const electionNeeds = ({ config }, votes, options) =>
   config.outgoing.length > 0 ? `The members are changing, so it needs ${jointQuorum(options)}.` : votes;
@@ -167,7 +167,7 @@ function rivals({ options }, candidates) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance} leader @returns {Told} */
+/** @param {StageState} state @param {NodeGlance} leader @returns {Headline} */
 function leading(state, leader) {
   const { id, epoch } = leader;
   const { commit, last } = leader.glance;

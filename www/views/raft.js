@@ -91,7 +91,7 @@ function votes({ glance }, view) {
 /**
  * @param {NodeDetail<RaftView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {StageState["options"]} [options]
+ * @param {ProtocolOptions} [options]
  */
 function explain(detail, now = detail.clock_ms, options) {
   const { id, status, view, timers } = detail;
@@ -113,7 +113,7 @@ function fallen(id, { term, voted_for: votedFor, log }) {
   return downWords(id, said("its term", vote, log.last > 0 && `its log up to entry ${log.last}`));
 }
 
-/** What a node is at. @param {NodeDetail<RaftView>} detail @param {StageState["options"]} options */
+/** What a node is at. @param {NodeDetail<RaftView>} detail @param {ProtocolOptions} [options] */
 function doing(detail, options) {
   const { id, view } = detail;
   const { role, term, election, log, voted_for: votedFor } = view;

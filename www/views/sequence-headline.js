@@ -6,7 +6,7 @@ import { quoted } from "./sequence-words.js";
 import { news } from "./telling.js";
 import { subject } from "./words.js";
 
-/** @typedef {import("./telling.js").Told} Told */
+/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types.js").SequenceChange} Change */
 
 /** How long what has just happened is the headline, in virtual milliseconds: the rarest first, and longer. */
@@ -15,7 +15,7 @@ const REFUSED_MS = 120;
 /** As much of a text as a headline quotes. */
 const QUOTED = 28;
 
-/** @param {StageState} state @returns {Told} */
+/** @param {StageState} state @returns {Headline} */
 export function sequenceHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
@@ -66,7 +66,7 @@ function others(up) {
   return texts === 1 ? "All show the same text now." : `${texts} different texts are shown now.`;
 }
 
-/** @type {Record<string, (fact: any, event: TraceEvent, up: NodeGlance[]) => Told>} */
+/** @type {Record<string, (fact: any, event: TraceEvent, up: NodeGlance[]) => Headline>} */
 const tell = {
   reborn: ({ name }, { node }) => ({
     headline: `Node ${node} starts with an empty disk, under the name ${fullName(name)}`,
@@ -95,7 +95,7 @@ const tell = {
   }),
 };
 
-/** @param {NodeGlance[]} up @param {number} count of all nodes @returns {Told} */
+/** @param {NodeGlance[]} up @param {number} count of all nodes @returns {Headline} */
 function atRest(up, count) {
   const most = Math.max(...up.map(({ glance }) => glance.edits));
   if (most === 0)

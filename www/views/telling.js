@@ -2,7 +2,7 @@
 
 import { duration } from "../lib/format.js";
 
-/** @typedef {ReturnType<OwnView["headline"]>} Told */
+/** @typedef {ReturnType<OwnView["headline"]>} Headline */
 
 /** Nodes by their epochs, the latest first. @param {NodeGlance[]} nodes */
 export const latestFirst = (nodes) => nodes.toSorted((a, b) => b.epoch - a.epoch);
