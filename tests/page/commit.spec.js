@@ -51,6 +51,12 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
     expect(violations.map(({ id, nodes }) => [id, nodes[0].html])).toEqual([]);
   });
 
+test("a message of a user's own code is labelled with its type", async ({ page }) => {
+  await openLesson(page, "custom", undefined, 101);
+  await page.getByRole("button", { name: /^Messages/ }).click();
+  await expect(page.getByRole("menuitem").first()).toContainText("0 → 1 pass");
+});
+
 test("on a phone nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "coordinator-crashes", 500);
