@@ -53,6 +53,8 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
 
 test("a message of a user's own code is labelled with its type", async ({ page }) => {
   await openLesson(page, "custom", undefined, 101);
+  // The sandbox has to run the code first.
+  await page.waitForFunction(() => window.synod.player.frame().flights > 0);
   await page.getByRole("button", { name: /^Messages/ }).click();
   await expect(page.getByRole("menuitem").first()).toContainText("0 → 1 pass");
 });
