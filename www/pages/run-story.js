@@ -2,7 +2,7 @@
 
 import { byId } from "../lib/dom.js";
 import { setWords } from "../lib/terms.js";
-import { headlineOf } from "./run-data.js";
+import { headlineOf, storyOf } from "./run-data.js";
 
 /** How long an everyday headline is left alone, in real milliseconds. */
 const SEEN_MS = 900;
@@ -12,7 +12,9 @@ const HINT_MS = 10;
 /** Draws both, and answers whether what happens is everyday work. @param {RunPage} run @returns {boolean} */
 export function drawStory({ player, view, seat }) {
   const { now, violationNow } = player;
-  let { headline, watch, calm = false, broken = false, step } = headlineOf(player, view);
+  // Inside another page there is no bar of properties that could name an earlier violation.
+  const describe = document.body.dataset.within ? storyOf : headlineOf;
+  let { headline, watch, calm = false, broken = false, step } = describe(player, view);
   seat.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
   calm ||= seat.steps.isKnown(step, headline, now);
   if (!violationNow) {
