@@ -13,6 +13,8 @@ const BEFORE_MS = 5;
 const AFTER_MS = 50;
 /** How long it plays, in real milliseconds; headlines hold it up. */
 const PLAYS_MS = 15_000;
+/** In a faster run, messages cross the stage too quickly to be seen. */
+const SPEED_MOST = 1 / 15;
 /** How long the page in the frame may take to start, in milliseconds. */
 const START_MS = 60_000;
 
@@ -65,7 +67,7 @@ export class Stage {
     this.position = -1;
     player.lookAhead(until_ms);
     player.seek(Math.max(0, first - BEFORE_MS));
-    player.setSpeed((until_ms - first) / PLAYS_MS);
+    player.setSpeed(Math.min((until_ms - first) / PLAYS_MS, SPEED_MOST));
     player.play();
   }
 }
