@@ -5,24 +5,24 @@ use crate::base::Micros;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Collections that are only added to, by key.
+/// Grow-only collections, one for each key.
 #[derive(Clone, Copy, Debug, Default)]
 pub enum Growing {
-    /// A list: what is added stands at its end.
+    /// A list: each new value goes to its end.
     #[default]
     List,
-    /// A set: it has each member once, and its order says nothing.
+    /// A set: it has no duplicates and no order.
     Set,
 }
 
-/// What lists were called when there were no sets.
+/// Another name for [`Growing`].
 pub type AppendList = Growing;
 
 /// See [`Growing::List`].
 #[allow(non_upper_case_globals)] // it was a type with a single value
 pub const AppendList: Growing = Growing::List;
 
-/// What is asked of a list or a set.
+/// An operation on a list or a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ListCall {
     /// Adds a number to a key's collection.
@@ -32,10 +32,10 @@ pub enum ListCall {
 }
 
 impl Model for Growing {
-    /// What is in it; of a set in ascending order.
+    /// The elements. Those of a set are sorted.
     type State = Arc<[i64]>;
     type Op = ListCall;
-    /// What a [`ListCall::Read`] read, of a set in ascending order; nothing for the others.
+    /// The result of a [`ListCall::Read`], sorted for a set. `None` for an append.
     type Outcome = Option<Vec<i64>>;
 
     fn init(&self) -> Arc<[i64]> {
@@ -82,7 +82,7 @@ impl Model for Growing {
         outcome.as_ref().map_or(0, Vec::len)
     }
 
-    /// It only grows: of any two that it ever is, a list begins with the other, and a set has all of the other.
+    /// The collection only grows. So of any two states, one is a prefix (list) or a subset (set) of the other.
     fn agrees(&self, state: &Arc<[i64]>, _op: &ListCall, outcome: &Option<Vec<i64>>) -> bool {
         let Some(read) = outcome else { return true };
         let (small, large) = match state.len() <= read.len() {
@@ -98,7 +98,7 @@ impl Model for Growing {
         }
     }
 
-    /// What is new in a read, beside the next shorter one, was added between the two: behind what has so many members.
+    /// Sorts the reads by length. A value that is new in a read was added between the previous read and this one.
     fn layers<'a>(
         &self,
         asked: impl Iterator<Item = (&'a ListCall, Option<&'a Option<Vec<i64>>>)>,
@@ -158,13 +158,13 @@ impl Model for Growing {
 /// Queues by key.
 #[derive(Clone, Copy, Debug)]
 pub enum Queue {
-    /// What came first leaves first.
+    /// First in, first out.
     InOrder,
-    /// Anything that is there may leave next.
+    /// A dequeue may return any element.
     Unordered,
 }
 
-/// What is asked of a queue.
+/// An operation on a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueueCall {
     /// Puts a value in.
@@ -174,11 +174,11 @@ pub enum QueueCall {
 }
 
 impl Model for Queue {
-    /// What is in it: in order, or sorted where the order does not count. Of an unordered queue also how many of
-    /// those were taken out by somebody who never said which.
+    /// The elements, oldest first. An unordered queue sorts them instead, and also counts the dequeues whose result is
+    /// unknown.
     type State = (Arc<[i64]>, usize);
     type Op = QueueCall;
-    /// What a [`QueueCall::Dequeue`] took out, or nothing where the queue was empty; nothing for the others.
+    /// The result of a [`QueueCall::Dequeue`]. `None` for an empty queue and for an enqueue.
     type Outcome = Option<i64>;
 
     fn init(&self) -> Self::State {
@@ -223,8 +223,8 @@ impl Model for Queue {
         matches!(op, QueueCall::Enqueue(..))
     }
 
-    /// Some value was taken out more often than it was put in. Or the queue was found empty, and of what had been put in
-    /// before, more is left than can have been taken out by those who never said what they took.
+    /// Detects a value that was dequeued more often than it was enqueued. Also detects lost values: the queue was
+    /// empty, and more values are missing than dequeues without a response can explain.
     fn miscounts<'a>(
         &self,
         asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>,
@@ -232,7 +232,7 @@ impl Model for Queue {
         let mut enqueued: BTreeMap<i64, Vec<Option<Micros>>> = BTreeMap::new();
         let mut dequeued: BTreeMap<i64, Vec<Micros>> = BTreeMap::new();
         let mut untold = Vec::new();
-        // What is lost is still missing when the queue is found empty for the last time.
+        // A lost value is still missing the last time that a dequeue finds the queue empty.
         let mut empty: Option<(Micros, Micros)> = None;
         for (op, outcome, (called, returned)) in asked {
             match (op, outcome) {
@@ -318,7 +318,7 @@ mod tests {
         for model in [Queue::InOrder, Queue::Unordered] {
             assert!(after(model, &[take(Some(None))]), "it was empty");
             assert!(!after(model, &then(&[take(Some(None))])));
-            // Somebody took one out, and never said which.
+            // A dequeue without a response may have removed any value.
             assert!(after(model, &then(&[take(None), take(None), take(Some(None))])));
             assert!(!after(model, &then(&[take(None), take(Some(None))])));
         }

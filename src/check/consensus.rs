@@ -3,8 +3,8 @@
 use super::linear::History;
 use super::model::Model;
 
-/// A consensus object: it is written once, by the first who proposes, and answers everybody with
-/// what was written then (Herlihy, *Wait-Free Synchronization*, 1991).
+/// A consensus object. The first proposal sets its value, and every proposal returns that value (Herlihy, *Wait-Free
+/// Synchronization*, 1991).
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Consensus;
 
@@ -37,9 +37,8 @@ impl Model for Consensus {
 }
 
 impl Consensus {
-    /// The place of the operation whose answer completes the shortest prefix of a history that has no order; nothing
-    /// where it has one. All answers are the same, and somebody had proposed that when the first of them came: that
-    /// proposal stands first, and the others in any order that keeps real time.
+    /// The index of the first response that makes the history not linearizable, if there is one. The history is
+    /// linearizable if all responses have the same value, and a client proposed that value before the first response.
     #[must_use]
     pub fn wrong_answer(history: &History<Consensus>) -> Option<usize> {
         let first_answer = |counts: &dyn Fn(&str) -> bool| {

@@ -1,33 +1,33 @@
-//! Reads the data that histories are written in: EDN, and JSON, which is nearly a part of it.
+//! One parser for EDN and JSON, whose syntax is nearly a subset of EDN.
 //!
-//! Values become JSON values: a keyword is a text with its colon, a set is a list, a tag is passed over, and a
-//! number that does not fit 64 bits is the text of its digits. What Jepsen prints need not be strict EDN (objects of
-//! the Java machine, errors), so that whatever has its brackets and quotes in order is read.
+//! The parser produces JSON values. A keyword becomes a string with its colon, a set becomes a list, and an integer of
+//! more than 64 bits becomes a string. Tags are ignored. Jepsen also prints Java objects and errors, which are not
+//! strict EDN. So the parser accepts any input with balanced brackets and quotes.
 
 use super::jepsen::{BadLine, Expected};
 use serde_json::{Map, Number, Value};
 use std::borrow::Cow;
 
-/// How deep lists and maps may stand within each other.
+/// The maximum nesting depth of lists and maps.
 const DEPTH_MAX: u32 = 100;
 
 const NOT_DEEPER: Expected = "at the most 100 lists and maps within each other";
 
-/// A place in a text.
+/// A cursor in the input.
 #[derive(Clone)]
 pub(super) struct Reader<'a> {
     text: &'a str,
     at: usize,
     line: usize,
-    /// In JSON a colon stands between a name and its value; in EDN it begins a keyword.
+    /// In JSON a colon separates a name from its value. In EDN it begins a keyword.
     json: bool,
 }
 
 impl<'a> Reader<'a> {
-    /// Begins in the given line of a file.
+    /// A reader for `text`, which starts at line number `line` of its file.
     pub(super) fn new(text: &'a str, line: usize) -> Reader<'a> {
         let mut reader = Reader { text, at: 0, line, json: false };
-        // The first name says which of the two it is.
+        // The input is JSON if the first field name is quoted.
         let mut ahead = reader.clone();
         while matches!(ahead.peek(), Some('[' | '(' | '{')) {
             ahead.bump();
@@ -46,8 +46,8 @@ impl<'a> Reader<'a> {
         self.json
     }
 
-    /// The names of the fields of the first map, which may stand in a list. Reads past it. The answer is empty
-    /// where no map comes first.
+    /// Consumes the first map, which may be inside a list, and returns its field names. Returns no names if the input
+    /// does not start with a map.
     pub(super) fn first_names(&mut self) -> Vec<String> {
         let mut names = Vec::new();
         let _ = self.tags();
@@ -69,7 +69,7 @@ impl<'a> Reader<'a> {
         names
     }
 
-    /// Passes over a value, however large it is.
+    /// Skips a value without building it.
     fn skip(&mut self) {
         let mut depth = 0;
         while let Some(sign) = self.peek() {
@@ -101,12 +101,12 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What is not read yet.
+    /// The remaining input.
     pub(super) fn rest(&self) -> &'a str {
         &self.text[self.at..]
     }
 
-    /// The next character that counts: no space, comma or comment.
+    /// Skips spaces, commas and comments, and returns the next character.
     pub(super) fn peek(&mut self) -> Option<char> {
         loop {
             let next = self.rest().chars().next()?;
@@ -128,7 +128,7 @@ impl<'a> Reader<'a> {
         Some(next)
     }
 
-    /// Passes over `sign`, if it comes next.
+    /// Consumes `sign` if it comes next.
     pub(super) fn take(&mut self, sign: char) -> bool {
         let is_next = self.peek() == Some(sign);
         if is_next {
@@ -137,7 +137,7 @@ impl<'a> Reader<'a> {
         is_next
     }
 
-    /// That something else stands here.
+    /// A syntax error at the cursor.
     pub(super) fn wrong(&mut self, expected: Expected) -> BadLine {
         let next = self.peek();
         let found = match next {
@@ -150,7 +150,7 @@ impl<'a> Reader<'a> {
         BadLine { line: self.line, found, expected }
     }
 
-    /// Passes over tags and what they discard, such as `#jepsen.history.Op` and `#_ 5`.
+    /// Skips tags such as `#jepsen.history.Op` and discarded values such as `#_ 5`.
     pub(super) fn tags(&mut self) -> Result<(), BadLine> {
         while self.peek() == Some('#') {
             let rest = &self.rest()[1..];
@@ -187,7 +187,7 @@ impl<'a> Reader<'a> {
         Ok(name)
     }
 
-    /// A keyword without its colon, or the text that says it; nothing for `nil`.
+    /// Reads a keyword or a string, without the leading colon. `nil` gives an empty string.
     pub(super) fn keyword(&mut self) -> Result<Cow<'a, str>, BadLine> {
         self.tags()?;
         let word = match self.peek() {
@@ -206,7 +206,7 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// A value inside of `depth` others.
+    /// Reads a value at nesting depth `depth`.
     pub(super) fn value(&mut self, depth: u32) -> Result<Value, BadLine> {
         self.tags()?;
         match self.peek() {
@@ -308,7 +308,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Behind `\u`: four digits, and the other half where a character needs two.
+    /// Reads the four digits after `\u`, and the second half of a surrogate pair.
     fn code_point(&mut self) -> char {
         let first = self.unit();
         let halves = match first {
@@ -330,7 +330,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// A word that stands for itself, for a number, or for one of the three that both languages have.
+/// Parses an unquoted word: nil, a boolean, a number or a symbol.
 fn plain(word: &str) -> Value {
     match word {
         "nil" | "null" => return Value::Null,

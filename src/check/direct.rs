@@ -1,33 +1,32 @@
 //! Decides a register without a search, where every value was written once (Gibbons and Korach 1997).
 //!
-//! A read then says which write it saw, and a swap which one it followed. So a write, the reads of its value, the
-//! swap of that value, the reads of the next and so on are one block, whose order is fixed but for reads of the same
-//! value. Two blocks have an order unless each has an operation that ended before one of the other began; where every
-//! two have one, all have one together: in a longer circle the block with the latest call and the one behind it are
-//! such a pair themselves.
+//! With unique values, a read identifies the write that it saw, and a swap identifies the write that it replaced. So a
+//! write, the reads of its value, the swap of that value, the reads of the next value and so on form one block with a
+//! fixed order. Two blocks conflict if each has an operation that returned before an operation of the other was called.
+//! It is enough to check pairs: in any longer cycle, the block with the latest call conflicts with its neighbour.
 //!
-//! What only grows is decided in the same way, where everything was added once: each read tells what was added before it.
+//! Lists, sets and queues with unique values need no search either: see [`Model::layers`].
 
 use super::model::{Layers, Model};
 use super::sets::set_of;
 use super::walk::Asked;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was decided.
+/// The result of [`decide`].
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Decision {
-    /// This is an order.
+    /// A valid order.
     Ordered(Vec<usize>),
-    /// No order explains the answers.
+    /// There is no valid order.
     Broken,
-    /// Some value was written twice, or an answer is missing: it takes a search.
+    /// A search is needed, because a value was written twice or a response is missing.
     Open,
 }
 
-/// A moment, with what never returned behind all others and what was there at first before them.
+/// A time. The initial value has time 0, and a pending operation returns at `Moment::MAX`.
 type Moment = u64;
 
-/// Decides whether some operations on one part of an object have an order.
+/// Decides whether the operations on one key have a valid order.
 pub(super) fn decide<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Decision {
     match model.layers(asked.iter().map(|asked| (asked.op, asked.outcome))) {
         Layers::Untold => {}
@@ -64,7 +63,7 @@ fn layered<M: Model>(asked: &[Asked<'_, M>], layers: &[Option<usize>]) -> Decisi
     Decision::Ordered(all.into_iter().map(|(_, span)| span.number).collect())
 }
 
-/// An operation as it counts here. In order, they stand by their calls.
+/// The interval of an operation. Spans sort by call time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Span {
     call: Moment,
@@ -81,36 +80,36 @@ fn span<M: Model>(asked: &[Asked<'_, M>], number: usize) -> Span {
     }
 }
 
-/// What was done with one value.
+/// The operations that involve one value.
 #[derive(Default)]
 struct Value {
-    /// Who left it behind; nobody where it was there at first.
+    /// The operation that wrote it. `None` for the initial value.
     writer: Option<Span>,
-    /// The value that its writer found, where that was a swap.
+    /// The value that it replaced, if a swap wrote it.
     before: Option<usize>,
     reads: Vec<Span>,
-    /// The value that somebody swapped it for.
+    /// The value that a swap replaced it with.
     next: Option<usize>,
 }
 
 struct Values {
     all: Vec<Value>,
-    /// Answers that do not say which value they saw, such as that of a swap that did not come to pass.
+    /// Read-only operations that do not reveal which value they saw, such as an unsuccessful swap.
     apart: Vec<Span>,
-    /// Whether some answer needs a value that nobody wrote, or two swapped the same.
+    /// Whether a response needs a value that was never written, or two swaps replaced the same value.
     broken: bool,
 }
 
-/// A writer whose end nobody heard: it counts where its value was seen.
+/// Marks a pending write whose value no operation saw.
 const UNSEEN: usize = usize::MAX;
 
 impl Values {
-    /// Nothing where a value was written twice, or an answer is missing.
+    /// Returns `None` if a value was written twice or a response is missing.
     fn of<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Option<Values> {
         let mut numbers: BTreeMap<M::State, usize> = BTreeMap::new();
         numbers.insert(model.init(), 0);
         let mut all = vec![Value::default()];
-        // For each value what its writer found there, as a state.
+        // For each value, the state that its swap expected.
         let mut found: Vec<Option<M::State>> = vec![None];
         let mut seen: Vec<(usize, M::State)> = Vec::new();
         let mut apart = Vec::new();
@@ -125,7 +124,7 @@ impl Values {
             }
             let takes = match model.is_blind(op) {
                 true => None,
-                // Whether it came to pass has to be known, or it has to be one whose end nobody heard.
+                // The swap must either have a known result or be pending.
                 false if outcome.is_some() || returned.is_none() => Some(model.takes(op)?),
                 false => return None,
             };
@@ -146,7 +145,7 @@ impl Values {
         Some(values)
     }
 
-    /// Leads from each value to the one that it was swapped for, as far as the swaps count.
+    /// Links each value to its successor, for all swaps that must have taken effect.
     fn link<S: Ord>(&mut self, numbers: &BTreeMap<S, usize>, found: &[Option<S>]) {
         let counts = |value: &Value| {
             let heard = value.writer.is_some_and(|writer| writer.end != Moment::MAX);
@@ -171,7 +170,7 @@ impl Values {
                 waiting.push(before);
             }
         }
-        // A write that nobody saw, and whose end nobody heard, need not have taken place.
+        // A pending write that no operation saw can be left out.
         for (value, known) in self.all.iter_mut().zip(known).skip(1) {
             if !known {
                 value.before = Some(UNSEEN);
@@ -179,7 +178,7 @@ impl Values {
         }
     }
 
-    /// The blocks; nothing where one has no order in itself.
+    /// The blocks, or `None` if the order within a block violates real time.
     fn blocks(&self) -> Option<Vec<Block>> {
         if self.broken {
             return None;
@@ -199,7 +198,7 @@ impl Values {
                 left -= 1;
                 at = *next;
             }
-            // Nothing can come before what was there at first.
+            // The initial value comes before all operations.
             if first == 0 {
                 block.ends_first = 0;
             }
@@ -207,15 +206,15 @@ impl Values {
                 blocks.push(block);
             }
         }
-        // What is left are swaps that each found what another left behind.
+        // Any remaining values are swaps that form a cycle.
         (left == 0).then_some(blocks)
     }
 }
 
-/// Operations that stand together, in their order.
+/// Operations that must be adjacent, in their order.
 struct Block {
     order: Vec<Span>,
-    /// When the first of them had ended, and when the last was called.
+    /// The earliest return and the latest call in the block.
     ends_first: Moment,
     called_last: Moment,
 }
@@ -227,8 +226,7 @@ impl Default for Block {
 }
 
 impl Block {
-    /// Adds operations behind those that are there; nothing where one of them ended before one of those was
-    /// called.
+    /// Appends operations. Returns `None` if one of them returned before an earlier operation of the block was called.
     fn add(&mut self, mut spans: Vec<Span>) -> Option<()> {
         spans.sort_unstable();
         let (Some(first), Some(last)) = (spans.iter().map(|span| span.end).min(), spans.last())
@@ -245,8 +243,8 @@ impl Block {
     }
 }
 
-/// The operations of all blocks in an order that keeps real time, if there is one. The block that was called
-/// first comes next, unless another had ended before; then no block but that one can.
+/// Orders the blocks so that real time is respected, if possible. The block whose last call is earliest comes next. If
+/// another block has a return before that call, only that block can come next.
 fn in_order(blocks: Vec<Block>) -> Option<Vec<Span>> {
     let keyed = |key: fn(&Block) -> Moment| -> BTreeSet<(Moment, usize)> {
         let numbered = blocks.iter().enumerate();
@@ -268,7 +266,7 @@ fn in_order(blocks: Vec<Block>) -> Option<Vec<Span>> {
     Some(order)
 }
 
-/// Puts what changes nothing, and does not say which value it saw, where the others leave room for it.
+/// Inserts the read-only operations that do not reveal which value they saw, each at its first valid position.
 fn place_the_rest<M: Model>(
     model: &M,
     asked: &[Asked<'_, M>],
@@ -290,7 +288,7 @@ fn place_the_rest<M: Model>(
     let room = Room::of(&order);
     let mut apart = apart.to_vec();
     apart.sort_unstable();
-    // Those that have a place and had ended before the next was called.
+    // The return times and positions of the operations inserted so far.
     let mut ends: BTreeSet<(Moment, usize)> = BTreeSet::new();
     let mut least = 0;
     let mut placed = Vec::with_capacity(apart.len());
@@ -320,11 +318,11 @@ fn place_the_rest<M: Model>(
     Decision::Ordered(all)
 }
 
-/// Where in an order something can stand.
+/// An index of the positions in an order that real time allows.
 struct Room {
-    /// By end, how many operations stand up to the last that had ended by then.
+    /// For each return time, the position after all operations that had returned by then.
     ended: Vec<(Moment, usize)>,
-    /// By call, latest first, where the first stands that was called then or later.
+    /// For each call time, latest first, the first position of an operation called then or later.
     called: Vec<(Moment, usize)>,
 }
 
@@ -345,7 +343,7 @@ impl Room {
         Room { ended, called }
     }
 
-    /// The first and the last place between operations that one with this span can have.
+    /// The first and the last position at which an operation with this span can be inserted.
     fn around(&self, span: &Span) -> (usize, usize) {
         let before = self.ended.partition_point(|(end, _)| *end < span.call);
         let behind = self.called.partition_point(|(call, _)| *call > span.end);

@@ -1,4 +1,4 @@
-//! The documented form of a history, docs/HISTORY.md, read without trust.
+//! Parses and validates Synod's own history format (docs/HISTORY.md).
 
 use super::forms::Said;
 use super::reading::{Reading, kind_of};
@@ -8,7 +8,7 @@ use crate::base::InvalidValue;
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Number, Value};
 
-/// The version of the form that this build reads.
+/// The format version that this build reads.
 pub const HISTORY_VERSION: u32 = 1;
 
 /// The most operations that a history may have.
@@ -20,27 +20,27 @@ pub const OPERATIONS_MAX: usize = 1_000_000;
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "History"))]
 #[serde(deny_unknown_fields)]
 pub struct Document {
-    /// The form's version: 1.
+    /// The format version: 1.
     pub version: u32,
-    /// What the object is.
+    /// The type of the object.
     pub model: Kind,
-    /// What each register holds at first; null or left out for nothing. Of a semaphore how many may hold it.
+    /// The initial value of each register (default: empty), or the number of permits of a semaphore.
     #[serde(default)]
     pub initial: Value,
-    /// A name for people.
+    /// A title to display.
     #[serde(default)]
     pub title: Option<String>,
-    /// What there is to see, for people.
+    /// A description to display.
     #[serde(default)]
     pub about: Option<String>,
-    /// What moments are counted in, such as `ms`.
+    /// The unit of times, such as `ms`.
     #[serde(default)]
     pub unit: String,
-    /// What was asked and answered.
+    /// The operations.
     pub operations: Vec<Entry>,
 }
 
-/// What an object is.
+/// The type of an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryModel"))]
@@ -62,24 +62,24 @@ pub enum Kind {
     Mutex,
     /// A lock that its holder may take again: `acquire`, `release`.
     ReentrantMutex,
-    /// A lock that as many may hold as `initial` says: `acquire`, `release`.
+    /// A lock with `initial` permits: `acquire`, `release`.
     Semaphore,
     /// A set that only grows: `add`, `read`.
     Set,
     /// A counter: `add`, `read`.
     Counter,
-    /// A queue that may give what it has in any order: `enqueue`, `dequeue`, `drain`.
+    /// An unordered queue: `enqueue`, `dequeue`, `drain`.
     Queue,
-    /// A queue that gives first what came first: `enqueue`, `dequeue`, `drain`.
+    /// A first-in, first-out queue: `enqueue`, `dequeue`, `drain`.
     FifoQueue,
-    /// Ids that are given out once: `generate`.
+    /// A generator of unique ids: `generate`.
     UniqueIds,
-    /// Accounts with a total that stays: `transfer`, `read`.
+    /// Accounts with a constant total: `transfer`, `read`.
     Bank,
 }
 
 impl Kind {
-    /// All that there are.
+    /// All models.
     pub const ALL: [Kind; 15] = [
         Kind::Register,
         Kind::CasRegister,
@@ -135,7 +135,7 @@ impl Kind {
         }
     }
 
-    /// The key of operations that name none.
+    /// The default key, for operations without a key.
     pub(super) fn only_key(self) -> Option<&'static str> {
         match self {
             Kind::Register | Kind::CasRegister => Some("the register"),
@@ -159,57 +159,56 @@ impl Kind {
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryEntry"))]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
-    /// A name of its own: a number or a text.
+    /// A unique id: a number or a string.
     #[serde(default)]
     pub id: Option<Value>,
-    /// Who asked: a number or a text.
+    /// The client: a number or a string.
     pub process: Value,
-    /// What is asked: a word of the model.
+    /// The name of one of the model's operations.
     pub op: String,
-    /// Of which register, text, list or lock: a number or a text.
+    /// The key: a number or a string.
     #[serde(default)]
     pub key: Option<Value>,
-    /// What is written or appended.
+    /// The value to write or append.
     #[serde(default, deserialize_with = "given")]
     pub value: Option<Value>,
-    /// What a `cas` expects.
+    /// The value that a `cas` expects.
     #[serde(default, deserialize_with = "given")]
     pub from: Option<Value>,
-    /// What a `cas` leaves behind.
+    /// The value that a `cas` writes.
     #[serde(default, deserialize_with = "given")]
     pub to: Option<Value>,
-    /// When it was called, as a number: a time, or a place in an order.
+    /// The time of the call, or its sequence number.
     #[serde(deserialize_with = "moment")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Value"))]
     pub call: Number,
-    /// When the answer came, or the process gave up, as a number.
+    /// The time of the response or of the timeout.
     #[serde(default, rename = "return", deserialize_with = "perhaps_moment")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Option<Value>"))]
     pub end: Option<Number>,
-    /// What was answered: the value read, or whether a `cas` swapped, or whether a lock did as asked.
+    /// The response: the value read, or whether a `cas` or a lock operation succeeded.
     #[serde(default, deserialize_with = "given")]
     pub result: Option<Value>,
-    /// Whether it is known what became of it: `ok` where it has a return and `unknown` where it has
-    /// none, unless it says otherwise.
+    /// The outcome. The default is `ok` with a `return`, and `unknown` without one.
     #[serde(default)]
     pub status: Option<Ending>,
 }
 
-/// What became of an operation.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryEnding"))]
 #[serde(rename_all = "snake_case")]
 pub enum Ending {
-    /// It was answered.
+    /// The client received a response.
     Ok,
     /// It had no effect.
     Fail,
-    /// Nobody knows: it may have taken effect at any time after its call, or never.
+    /// It may have taken effect at any time after its call, or never.
     Unknown,
 }
 
-/// A moment may be a text too: JavaScript keeps large numbers exact only so.
+/// A time may be a string, because JavaScript numbers cannot hold all 64-bit integers.
 fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Number, D::Error> {
     let value = Value::deserialize(deserializer)?;
     let number: Option<Number> = match &value {
@@ -217,7 +216,7 @@ fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Number, D::Error
         Value::String(text) => text.trim().parse().ok(),
         _ => None,
     };
-    // A larger one has lost its last digits, and two moments would be the same.
+    // A larger number has lost its last digits, so two different times could compare equal.
     let fits = |number: &Number| number.as_f64().is_some_and(|it| it.abs() < 2_f64.powi(63));
     let expected = match number {
         Some(number) if number.as_i128().is_some() || fits(&number) => return Ok(number),
@@ -235,7 +234,7 @@ fn perhaps_moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<N
     }
 }
 
-/// A field that is there, whatever it holds: null is something else than nothing.
+/// Distinguishes a field that is null from a field that is absent.
 pub(super) fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Value>, D::Error> {
     Value::deserialize(deserializer).map(Some)
 }
@@ -253,7 +252,7 @@ pub(super) fn read(text: &str, said: Said<'_>) -> Result<Record, InvalidValue> {
     record(&document, said.model.unwrap_or(document.model))
 }
 
-/// A document as it is judged and drawn.
+/// Converts a document to a [`Record`].
 pub(super) fn record(document: &Document, model: Kind) -> Result<Record, InvalidValue> {
     if document.operations.len() > OPERATIONS_MAX {
         let found = format!("{} of them", document.operations.len());
@@ -278,14 +277,14 @@ pub(super) fn record(document: &Document, model: Kind) -> Result<Record, Invalid
     })
 }
 
-/// A process does one thing at a time.
+/// Checks that the operations of each process do not overlap.
 fn one_at_a_time(entries: &[Entry], reading: &Reading) -> Result<(), InvalidValue> {
     let moment = |n: usize| Moment::of(&entries[n].call);
     let mut order: Vec<usize> = (0..entries.len()).collect();
     order.sort_by_key(|n| (reading.process(*n), reading.rank(moment(*n)), *n));
     for pair in order.windows(2) {
         let [one, next] = [pair[0], pair[1]];
-        // Who has given up goes on, also where nobody knows when that was.
+        // A process may continue after a timeout, even if the time of the timeout is unknown.
         let Some(end) = entries[one].end.as_ref().map(Moment::of) else {
             continue;
         };

@@ -1,53 +1,51 @@
-//! Which operations a search has put in order, in a form that takes little room: the search
-//! remembers every configuration that it has been in, and a bit for each operation in each of them
-//! would make its memory quadratic.
+//! A compact set of the operations that a search has ordered. The search caches every configuration that it visits. One
+//! bit per operation in each configuration would take quadratic memory.
 //!
-//! The operations that returned are numbered in the order of their returns. All up to some number
-//! are done, and beyond it only such as ran at the same time; so those are kept as a number and a
-//! short list. Operations that never returned may be done at any later time: which of them are is
-//! kept as a tree whose parts are shared by all configurations.
+//! Completed operations are numbered by their return times. The set holds all of them up to some number, plus a few
+//! concurrent ones, so a number and a short list describe it. A pending operation can be ordered at any later time.
+//! Sets of pending operations are trees whose nodes all configurations share.
 
 use std::collections::BTreeMap;
 
-/// A set of operations that never returned, by its number: equal sets have equal numbers.
+/// The id of a set of pending operations. Equal sets have equal ids.
 pub(super) type SetId = u32;
 
-/// Which of the operations that returned are done, as a key: equal for equal sets of one timeline.
+/// A set of completed operations as a cache key. Equal sets of one timeline have equal keys.
 pub(super) type Key = (u32, Box<[u32]>);
 
-/// What is done.
+/// The operations that are ordered so far.
 #[derive(Debug, Default)]
 pub(super) struct Done {
-    /// Of the operations that returned, all before this one are done; it is not.
+    /// The rank of the first completed operation that is not in the set.
     low: u32,
-    /// Those after `low` that are done, in order.
+    /// The ranks above `low` that are in the set, sorted.
     ahead: Vec<u32>,
     open: SetId,
     sets: Sets,
 }
 
 impl Done {
-    /// Those that returned as a key.
+    /// The cache key of the completed operations.
     pub(super) fn key(&self) -> Key {
         (self.low, self.ahead.as_slice().into())
     }
 
-    /// How many of those that returned are done before the first that is not.
+    /// The rank of the first completed operation that is not in the set.
     pub(super) fn low(&self) -> u32 {
         self.low
     }
 
-    /// Those that never returned.
+    /// The pending operations in the set.
     pub(super) fn open(&self) -> SetId {
         self.open
     }
 
-    /// Whether all of one set of operations that never returned are in another.
+    /// Whether `small` is a subset of `large`.
     pub(super) fn is_within(&self, small: SetId, large: SetId) -> bool {
         self.sets.is_within(LEVELS, small, large)
     }
 
-    /// Adds an operation that returned as the `rank`-th.
+    /// Adds the completed operation with this rank.
     pub(super) fn add(&mut self, rank: u32) {
         if rank != self.low {
             if let Err(place) = self.ahead.binary_search(&rank) {
@@ -61,7 +59,7 @@ impl Done {
         self.low = rank + 1 + joined as u32;
     }
 
-    /// Takes back what was added last.
+    /// Undoes the last [`Done::add`].
     pub(super) fn remove(&mut self, rank: u32) {
         if rank > self.low {
             self.ahead.retain(|ahead| *ahead != rank);
@@ -71,20 +69,19 @@ impl Done {
         }
     }
 
-    /// Adds the `n`-th operation that never returned. Gives what [`Done::reopen`] takes it back by.
+    /// Adds the `n`-th pending operation. Returns the previous set, for [`Done::reopen`].
     pub(super) fn add_open(&mut self, n: u32) -> SetId {
         let before = self.open;
         self.open = self.sets.with(before, n);
         before
     }
 
-    /// Goes back to an earlier set of operations that never returned.
+    /// Restores an earlier set of pending operations.
     pub(super) fn reopen(&mut self, before: SetId) {
         self.open = before;
     }
 
-    /// How many steps of a search remembering this set is worth: what bounds the steps bounds
-    /// the memory too.
+    /// The cost of caching this set, in search steps. So the step limit also limits memory.
     pub(super) fn cost(&self) -> u64 {
         1 + self.ahead.len() as u64 / 8
     }
@@ -95,11 +92,11 @@ impl Done {
     }
 }
 
-/// Sets of numbers as binary trees with 64 numbers a leaf. Equal trees are one: a set is known by
-/// the number of its root, and adding to it makes new parts along one path alone.
+/// Hash-consed sets of numbers: binary trees with 64 numbers in each leaf. The id of a set is the id of its root.
+/// Adding a number creates nodes along one path only.
 #[derive(Debug)]
 struct Sets {
-    /// By level and content the number of each part: a leaf's bits, or a node's two halves.
+    /// The id of each node, by level and content: the bits of a leaf, or two children.
     known: BTreeMap<(u8, u64, u64), u32>,
     parts: Vec<(u64, u64)>,
 }
@@ -108,7 +105,7 @@ struct Sets {
 const LEVELS: u8 = 26;
 
 impl Default for Sets {
-    /// Part 0 is the empty set on every level.
+    /// Node 0 is the empty set on every level.
     fn default() -> Sets {
         Sets { known: BTreeMap::new(), parts: vec![(0, 0)] }
     }

@@ -1,17 +1,17 @@
-//! The text of a file: UTF-8 or UTF-16. Any other encoding is named, since a guess could make one letter of another.
+//! Decodes UTF-8 and UTF-16. Other encodings are refused by name, because a wrong guess could merge two different keys.
 
 use crate::base::InvalidValue;
 use std::borrow::Cow;
 
 const EXPECTED: &str = "a text in UTF-8 or UTF-16: save the file in one of these";
 
-/// How many bytes tell whether a file without a byte-order mark is in UTF-16.
+/// How many bytes are inspected to detect UTF-16 without a byte-order mark.
 const LOOKED_AT: usize = 256;
 
 /// The text of a file.
 ///
 /// # Errors
-/// The file is in another encoding, or it is no text.
+/// The file has another encoding, or is binary.
 pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
     let refused = |what: &str| Err(InvalidValue::new("", what, EXPECTED));
     match bytes {
@@ -40,8 +40,7 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
     }
 }
 
-/// Whether every second byte, from the first or the second on, is zero and no other is: then it is UTF-16, which most
-/// of a history is plain letters in.
+/// Detects UTF-16. Most of a history is ASCII, so nearly every second byte, starting at `from`, is zero.
 fn is_wide(bytes: &[u8], from: usize) -> bool {
     let pairs = bytes[..bytes.len().min(LOOKED_AT)].chunks_exact(2);
     pairs.len() > 0

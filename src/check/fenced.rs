@@ -1,13 +1,13 @@
-//! What a lock manager promises beside its queue, whatever leases do: the tokens of its grants grow, and
-//! a resource takes no write under a token older than one that it has seen.
+//! The sequential specification of fencing tokens. Tokens increase with each grant, even if leases expire. A resource
+//! rejects a write whose token is older than one that it has seen.
 
 use super::model::Model;
 
-/// Locks by their tokens, and the resources that the tokens guard.
+/// Locks with fencing tokens, and the resources that they guard.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Fenced;
 
-/// What is asked of a lock or a resource, by the name of that part.
+/// An operation on a named lock or resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FencedCall {
     /// Asks for a lock.
@@ -18,14 +18,14 @@ pub enum FencedCall {
     Read(String),
 }
 
-/// What is answered.
+/// The response to a [`FencedCall`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FencedResult {
-    /// The lock is granted under a token; `again`: to who held it already.
+    /// The lock is granted with a token.
     Granted {
         /// The token.
         token: u64,
-        /// Whether the client held the lock under that token.
+        /// Whether the client already held the lock with that token.
         again: bool,
     },
     /// The write is done.
@@ -54,7 +54,7 @@ impl Model for Fenced {
     ) -> Option<Self::State> {
         let (newest, held) = *state;
         match (op, outcome) {
-            // A grant that nobody heard of leaves no other trace than a token that is passed over.
+            // A grant whose response was lost only skips a token.
             (FencedCall::Acquire(_), None) => Some(*state),
             (FencedCall::Acquire(_), Some(FencedResult::Granted { token, again })) => {
                 let grows = *token > newest || *again && *token == newest;

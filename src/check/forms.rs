@@ -1,4 +1,4 @@
-//! The forms in which histories come, told apart and made into one.
+//! Detects the format of a history and converts it to a [`Record`].
 
 use super::data::Reader;
 use super::document::{self, Kind};
@@ -15,39 +15,39 @@ use serde_json::{Number, Value};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// The longest text that is read, in bytes: a browser has less room than a machine, whose logs are long.
+/// The maximum input size in bytes. It is lower in wasm, which has less memory.
 pub const TEXT_MAX: usize = match cfg!(target_arch = "wasm32") {
     true => 256 << 20,
     false => 2 << 30,
 };
 
-/// The forms that are read, in a few words.
+/// The supported formats, for error messages.
 pub const FORMS: &str = "a history as JSON, JSON Lines or CSV; the history.edn, history.txt or jepsen.log of a Jepsen or \
     Maelstrom test; operations in EDN or JSON, as Knossos and elle-cli take them; or a run's report";
 
-/// Reads a history in any of its forms; against another model than it names, where one is given.
+/// Reads a history in any format. `model` overrides the model that the history names.
 pub(super) fn read(
     text: &str,
     model: Option<Kind>,
     initial: &Value,
 ) -> Result<Record, InvalidValue> {
-    // What is pasted may begin with a byte order mark.
+    // Pasted text may begin with a byte-order mark.
     let text = text.trim_start_matches('\u{feff}');
     let text = &*plain_lines(text);
     told_apart(text, Said { model, initial })
         .map_err(|invalid| InvalidValue { found: shortened(&invalid.found), ..invalid })
 }
 
-/// What is said of the object beside its history.
+/// Options of the user that take precedence over the file.
 #[derive(Clone, Copy)]
 pub(super) struct Said<'a> {
-    /// What it is.
+    /// The type of the object.
     pub model: Option<Kind>,
-    /// What it holds at first; null where that is not said.
+    /// The initial value, or null.
     pub initial: &'a Value,
 }
 
-/// With lines that end as everywhere, whoever wrote them.
+/// Converts CRLF and CR to LF.
 fn plain_lines(text: &str) -> Cow<'_, str> {
     match text.contains('\r') {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
@@ -55,7 +55,7 @@ fn plain_lines(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// What was found, where it is no longer than can be shown.
+/// Truncates input that an error message quotes.
 fn shortened(found: &str) -> String {
     const LONGEST: usize = 200;
     let mut short: String = found.chars().take(LONGEST).collect();
@@ -119,7 +119,7 @@ impl From<BadLine> for InvalidValue {
     }
 }
 
-/// What of a run's report is judged.
+/// The fields of a run's report that the checker needs.
 #[derive(Deserialize)]
 struct Run {
     #[serde(default, deserialize_with = "document::given")]
@@ -141,10 +141,10 @@ struct Reported {
     error: Option<String>,
 }
 
-/// What a report says of the model that its run was held against.
+/// The `model` field of a report.
 #[derive(Clone, Copy)]
 enum Named {
-    /// Nothing: it is the operations alone.
+    /// The field is absent.
     Unsaid,
     /// The run has no model.
     Nothing,
@@ -167,19 +167,19 @@ impl Named {
     }
 }
 
-/// What a report's operations are held against.
+/// The model against which a report's operations are checked.
 #[derive(Clone, Copy)]
 enum Served {
     Registers,
     Proposals,
     Fenced,
     Visits,
-    /// Nothing: no single copy is promised, nor anything else that can be judged.
+    /// The protocol guarantees nothing that this checker can check.
     Apart,
 }
 
 impl Served {
-    /// As the report says, and where it says nothing or that there is no model as the operations look.
+    /// Uses the report's model if it has one, and infers the model from the operations otherwise.
     fn of(named: Named, history: &[Reported]) -> Served {
         let asks = |verbs: &[&str]| {
             let asks = |reported: &Reported| verbs.iter().any(|v| reported.op.get(v).is_some());
@@ -189,7 +189,7 @@ impl Served {
         match named {
             Named::Consensus => Served::Proposals,
             Named::KeyValue => Served::Registers,
-            // Locks and stores with siblings have no model by name, and promise something else.
+            // Reports of locks and of stores with siblings name no model.
             _ if asks(&["acquire", "try_acquire", "release"]) => Served::Fenced,
             _ if told("found") || told("stored") => Served::Visits,
             Named::Nothing => Served::Apart,
@@ -333,7 +333,7 @@ fn push<T>(list: &mut Vec<T>, item: Option<T>) -> bool {
     counts
 }
 
-/// The part that an operation is about.
+/// The key of an operation.
 fn key_of(served: Served, op: &Value) -> String {
     let Some((verb, of)) = op.as_object().and_then(|fields| fields.iter().next()) else {
         return "the cluster".to_owned();
@@ -348,14 +348,14 @@ fn key_of(served: Served, op: &Value) -> String {
     }
 }
 
-/// What was asked, in a few words: without the terms of a lock and without contexts.
+/// A short description of an operation, without lock options and causal contexts.
 fn words_of(op: &Value) -> String {
     let Some((verb, of)) = op.as_object().and_then(|fields| fields.iter().next()) else {
         return words(op);
     };
     let plain: Vec<String> = match of {
         Value::Array(items) => {
-            // A put that knows nothing says so behind its value.
+            // A put without a context has a trailing null.
             let last = items.iter().rposition(|item| !item.is_null());
             let items = items.iter().take(last.map_or(0, |last| last + 1));
             let plain = items.filter(|item| !item.is_object());
@@ -366,7 +366,7 @@ fn words_of(op: &Value) -> String {
     format!("{verb} {}", plain.join(" "))
 }
 
-/// What was answered, in a few words.
+/// A short description of a response.
 fn result_of(result: &Value) -> String {
     if let Some(found) = result.get("found") {
         let values = found.get("values").and_then(Value::as_array);

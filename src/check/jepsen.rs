@@ -1,5 +1,5 @@
-//! Logs as calls to a model, for programs that judge them by themselves: the two forms of porcupine's test
-//! data, which came from Jepsen. The moments are the numbers of the lines.
+//! Readers for the two formats of porcupine's test data, for programs that call the search directly. Line numbers serve
+//! as times.
 
 use super::linear::Call;
 use super::log::{Fate, Log, Logged};
@@ -8,28 +8,28 @@ use super::objects::TextCall;
 use crate::base::Micros;
 use serde_json::Value;
 
-/// A line that does not say what it should.
+/// An invalid line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadLine {
     /// Its number, from 1.
     pub line: usize,
-    /// What it says.
+    /// What the line contains.
     pub found: String,
-    /// What it should say.
+    /// What the reader expected.
     pub expected: &'static str,
 }
 
-/// What a line should say, where it does not.
+/// The `expected` part of an error message.
 pub(super) type Expected = &'static str;
 
-/// The one register that the logs are about.
+/// The key of the only register in such a log.
 const REGISTER: &str = "the register";
 
 /// Reads a log such as `INFO jepsen.util - 3 :invoke :cas [1 2]`: one compare-and-swap register. Calls
 /// that failed without any effect are left out.
 ///
 /// # Errors
-/// The first line that says something else.
+/// The first invalid line.
 pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadLine> {
     let log = Log::of_lines(text)?;
     if let Some(first) = text.lines().next().filter(|_| log.operations.is_empty())
@@ -62,7 +62,7 @@ pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadL
 
 const SWAP: Expected = "two values behind :cas, [old new]";
 
-/// A number, or nothing where the log says `nil`.
+/// A number, or `None` for `nil`.
 fn perhaps(value: &Value) -> Result<Option<i64>, Expected> {
     match value {
         Value::Null => Ok(None),
@@ -78,7 +78,7 @@ fn number(value: &Value) -> Result<i64, Expected> {
 /// texts. Calls that failed without any effect are left out.
 ///
 /// # Errors
-/// The first line that says something else.
+/// The first invalid line.
 pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>, BadLine> {
     let log = Log::of_maps(text)?;
     calls(&log, |logged, verb| {
@@ -89,7 +89,7 @@ pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>
         };
         let text = |value: &Value| value.as_str().map(str::to_owned).ok_or(":value with a text");
         Ok(match verb {
-            // A key that is not there reads as an empty text.
+            // A missing key reads as an empty string.
             "get" if logged.answer.is_null() => (TextCall::Get(key), Some(String::new())),
             "get" => (TextCall::Get(key), Some(text(&logged.answer)?)),
             "put" => (TextCall::Put(key, text(&logged.given)?), None),
@@ -99,7 +99,7 @@ pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>
     })
 }
 
-/// The operations of a log that can have had an effect, as calls.
+/// Converts the operations of a log to calls, and leaves out the failed ones.
 fn calls<O, R>(
     log: &Log,
     read: impl Fn(&Logged, &str) -> Result<(O, R), Expected>,

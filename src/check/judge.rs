@@ -1,4 +1,4 @@
-//! What a history comes to, in a form for people: verdicts, orders, and who is to blame, in sentences.
+//! The checker's entry point: from a file to verdicts, orders and explanations.
 
 use super::collections::Growing;
 use super::document::Kind;
@@ -18,7 +18,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What judging may take.
+/// The limits of the searches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
     /// For linearizability.
@@ -34,18 +34,18 @@ impl Default for Budget {
     }
 }
 
-/// On what terms a history is judged.
+/// The options of the checker.
 #[derive(Clone, Copy)]
 pub struct Terms<'a> {
-    /// What the object is; where nothing is said, what the history names or looks like.
+    /// The type of the object. By default the history names it, or the checker infers it.
     pub model: Option<Kind>,
-    /// What the object holds at first, in a form that does not say it: null for nothing.
+    /// The initial value of the object, or null.
     pub initial: &'a Value,
-    /// Whether only linearizability is asked for.
+    /// Whether to skip the check for sequential consistency.
     pub linearizable_only: bool,
-    /// What the searches may take.
+    /// The limits of the searches.
     pub budget: Budget,
-    /// Whether to go on; it is asked now and then, and hears the work of the search so far. One answer ends all.
+    /// Called regularly with the work done so far. It returns false to stop all searches.
     pub go_on: GoOn<'a>,
 }
 
@@ -61,36 +61,33 @@ impl Default for Terms<'_> {
     }
 }
 
-/// What a history comes to.
+/// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct Judgement {
-    /// The form's version: 1.
+    /// The format version: 1.
     pub version: u32,
-    /// In which form the history came.
+    /// The format of the input.
     pub form: Form,
-    /// What it was held against; `nothing_promised` where there is nothing to hold it against, so that
-    /// it is shown and not judged.
+    /// The name of the model. With `nothing_promised` there is no verdict.
     pub model: String,
-    /// A name for people, where it has one.
+    /// The title of the history, if any.
     pub title: Option<String>,
-    /// What there is to see, where it says.
+    /// The description of the history, if any.
     pub about: Option<String>,
-    /// What moments are counted in.
+    /// The unit of times.
     pub unit: String,
-    /// Who asked, by name.
+    /// The names of the clients.
     pub processes: Vec<String>,
-    /// What was asked and answered. All that follows names operations by their places here.
+    /// The operations. All other fields refer to them by their index in this list.
     pub operations: Vec<Shown>,
-    /// Whether every key's operations have an order that keeps real time; null where nothing of the
-    /// kind is promised.
+    /// Whether the history is linearizable. Null if the system does not claim that.
     pub linearizable: Option<Answer>,
     /// Each key, in order of name.
     pub keys: Vec<KeyJudgement>,
-    /// Whether all operations have an order that keeps each process's own; null like `linearizable`, and where
-    /// only that was asked for.
+    /// Whether the history is sequentially consistent. Null if `linearizable` is null, or if this check was skipped.
     pub sequential: Option<SequentialJudgement>,
-    /// The four session guarantees, for a store that gives contexts.
+    /// The four session guarantees, for a store that returns causal contexts.
     pub sessions: Option<Vec<GuaranteeJudgement>>,
     /// The search's work for linearizability.
     pub work: WorkRecord,
@@ -102,15 +99,15 @@ pub struct Judgement {
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryAnswer"))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// It is so.
+    /// The property holds.
     Yes,
-    /// It is not so.
+    /// The property is violated.
     No,
-    /// The search came to its limits.
+    /// The search reached a limit.
     Unknown,
 }
 
-/// What the operations on one key come to.
+/// The result for one key.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct KeyJudgement {
@@ -118,38 +115,35 @@ pub struct KeyJudgement {
     pub key: String,
     /// Its operations that can have had an effect, in the history's order.
     pub operations: Vec<usize>,
-    /// Whether they have an order.
+    /// Whether they are linearizable.
     pub linearizable: Option<Answer>,
-    /// The order, where there is one. What nobody heard the end of and is not in it need not have
-    /// taken effect.
+    /// A valid order, if there is one. It may leave out operations without a response.
     pub order: Option<Vec<usize>>,
-    /// Why there is none, where there is none.
+    /// The explanation, if there is no valid order.
     pub blame: Option<BlameRecord>,
 }
 
-/// The shortest prefix of a key's operations that has no order, and why.
+/// The shortest prefix of a key's operations that is not linearizable, and the reason.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryBlame"))]
 pub struct BlameRecord {
     /// The operation whose return completes the prefix.
     pub operation: usize,
-    /// Whether the prefix is known to be the shortest; false where the search for a shorter one came to
-    /// its limits.
+    /// Whether the prefix is known to be the shortest. False if the search for a shorter one reached a limit.
     pub shortest: bool,
     /// The operations that had begun by then.
     pub prefix: Vec<usize>,
-    /// An order of what came before that return: the longest prefix that has one.
+    /// A valid order of the prefix without that return.
     pub order: Vec<usize>,
-    /// The answers that cannot all be right with that of `operation`. None: it fits no order of what
-    /// changed the object.
+    /// The responses that conflict with the response of `operation`. Empty if no order of the updates explains that
+    /// response.
     pub against: Vec<usize>,
-    /// The operations that were under way at the same time as `operation`.
+    /// The operations that overlap `operation`.
     pub under_way: Vec<usize>,
-    /// What the object can have held while `operation` was under way, in words; empty where that is not
-    /// what is wrong.
+    /// The possible states of the object during `operation`, as text. Empty if they do not explain the violation.
     pub states: Vec<String>,
-    /// Why, in a sentence or two.
+    /// The explanation as text.
     pub text: String,
 }
 
@@ -159,9 +153,9 @@ pub struct BlameRecord {
 pub struct SequentialJudgement {
     /// The verdict.
     pub verdict: Answer,
-    /// One order of all operations, where there is one.
+    /// A valid order of all operations, if there is one.
     pub order: Option<Vec<usize>>,
-    /// In a sentence.
+    /// The explanation as text.
     pub text: String,
     /// The search's work.
     pub work: WorkRecord,
@@ -175,35 +169,35 @@ pub struct GuaranteeJudgement {
     pub name: String,
     /// How often it was kept.
     pub held: u64,
-    /// How often not.
+    /// How often it was violated.
     pub broken: u64,
-    /// The first times that it was not.
+    /// The first violations.
     pub breaches: Vec<BreachRecord>,
 }
 
-/// A guarantee that was not kept.
+/// A violation of a session guarantee.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryBreach"))]
 pub struct BreachRecord {
     /// The read that shows it.
     pub operation: usize,
-    /// The operations that it is held against.
+    /// The operations that the read conflicts with.
     pub against: Vec<usize>,
-    /// In a sentence.
+    /// The explanation as text.
     pub text: String,
 }
 
-/// What a search took.
+/// The cost of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryWork"))]
 pub struct WorkRecord {
     /// Steps.
     pub steps: u64,
-    /// Configurations remembered at one time, at most.
+    /// The peak number of cached configurations.
     pub configurations: usize,
-    /// Bytes remembered at one time, at most, roughly.
+    /// The approximate peak size of the cache, in bytes.
     pub bytes: usize,
 }
 
@@ -217,7 +211,7 @@ impl From<Work> for WorkRecord {
 /// Judges a history, in any of the forms of docs/HISTORY.md.
 ///
 /// # Errors
-/// Where the text is no history: its JSON path or its line, what was found, and what was expected.
+/// The text is not a valid history. The error has the JSON path or the line, what was found, and what was expected.
 pub fn judge_text(text: &str, budget: Budget) -> Result<Judgement, InvalidValue> {
     let terms = Terms { budget, ..Terms::default() };
     judge_file(text.as_bytes(), &terms)
@@ -226,7 +220,7 @@ pub fn judge_text(text: &str, budget: Budget) -> Result<Judgement, InvalidValue>
 /// Judges the history in a file of any form of docs/HISTORY.md.
 ///
 /// # Errors
-/// As [`judge_text`]; or the file is no text.
+/// As [`judge_text`]; or the file is not in UTF-8 or UTF-16.
 pub fn judge_file(bytes: &[u8], terms: &Terms<'_>) -> Result<Judgement, InvalidValue> {
     let text = text_of(bytes)?;
     let record = forms::read(&text, terms.model, terms.initial)?;
@@ -304,7 +298,7 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
     }
 }
 
-/// What was found of a history.
+/// The verdicts on a history.
 #[derive(Default)]
 struct Found {
     linearizable: Option<Answer>,
@@ -314,7 +308,7 @@ struct Found {
     work: WorkRecord,
 }
 
-/// Where a history is judged.
+/// Runs the checks on one history and explains their results.
 struct Bench<'a> {
     record: &'a Record,
     terms: &'a Terms<'a>,
@@ -330,7 +324,7 @@ impl Bench<'_> {
         self.hold_telling(model, calls, words, &|_| None)
     }
 
-    /// The same, where `amiss` can tell what is wrong with an answer by itself.
+    /// Like [`Checker::check`]. `mismatch` may replace the general explanation with one that is specific to the model.
     fn hold_telling<M: Model>(
         &self,
         model: &M,
@@ -388,7 +382,7 @@ impl Bench<'_> {
             Finding::Broken(blame) => {
                 let mut states: Vec<String> = Vec::new();
                 for state in blame.states.iter().map(words) {
-                    // What differs for the search can be the same in words.
+                    // Different states can have the same description.
                     if !states.contains(&state) {
                         states.push(state);
                     }
@@ -483,7 +477,7 @@ impl Bench<'_> {
         SequentialJudgement { verdict, order, text, work: work.into() }
     }
 
-    /// What a store with contexts told its clients: there is no one copy to hold it against.
+    /// Checks the session guarantees of a store with causal contexts, which has no sequential model.
     fn visits(&self, visits: &[Visit]) -> Found {
         let mut keys: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (place, shown) in self.record.operations.iter().enumerate() {

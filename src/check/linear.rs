@@ -1,8 +1,8 @@
 //! Linearizability: is there an order of the operations, each between its call and its return,
 //! in which a single copy of the object would have answered the same?
 //!
-//! Each part of the object is judged by itself. The search is in [`super::walk`]; this is what is asked
-//! of it: an order, the shortest prefix that has none, and who is to blame for that.
+//! Each part of the object (each key) is checked separately. [`super::walk`] has the search itself. This module uses it
+//! to find a valid order, or else the shortest prefix without one and the operations to blame.
 
 use self::explain::Explained;
 use super::direct::{Decision, decide};
@@ -14,129 +14,125 @@ use std::collections::{BTreeMap, BTreeSet};
 /// An operation as its client saw it.
 #[derive(Clone, Debug)]
 pub struct Call<O, R> {
-    /// Who asked.
+    /// The client.
     pub client: ClientId,
-    /// What was asked.
+    /// The operation.
     pub op: O,
-    /// When.
+    /// The time of the call.
     pub called: Micros,
-    /// When the answer came, and what it was. `None`: it may still take effect, or never.
+    /// The time and the content of the response. `None` for a pending operation, which may take effect later or never.
     pub returned: Option<(Micros, R)>,
 }
 
 /// A history of calls to a model.
 pub type History<M> = [Call<<M as Model>::Op, <M as Model>::Outcome>];
 
-/// What a search may take before it ends without a verdict.
+/// The limits at which a search ends without a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Steps, over all parts.
     pub steps: u64,
-    /// Bytes that are remembered at one time, roughly.
+    /// The approximate maximum size of the cache, in bytes.
     pub bytes: usize,
 }
 
 impl Limits {
-    /// So many steps, and 256 MiB.
+    /// A limit of `steps` steps and 256 MiB.
     pub const fn steps(steps: u64) -> Limits {
         let bytes = 256 << 20;
         Limits { steps, bytes }
     }
 }
 
-/// What a search took.
+/// The cost of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Work {
     /// Steps.
     pub steps: u64,
-    /// Configurations remembered at one time, at most.
+    /// The peak number of cached configurations.
     pub configurations: usize,
-    /// Bytes remembered at one time, at most, roughly.
+    /// The approximate peak size of the cache, in bytes.
     pub bytes: usize,
 }
 
-/// What one part of a history comes to.
+/// The result for one part of a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartVerdict<S> {
     /// The part.
     pub part: String,
-    /// Its operations' places in the history, in order.
+    /// The indices of its operations in the history, ascending.
     pub places: Vec<usize>,
-    /// Whether they have an order.
+    /// Whether they are linearizable.
     pub finding: Finding<S>,
 }
 
-/// Whether the operations of a part have an order.
+/// Whether the operations of a part are linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding<S> {
-    /// They have: their places in the history. An operation that never returned and is not among
-    /// them need not have taken effect.
+    /// A valid order, as indices into the history. It may leave out pending operations.
     Ordered(Vec<usize>),
-    /// They have none.
+    /// There is no valid order.
     Broken(Blame<S>),
-    /// The search came to its limits.
+    /// The search reached a limit.
     Unknown,
 }
 
-/// Where a part of a history stops having an order, and why.
+/// Where a part of a history stops being linearizable, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Blame<S> {
-    /// The place in the history of the operation whose return completes the shortest prefix that
-    /// has no order.
+    /// The index of the operation whose return completes the shortest prefix without a valid order.
     pub operation: usize,
-    /// Whether it is known to be the shortest: the search for that can come to its limits when it is
-    /// certain already that there is no order.
+    /// Whether the prefix is known to be the shortest. False if the search for a shorter one reached a limit.
     pub shortest: bool,
     /// The operations of that part that had begun by then.
     pub among: Vec<usize>,
-    /// An order of what came before that return.
+    /// A valid order of the prefix without that return.
     pub order: Vec<usize>,
-    /// The answers that cannot all be right with that of `operation`, as few as were found. Empty: its
-    /// answer fits no order of what changed the object, whatever the others were answered.
+    /// The smallest set of responses found that conflicts with the response of `operation`. Empty if no order of the
+    /// updates explains that response.
     pub against: Vec<usize>,
-    /// Whether each of `against` is known to be needed: without it there is an order that gives the
-    /// others and the answer of `operation`, whatever else was answered. The search for fewer can
-    /// come to its limits.
+    /// Whether `against` is known to be minimal: without any one of its responses, there is a valid order. False if the
+    /// search reached a limit.
     pub needed: bool,
-    /// The states that the object can have been in while `operation` was under way, where `against`
-    /// is empty and none of them fits.
+    /// The possible states of the object during `operation`. Filled only if `against` is empty and no state explains
+    /// the response.
     pub states: Vec<S>,
-    /// What the answer of `operation` needs, where nobody had begun to leave it behind by then.
+    /// The state that the response needs, if no client had started to write it.
     pub unwritten: Option<Unwritten<S>>,
 }
 
-/// A state that an answer needs and that the object cannot have been in.
+/// A state that a response needs, but that no client had written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unwritten<S> {
     /// The state.
     pub state: S,
-    /// Whether somebody began to leave it behind later.
+    /// Whether a client wrote it later.
     pub later: bool,
 }
 
-/// What a history comes to.
+/// The result for a whole history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict<S> {
-    /// There is such an order: for each part, the operations' places in the history.
+    /// A valid order for each part, as indices into the history.
     Linearizable(Vec<Vec<usize>>),
-    /// There is none for the part of this name.
+    /// The named part has no valid order.
     Violated(String, Blame<S>),
-    /// The search came to its limits.
+    /// The search reached a limit.
     Unknown,
 }
 
-/// What a history comes to, in short.
+/// The result for a whole history, without orders and explanations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Brief {
-    /// Every part has an order.
+    /// Every part has a valid order.
     Linearizable,
-    /// The part of this name has none, from the return of the operation at this place on.
+    /// The named part has no valid order once the operation with this index has returned.
     Violated(String, usize),
-    /// The search came to its limits.
+    /// The search reached a limit.
     Unknown,
 }
 
-/// Judges a history against a model, up to the first part that has no order, and explains nothing.
+/// Like [`check`], but without an explanation.
 pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Brief {
     let name: Blaming<M> = |hunt, places, furthest| hunt.name(places, furthest);
     let (parts, _) = judge(model, history, (limits, &|_| true), true, name);
@@ -151,7 +147,7 @@ pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) 
     }
 }
 
-/// Judges a history against a model, up to the first part that has no order.
+/// Checks a history against a model. Stops at the first part that is not linearizable.
 pub fn check<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Verdict<M::State> {
     let blame: Blaming<M> = |hunt, places, furthest| hunt.blame(places, furthest);
     let (parts, _) = judge(model, history, (limits, &|_| true), true, blame);
@@ -179,8 +175,7 @@ pub fn check_parts<M: Model>(
     check_parts_while(model, history, limits, &|_| true)
 }
 
-/// The same for as long as `go_on` says so, which is asked now and then and hears the work so far. Parts that are
-/// not judged by then are unknown.
+/// Like [`check_parts`], but stops when `go_on` returns false. The remaining parts are unknown.
 pub fn check_parts_while<M: Model>(
     model: &M,
     history: &History<M>,
@@ -191,11 +186,11 @@ pub fn check_parts_while<M: Model>(
     judge(model, history, (limits, go_on), false, blame)
 }
 
-/// Whether a search is to go on, after so much work.
+/// Called regularly with the work done so far. It returns false to stop the search.
 pub type GoOn<'a> = &'a dyn Fn(Work) -> bool;
 
-/// With how many steps, beside one for each operation, every part is tried before any part has more; and how many
-/// times as many it has each time that it is tried again.
+/// The steps for each part in the first round, plus one per operation. Each further round multiplies them by
+/// `MORE_STEPS`.
 const FIRST_STEPS: u64 = 50_000;
 const MORE_STEPS: u64 = 8;
 
@@ -239,7 +234,7 @@ fn judge<M: Model>(
             part.finding = hunt.part(&part.places, (share, most), blame);
             match part.finding {
                 Finding::Broken(_) if first_only => return (parts, hunt.work),
-                // More steps do not help where the memory is full.
+                // More steps do not help if the memory is full.
                 Finding::Unknown if !hunt.full => still_open.push(*at),
                 _ => {}
             }
@@ -253,7 +248,7 @@ fn judge<M: Model>(
     (parts, hunt.work)
 }
 
-/// Says who is to blame in a part of which no search got past so many returns.
+/// Explains a violation, given the part's operations and the most returns that the search got past.
 type Blaming<M> = fn(&mut Hunt<'_, M>, &[usize], usize) -> Finding<<M as Model>::State>;
 
 /// The searches of one history.
@@ -264,28 +259,28 @@ struct Hunt<'a, M: Model> {
     left: u64,
     bytes: usize,
     go_on: GoOn<'a>,
-    /// Whether it was told to end.
+    /// Whether `go_on` has returned false.
     ended: bool,
-    /// Whether the part that was judged last would have taken more memory than there may be.
+    /// Whether the last search reached the memory limit.
     full: bool,
     work: Work,
 }
 
 enum Search {
     Found(Vec<usize>),
-    /// None was found; so many returns, in order, were passed at most.
+    /// There is no valid order. The search got past at most this many returns.
     None(u32),
     OutOfBudget,
 }
 
-/// The end of a prefix: a return's moment, and its operation's place.
+/// The end of a prefix: the time of a return, and the index of its operation.
 type Cut = (Micros, usize);
 
-/// What is known of the shortest prefix without an order.
+/// Bounds on the shortest prefix without a valid order.
 struct Shortest {
-    /// The end of the shortest that is known to have none.
+    /// The end of the shortest prefix that is known to be invalid.
     cut: Cut,
-    /// The end of the longest that is known to have one, if that is not empty.
+    /// The end of the longest prefix that is known to be valid, unless it is empty.
     before: Option<Cut>,
     /// Whether no prefix lies between the two.
     certain: bool,
@@ -296,12 +291,11 @@ const WHOLE: Cut = (Micros::NEVER, usize::MAX);
 /// How many steps a search makes before the other takes its turn.
 const TURN: u32 = 256;
 
-/// With how many steps it is looked for who is to blame; with how many where one answer is seen to be
-/// wrong by itself.
+/// The steps for an explanation. The second limit applies if one response is wrong by itself.
 const EXPLAIN_STEPS: u64 = 2_000_000;
 const GLANCE_STEPS: u64 = 20_000;
 
-/// With how many steps a shorter prefix without an order is looked for. Whoever allows more wants a verdict, and has it.
+/// The steps for finding the shortest invalid prefix. A higher limit of the user applies only to the verdict.
 const SHORTER_STEPS: u64 = 20_000_000;
 
 impl<'a, M: Model> Hunt<'a, M> {
@@ -329,7 +323,7 @@ impl<'a, M: Model> Hunt<'a, M> {
         finding
     }
 
-    /// What of a part a prefix holds. Of those that are `freed` any answer will do.
+    /// The operations of a part in the prefix up to `until`. Those in `freed` may have any response.
     fn prefix(
         &self,
         places: &[usize],
@@ -354,8 +348,8 @@ impl<'a, M: Model> Hunt<'a, M> {
         places.iter().filter_map(begun).unzip()
     }
 
-    /// The first answer that needs a state which nobody had begun to leave behind when it came, with that
-    /// state. This is seen at a glance, and a search would have to try all that it may have been instead.
+    /// The first response that needs a state which no client had started to write, and that state. One pass finds it,
+    /// while a search would try every order.
     fn first_unwritten(&self, places: &[usize], asked: &[Asked<'_, M>]) -> Option<(Cut, M::State)> {
         let mut left = BTreeMap::new();
         left.insert(self.model.init(), Micros::ZERO);
@@ -375,12 +369,12 @@ impl<'a, M: Model> Hunt<'a, M> {
         nowhere.min_by_key(|(cut, _)| *cut)
     }
 
-    /// Searches for an order of what a prefix holds.
+    /// Searches for a valid order of a prefix.
     fn order(&mut self, places: &[usize], until: Cut) -> Search {
         self.order_without(places, until, &BTreeSet::new())
     }
 
-    /// The same, where any answer will do of those that are `freed`.
+    /// Like [`Searcher::order`], but the operations in `freed` may have any response.
     fn order_without(&mut self, places: &[usize], until: Cut, freed: &BTreeSet<usize>) -> Search {
         if self.ended {
             return Search::OutOfBudget;
@@ -418,7 +412,7 @@ impl<'a, M: Model> Hunt<'a, M> {
         found
     }
 
-    /// Notes what is remembered now, and gives the bytes of it.
+    /// Updates the peak memory use, and returns the current size of the caches in bytes.
     fn weigh(&mut self, walks: &[Walk<'_, M>]) -> usize {
         let configurations = walks.iter().map(|walk| walk.configurations()).sum();
         let bytes = walks.iter().map(|walk| walk.bytes()).sum();
@@ -453,10 +447,9 @@ impl<'a, M: Model> Hunt<'a, M> {
         }
     }
 
-    /// Finds the end of the shortest prefix without an order, and that of the longest before it that is
-    /// known to have one; nothing where nobody was answered. The prefix before the return that no search
-    /// got past has an order, and all prefixes of what has one have one; so it is looked for from there,
-    /// in steps that grow, and then by halving.
+    /// Finds the shortest prefix without a valid order. Returns `None` if no operation returned. The first `furthest`
+    /// returns are known to be valid, and every prefix of a valid history is valid. So an exponential search starts
+    /// there.
     fn shortest(&mut self, places: &[usize], furthest: usize) -> Option<Shortest> {
         let ended = |place: &usize| {
             let returned = self.history[*place].returned.as_ref();
@@ -511,7 +504,7 @@ impl<'a, M: Model> Hunt<'a, M> {
         }
     }
 
-    /// Finds the shortest prefix without an order, and who is to blame.
+    /// Finds the shortest prefix without a valid order, and explains it.
     fn blame(&mut self, places: &[usize], furthest: usize) -> Finding<M::State> {
         let Some(Shortest { cut, before, certain }) = self.shortest(places, furthest) else {
             return Finding::Unknown;

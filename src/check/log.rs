@@ -1,4 +1,4 @@
-//! Calls and their ends, as Jepsen and the tools around it write them down, put together into operations.
+//! Parses the logs of Jepsen and related tools, and pairs each invocation with its completion.
 
 use super::data::Reader;
 use super::jepsen::{BadLine, Expected};
@@ -9,25 +9,25 @@ use std::collections::BTreeMap;
 /// An operation of a log.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Logged {
-    /// Who asked: a place in [`Log::processes`].
+    /// An index into [`Log::processes`].
     pub process: usize,
-    /// What was asked: a place in [`Log::verbs`].
+    /// An index into [`Log::verbs`].
     pub verb: usize,
-    /// Of what, where the log says it in a field of its own.
+    /// The `:key` field, if any.
     pub key: Option<Value>,
-    /// What the call was given.
+    /// The argument.
     pub given: Value,
-    /// What its end says, where that is an answer.
+    /// The result, or null.
     pub answer: Value,
-    /// The number of the call among all calls and ends, from 0.
+    /// The index of the invocation among all events.
     pub call: usize,
-    /// The number of the end.
+    /// The index of the completion among all events.
     pub end: Option<usize>,
-    /// What became of it.
+    /// The outcome.
     pub fate: Fate,
 }
 
-/// What the end of an operation says.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
     /// It took place.
@@ -38,22 +38,22 @@ pub(super) enum Fate {
     Open,
 }
 
-/// A log as it was read.
+/// A parsed log.
 #[derive(Debug, Default)]
 pub(super) struct Log {
     pub operations: Vec<Logged>,
     pub processes: Vec<String>,
-    /// What was asked, without the colons.
+    /// The names of the operations, without colons.
     pub verbs: Vec<String>,
-    /// The line of each call and end.
+    /// The line number of each event.
     pub lines: Vec<usize>,
     known_processes: BTreeMap<String, usize>,
     known_verbs: BTreeMap<String, usize>,
-    /// By process, the place of the operation that has not ended.
+    /// The index of each process's pending operation.
     open: BTreeMap<usize, usize>,
 }
 
-/// A call or its end.
+/// An invocation or a completion.
 #[derive(Debug, Default)]
 struct Event<'a> {
     line: usize,
@@ -65,14 +65,14 @@ struct Event<'a> {
     error: Value,
 }
 
-/// What the end of a call has to say again.
+/// The error for a completion that does not match its invocation.
 pub(super) const AS_CALLED: Expected =
     "the operation of the client’s open call, with what that was given";
 
 const STAGES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 const STAGE: Expected = ":invoke, :ok, :fail or :info";
 
-/// What is said of transactions.
+/// The error for a transaction.
 pub(super) const TRANSACTIONS: Expected =
     "operations on one key each: transactions are not judged yet";
 
@@ -108,8 +108,7 @@ impl Log {
         }
     }
 
-    /// Reads lines such as `3 :invoke :cas [1 2]`, with whatever a logger writes before them. Other lines
-    /// are passed over.
+    /// Reads lines such as `3 :invoke :cas [1 2]`, with any log prefix. Skips all other lines.
     pub(super) fn of_lines(text: &str) -> Result<Log, BadLine> {
         let mut log = Log::default();
         for (number, line) in (1..).zip(text.lines()) {
@@ -123,7 +122,7 @@ impl Log {
     fn take(&mut self, event: Event<'_>) -> Result<(), BadLine> {
         let line = event.line;
         let wrong = |found: String, expected| Err(BadLine { line, found, expected });
-        // A name is no client: the nemesis tells which faults it injects.
+        // The nemesis is not a client. Its events describe the faults that it injects.
         let name = match &event.process {
             Value::String(name) if is_nemesis(name) => return Ok(()),
             Value::String(name) => Cow::Borrowed(&**name),
@@ -165,7 +164,7 @@ impl Log {
         logged.end = Some(at);
         logged.fate = match &*event.stage {
             "ok" => Fate::Done,
-            // After a client timeout nobody can know that it did not take place.
+            // An operation that timed out may still take effect.
             "fail" if !is_timeout(&event.error) && !is_timeout(&event.value) => Fate::Failed,
             _ => Fate::Open,
         };
@@ -189,13 +188,12 @@ fn is_nemesis(name: &str) -> bool {
     name.starts_with(':') || name == "nemesis"
 }
 
-/// Whether the end of such a call only repeats what it was given, and has no answer of its own.
+/// Whether the completion of this operation only repeats the argument.
 fn repeats(verb: &str) -> bool {
     matches!(verb, "write" | "cas" | "put" | "append" | "add" | "enqueue" | "transfer")
 }
 
-/// Whether the end of a call says the same of what was asked as the call. What was read is the answer's
-/// own, and where there is no answer a reason may stand in its place.
+/// Whether a completion matches its invocation. Its value may differ if it is a result or the reason for a failure.
 fn says_again(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
     let same = |one: &Value, other: &Value| one.is_null() || other.is_null() || one == other;
     let is_reason = end.stage != "ok" && (end.value.is_string() && !logged.given.is_string());
@@ -226,7 +224,7 @@ fn is_transaction(event: &Event<'_>) -> bool {
     event.verb == "txn" || steps.is_some_and(|steps| !steps.is_empty() && steps.iter().all(step))
 }
 
-/// Reads a map with a call or an end.
+/// Reads an event that is written as a map.
 fn map<'a>(reader: &mut Reader<'a>) -> Result<Event<'a>, BadLine> {
     let mut event = Event { line: reader.line(), ..Event::default() };
     reader.take('{');
@@ -252,14 +250,14 @@ fn map<'a>(reader: &mut Reader<'a>) -> Result<Event<'a>, BadLine> {
     Ok(event)
 }
 
-/// Reads a line of a log; nothing where it has no call and no end.
+/// Reads a line of a log. Returns `None` if the line is not an event of a client.
 fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     let wrong = |expected| BadLine {
         line: number,
         found: format!("`{}`", line.trim().chars().take(200).collect::<String>()),
         expected,
     };
-    // Words with where they end.
+    // Each word with the offset of its end.
     let words = line.split_whitespace();
     let words: Vec<(&str, usize)> = words
         .map(|word| (word, word.as_ptr().addr() - line.as_ptr().addr() + word.len()))
@@ -312,5 +310,5 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     }))
 }
 
-/// Within how many words of a line an operation begins: before it stand moment, level, thread and logger.
+/// The maximum number of words in a log prefix: time, level, thread and logger.
 const WORDS_MOST: usize = 24;

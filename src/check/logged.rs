@@ -1,4 +1,4 @@
-//! What a log holds as a history of a model: which one it is, and what is asked of it.
+//! Converts a parsed log to a [`Record`].
 
 use super::document::{Ending, Entry, Kind, OPERATIONS_MAX};
 use super::forms::Said;
@@ -18,7 +18,7 @@ pub(super) enum Written {
     Maps,
 }
 
-/// The history that a log tells, held against a model: the one that is named, or the one that it looks like.
+/// Converts a log. Infers the model unless the user has chosen one.
 pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Record, InvalidValue> {
     if log.operations.len() > OPERATIONS_MAX {
         let found = format!("{} operations", log.operations.len());
@@ -35,7 +35,7 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
             })
         })?,
     };
-    // Where several stand in a line, they are counted instead.
+    // If a line has several events, event numbers serve as times instead of line numbers.
     let in_lines = log.lines.is_sorted_by(|one, next| one < next);
     let moment = |at: usize| if in_lines { log.lines[at] } else { at + 1 };
     let reading = Reading::all(model, said.initial, Ranks::Given, |reading| {
@@ -59,8 +59,8 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
     Ok(reading.finish(form, if in_lines { "line" } else { "" }.to_owned()))
 }
 
-/// Whether what each call is given is a pair of a key and a value, as Jepsen's independent tests write it:
-/// `[7 nil]` for a read of key 7, and `[7 [1 2]]` for a compare-and-swap. Answers then name their key too.
+/// Whether every argument is a pair of a key and a value, as in Jepsen's independent tests: `[7 nil]` reads key 7, and
+/// `[7 [1 2]]` is a compare-and-swap. Results then have their key too.
 fn is_keyed(log: &Log) -> bool {
     let is_pair = |value: &Value| value.as_array().is_some_and(|parts| parts.len() == 2);
     let mut calls = log.operations.iter();
@@ -91,7 +91,7 @@ fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sign<'a> {
     (log.verbs[logged.verb].as_str(), given, answer)
 }
 
-/// An operation as it stands in a document, but for its moments.
+/// Converts an operation to an entry of a document. The caller sets its times.
 fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
     let second = |value: &Value| value.get(1).cloned().unwrap_or_default();
     let (key, given, answer) = match keyed {
@@ -125,7 +125,7 @@ fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
             entry.from = values.pop();
             entry.result = Some(Value::Bool(true));
         }
-        // A key that is not there reads as an empty text.
+        // A missing key reads as an empty string.
         ("get", _) if model == Kind::TextStore && entry.result == Some(Value::Null) => {
             entry.result = Some(Value::String(String::new()));
         }

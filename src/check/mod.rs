@@ -1,4 +1,4 @@
-//! Judges of histories: what clients asked and were answered, held against a sequential model.
+//! Checks histories of client operations against a sequential model.
 //!
 //! ```
 //! use synod::check::{Answer, Terms, judge_file};

@@ -1,4 +1,4 @@
-//! Sequential specifications: what one operation after the other would answer.
+//! Sequential specifications: how an object responds to one operation at a time.
 
 use crate::base::Micros;
 use std::fmt::Debug;
@@ -8,16 +8,16 @@ use std::fmt::Debug;
 pub trait Model {
     /// The object's state.
     type State: Clone + Ord + Debug;
-    /// What is asked of it.
+    /// An operation.
     type Op: Debug + PartialEq;
-    /// What it answers.
+    /// A response.
     type Outcome: Debug;
 
     /// The object before the first operation.
     fn init(&self) -> Self::State;
 
-    /// The state after `op`, if `op` may have that outcome in `state`. Without an outcome, one
-    /// that nobody heard, any will do.
+    /// The state after `op`, or `None` if `op` cannot have that outcome in `state`. Without an outcome, any response is
+    /// accepted.
     fn step(
         &self,
         state: &Self::State,
@@ -25,7 +25,7 @@ pub trait Model {
         outcome: Option<&Self::Outcome>,
     ) -> Option<Self::State>;
 
-    /// Whether `op` looks and changes nothing. Where nobody heard its answer, it says nothing.
+    /// Whether `op` is read-only. A read without a response is ignored.
     fn is_read(&self, op: &Self::Op) -> bool;
 
     /// Whether `op`, when it has that outcome, leaves every state as it is.
@@ -33,44 +33,44 @@ pub trait Model {
         self.is_read(op)
     }
 
-    /// Whether `op` can be done in every state, and leaves the same one behind, whatever was there.
+    /// Whether `op` is a blind write: it succeeds in every state and always produces the same state.
     fn is_blind(&self, _op: &Self::Op) -> bool {
         false
     }
 
-    /// Whether the answer to `op` is the same in every state, so that it says nothing.
+    /// Whether `op` has the same response in every state.
     fn is_silent(&self, op: &Self::Op) -> bool {
         self.is_blind(op)
     }
 
-    /// How much an answer says of all states that the object is ever in: nothing, unless
-    /// [`Model::agrees`] can tell.
+    /// How strongly a response restricts the object's states. The search passes the strongest response to
+    /// [`Model::agrees`].
     fn tells(&self, _op: &Self::Op, _outcome: &Self::Outcome) -> usize {
         0
     }
 
-    /// Whether an object that is in `state` at some time may give that answer at some time.
+    /// Whether `state` and this response can both occur in one execution.
     fn agrees(&self, _state: &Self::State, _op: &Self::Op, _outcome: &Self::Outcome) -> bool {
         true
     }
 
-    /// The state that the object must be in for `op` to have that outcome, where the two alone say it.
+    /// The only state in which `op` has that outcome, if there is exactly one.
     fn needs(&self, _op: &Self::Op, _outcome: &Self::Outcome) -> Option<Self::State> {
         None
     }
 
-    /// The state that `op` leaves behind whenever it changes the object. A model whose operations can
-    /// leave different ones says nothing of what an outcome [needs](Model::needs).
+    /// The state that `op` produces whenever it changes the object. If that state can vary, the model must not
+    /// implement [`Model::needs`].
     fn leaves(&self, _op: &Self::Op) -> Option<Self::State> {
         None
     }
 
-    /// The state that `op` must find to change the object, where that is a single one.
+    /// The only state in which `op` changes the object, if there is exactly one.
     fn takes(&self, _op: &Self::Op) -> Option<Self::State> {
         None
     }
 
-    /// Where each of some operations on one part stands in every order that gives their answers.
+    /// Orders the operations on one part without a search, if their responses allow that.
     fn layers<'a>(
         &self,
         _asked: impl Iterator<Item = (&'a Self::Op, Option<&'a Self::Outcome>)>,
@@ -81,8 +81,7 @@ pub trait Model {
         Layers::Untold
     }
 
-    /// Whether it is enough to count some operations on one part to see that no order gives their answers. Each comes
-    /// with when it was called and when it returned.
+    /// Whether simple counting proves that the operations on one part have no valid order.
     fn miscounts<'a>(
         &self,
         _asked: impl Iterator<Item = Timed<'a, Self::Op, Self::Outcome>>,
@@ -93,7 +92,7 @@ pub trait Model {
         false
     }
 
-    /// How many bytes a state takes beside its own.
+    /// The heap size of a state, in bytes.
     fn weight(&self, _state: &Self::State) -> usize {
         0
     }
@@ -103,18 +102,18 @@ pub trait Model {
     fn part<'a>(&self, op: &'a Self::Op) -> &'a str;
 }
 
-/// An operation, its answer where somebody heard it, and when it was called and returned.
+/// An operation, its response if known, and the times of its call and return.
 pub type Timed<'a, O, R> = (&'a O, Option<&'a R>, (Micros, Option<Micros>));
 
-/// What answers tell of the order of operations.
+/// What the responses reveal about the order of operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Layers {
-    /// Not enough.
+    /// A search is needed.
     Untold,
-    /// No order explains the answers.
+    /// There is no valid order.
     Broken,
-    /// For each operation its layer: it stands behind all of lower ones, and among its own anywhere. Without a layer it
-    /// changes what nobody saw, and stands behind all others or nowhere.
+    /// The layer of each operation. Lower layers come first, and the order within a layer is free. An operation without
+    /// a layer was not observed: it comes last, or never takes effect.
     Known(Vec<Option<usize>>),
 }
 
@@ -125,7 +124,7 @@ pub struct KeyValue {
     pub initial: Option<i64>,
 }
 
-/// What is asked of a key-value store.
+/// An operation on a key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KvCall {
     /// Writes a value.
@@ -138,7 +137,7 @@ pub enum KvCall {
     Delete(String),
 }
 
-/// What a key-value store answers.
+/// A response of a key-value store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KvResult {
     /// Done.

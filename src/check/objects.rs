@@ -5,16 +5,16 @@ use crate::base::ClientId;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A store of texts. What nobody has written is the empty text.
+/// A store of strings. Each key starts as the empty string.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TextStore;
 
-/// What is asked of a store of texts.
+/// An operation on a store of strings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TextCall {
     /// Reads a key's text.
     Get(String),
-    /// Writes a key's text anew.
+    /// Replaces a key's text.
     Put(String, String),
     /// Adds to the end of a key's text.
     Append(String, String),
@@ -24,7 +24,7 @@ impl Model for TextStore {
     /// Shared, since a search remembers many states that are equal.
     type State = Arc<str>;
     type Op = TextCall;
-    /// The text that a [`TextCall::Get`] read; nothing for the others.
+    /// The result of a [`TextCall::Get`]. `None` for the other operations.
     type Outcome = Option<String>;
 
     fn init(&self) -> Arc<str> {
@@ -71,20 +71,19 @@ impl Model for TextStore {
     }
 }
 
-/// Locks that serve who asked first. To acquire such a lock takes two operations, since a history
-/// of one alone, from being asked to being granted, says nothing of the order in the queue: a
-/// client joins the queue, and later enters, as soon as the lock is free and nobody is before it.
+/// First-come, first-served locks. A single acquire operation would not reveal the order of the queue, so there are
+/// two: a client joins the queue, and enters when it is first and the lock is free.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct FifoLock;
 
-/// What a client asks of a lock, and which.
+/// An operation on a [`FifoLock`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LockCall {
-    /// Who asks.
+    /// The client.
     pub client: ClientId,
-    /// Which lock.
+    /// The name of the lock.
     pub lock: String,
-    /// What.
+    /// The action.
     pub deed: LockDeed,
 }
 
@@ -93,7 +92,7 @@ pub struct LockCall {
 pub enum LockDeed {
     /// Takes a place at the end of the queue.
     Join,
-    /// Takes the lock, once it is free and nobody stands before.
+    /// Takes the lock if it is free and the client is first in the queue.
     Enter,
     /// Takes the lock if it is free and nobody waits.
     Try,
@@ -109,7 +108,7 @@ pub struct LockState {
 }
 
 impl LockState {
-    /// Who holds it and who waits, in words.
+    /// Describes the holder and the queue.
     pub(super) fn words(&self, name: &impl Fn(&ClientId) -> String) -> String {
         let holder = match &self.holder {
             None => "free".to_owned(),
@@ -126,7 +125,7 @@ impl LockState {
 impl Model for FifoLock {
     type State = LockState;
     type Op = LockCall;
-    /// Whether it came to pass.
+    /// Whether the operation succeeded.
     type Outcome = bool;
 
     fn init(&self) -> LockState {

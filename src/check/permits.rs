@@ -3,24 +3,24 @@
 use super::model::Model;
 use crate::base::ClientId;
 
-/// Locks by key, each with so many permits. Whoever gives one back need not be who took it; but a reentrant lock
-/// knows its holder.
+/// Locks with permits, one lock for each key. Any client may release a permit, except that only the holder may release
+/// a reentrant lock.
 #[derive(Clone, Copy, Debug)]
 pub enum Permits {
-    /// So many clients may hold it at one time; a mutex has one permit.
+    /// A semaphore with this many permits. A mutex has one.
     Shared(u32),
-    /// One client holds it, as often as it likes.
+    /// One client holds the lock, and may acquire it again.
     Reentrant,
 }
 
-/// What a client asks of a lock.
+/// An operation on a mutex or a semaphore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PermitCall {
-    /// Who asks; it counts for reentrant locks.
+    /// The client. It matters only for reentrant locks.
     pub client: ClientId,
-    /// Which lock.
+    /// The name of the lock.
     pub lock: String,
-    /// Whether it is to be taken; it is given back otherwise.
+    /// True for acquire, false for release.
     pub acquires: bool,
 }
 
@@ -29,7 +29,7 @@ pub struct PermitCall {
 pub struct Held {
     /// How often it is held.
     pub times: u32,
-    /// By whom, where it knows.
+    /// The holder of a reentrant lock.
     pub by: Option<ClientId>,
 }
 
@@ -48,7 +48,7 @@ impl Held {
 impl Model for Permits {
     type State = Held;
     type Op = PermitCall;
-    /// Whether it came to pass.
+    /// Whether the operation succeeded.
     type Outcome = bool;
 
     fn init(&self) -> Held {

@@ -1,4 +1,4 @@
-//! Makes calls to a model of operations as they were written down, one after the other.
+//! Validates the entries of a history and converts them to calls to a model.
 
 use super::collections::{Growing, Queue};
 use super::document::{Ending, Entry, Kind};
@@ -11,24 +11,24 @@ use crate::base::{InvalidValue, Micros};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// A whole number, also where it is written as 7.0: then it is the same as 7.
+/// The value as an integer. 7.0 is the same as 7.
 fn whole(value: &Value) -> Option<i64> {
     const EXACT: f64 = (1_i64 << f64::MANTISSA_DIGITS) as f64;
     let float = || value.as_f64().filter(|it| it.fract() == 0.0 && it.abs() < EXACT);
     value.as_i64().or_else(|| float().map(|it| it as i64))
 }
 
-/// Operations on one object, as far as they are read.
+/// The operations converted so far.
 pub(super) struct Reading {
     model: Kind,
     calls: Calls,
     values: Vec<String>,
-    /// By value its place among the values: whole numbers apart, since most values are such.
+    /// The index of each value in `values`. Integers are the most common values and have their own map.
     wholes: BTreeMap<i64, i64>,
     others: BTreeMap<String, i64>,
-    /// Some value is a text that reads as something else, such as a number.
+    /// Whether some string looks like another value, such as a number.
     posing: bool,
-    /// Says of each value whether it is a text or a number.
+    /// Whether descriptions include the type of a value: "the text 1", "the number 1".
     exact: bool,
     processes: Vec<String>,
     process_numbers: BTreeMap<String, usize>,
@@ -36,12 +36,13 @@ pub(super) struct Reading {
     ranks: Ranks,
     operations: Vec<Shown>,
     places: Vec<usize>,
-    /// The drains whose end nobody heard: who asked when, of which queue, and their places among the operations.
+    /// The drains without a response, each with its key and its index among the operations.
     open_drains: Vec<(Spans, String, usize)>,
 }
 
 impl Reading {
-    /// Reads all operations, which `each` hands over; twice where two values would read the same.
+    /// Converts all operations that `each` supplies. If two different values look the same, a second pass adds their
+    /// types.
     pub(super) fn all(
         model: Kind,
         initial: &Value,
@@ -112,19 +113,19 @@ impl Reading {
         Ok(reading)
     }
 
-    /// Whether two values read the same, such as the text 1 and the number 1.
+    /// Whether two values look the same, such as the string "1" and the number 1.
     fn has_doubles(&self) -> bool {
         let mut values: Vec<&String> = self.values.iter().filter(|_| self.posing).collect();
         values.sort_unstable();
         values.windows(2).any(|pair| pair[0] == pair[1])
     }
 
-    /// Who asked for the `n`-th operation, as a number.
+    /// The process index of the `n`-th operation.
     pub(super) fn process(&self, n: usize) -> usize {
         self.operations[n].process
     }
 
-    /// Who asked for the `n`-th operation.
+    /// The process name of the `n`-th operation.
     pub(super) fn process_name(&self, n: usize) -> &str {
         &self.processes[self.process(n)]
     }
@@ -133,7 +134,7 @@ impl Reading {
         self.ranks.rank(moment)
     }
 
-    /// A value in words.
+    /// Describes a value.
     fn words(&self, value: &Value) -> String {
         match value {
             Value::String(_) if self.exact => format!("the text {}", shown(value)),
@@ -142,7 +143,7 @@ impl Reading {
         }
     }
 
-    /// The number of a value, which is any JSON value.
+    /// Interns a JSON value and returns its index.
     fn value(&mut self, value: &Value) -> i64 {
         let next = self.values.len() as i64;
         let number = *match whole(value) {
@@ -262,7 +263,7 @@ impl Reading {
         Ok((words, told))
     }
 
-    /// A register's content: null is nothing.
+    /// Like [`Reading::value`], but null gives `None`.
     fn perhaps(&mut self, value: &Value) -> Option<i64> {
         (!value.is_null()).then(|| self.value(value))
     }
@@ -319,7 +320,7 @@ impl Reading {
         Ok((words, told.filter(|_| heard)))
     }
 
-    /// What was read, from a history in that form.
+    /// Builds the record.
     pub(super) fn finish(mut self, form: Form, unit: String) -> Record {
         self.part_ids();
         self.part_drains();
@@ -338,15 +339,15 @@ impl Reading {
     }
 }
 
-/// What was asked and answered, in words.
+/// The descriptions of an operation and of its response.
 type Words = (String, Option<String>);
 
-/// Who asked when.
+/// The client and the times of an operation.
 #[derive(Clone, Copy)]
 struct Spans {
     client: u32,
     called: Micros,
-    /// When it was answered, where that is known to be an answer.
+    /// The time of the response, if there was one.
     returned: Option<Micros>,
     /// Whether it can have had an effect.
     counts: bool,
@@ -358,7 +359,7 @@ impl Spans {
     }
 }
 
-/// The answer that an operation must have that was heard.
+/// The result of an operation. It is required if the operation completed.
 fn answer(entry: &Entry, heard: bool) -> Result<Option<&Value>, InvalidValue> {
     match &entry.result {
         _ if !heard => Ok(None),
@@ -385,7 +386,7 @@ fn named(path: &str, value: &Value) -> Result<String, InvalidValue> {
     }
 }
 
-/// A value in words.
+/// Describes a value.
 fn shown(value: &Value) -> String {
     match value {
         Value::Null => "nothing".to_owned(),
@@ -394,13 +395,13 @@ fn shown(value: &Value) -> String {
     }
 }
 
-/// Whether a value is a text that reads as something else.
+/// Whether a value is a string that looks like another value.
 fn is_posing(value: &Value) -> bool {
     let text = value.as_str();
     text.is_some_and(|text| text == "nothing" || text.parse::<Value>().is_ok())
 }
 
-/// What a value is, for who expected something else.
+/// Describes a value for an error message.
 pub(super) fn kind_of(value: &Value) -> String {
     match value {
         Value::Array(_) => "a list".to_owned(),

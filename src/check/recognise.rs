@@ -1,19 +1,19 @@
-//! What object a history is about, where it does not say so: it is told by what was asked and answered.
+//! Infers the model of a history from its operations and responses.
 
 use super::document::Kind;
 use crate::base::InvalidValue;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// What is seen of a history.
+/// The features of a history that identify its model.
 #[derive(Debug, Default)]
 pub(super) struct Signs<'a> {
     verbs: BTreeSet<&'a str>,
-    /// Something is written that is no text.
+    /// A client wrote a value that is not a string.
     other_than_texts: bool,
-    /// Somebody read a number.
+    /// A client read a number.
     sums: bool,
-    /// Somebody read an object: what each account has.
+    /// A client read an object, such as account balances.
     accounts: bool,
 }
 
@@ -22,7 +22,7 @@ impl<'a> Signs<'a> {
         Signs { verbs, ..Signs::default() }
     }
 
-    /// Takes note of an operation: what it was given, and what was answered.
+    /// Records an operation with its argument and result.
     pub(super) fn see(&mut self, verb: &str, given: &Value, answer: &Value) {
         self.sums |= verb == "read" && answer.is_number();
         self.accounts |= verb == "read" && answer.is_object();
@@ -34,10 +34,10 @@ impl<'a> Signs<'a> {
     }
 }
 
-/// The model whose words they are.
+/// The first model that has all these operations.
 ///
 /// # Errors
-/// No model has all of these words.
+/// No model has all these operations.
 pub(super) fn recognise(signs: &Signs<'_>) -> Result<Kind, InvalidValue> {
     let fits = |model| match model {
         Kind::CasRegister | Kind::AppendList => !signs.accounts || signs.verbs.contains("write"),
@@ -68,11 +68,10 @@ pub(super) fn recognise(signs: &Signs<'_>) -> Result<Kind, InvalidValue> {
     Err(InvalidValue::new("", found, KNOWN))
 }
 
-/// An operation as far as it tells the model: what was asked, what it was given, and what was answered.
+/// The name, the argument and the result of an operation.
 pub(super) type Sign<'a> = (&'a str, &'a Value, &'a Value);
 
-/// Where no model has the words of all operations: the place of the first that does not go with those before it, and what
-/// is wrong.
+/// The index of the first operation that shares no model with the earlier ones, and the error for it.
 pub(super) fn first_odd<'a>(all: impl Iterator<Item = Sign<'a>>) -> Option<(usize, InvalidValue)> {
     let mut signs = Signs::default();
     for (place, (verb, given, answer)) in all.enumerate() {

@@ -1,4 +1,4 @@
-//! A history as it is judged and drawn, whatever form it came in.
+//! The internal representation of a history, the same for all input formats.
 
 use super::collections::{Growing, ListCall, Queue, QueueCall};
 use super::consensus::Consensus;
@@ -14,7 +14,7 @@ use serde::{Serialize, Serializer};
 use serde_json::Number;
 use std::fmt;
 
-/// In which form a history came.
+/// The format of an input file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryForm"))]
@@ -26,57 +26,57 @@ pub enum Form {
     Report,
     /// A log of one register, as Jepsen writes it.
     RegisterLog,
-    /// A store of texts, a map in EDN a line.
+    /// A store of strings, with one EDN map per line.
     TextLog,
     /// A log of anything else, as Jepsen writes it.
     Log,
-    /// Calls and their ends as maps, in EDN or JSON.
+    /// Invocations and completions as maps, in EDN or JSON.
     Operations,
 }
 
-/// What is known of an operation's end.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryStatus"))]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
-    /// It was answered.
+    /// The client received a response.
     Ok,
     /// It had no effect.
     Fail,
-    /// Nobody knows: it may have taken effect at any time after its call, or never.
+    /// It may have taken effect at any time after its call, or never.
     Unknown,
 }
 
-/// An operation as it is shown.
+/// An operation, prepared for display.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "HistoryOperation"))]
 pub struct Shown {
-    /// The name that it was given, where it was.
+    /// Its id, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
-    /// Who asked: a place in `processes`.
+    /// The client: an index into `processes`.
     pub process: usize,
-    /// The part of the object that it is about.
+    /// The key.
     pub key: String,
-    /// What was asked, in words.
+    /// A description of the operation.
     pub op: String,
-    /// What was answered, in words.
+    /// A description of the response.
     pub result: Option<String>,
     /// When it was called.
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "f64"))]
     pub call: Moment,
-    /// When the answer came, or the client gave up; null where neither is known.
+    /// The time of the response or of the timeout, if known.
     #[serde(rename = "return")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Option<f64>"))]
     pub end: Option<Moment>,
-    /// What is known of its end.
+    /// The outcome.
     pub status: Status,
 }
 
 impl Shown {
-    /// Where its end stands, or its call where it has none: "line 7", "at 12 ms".
+    /// The time of the return, or else of the call: "line 7", "at 12 ms".
     pub(super) fn whereabouts(&self, unit: &str) -> String {
         let at = self.end.unwrap_or(self.call);
         match unit {
@@ -86,7 +86,7 @@ impl Shown {
         }
     }
 
-    /// Whether this and `other` are the same in words.
+    /// Whether both operations have the same description.
     pub(super) fn reads_as(&self, other: &Shown) -> bool {
         let words = [self, other].map(|it| (it.process, &it.key, &it.op, &it.result));
         words[0] == words[1]
@@ -106,11 +106,11 @@ pub(super) enum Calls {
     Counters(Vec<Call<CounterCall, Option<i64>>>),
     Queues(Queue, Vec<Call<QueueCall, Option<i64>>>),
     Ids(Vec<Call<Issued, ()>>),
-    /// What all accounts have together, as the first read told, and all reads.
+    /// The total balance in the first read, and all reads.
     Bank(Option<i128>, Vec<Call<BankCall, Balances>>),
-    /// What a store that keeps siblings answered: it has no sequential model.
+    /// The responses of a store with siblings, which has no sequential model.
     Visits(Vec<Visit>),
-    /// Nothing to hold them against: each copy may be told something else.
+    /// There is no model: replicas may give different responses.
     Apart,
 }
 
@@ -122,7 +122,7 @@ impl Calls {
     pub(super) const COUNTER: Counter = Counter;
     pub(super) const IDS: UniqueIds = UniqueIds;
 
-    /// How many there are.
+    /// The number of calls.
     pub(super) fn count(&self) -> usize {
         match self {
             Calls::Registers(_, calls) => calls.len(),
@@ -142,27 +142,27 @@ impl Calls {
     }
 }
 
-/// A history as it is judged and drawn.
+/// A history, ready to be checked and drawn.
 #[derive(Clone, Debug)]
 pub(super) struct Record {
     pub form: Form,
-    /// What the object is, by name.
+    /// The name of the model.
     pub model: &'static str,
     pub title: Option<String>,
     pub about: Option<String>,
-    /// What moments are counted in.
+    /// The unit of times.
     pub unit: String,
     pub processes: Vec<String>,
     pub operations: Vec<Shown>,
     pub calls: Calls,
-    /// For each call its place among the operations: those that failed are none.
+    /// For each call, its index in `operations`. Failed operations have no call.
     pub places: Vec<usize>,
-    /// The values that were numbered, where they are not the numbers themselves.
+    /// The descriptions of interned values. `None` if the calls hold the values themselves.
     pub values: Option<Vec<String>>,
 }
 
 impl Record {
-    /// A value of a register or of a list in words.
+    /// Describes a value of a register or a collection.
     pub(super) fn value(&self, value: i64) -> String {
         match &self.values {
             None => value.to_string(),
@@ -174,7 +174,7 @@ impl Record {
     }
 }
 
-/// A moment as it was written: exact for whole numbers, which may be nanoseconds of an era.
+/// A time from the input. Integers are exact, even nanoseconds since the Unix epoch.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub struct Moment {
     whole: i128,
@@ -190,7 +190,7 @@ impl fmt::Display for Moment {
     }
 }
 
-/// JavaScript has no other numbers than floating-point ones.
+/// In wasm a time becomes a float, because JavaScript numbers are floats.
 impl Serialize for Moment {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let is_whole = self.part == 0.0 && !cfg!(target_arch = "wasm32");
@@ -208,7 +208,7 @@ impl Moment {
             return Moment { whole, part: 0.0 };
         }
         let number = number.as_f64().unwrap_or_default();
-        // Beyond what fits, the part has what is over, so that the order is kept.
+        // If the number exceeds `i128`, `part` holds the excess, which keeps the order.
         let whole = number.floor() as i128;
         Moment { whole, part: number - whole as f64 }
     }
@@ -218,12 +218,12 @@ impl Moment {
     }
 }
 
-/// Numbers moments in their order, from 0: only their order counts.
+/// Maps times to their ranks, because only their order matters.
 #[derive(Clone, Debug)]
 pub(super) enum Ranks {
-    /// All moments there are, in order.
+    /// All times, sorted.
     Of(Vec<Moment>),
-    /// They are such numbers already.
+    /// The times are already ranks.
     Given,
 }
 

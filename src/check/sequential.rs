@@ -1,35 +1,34 @@
-//! Sequential consistency (Lamport 1979): is there one order of all operations, in which each client's
-//! own stand as it asked them, and a single copy of the object would have answered the same? Real time
-//! does not count. An operation that nobody heard the end of may stand anywhere behind what its client
-//! did before it, or nowhere; it does not hold back what its client did later.
+//! Sequential consistency (Lamport 1979): is there one order of all operations that keeps each client's program order
+//! and explains every response? Real time does not matter. A pending operation may take effect at any point after its
+//! client's earlier operations, or never. It does not delay that client's later operations.
 //!
-//! Parts cannot be judged apart: each may have an order, and all together none (Attiya and Welch 1994).
-//! Whoever has no order for one part has none at all, though; so the parts are tried first, each by
-//! itself. The search is by choice of the client that comes next, with a memory of configurations. What
-//! only looks is taken as soon as it fits, and what somebody waits to see is tried first; a write that
-//! came to the head of its client before the last write of its part may count as overwritten by it.
+//! The property is not local: each key may have a valid order while the whole history has none (Attiya and Welch 1994).
+//! But one invalid key makes the whole history invalid, so the keys are checked separately first. The search chooses
+//! the next client and caches configurations. It takes a read as soon as it matches, and prefers writes that a read
+//! waits for. A write may count as overwritten if it was its client's next operation before the latest write to its
+//! key.
 
 use super::linear::{Call, GoOn, History, Limits, Work};
 use super::model::Model;
 use super::sets::set_of;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// After how many steps a search asks whether to go on.
+/// The number of steps between two calls of `go_on`.
 const TURN: u64 = 512;
 
-/// What a search came to.
+/// The result of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sequential {
-    /// There is an order: the operations' places.
+    /// A valid order, as indices into the history.
     Ordered(Vec<usize>),
-    /// There is none: for this part alone, or for all parts together.
+    /// There is no valid order: for the named part, or for all parts together.
     Broken(Option<String>),
-    /// The search came to its limits.
+    /// The search reached a limit.
     Unknown,
 }
 
-/// Judges a history against a model. `orders`: an order of each part, where every part is known to be
-/// linearizable: then together they are an order of all.
+/// Checks a history for sequential consistency. If every part is linearizable, pass their `orders`: they are merged
+/// without a search.
 pub fn check_sequential<M: Model>(
     model: &M,
     history: &History<M>,
@@ -39,7 +38,7 @@ pub fn check_sequential<M: Model>(
     check_sequential_while(model, history, orders, limits, &|_| true)
 }
 
-/// The same for as long as `go_on` says so, which is asked now and then.
+/// Like [`check_sequential`], but stops when `go_on` returns false.
 pub fn check_sequential_while<M: Model>(
     model: &M,
     history: &History<M>,
@@ -57,7 +56,7 @@ pub fn check_sequential_while<M: Model>(
     for (place, call) in history.iter().enumerate() {
         by_part.entry(model.part(&call.op)).or_default().push(place);
     }
-    // What nobody leaves behind at any time can be in no order: that is seen without a search.
+    // No order explains a value that was never written. This needs no search.
     for (part, places) in &by_part {
         let left = places.iter().filter_map(|place| model.leaves(&history[*place].op));
         let left = set_of(left.chain([model.init()]));
@@ -74,7 +73,7 @@ pub fn check_sequential_while<M: Model>(
     let mut unknown = false;
     let parts = by_part.len() as u64;
     for (n, (part, places)) in (0..).zip(&by_part) {
-        // Half for the parts, half for all together.
+        // Half of the steps go to the single parts, and half to the whole history.
         let share = if parts == 1 { left } else { left / (2 * (parts - n)) };
         let mut weave = Weave::new(model, history, places);
         let found = weave.search(share, limits.bytes, go_on);
@@ -111,8 +110,8 @@ fn add(sum: &mut Work, work: Work) {
     sum.bytes = sum.bytes.max(work.bytes);
 }
 
-/// One order of all from orders of parts that each keep real time (Herlihy and Wing 1990, theorem 1):
-/// the part of whatever returns first gives its next operation.
+/// Merges the linearizations of the parts (Herlihy and Wing 1990, theorem 1). The part with the earliest remaining
+/// return supplies the next operation.
 fn merged<O, R>(history: &[Call<O, R>], orders: &[&[usize]]) -> Vec<usize> {
     let mut part_of = vec![0; history.len()];
     let mut returns = Vec::new();
@@ -139,46 +138,46 @@ fn merged<O, R>(history: &[Call<O, R>], orders: &[&[usize]]) -> Vec<usize> {
     all
 }
 
-/// The configurations met: how far each client is, which operations that never returned are done and
-/// whose next writes may count as overwritten, and the states.
+/// The visited configurations. Each has the position of every client, one bit per thread (a pending operation is done,
+/// or a write may count as overwritten), and the states.
 type Seen<S> = BTreeSet<(Box<[u32]>, Box<[u64]>, Box<[S]>)>;
 
-/// What a client did, one after the other; or a single operation that never returned.
+/// The completed operations of one client, or a single pending operation.
 struct Strand {
     places: Vec<usize>,
-    /// For a single one: the strand and how much of it must be done before.
+    /// For a pending operation: its client's thread, and how many operations of that thread come first.
     after: Option<(usize, u32)>,
 }
 
-/// A choice, and what was before it.
+/// A choice, with the data to undo it.
 struct Choice<S> {
-    /// The strand, and whether its operation counts as overwritten.
+    /// The thread, and whether its operation counts as overwritten.
     strand: usize,
     absorbed: bool,
     /// The part that it changed, and its state and last write before.
     part: usize,
     state: S,
     wrote: u64,
-    /// When its strand had come to it.
+    /// When the thread reached this operation.
     since: u64,
-    /// The strands whose looks followed, with when they had come to them.
+    /// The threads whose reads followed, each with its previous `since`.
     followed: Vec<(usize, u64)>,
-    /// What else can be chosen, best last.
+    /// The remaining alternatives, best last.
     rest: Vec<(usize, bool)>,
 }
 
-/// A search under way.
+/// The state of a search.
 struct Weave<'a, M: Model> {
     model: &'a M,
     history: &'a History<M>,
     strands: Vec<Strand>,
-    /// How many strands are of clients; the others are of operations that never returned.
+    /// The first `clients` threads belong to clients. The others are pending operations.
     clients: usize,
     parts: BTreeMap<&'a str, usize>,
     states: Vec<M::State>,
     done: Vec<u32>,
-    /// When each strand came to its next operation, and when each part was overwritten last, counted in
-    /// operations done.
+    /// When each thread reached its next operation, and when each part was last overwritten. Time counts ordered
+    /// operations.
     since: Vec<u64>,
     wrote: Vec<u64>,
     time: u64,
@@ -232,7 +231,7 @@ impl<'a, M: Model> Weave<'a, M> {
         }
     }
 
-    /// An order, or that there is none; nothing when the limits were met.
+    /// Returns `Some(None)` if there is no valid order, and `None` if the search reached a limit.
     fn search(&mut self, steps: u64, bytes: usize, go_on: GoOn<'_>) -> Option<Option<Vec<usize>>> {
         let first = self.close();
         let mut rest = self.choices();
@@ -281,7 +280,7 @@ impl<'a, M: Model> Weave<'a, M> {
         self.seen.insert((clients.into(), bits.into(), states))
     }
 
-    /// The operation that a strand comes to next.
+    /// The next operation of a thread.
     fn head(&self, strand: usize) -> Option<usize> {
         let Strand { places, after } = &self.strands[strand];
         let may = after.is_none_or(|(client, count)| self.done[client] >= count);
@@ -306,7 +305,7 @@ impl<'a, M: Model> Weave<'a, M> {
         returned.as_ref().is_some_and(|(_, outcome)| self.model.looks(op, Some(outcome)))
     }
 
-    /// Goes on to a strand's next operation. Gives when it had come to this one.
+    /// Advances a thread, and returns its previous `since`.
     fn advance(&mut self, strand: usize) -> u64 {
         self.done[strand] += 1;
         self.time += 1;
@@ -320,14 +319,14 @@ impl<'a, M: Model> Weave<'a, M> {
         self.waiting += usize::from(strand < self.clients);
     }
 
-    /// Whether a strand's next operation, a write to `part`, may count as overwritten.
+    /// Whether a thread's next operation, a write to `part`, may count as overwritten.
     fn overwritten(&self, strand: usize, place: usize, part: usize) -> bool {
         let Call { op, returned, .. } = &self.history[place];
         let came_before = self.since[strand] < self.wrote[part];
         came_before && returned.is_some() && self.model.is_blind(op)
     }
 
-    /// Takes what only looks and fits.
+    /// Orders all read-only operations that match the current states.
     fn close(&mut self) -> Vec<(usize, u64)> {
         let mut followed = Vec::new();
         let mut idle = 0;
@@ -345,8 +344,8 @@ impl<'a, M: Model> Weave<'a, M> {
         followed
     }
 
-    /// What can be chosen, best last: what a look waits for, then what depends on what was before, then
-    /// other writes; of those the one called first.
+    /// The possible choices, best last. Best is a write that a read waits for, then an update that depends on the
+    /// state, then a blind write. The earlier call wins a tie.
     fn choices(&self) -> Vec<(usize, bool)> {
         let heads: Vec<(usize, usize)> = (0..self.strands.len())
             .filter_map(|strand| Some((strand, self.head(strand)?)))
@@ -390,8 +389,7 @@ impl<'a, M: Model> Weave<'a, M> {
         choices.into_iter().map(|(_, _, strand, absorbed)| (strand, absorbed)).collect()
     }
 
-    /// Does a strand's next operation, and what follows. `rest`, what else could be chosen, is kept for
-    /// when the search comes back.
+    /// Orders a thread's next operation and the reads that follow. Saves the alternatives `rest` for backtracking.
     fn choose(&mut self, strand: usize, absorbed: bool, rest: &mut Vec<(usize, bool)>) -> bool {
         let Some(place) = self.head(strand) else {
             return false;
@@ -422,7 +420,7 @@ impl<'a, M: Model> Weave<'a, M> {
         true
     }
 
-    /// Takes back the last choice. Gives what else could be chosen there.
+    /// Undoes the last choice, and returns its alternatives.
     fn go_back(&mut self) -> Option<Vec<(usize, bool)>> {
         let choice = self.taken.pop()?;
         for (strand, since) in choice.followed.iter().rev() {
@@ -434,7 +432,7 @@ impl<'a, M: Model> Weave<'a, M> {
         Some(choice.rest)
     }
 
-    /// The order found. What was overwritten stands right before what overwrote it.
+    /// The order found. An overwritten write comes directly before the write that overwrote it.
     fn order(&self, first: &[(usize, u64)]) -> Vec<usize> {
         let mut done = vec![0; self.strands.len()];
         let mut next = |strand: usize| {

@@ -1,10 +1,9 @@
-//! The four session guarantees of Terry and others (*Session Guarantees for Weakly Consistent Replicated
-//! Data*, 1994), held against what a store told its clients: each read carries a version vector of all
-//! that it rests on, and the answer to a write, or the reads that show its version, tell its dot.
+//! Checks the four session guarantees of Terry and others (*Session Guarantees for Weakly Consistent Replicated Data*,
+//! 1994). Each read returns a version vector. The dot of a write comes from its response, or from a read that returns
+//! its version.
 //!
-//! A session is a client's dealings with one key, since that is as far as the store's vectors go. A
-//! guarantee is about all that was done in a session before, not about the last of it alone. What nobody
-//! was told of does not count.
+//! A session is one client's operations on one key, because the store keeps version vectors per key. Each guarantee
+//! covers all earlier operations of the session. Only what clients received counts.
 
 use super::linear::Limits;
 use super::sets::set_of;
@@ -12,10 +11,10 @@ use crate::base::{ClientId, Micros};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// For each actor how many of its writes are known.
+/// A version vector: the number of known writes of each actor.
 pub(super) type Clock = BTreeMap<String, u64>;
 
-/// What a client did and was told.
+/// A completed read or write.
 #[derive(Clone, Debug)]
 pub(super) struct Visit {
     pub client: ClientId,
@@ -24,7 +23,7 @@ pub(super) struct Visit {
     pub deed: Deed,
 }
 
-/// A write's number among those of an actor.
+/// An actor and the sequence number of one of its writes.
 pub(super) type Dot = (String, u64);
 
 /// A version of a key: the name of its write, and its dot where versions have one.
@@ -34,12 +33,12 @@ pub(super) struct Version {
     pub dot: Option<Dot>,
 }
 
-/// Of what a visit told.
+/// The response to a read or a write.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
-    /// It read these versions, resting on all that the clock covers.
+    /// A read: its version vector and the versions that it returned.
     Read(Clock, Vec<Version>),
-    /// It wrote the version of this name, whose dot is known where the answer tells it.
+    /// A write: its name, and its dot if the response has it.
     Write(String, Option<Dot>),
 }
 
@@ -70,14 +69,14 @@ impl Guarantee {
     }
 }
 
-/// A guarantee that was not kept.
+/// A violation of a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Breach {
     /// The read that shows it.
     pub read: usize,
-    /// What it misses, or shows out of order.
+    /// The operation that the read misses, or shows out of order.
     pub missed: usize,
-    /// The write that should have come after that, where the guarantee is one of writes.
+    /// For the two guarantees about writes: the write that should follow `missed`.
     pub write: Option<usize>,
 }
 
@@ -86,11 +85,11 @@ pub(super) struct Breach {
 pub(super) struct Kept {
     pub held: u64,
     pub broken: u64,
-    /// The first breaches.
+    /// The first violations.
     pub breaches: Vec<Breach>,
 }
 
-/// So many breaches are told of each guarantee.
+/// The maximum number of violations reported for each guarantee.
 const BREACHES: usize = 100;
 
 impl Kept {
@@ -105,21 +104,21 @@ impl Kept {
 /// What a client had read and written of a key by some time.
 #[derive(Clone, Debug, Default)]
 struct Past {
-    /// All that its reads rest on, joined.
+    /// The join of the version vectors that it read.
     read: Rc<Clock>,
     /// The dots of its writes, joined.
     written: Rc<Clock>,
-    /// How many of its session's visits those are.
+    /// The number of operations in the session so far.
     visits: usize,
 }
 
 /// What a client did with a key, in order.
 #[derive(Clone, Debug, Default)]
 struct Session<'a> {
-    /// As places.
+    /// The indices of its operations.
     visits: Vec<usize>,
     past: Past,
-    /// Which of its visits was the first to show a version.
+    /// For each version, the first operation of the session that returned it.
     first_shown: BTreeMap<&'a str, usize>,
 }
 
@@ -148,12 +147,12 @@ pub(super) fn sessions(visits: &[Visit], limits: Limits) -> Option<[Kept; 4]> {
 
 struct Judge<'a> {
     visits: &'a [Visit],
-    /// The dots of each write: more than one where a request that came again was taken by two nodes.
+    /// The dots of each write. A retried write has several if two nodes accepted it.
     dots: BTreeMap<&'a str, BTreeSet<(&'a str, u64)>>,
     sessions: BTreeMap<(ClientId, &'a str), Session<'a>>,
     /// The writes by their names.
     writes: BTreeMap<&'a str, usize>,
-    /// What each visit's client had done before.
+    /// For each operation, the past of its session.
     pasts: Vec<Past>,
     kept: [Kept; 4],
     /// How many steps may still be taken.
@@ -166,8 +165,8 @@ impl<'a> Judge<'a> {
         Some(())
     }
 
-    /// Notes all versions and all that was done before each visit. A client does one thing after the
-    /// other, so that what it did before has returned before.
+    /// Indexes all versions, and the past of each operation. A client's operations do not overlap, so their return
+    /// order is their program order.
     fn look_round(&mut self, order: &[usize]) -> Option<()> {
         for visit in self.visits {
             match &visit.deed {
@@ -217,7 +216,7 @@ impl<'a> Judge<'a> {
         Some(())
     }
 
-    /// Whether a read knows a write; nothing where that cannot be told.
+    /// Whether a read covers a write. `None` if the dot of the write is unknown.
     fn knows(&self, clock: &Clock, live: &BTreeSet<&str>, name: &str) -> Option<bool> {
         if live.contains(name) {
             return Some(true);
@@ -227,7 +226,7 @@ impl<'a> Judge<'a> {
         Some(dots.any(|(actor, count)| clock.get(*actor).is_some_and(|known| known >= count)))
     }
 
-    /// The last of what was done before `visit` in its session that fits.
+    /// The latest operation before `access` in its session that satisfies `fits`.
     fn last_before(
         &mut self,
         visit: usize,
@@ -245,8 +244,8 @@ impl<'a> Judge<'a> {
         Some(None)
     }
 
-    /// Holds a read against all that `visit`'s client had written before that. The write that it
-    /// misses; `None` within where it misses none.
+    /// Finds a write before `access` in its session that a read does not cover. `Some(None)` if the read covers all of
+    /// them.
     fn missed_write(
         &mut self,
         visit: usize,
@@ -262,7 +261,7 @@ impl<'a> Judge<'a> {
         })
     }
 
-    /// Holds a read against all that `visit`'s client had read before that.
+    /// Finds a read before `access` in its session that `clock` does not cover.
     fn missed_read(&mut self, visit: usize, clock: &Clock) -> Option<Option<usize>> {
         if covers(clock, &self.pasts[visit].read) {
             return Some(None);
@@ -300,8 +299,8 @@ impl<'a> Judge<'a> {
         }
         let writes: Vec<usize> =
             live.iter().filter_map(|name| self.writes.get(name).copied()).collect();
-        // What stands beside a later write has not come before it: of each client the first of its
-        // writes that are shown, and the first of its reads that showed what is shown.
+        // A version that is a sibling of a later write was not ordered before that write. So find each client's first
+        // write among the siblings, and its first read of one of them.
         let mut first_written: BTreeMap<ClientId, usize> = BTreeMap::new();
         let mut first_read: BTreeMap<ClientId, usize> = BTreeMap::new();
         for write in &writes {
@@ -346,14 +345,14 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Has a clock know so many writes of an actor.
+/// Raises the entry of `actor` to at least `count`.
 fn raise(clock: &mut Rc<Clock>, actor: &str, count: u64) {
     if clock.get(actor).is_none_or(|known| *known < count) {
         Rc::make_mut(clock).insert(actor.to_owned(), count);
     }
 }
 
-/// Whether all that one clock knows is known to another.
+/// Whether `large` is at least `small` in every entry.
 fn covers(large: &Clock, small: &Clock) -> bool {
     let known = |actor: &String| large.get(actor).copied().unwrap_or_default();
     small.iter().all(|(actor, count)| known(actor) >= *count)
@@ -371,7 +370,7 @@ mod tests {
         visit(n, client, Deed::Write(name.into(), None))
     }
 
-    /// A write whose answer tells its dot.
+    /// A write whose response has its dot.
     fn counted(n: u64, client: ClientId, name: &str, dot: (&str, u64)) -> Visit {
         let dot = (dot.0.to_owned(), dot.1);
         visit(n, client, Deed::Write(name.into(), Some(dot)))
@@ -459,7 +458,7 @@ mod tests {
         assert_eq!(counts(&late)[0], (0, 1), "it misses the first of two");
         let kept = sessions(&late, Limits::steps(1_000)).expect("few steps");
         assert_eq!(kept[0].breaches[0].missed, 0);
-        // Once back, it stays back.
+        // Every read that is older than the first one is a violation.
         let back = [
             read(0, 1, &[("a", 2)], &[]),
             read(1, 1, &[("a", 1)], &[]),
@@ -467,7 +466,7 @@ mod tests {
             read(3, 1, &[("a", 1)], &[]),
         ];
         assert_eq!(counts(&back)[1], (0, 3));
-        // What was read at any time before a write stands before it.
+        // A write must follow all earlier reads of its session.
         let follows = [
             read(0, 1, &[("a", 1)], &[A1]),
             read(1, 1, &[], &[]),

@@ -1,4 +1,4 @@
-//! Sets from what an iterator gives.
+//! Builds sets with little code.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Histories in the form of docs/HISTORY.md with an operation a line: as JSON Lines, or as the rows of a table.
+//! Reads Synod's own format with one operation per line: JSON Lines or CSV.
 
 use super::document::{self, Document, Entry, HISTORY_VERSION, Kind};
 use super::forms::Said;
@@ -8,7 +8,7 @@ use crate::base::InvalidValue;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-/// What may stand before the operations.
+/// The optional first line of JSON Lines.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Head {
@@ -20,7 +20,7 @@ struct Head {
     unit: String,
 }
 
-/// Reads operations as JSON: one a line, behind a line that may name the model; or a list of them.
+/// Reads a JSON list of operations, or JSON Lines with an optional [`Head`].
 pub(super) fn read_json(text: &str, is_list: bool, said: Said<'_>) -> Result<Record, InvalidValue> {
     if is_list {
         return judged(Head::default(), InvalidValue::read_text(text)?, said);
@@ -43,7 +43,7 @@ pub(super) fn read_json(text: &str, is_list: bool, said: Said<'_>) -> Result<Rec
     judged(head, entries, said).map_err(|invalid| by_line(invalid, &lines))
 }
 
-/// Names the line of an operation, where its place among the operations was named.
+/// Replaces the index of an operation in an error with its line number.
 fn by_line(invalid: InvalidValue, lines: &[u64]) -> InvalidValue {
     let split = |text: &str| {
         let (before, rest) = text.split_once(PLACE)?;
@@ -66,7 +66,7 @@ fn by_line(invalid: InvalidValue, lines: &[u64]) -> InvalidValue {
 /// How the path of an operation begins.
 const PLACE: &str = "operations[";
 
-/// What does not fit in a line that is an operation: the line is where, and the field is part of what was found.
+/// Makes the line number the path of an error, and moves the field name into `found`.
 fn in_line(number: u64, invalid: InvalidValue) -> InvalidValue {
     let InvalidValue { path, found, expected } = invalid;
     let says_all = path.is_empty() || path.starts_with("line") || found.contains(&path);
@@ -83,7 +83,7 @@ pub(super) fn read_rows(text: &str, said: Said<'_>) -> Option<Result<Record, Inv
     let (number, first) = (1..).zip(text.lines()).find(|(_, line)| !line.trim().is_empty())?;
     let delimiter =
         [b'\t', b';', b','].into_iter().find(|sign| first.contains(char::from(*sign)))?;
-    // Behind the names: lines before them may hold nothing but spaces.
+    // The rows start after the header.
     let names_end = first.as_ptr().addr() - text.as_ptr().addr() + first.len();
     let text = text.get(names_end + 1..).unwrap_or_default();
     let rows = csv::ReaderBuilder::new()
@@ -108,7 +108,7 @@ fn entries(
     names: &[String],
     header: u64,
 ) -> Result<(Vec<Entry>, Vec<u64>), InvalidValue> {
-    // A row begins for the reader where the last one ended, and empty lines may stand between the two.
+    // The CSV reader's position is the end of the previous row, so add the empty lines after it.
     let empty = |at: &csv::Position| {
         let rest = text.get(at.byte() as usize..).unwrap_or_default();
         (rest.len() - rest.trim_start_matches('\n').len()) as u64
@@ -129,7 +129,7 @@ fn entries(
         if fields.is_empty() {
             continue;
         }
-        // An empty cell where something was read is an answer too: nothing.
+        // An empty result of a read means that there was no value.
         let reads = ["read", "get", "dequeue"].map(Value::from);
         let is_read = fields.get("op").is_some_and(|op| reads.contains(op));
         if is_read && names.iter().any(|name| name == "result") {
@@ -142,7 +142,7 @@ fn entries(
     Ok((entries, lines))
 }
 
-/// What a cell holds: a JSON value, or a text as it stands there.
+/// Parses a cell as JSON, or else takes it as a string.
 fn value(name: &str, cell: &str) -> Value {
     let text = || Value::String(cell.to_owned());
     match name {

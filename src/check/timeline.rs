@@ -1,11 +1,11 @@
-//! Calls and returns in order of time, as a list from which operations are lifted.
+//! A linked list of calls and returns, sorted by time. The search removes (lifts) each operation that it orders.
 
 use crate::base::Micros;
 
 /// The end of a list.
 pub(super) const END: usize = usize::MAX;
 
-/// When an operation was called, and when its answer came, if it did.
+/// The time of a call, and of its return if there is one.
 pub(super) type Span = (Micros, Option<Micros>);
 
 /// Calls and returns of one part of a history.
@@ -15,23 +15,22 @@ pub(super) struct Timeline {
     entries: Vec<(usize, bool)>,
     next: Vec<usize>,
     before: Vec<usize>,
-    /// Where an operation is called.
+    /// The entry of each operation's call.
     call_of: Vec<usize>,
-    /// Where an operation's return stands; its own call where it has none.
+    /// The entry of each operation's return, or of its call if it is pending.
     return_of: Vec<usize>,
-    /// An operation's number among those that returned, in order of the returns, or among those
-    /// that did not.
+    /// See [`Timeline::rank`].
     rank: Vec<u32>,
     /// The calls that have no return, in order.
     pub opens: Vec<usize>,
-    /// They do not stand in the list.
+    /// Whether the list leaves out the calls in `opens`.
     pub apart: bool,
     lifted: Vec<bool>,
 }
 
 impl Timeline {
-    /// The list of all spans, a call before a return of the same moment. `apart`: the calls without
-    /// a return are left out of it.
+    /// Builds the list. At equal times, calls come before returns. With `apart`, the list leaves out pending
+    /// operations.
     pub(super) fn new(spans: &[Span], apart: bool) -> Timeline {
         let mut moments = Vec::with_capacity(2 * spans.len());
         for (number, (called, returned)) in spans.iter().enumerate() {
@@ -88,7 +87,7 @@ impl Timeline {
         self.next[0]
     }
 
-    /// The entry behind one that stands in the list.
+    /// The entry after `entry`, which must be in the list.
     pub(super) fn after(&self, entry: usize) -> usize {
         self.next[entry]
     }
@@ -103,7 +102,7 @@ impl Timeline {
         self.entries[entry].0
     }
 
-    /// Where an operation is called.
+    /// The entry of an operation's call.
     pub(super) fn call(&self, number: usize) -> usize {
         self.call_of[number]
     }
@@ -113,8 +112,7 @@ impl Timeline {
         self.return_of[number] != self.call_of[number]
     }
 
-    /// An operation's number among those that returned, in order of the returns, or among those
-    /// that did not.
+    /// The rank of a completed operation by return time, or of a pending operation by call time.
     pub(super) fn rank(&self, number: usize) -> u32 {
         self.rank[number]
     }
@@ -124,7 +122,7 @@ impl Timeline {
         self.lifted[number]
     }
 
-    /// Of the first `count` calls without a return the last one that is not lifted, or the end.
+    /// The last of the first `count` pending calls that is not lifted, or `END`.
     pub(super) fn open_among(&self, count: usize) -> usize {
         let mut opens = self.opens[..count].iter().rev();
         let waits = |entry: &&usize| !self.lifted[self.entries[**entry].0];
@@ -147,7 +145,7 @@ impl Timeline {
         }
     }
 
-    /// Takes an operation's call and return out. Gives the entry that stood behind its call.
+    /// Removes an operation's call and return. Returns the entry that followed the call.
     pub(super) fn lift(&mut self, call: usize) -> usize {
         let number = self.entries[call].0;
         self.lifted[number] = true;
@@ -165,7 +163,7 @@ impl Timeline {
         }
     }
 
-    /// Puts back what was lifted last.
+    /// Undoes the last [`Timeline::lift`].
     pub(super) fn unlift(&mut self, call: usize) {
         let number = self.entries[call].0;
         self.lifted[number] = false;

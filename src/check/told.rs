@@ -1,5 +1,4 @@
-//! What Synod's own clients asked and were answered, as calls to a model. The forms are those of reports:
-//! see docs/SCENARIO.md.
+//! Converts the operations in a run's report (docs/SCENARIO.md) to calls to a model.
 
 use super::fenced::{FencedCall, FencedResult};
 use super::linear::Call;
@@ -9,18 +8,18 @@ use crate::base::{ClientId, InvalidValue, Micros, plain_words};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// An operation as a report tells it.
+/// An operation of a report.
 #[derive(Clone, Copy, Debug)]
 pub struct Told<'a> {
-    /// Who asked.
+    /// The client.
     pub client: ClientId,
-    /// What was asked, in the protocol's form.
+    /// The operation, in the protocol's JSON format.
     pub op: &'a Value,
-    /// When.
+    /// The time of the call.
     pub called: Micros,
-    /// When the answer came.
+    /// The time of the response.
     pub returned: Option<Micros>,
-    /// The answer, in the protocol's form.
+    /// The response, in the protocol's JSON format.
     pub result: &'a Value,
     /// It was refused, so that it had no effect.
     pub refused: bool,
@@ -37,13 +36,13 @@ impl Told<'_> {
     }
 }
 
-/// What is asked, and of what.
+/// The name and the arguments of an operation.
 fn verb(op: &Value) -> Option<(&str, &Value)> {
     let (verb, of) = op.as_object()?.iter().next()?;
     Some((verb, of))
 }
 
-/// A proposal to a consensus object: a text, or any operation taken for the text that says it.
+/// A proposal to a consensus object. The value of any other operation than `propose` is its description.
 pub fn proposal(told: &Told<'_>) -> Option<Call<String, String>> {
     if told.refused {
         return None;
@@ -66,7 +65,7 @@ pub fn key_value(told: &Told<'_>) -> Option<Call<KvCall, KvResult>> {
     Some(told.call(op, result))
 }
 
-/// What is asked of a key-value store; `None` where it has not the form of that.
+/// Parses an operation on a key-value store. `None` for any other operation.
 pub(super) fn key_value_op(op: &Value) -> Option<KvCall> {
     let (verb, of) = verb(op)?;
     let text = |value: &Value| value.as_str().map(str::to_owned);
@@ -113,7 +112,7 @@ pub(super) fn fenced(told: &Told<'_>) -> Option<Call<FencedCall, FencedResult>> 
     Some(told.call(op, result))
 }
 
-/// What of a store's answer counts for what its client knows.
+/// The causal context in a store's response.
 #[derive(Deserialize)]
 struct Context {
     key: String,
@@ -123,7 +122,7 @@ struct Context {
     read: Vec<String>,
 }
 
-/// A read's answer.
+/// The response to a read.
 #[derive(Deserialize)]
 struct Found {
     context: Context,
@@ -137,11 +136,10 @@ struct FoundVersion {
     dot: Option<String>,
 }
 
-/// What a store that keeps siblings told a client in answer to its `id`-th request; `None` where it told
-/// nothing.
+/// Parses the response of a store with siblings to a client's `id`-th request. `None` if there is no result.
 ///
 /// # Errors
-/// Where the answer is none of such a store; the path is one within the answer.
+/// The response is malformed. The path in the error is relative to the response.
 pub(super) fn visit(told: &Told<'_>, id: u64) -> Result<Option<Visit>, InvalidValue> {
     let Some(returned) = told.returned.filter(|_| !told.refused) else {
         return Ok(None);
@@ -166,14 +164,13 @@ pub(super) fn visit(told: &Told<'_>, id: u64) -> Result<Option<Visit>, InvalidVa
     Ok(Some(Visit { client: told.client, key, returned, deed }))
 }
 
-/// The name of a write is that of its request, up to where it was taken: `c1#4` of `c1#4@2/1200.500`.
+/// The name of a write is the id of its request: `c1#4` for the version `c1#4@2/1200.500`.
 fn name_of(id: &str) -> &str {
     id.split('@').next().unwrap_or(id)
 }
 
-/// The dot of a write that was answered with what its client knows from now on. It is the last that the
-/// clock has of the node that took the write, or of the client where clients count; none where the
-/// clock does not know the write itself.
+/// Finds the dot of a write in the context that it returned. The dot is the clock's entry for the coordinator, or for
+/// the client if clients are the actors. `None` if the context does not include the write.
 fn own_dot(name: &str, client: ClientId, context: &Context) -> Option<Dot> {
     let id = context.read.iter().find(|id| name_of(id) == name)?;
     let (_, taken) = id.split_once('@')?;
@@ -182,7 +179,7 @@ fn own_dot(name: &str, client: ClientId, context: &Context) -> Option<Dot> {
         let by_client = actor.strip_prefix('c') == Some(&client.to_string());
         by_client || name_of(actor) == node
     };
-    // A node that has lost its disk counts anew, under the moment at which it began.
+    // A node that lost its disk is a new actor, whose name includes its start time.
     let life = |actor: &str| {
         let began = actor.split_once('@').map(|(_, began)| began.parse());
         began.and_then(Result::ok).unwrap_or(0.0_f64)

@@ -1,4 +1,4 @@
-//! Sequential specifications of what is added up: counters and a bank.
+//! Sequential specifications of counters, a bank and an id generator.
 
 use super::model::Model;
 
@@ -6,7 +6,7 @@ use super::model::Model;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Counter;
 
-/// What is asked of a counter.
+/// An operation on a counter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CounterCall {
     /// Adds a number, which may be negative.
@@ -18,7 +18,7 @@ pub enum CounterCall {
 impl Model for Counter {
     type State = i64;
     type Op = CounterCall;
-    /// The sum that a [`CounterCall::Read`] read; nothing for the others.
+    /// The result of a [`CounterCall::Read`]. `None` for an add.
     type Outcome = Option<i64>;
 
     fn init(&self) -> i64 {
@@ -48,24 +48,24 @@ impl Model for Counter {
     }
 }
 
-/// Accounts between which money moves. It is held against what even a snapshot has to show: every read finds the same
-/// total, and no account below zero.
+/// Accounts with transfers between them. The model checks only what snapshot isolation guarantees: every read finds the
+/// same total, and no negative balance.
 #[derive(Clone, Copy, Debug)]
 pub struct Bank {
-    /// What all accounts have together.
+    /// The sum of all balances.
     pub total: i128,
 }
 
-/// What is asked of a bank: to read all accounts.
+/// A read of all accounts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BankCall;
 
-/// The accounts as somebody read them.
+/// A summary of the balances in one read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Balances {
-    /// What they have together.
+    /// Their sum.
     pub total: i128,
-    /// What the poorest has.
+    /// The lowest balance.
     pub least: i64,
 }
 
@@ -94,16 +94,16 @@ impl Model for Bank {
     }
 }
 
-/// Numbers that are given out, none of them twice.
+/// A generator that never returns the same id twice.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UniqueIds;
 
-/// A number that was given out: the name of the only thing that one can ask for it.
+/// An id that the generator returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Issued {
-    /// The number; several that were given out once may share a name.
+    /// The key under which the id is checked. All unique ids may share one key.
     pub id: String,
-    /// Whether it was given out once.
+    /// Whether the id occurs only once.
     pub once: bool,
 }
 

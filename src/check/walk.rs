@@ -1,42 +1,36 @@
-//! The search for an order of one part's operations: Wing and Gong's (1993), with Lowe's memory of
+//! The search for a linearization of one part: the algorithm of Wing and Gong (1993), with Lowe's cache of
 //! configurations (2017).
 //!
-//! A search that tried everything would take time that doubles with each operation under way. Three
-//! rules leave out what cannot matter; `linear/tests.rs` holds them against a search that tries every
-//! order.
+//! A full search takes time exponential in the number of concurrent operations. Three rules prune it. `linear/tests.rs`
+//! compares the result with brute force.
 //!
-//! - **What only looks is taken as soon as it fits.** It changes nothing, so that whatever could be
-//!   done with it later can be done after it now. It is no choice that one would go back on.
-//! - **What overwrites whatever was there, and is not seen, has no place of its own.** A write that the
-//!   next write follows at once may as well have happened right before any write that came while it
-//!   was under way. So a write is tried early only if somebody sees it, and when its return cannot wait
-//!   any longer it may be counted as overwritten by an earlier one.
-//! - **What never returned** may take effect at any moment after its call, or never. It is tried where
-//!   it changes something; of two that ask the same the one called first is tried, as it may be wherever
-//!   the other may; and a configuration is given up where one was met before that had the same done and
-//!   the same state, but had used none of the others that this one has not. What is best tried first
-//!   nobody knows: where clients gave up on a slow store, most of it has come to pass, and where the
-//!   store was down, most has not. So two searches take turns ([`super::linear`]), one that takes such
-//!   operations as they come, and one that takes them when nothing else is left.
+//! - **Take a read-only operation as soon as it matches.** It changes nothing, so taking it early excludes no order.
+//!   The search never backtracks over this choice.
+//! - **Delay a blind write that no operation observes.** Such a write can go directly before any other write that took
+//!   effect during its interval. So the search takes a write early only if an operation observes it. When its return is
+//!   due, the write may count as overwritten by an earlier one.
+//! - **Try a pending operation only if it changes the state.** Of two equal pending operations, try the earlier one,
+//!   which fits wherever the later one fits. Drop a configuration if a cached one is equal but used only a subset of
+//!   its pending operations. Most pending operations took effect if the store was slow, and few if it was down. So two
+//!   searches take turns ([`super::linear`]): one tries them in call order, and the other tries them last.
 //!
-//! What can make the return that comes first possible is tried before everything else.
+//! The search first tries the operations that enable the earliest return.
 
 use super::done::{Done, Key, SetId};
 use super::model::Model;
 use super::timeline::{END, Span, Timeline};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many of the calls before one are looked through for one that asks the same.
+/// How many earlier pending calls are scanned for an equal operation.
 const TWINS: usize = 256;
 
-/// With more states than this a search that is watched ends.
+/// A search with a [`Watch`] ends when it has collected more states than this.
 const STATES_MAX: usize = 64;
 
 /// An operation of the part that is searched.
 pub(super) struct Asked<'a, M: Model> {
     pub op: &'a M::Op,
-    /// What was answered; `None` where nobody heard, by the end of the prefix that is searched, or
-    /// where any answer will do.
+    /// The response. `None` if the operation is pending in this prefix, or may have any response.
     pub outcome: Option<&'a M::Outcome>,
     pub span: Span,
 }
@@ -45,37 +39,36 @@ pub(super) struct Asked<'a, M: Model> {
 enum Kind {
     /// Changes nothing.
     Look,
-    /// Leaves the same state behind, whatever was there.
+    /// Produces the same state from every state.
     Blind,
     Other,
 }
 
-/// What of the operations under way is tried.
+/// Which of the open operations the search is trying.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Stage {
-    /// What makes the first return possible.
+    /// Those that enable the earliest return.
     Goal,
-    /// The same of those that never returned, where they stand apart.
+    /// The same for pending operations, if the list leaves them out.
     GoalOpen,
     /// The operation that returns first, if it is a write.
     First,
-    /// The same, as one that was overwritten.
+    /// The same write, counted as overwritten.
     Absorb,
-    /// All.
+    /// All operations in the list.
     All,
-    /// All that never returned, where they stand apart.
+    /// All pending operations, if the list leaves them out.
     AllOpen,
 }
 
-/// A configuration: what is done, up to where writes may be counted as overwritten, whether the last
-/// write waits for somebody to see it, and the state.
+/// A configuration: the ordered operations, [`Walk::reach`], whether the last write is still unobserved, and the state.
 type Config<S> = (Key, u32, bool, S);
 
 /// An operation in the order.
 enum Taken<S> {
-    /// It only looks, and followed what was chosen.
+    /// A read-only operation that followed a choice.
     Follow(usize),
-    /// It was chosen, when the search was as it says.
+    /// A choice, with the data to undo it.
     Choice {
         call: usize,
         absorbed: bool,
@@ -88,45 +81,44 @@ enum Taken<S> {
     },
 }
 
-/// What is learned of one operation in a search that fails.
+/// What a failing search records about one operation.
 pub(super) struct Watch<S> {
     number: usize,
-    /// The states that the object may be in while the operation is under way and has no place.
+    /// The possible states of the object while the operation is open and not ordered.
     pub states: BTreeSet<S>,
-    /// There are more than are told apart.
+    /// Whether there are more than `STATES_MAX` states.
     pub more: bool,
-    /// It had a place in some order of the others so far.
+    /// Whether the search has ever ordered the operation.
     pub placed: bool,
 }
 
-/// A search under way.
+/// The state of a search.
 pub(super) struct Walk<'a, M: Model> {
     model: &'a M,
     asked: &'a [Asked<'a, M>],
     kinds: Vec<Kind>,
     timeline: Timeline,
-    /// How many operations that returned have no place in the order yet.
+    /// The number of completed operations that are not ordered yet.
     pub waiting: usize,
     state: M::State,
     done: Done,
-    /// The configurations met: the sets of operations that never returned and were done, none within
-    /// another.
+    /// The visited configurations, each with the minimal sets of pending operations that reached it.
     seen: BTreeMap<Config<M::State>, Vec<SetId>>,
-    /// For an operation that never returned, the one that asked the same and was called before it.
+    /// For each pending operation, the previous equal one.
     twin: Vec<Option<usize>>,
-    /// The answer that says most of what the object was, if there is one that does.
+    /// The response that restricts the states most, if any: see [`Model::tells`].
     witness: Option<usize>,
     taken: Vec<Taken<M::State>>,
     stage: Stage,
-    /// The entry that is looked at.
+    /// The current entry.
     at: usize,
     /// The entry of the return that comes first.
     boundary: usize,
-    /// What was called before this entry was under way when the last write was taken.
+    /// Operations called before this entry were open when the search took the last write.
     mark: usize,
-    /// The last write was taken early, and nobody has seen it yet.
+    /// Whether the last write was taken early and is still unobserved.
     unseen: bool,
-    /// How many returns, in order, have been passed at most.
+    /// The most returns that the search has got past.
     pub furthest: u32,
     /// Roughly how many bytes the configurations take.
     bytes: usize,
@@ -185,8 +177,8 @@ impl<'a, M: Model> Walk<'a, M> {
         walk
     }
 
-    /// Learns of an operation from now on. What the object can have been is more than what fits an
-    /// answer that may be wrong, so that none is a witness any longer.
+    /// Starts to watch an operation. This turns off the witness, whose response may be wrong and would hide possible
+    /// states.
     pub(super) fn observe(&mut self, number: usize) {
         self.witness = None;
         self.watch = Some(Watch {
@@ -213,12 +205,12 @@ impl<'a, M: Model> Walk<'a, M> {
         self.bytes + self.done.shared_bytes()
     }
 
-    /// How many steps the next one counts for: what bounds the steps bounds the memory too.
+    /// The cost of the next step. See [`Done::cost`].
     pub(super) fn cost(&self) -> u64 {
         self.done.cost()
     }
 
-    /// Tries the operation that is looked at, or goes back. False when nothing is left to try.
+    /// Tries the current operation, or backtracks. Returns false when nothing is left to try.
     pub(super) fn step(&mut self) -> bool {
         if self.watch.as_ref().is_some_and(|watch| watch.more) {
             return false;
@@ -235,7 +227,7 @@ impl<'a, M: Model> Walk<'a, M> {
         true
     }
 
-    /// The state after an operation, if it is one to try now.
+    /// The state after an operation, or `None` if the operation is invalid or pruned here.
     fn after(&self, number: usize) -> Option<M::State> {
         let asked = &self.asked[number];
         if self.stage == Stage::Absorb {
@@ -265,7 +257,7 @@ impl<'a, M: Model> Walk<'a, M> {
         fits.then_some(after)
     }
 
-    /// Puts an operation in the order, and what follows from it, unless that has been tried.
+    /// Orders an operation and the reads that follow. Backtracks if the new configuration is in the cache.
     fn choose(&mut self, number: usize, after: M::State) {
         let call = self.timeline.call(number);
         let absorbed = self.stage == Stage::Absorb;
@@ -309,7 +301,7 @@ impl<'a, M: Model> Walk<'a, M> {
         }
     }
 
-    /// Takes what only looks and fits, and finds the return that comes first.
+    /// Orders all read-only operations that match, and finds the earliest remaining return.
     fn close(&mut self) {
         let mut at = self.timeline.first();
         while self.timeline.is_call(at) {
@@ -330,11 +322,11 @@ impl<'a, M: Model> Walk<'a, M> {
         self.furthest = self.furthest.max(self.done.low());
     }
 
-    /// Begins to look at what can be done in a configuration.
+    /// Starts the first stage in a new configuration.
     fn enter(&mut self) {
         self.stage = Stage::Goal;
         self.at = self.timeline.first();
-        // A write can always be taken: there is nothing to make possible.
+        // A blind write is always enabled.
         let goal = (self.boundary != END).then(|| self.timeline.number(self.boundary));
         if goal.is_none_or(|goal| self.kinds[goal] == Kind::Blind) {
             self.at = END;
@@ -368,8 +360,8 @@ impl<'a, M: Model> Walk<'a, M> {
         if self.kinds[number] == Kind::Blind && call < before { call } else { END }
     }
 
-    /// Looks at what comes after what is looked at: of those that never returned, what was called
-    /// before it, as what was called last is most likely what somebody has seen.
+    /// Moves to the next candidate. Pending operations are tried latest first, because a read most likely saw a recent
+    /// one.
     fn go_on(&mut self) {
         self.at = match self.stage {
             Stage::Goal | Stage::All => self.timeline.after(self.at),
@@ -381,8 +373,7 @@ impl<'a, M: Model> Walk<'a, M> {
         };
     }
 
-    /// Whether there is something to find from here that could not have been found from where the
-    /// search has been.
+    /// Caches the configuration. Returns false if a cached one already covers it.
     fn is_new(&mut self) -> bool {
         let config = (self.done.key(), self.reach(), self.unseen, self.state.clone());
         let (done, open) = (&self.done, self.done.open());
@@ -404,7 +395,7 @@ impl<'a, M: Model> Walk<'a, M> {
         true
     }
 
-    /// The mark in its least form: behind the last write under way that stands before it.
+    /// `mark` in canonical form: the entry after the last open write before it.
     fn reach(&self) -> u32 {
         let mut reach = 0;
         let mut at = self.timeline.first();
@@ -418,7 +409,7 @@ impl<'a, M: Model> Walk<'a, M> {
         reach
     }
 
-    /// Goes back to the last choice, and on from there. False where there is none.
+    /// Undoes the last choice and moves to its next alternative. Returns false if there is no choice to undo.
     fn go_back(&mut self) -> bool {
         while let Some(taken) = self.taken.pop() {
             match taken {
@@ -448,7 +439,7 @@ impl<'a, M: Model> Walk<'a, M> {
         false
     }
 
-    /// Notes the state for who watches an operation that waits.
+    /// Records the current state if the watched operation is open.
     fn note(&mut self) {
         if let Some(watch) = &mut self.watch {
             let call = self.timeline.call(watch.number);
@@ -460,8 +451,7 @@ impl<'a, M: Model> Walk<'a, M> {
         }
     }
 
-    /// The order found, as numbers of operations. What was overwritten stands right before what
-    /// overwrote it.
+    /// The order found, as operation numbers. An overwritten write comes directly before the write that overwrote it.
     pub(super) fn order(&self) -> Vec<usize> {
         let mut order = Vec::with_capacity(self.taken.len());
         let mut last_write = 0;

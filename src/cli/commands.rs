@@ -1,4 +1,4 @@
-//! The commands, and how each ends.
+//! The subcommands, their exit codes, and shared helpers for options and files.
 
 mod check;
 mod console;
@@ -19,13 +19,13 @@ use std::process::ExitCode;
 /// How a command ends: the exit codes that docs/COMMANDS.md lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum End {
-    /// All is as it should be.
+    /// No violation.
     Good,
     /// Something is violated.
     Violated,
-    /// What was given cannot be read.
+    /// The input is invalid.
     Unreadable,
-    /// The limits came before a verdict.
+    /// There is no verdict.
     Undecided,
 }
 
@@ -40,7 +40,7 @@ impl From<End> for ExitCode {
     }
 }
 
-/// Does what the command line says.
+/// Parses the arguments and runs the subcommand.
 pub fn main() -> ExitCode {
     let matches = synod().get_matches();
     let done = match matches.subcommand() {
@@ -85,7 +85,7 @@ fn number(name: &'static str, unit: &'static str, help: &'static str) -> Arg {
     arg.value_parser(|text: &str| text.parse::<u64>().map_err(|_| "a whole number is expected"))
 }
 
-/// An option that takes a whole number from 1 on.
+/// An option that takes a positive integer.
 fn count(name: &'static str, help: &'static str) -> Arg {
     number(name, "COUNT", help).value_parser(|text: &str| match text.parse::<u64>() {
         Ok(count) if count > 0 => Ok(count),
@@ -93,7 +93,7 @@ fn count(name: &'static str, help: &'static str) -> Arg {
     })
 }
 
-/// An option that is there or not.
+/// An option without a value.
 fn flag(name: &'static str, help: &'static str) -> Arg {
     let arg = Arg::new(name).long(name).help(help);
     arg.action(ArgAction::SetTrue)
@@ -107,10 +107,10 @@ fn number_of(args: &ArgMatches, name: &str) -> Option<u64> {
     args.get_one(name).copied()
 }
 
-/// What `-` stands for where something is read.
+/// The name of the input file `-` in messages.
 const STANDARD_INPUT: &str = "standard input";
 
-/// What a file is called in messages.
+/// The name of a file in messages.
 fn name_of(path: &Path) -> String {
     match path.to_str() {
         Some("-") => STANDARD_INPUT.to_owned(),
@@ -118,7 +118,7 @@ fn name_of(path: &Path) -> String {
     }
 }
 
-/// Reads a file, or standard input where it is called `-`.
+/// Reads a file, or standard input for `-`.
 fn read(path: &Path) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     if path.to_str() != Some("-") {
@@ -133,7 +133,7 @@ fn read(path: &Path) -> Result<Vec<u8>, String> {
     Ok(bytes)
 }
 
-/// Why a file was not read.
+/// The message for a file that cannot be read.
 fn unread(path: &Path, error: &Error) -> String {
     let path = path.display();
     match error.kind() {
@@ -143,7 +143,7 @@ fn unread(path: &Path, error: &Error) -> String {
     }
 }
 
-/// Refuses to write over a file that is read.
+/// Refuses to overwrite an input file.
 fn spare_input(to: &Path, input: &Path) -> Result<(), String> {
     match (to.canonicalize(), input.canonicalize()) {
         (Ok(target), Ok(read)) if target == read => {
@@ -153,7 +153,7 @@ fn spare_input(to: &Path, input: &Path) -> Result<(), String> {
     }
 }
 
-/// Writes a file, or to standard output where it is called `-`.
+/// Writes a file, or to standard output for `-`.
 fn write(path: &Path, text: &str) -> Result<(), String> {
     match path.to_str() {
         Some("-") => say(text),

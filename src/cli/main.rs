@@ -9,6 +9,6 @@ fn main() -> std::process::ExitCode {
     commands::main()
 }
 
-/// A browser has no command line; cargo builds every program for the tests in one all the same.
+/// Cargo also builds this binary for the wasm tests, where it does nothing.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -15,26 +15,26 @@ pub struct Budget {
     pub faults: u16,
     /// Nodes crash and start again.
     pub crashes: bool,
-    /// Links are cut, one way or both, and mended.
+    /// Links are cut in one or both directions, and repaired.
     pub cuts: bool,
-    /// Messages are lost, doubled, late, and overtake each other.
+    /// Messages are lost, duplicated, delayed and reordered.
     pub network: bool,
-    /// Nodes and clients stand still for a while.
+    /// Nodes and clients pause.
     pub pauses: bool,
     /// Clocks drift and jump.
     pub clocks: bool,
-    /// Timers go off early.
+    /// Timers fire early.
     pub timers: bool,
-    /// Nodes lose their disks, where the protocol says that it withstands that.
+    /// Nodes lose their disks, if the protocol tolerates that.
     pub disks: bool,
-    /// Nodes misbehave, as many as the protocol says that it withstands.
+    /// Nodes are Byzantine, up to the number that the protocol tolerates.
     pub liars: bool,
     /// Nodes join and leave.
     pub members: bool,
 }
 
 impl Default for Budget {
-    /// All of it, and sixteen faults at the most.
+    /// All kinds of faults, and at most sixteen in a run.
     fn default() -> Budget {
         Budget {
             faults: 16,
@@ -52,24 +52,24 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// Whether timers may go off before they are due. Strategies by hand do not count how often they
-    /// do, so that none does where there are to be no faults.
+    /// Whether timers may fire early. The manual strategies do not count early timers as faults, but a limit of 0 turns
+    /// them off.
     pub(super) fn early(&self) -> bool {
         self.timers && self.any()
     }
 
-    /// Whether there may be any fault; what holds for a whole run, a liar or a network that loses, is
-    /// not counted either.
+    /// Whether any fault is allowed. This also applies to uncounted faults that last for the whole run, such as message
+    /// loss.
     pub(super) fn any(&self) -> bool {
         self.faults > 0
     }
 
-    /// Whether anybody may lie.
+    /// Whether Byzantine nodes are allowed.
     fn lies(&self) -> bool {
         self.liars && self.any()
     }
 
-    /// Whether no more befalls `scenario` than may: what mends is no fault, nor is a timer or a liar.
+    /// Whether `scenario` stays within the fault limit. Repairs, timers and Byzantine behaviour do not count.
     pub(super) fn covers(&self, scenario: &Scenario) -> bool {
         use Action::{
             Conduct, Deliver, Heal, Manual, Mend, Request, Restart, Resume, ResumeClient, Timeout,
@@ -94,12 +94,12 @@ impl Budget {
     }
 }
 
-/// What is hunted.
+/// The protocol and the faults that a hunt tests.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Quarry {
     /// The protocol's name.
     pub protocol: String,
-    /// The rule that is left out; none for the protocol as it should be.
+    /// The rule that is left out, if any.
     pub mutant: Option<String>,
     /// The allowed faults.
     pub budget: Budget,
@@ -108,7 +108,7 @@ pub struct Quarry {
 }
 
 impl Quarry {
-    /// Something to hunt.
+    /// Validates the names and creates a target.
     ///
     /// # Errors
     /// When there is no such protocol, or no such mutant of it.
@@ -132,8 +132,8 @@ impl Quarry {
         })
     }
 
-    /// How many nodes misbehave: where a rule is left out most often as many as may be, since many a
-    /// rule is there against them.
+    /// Draws the number of Byzantine nodes. For a mutant it is usually the maximum, because many rules defend against
+    /// such nodes.
     pub(super) fn liars(&self, setup: &TestSetup, rng: &mut Draws) -> u64 {
         let most = u64::from(setup.hardships.liars);
         match self.mutant.is_some() && rng.between(0, 3) > 0 {
@@ -142,8 +142,8 @@ impl Quarry {
         }
     }
 
-    /// What one of those that misbehave does: most often what the rule is there against, where that
-    /// is known; nothing where nobody may.
+    /// Draws the behaviours of a Byzantine node. It usually picks `own`, the behaviours that the missing rule defends
+    /// against.
     pub(super) fn ways(&self, own: &[&str], rng: &mut Draws) -> Vec<String> {
         if !self.budget.lies() || self.conducts.is_empty() {
             return Vec::new();
@@ -157,10 +157,10 @@ impl Quarry {
         ways
     }
 
-    /// One draw of the circumstances, with the mutant in its place among the options.
+    /// Draws a test setup and adds the mutant to its options.
     pub(super) fn setup(&self, pace: Pace, rng: &mut Draws) -> TestSetup {
         let mutant = self.mutant.as_deref();
-        // The protocol is known: `new` has asked for it.
+        // `new` has checked that the protocol exists.
         let mut setup = test_setup(&self.protocol, mutant, pace, rng).unwrap_or_default();
         if !self.budget.lies()
             && let Some((option, nodes)) = setup.lying.take()

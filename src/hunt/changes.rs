@@ -1,4 +1,4 @@
-//! Single changes to a scenario that may leave its violation as it is.
+//! Small changes to a scenario that may preserve its violation.
 
 use super::played::{BEAT, is_by_hand};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace};
@@ -6,14 +6,13 @@ use crate::scenario::{Scenario, ScriptEntry, test_setup};
 use crate::sim::{Action, Entry, Pick};
 use serde_json::Value;
 
-/// How far apart the entries of a script are where messages travel by themselves: they arrive, and
-/// are answered, in between.
+/// The time between script entries with automatic delivery. It is enough for a round trip.
 const PAUSE: Micros = Micros::from_ms(100);
 
-/// How long a run goes on after the last of them.
+/// How long a run continues after its last entry.
 const AFTERMATH: Micros = Micros::from_ms(2_000);
 
-/// The scenario, by hand up to the entry at `place`, from which on messages travel by themselves.
+/// Switches a manual scenario to automatic delivery from the entry at `place` on.
 pub(super) fn flowing_from(scenario: &Scenario, place: usize) -> Scenario {
     let mut changed = scenario.clone();
     let rest = changed.script.split_off(place);
@@ -36,9 +35,9 @@ pub(super) fn flowing_from(scenario: &Scenario, place: usize) -> Scenario {
     changed
 }
 
-/// The scenario, by hand, as a run in which messages travel by themselves: before each entry, and now
-/// and then between deliveries, the nodes are parted so that only those hear each other between which
-/// something is delivered next. `rng` decides whether nodes try again during a phase.
+/// Converts a manual scenario to automatic delivery in phases. Each phase has a partition that connects only the nodes
+/// which exchanged messages in that part of the script. `rng` decides the length of the phases, and whether nodes retry
+/// during a phase.
 pub(super) fn in_phases(scenario: &Scenario, rng: &mut Draws) -> Scenario {
     let mut changed = scenario.clone();
     changed.network.manual = false;
@@ -87,12 +86,12 @@ pub(super) fn in_phases(scenario: &Scenario, rng: &mut Draws) -> Scenario {
     changed
 }
 
-/// Whether messages travel by themselves from an entry on.
+/// Whether an entry turns on automatic delivery.
 fn lets_go(entry: &ScriptEntry) -> bool {
     matches!(entry.0.action, Action::Manual { on: false })
 }
 
-/// Who is to hear whom so that `deliveries` can be: all groups but the last, who are who is in none.
+/// The finest partition that allows `deliveries`. The last group is implicit.
 fn hearing<'a>(
     deliveries: impl Iterator<Item = &'a ScriptEntry>,
     nodes: usize,
@@ -116,7 +115,7 @@ fn hearing<'a>(
     groups
 }
 
-/// The scenario with its rule back in, if one is left out.
+/// The scenario without its mutant, or `None` if it has no mutant.
 pub(super) fn sound(scenario: &Scenario) -> Option<Scenario> {
     let mut whole = scenario.clone();
     let Value::Object(options) = &mut whole.options else {
@@ -141,8 +140,7 @@ pub(super) fn calm(scenario: &mut Scenario) {
     }
 }
 
-/// The scenario with the node that misbehaves by the entry at `place` doing so in one way less: one
-/// such scenario for each way.
+/// All variants of the scenario in which the Byzantine entry at `place` has one behaviour less.
 pub(super) fn less_misbehaved(scenario: &Scenario, place: usize) -> Vec<Scenario> {
     let Some(Action::Conduct { ways, .. }) = scenario.script.get(place).map(|it| &it.0.action)
     else {
@@ -159,8 +157,7 @@ pub(super) fn less_misbehaved(scenario: &Scenario, place: usize) -> Vec<Scenario
     (0..several).rev().map(less).collect()
 }
 
-/// The scenario without one of its nodes; those after it move up by one. `None` where the script
-/// does something to it.
+/// Removes a node and renumbers the later ones. `None` if the script refers to that node.
 pub(super) fn without_node(scenario: &Scenario, gone: u16) -> Option<Scenario> {
     let mut changed = scenario.clone();
     changed.nodes -= 1;
@@ -193,9 +190,8 @@ fn moved(number: &Value, gone: u16) -> Option<Value> {
     (node != gone).then(|| Value::from(node - u64::from(node > gone)))
 }
 
-/// The scenario without the delivery at `place`, with later entries still about the messages that they
-/// were about: those after it on its way have one more to pass over. In the second of what it returns, the
-/// answer that it brings about is passed over no more.
+/// Removes the delivery at `place`. Later entries on the same link skip one more message, so that they still pick the
+/// same messages. The second result also accounts for the reply that is no longer sent.
 pub(super) fn undelivered(scenario: &Scenario, place: usize) -> Option<[Scenario; 2]> {
     let Action::Deliver(gone) = &scenario.script.get(place)?.0.action else {
         return None;
@@ -221,12 +217,11 @@ pub(super) fn undelivered(scenario: &Scenario, place: usize) -> Option<[Scenario
     Some([one, two])
 }
 
-/// The largest number in an operation that may be one that the protocol gave.
+/// Numbers in operations up to this value may be tokens or versions that the protocol issued.
 const COUNTED_MAX: u64 = 99;
 
-/// The scenario with the numbers in operations from the entry at `place` on less by `gone`: where so
-/// many entries before them are left out, a protocol that counts (tokens, versions) gives lower ones.
-/// `None` where there are none.
+/// Subtracts `gone` from the small numbers in operations from `place` on. When earlier entries are removed, the
+/// protocol issues lower tokens and versions. `None` if nothing changes.
 pub(super) fn counted_down(scenario: &Scenario, place: usize, gone: usize) -> Option<Scenario> {
     let gone = u64::try_from(gone).ok()?;
     let mut changed = scenario.clone();
@@ -256,8 +251,7 @@ fn count_down(op: &mut Value, gone: u64) -> bool {
     }
 }
 
-/// The scenario with the last that the operation at `place` names left out. `None` where it names
-/// one thing or none.
+/// Removes the last argument of the operation at `place`. `None` if it has fewer than two.
 pub(super) fn with_less_said(scenario: &Scenario, place: usize) -> Option<Scenario> {
     let mut changed = scenario.clone();
     let Action::Request { op, .. } = &mut changed.script.get_mut(place)?.0.action else {
@@ -277,12 +271,12 @@ pub(super) fn with_less_said(scenario: &Scenario, place: usize) -> Option<Scenar
 /// Smaller is better.
 pub(super) fn size(scenario: &Scenario) -> (usize, u16, u16) {
     let Scenario { script, nodes, clients, .. } = scenario;
-    // Clients that ask by themselves do more than an entry each.
+    // A built-in client counts as three entries.
     let asking = 3 * usize::from(clients.count);
     (script.len() + asking, clients.count, *nodes)
 }
 
-/// Moves `places`, which ascend below `end`, to the next choice of as many; whether there is one.
+/// Advances `places` to the next combination of indices below `end`. Returns false after the last one.
 pub(super) fn next_choice(places: &mut [usize], end: usize) -> bool {
     let many = places.len();
     for which in (0..many).rev() {
@@ -374,7 +368,7 @@ mod tests {
             let nodes: Vec<u64> = timeouts.filter_map(|entry| entry["node"].as_u64()).collect();
             assert_eq!(nodes, [0, 2, 1], "in their order");
             assert!(entries.iter().all(|entry| entry["do"] != "deliver"));
-            // Once messages travel by themselves nobody is parted from anybody.
+            // The partition heals when automatic delivery starts.
             let parted = entries.iter().rposition(|entry| entry["do"] == "partition");
             let healed = entries.iter().rposition(|entry| entry["do"] == "heal");
             assert!(healed.is_some() && parted < healed, "{is}");

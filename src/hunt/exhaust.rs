@@ -1,5 +1,4 @@
-//! The search of every order there is, breadth first: what it finds first is as short as anything
-//! there is to be found.
+//! Exhaustive breadth-first search. The first violation that it finds is a shortest one.
 
 use std::collections::BTreeSet;
 use std::collections::VecDeque;
@@ -9,51 +8,51 @@ pub trait Space {
     /// A state.
     type State: Clone;
 
-    /// Where it begins.
+    /// The initial states.
     fn starts(&self) -> Vec<Self::State>;
     /// Writes the states that follow `state` by one step each, in a fixed order.
     fn next(&self, state: &Self::State, out: &mut Vec<Self::State>);
-    /// What tells states apart: equal digests count as one state.
+    /// A hash of a state. States with equal digests count as one.
     fn digest(&self, state: &Self::State) -> u64;
-    /// What is wrong with a state, if something is.
+    /// The violation in a state, if any.
     fn wrong(&self, state: &Self::State) -> Option<String>;
 }
 
-/// What a search came to.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Survey<S> {
     /// How many states were reached, each repetition counted.
     pub reached: u64,
     /// How many distinct states were seen.
     pub distinct: usize,
-    /// How many states the longest shortest way to one has, the first included, as TLC counts.
+    /// The depth of the state graph. As in TLC, it includes the initial state.
     pub depth: usize,
     /// Whether every state that can be reached was seen.
     pub complete: bool,
-    /// The first wrong state.
+    /// The first violation.
     pub found: Option<Found<S>>,
 }
 
-/// A wrong state.
+/// A state with a violation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found<S> {
     /// The state.
     pub state: S,
-    /// What is wrong.
+    /// The violation.
     pub what: String,
     /// How many steps lead there.
     pub steps: usize,
 }
 
-/// A search that can be left and taken up again.
+/// A search that can be paused and resumed.
 #[derive(Clone, Debug)]
 pub struct Search<S> {
     seen: BTreeSet<u64>,
     queue: VecDeque<(S, usize)>,
-    /// What it has come to so far.
+    /// The result so far.
     pub survey: Survey<S>,
     begun: bool,
-    /// Whether there is nothing left to do: all is seen, or as much as may be, or something is found.
+    /// Whether the search has ended: it is complete, reached its limit, or found a violation.
     pub over: bool,
 }
 
@@ -70,8 +69,8 @@ impl<S> Default for Search<S> {
 }
 
 impl<S: Clone> Search<S> {
-    /// Goes on until something wrong is found, all is seen, `most` distinct states have been seen, or
-    /// `go_on`, asked with their number after each state, says no.
+    /// Continues until it finds a violation, has seen all states or `most` states, or `go_on` returns false. It calls
+    /// `go_on` after each state with the number of distinct states.
     pub fn go<P: Space<State = S>>(
         &mut self,
         space: &P,
@@ -96,7 +95,7 @@ impl<S: Clone> Search<S> {
         }
     }
 
-    /// Takes states that were reached by `level` steps.
+    /// Adds states at depth `level`.
     fn take<P: Space<State = S>>(
         &mut self,
         space: &P,

@@ -1,4 +1,4 @@
-//! Changes to runs that showed something new, as in fuzzing guided by coverage (Zalewski, *afl*).
+//! Mutates runs that reached new states, as in coverage-guided fuzzing (Zalewski, *afl*).
 
 use super::budget::Quarry;
 use super::swarm::{self, Draft};
@@ -9,14 +9,14 @@ use crate::sim::Action;
 /// The most drafts that are kept.
 const KEPT: usize = 64;
 
-/// The drafts that showed most.
+/// The drafts with the most new coverage.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Corpus {
     kept: Vec<(usize, Draft)>,
 }
 
 impl Corpus {
-    /// Remembers a draft that showed `new` things.
+    /// Adds a draft whose new coverage is `new`.
     pub(super) fn learn(&mut self, draft: Draft, new: usize) {
         if new == 0 {
             return;
@@ -28,13 +28,13 @@ impl Corpus {
         }
     }
 
-    /// What was kept is worth less from run to run, so that the new comes in.
+    /// Lowers all scores, so that newer drafts can replace old ones.
     pub(super) fn age(&mut self) {
         self.kept.iter_mut().for_each(|(new, _)| *new -= *new / 64);
     }
 }
 
-/// The `n`-th draft: one that showed something new, changed a little.
+/// The `n`-th draft: usually a mutation of a draft in the corpus.
 pub(super) fn draft(quarry: &Quarry, corpus: &Corpus, seed: u64, n: u64) -> Draft {
     let fresh = swarm::draft(quarry, seed ^ 0x6775_6964, n);
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6775_6964).of(n));
@@ -44,22 +44,21 @@ pub(super) fn draft(quarry: &Quarry, corpus: &Corpus, seed: u64, n: u64) -> Draf
     if rng.between(0, 7) == 0 {
         return fresh;
     }
-    // The better ones more often.
+    // Prefer drafts with high scores.
     let bound = rng.between(0, last as u64);
     let place = rng.between(0, bound) as usize;
     let mut draft = corpus.kept[place].1.clone();
     for _ in 0..rng.between(1, 4) {
         change(&mut draft, &fresh, &mut rng);
     }
-    // What ends a run asks whether somebody still answers: it stays last.
+    // The request that checks liveness must stay last.
     if draft.answer_within == Micros::ZERO {
         draft.scenario.script.sort_by_key(|entry| entry.0.at);
     }
     draft
 }
 
-/// Whether an action can go into any run of so many nodes: the two drafts may differ in what they claim
-/// to withstand, and in who misbehaves.
+/// Whether every test setup with `nodes` nodes tolerates an action. Only such actions can be copied between drafts.
 pub(super) fn is_always_withstood(action: &Action, nodes: u16) -> bool {
     use Action::*;
     let harmless = matches!(
@@ -121,7 +120,7 @@ fn change(draft: &mut Draft, other: &Draft, rng: &mut Draws) {
     script_in_order(draft);
 }
 
-/// Puts a script in order of time; with a last request at its end, that stays the last.
+/// Sorts a script by time. The request that checks liveness stays last.
 fn script_in_order(draft: &mut Draft) {
     let tail = usize::from(draft.answer_within > Micros::ZERO);
     let script = &mut draft.scenario.script;

@@ -1,9 +1,8 @@
 //! Liveness: once everything has healed, the last request is answered, and nodes send each other no
 //! more messages than before.
 //!
-//! What a cluster promises is not written down anywhere: it is what a new cluster does with the same options,
-//! all rules and no faults. Where that one does not answer the request either, there is no promise:
-//! a read may wait for the first write, or more be asked than can be done.
+//! The reference is a new cluster with the same options, all rules and no faults. If that cluster does not respond
+//! either, there is no violation. For example, a read may wait for the first write, or the load may be too high.
 
 use super::changes::sound;
 use super::trial::{Breach, EVENTS_MAX};
@@ -14,26 +13,26 @@ use crate::sim::{Action, Walk};
 /// The span after the last request in which messages are counted.
 const COUNTED: Micros = Micros::from_ms(2_000);
 
-/// How long a new cluster has to find its leader before it is asked.
+/// The time that a new cluster has to elect a leader before the request.
 const START: Micros = Micros::from_ms(3_000);
 
-/// A storm is at least so many messages in that span, and so many times as many as in a new cluster.
+/// A storm has at least `STORM_MIN` messages in that span, and `STORM_TIMES` times as many as a new cluster.
 const STORM_LEAST: u32 = 2_000;
 const STORM_TIMES: u32 = 8;
 
-/// The last request of a run, and what became of it.
+/// Tracks the last request of a run.
 #[derive(Debug)]
 pub(super) struct LastRequest {
-    /// When it is asked.
+    /// The time of the request.
     at: Micros,
     /// How many requests there were before it, which is its number.
     before: u32,
-    /// Whether the run is one in which it has to be answered: everything had healed when it was asked.
+    /// Whether a response is required, because all faults had ended before the request.
     counts: bool,
     answered: bool,
     /// Messages sent up to the request, and within the span after it.
     sent: (u32, Option<u32>),
-    /// Whether others asked something in that span.
+    /// Whether other clients sent requests in that span.
     busy: bool,
 }
 
@@ -53,15 +52,15 @@ impl LastRequest {
         })
     }
 
-    /// The next moment after `now` at which the run has to be looked at, if there is one.
+    /// The next time after `now` at which to call [`LastRequest::observe`].
     pub(super) fn next_look(&self, now: Micros) -> Option<Micros> {
         let just_before = Micros(self.at.0.saturating_sub(1));
         let looks = [just_before, self.at, self.at + COUNTED];
         looks.into_iter().find(|look| *look > now)
     }
 
-    /// Looks at the run. Whether that is over: the request is answered and messages are counted, or it
-    /// need not be answered.
+    /// Updates the counts. Returns true when the run can end: the response and the counts are there, or no response is
+    /// required.
     pub(super) fn look(&mut self, run: &dyn Walk) -> bool {
         let now = run.now();
         if now < self.at {
@@ -69,7 +68,7 @@ impl LastRequest {
             return false;
         }
         if now == self.at {
-            // Its client may have been busy, so that it was never asked.
+            // A busy client does not send the request.
             self.counts = run.requests() > self.before && run.is_well();
             self.sent.0 = run.counts().sent;
         }
@@ -85,7 +84,7 @@ impl LastRequest {
         self.busy = run.requests() > self.before + 1;
     }
 
-    /// What is wrong with the run where it had so many events that it was stopped.
+    /// The violation, if any, in a run that stopped at the event limit.
     pub(super) fn storm(
         mut self,
         run: &dyn Walk,
@@ -99,7 +98,7 @@ impl LastRequest {
         self.breach(scenario, span)
     }
 
-    /// What is wrong with the run, now that it is over.
+    /// The violation, if any, in a finished run.
     pub(super) fn breach(&self, scenario: &Scenario, span: Micros) -> Option<Breach> {
         if !self.counts {
             return None;
@@ -116,8 +115,8 @@ impl LastRequest {
     }
 }
 
-/// How many messages a new cluster sends in the same span after the same request; nothing where it does not
-/// answer. With `busy` the built-in clients ask too.
+/// The number of messages that a new cluster sends after the same request, or `None` if it does not respond. With
+/// `busy`, the built-in clients run too.
 fn in_new_cluster(scenario: &Scenario, span: Micros, busy: bool) -> Option<u32> {
     let mut new = sound(scenario).unwrap_or_else(|| scenario.clone());
     let mut last = new.script.pop()?.0;

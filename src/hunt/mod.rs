@@ -1,9 +1,8 @@
 //! The hunt: it searches for runs that violate a property, and makes a found run small enough to understand.
 //!
-//! - A [`Quarry`] is the target: a protocol, the rule that it leaves out, and the allowed faults. Each
-//!   protocol says under which conditions it claims to be safe
-//!   ([`Core::ground`](crate::base::Core::ground)). A hunt stays within them, so each violation of a protocol
-//!   with all its rules is a defect.
+//! - A [`Target`] is a protocol, the rule that it leaves out, and the allowed faults. Each protocol says under which
+//!   conditions it claims to be safe ([`Core::ground`](crate::base::Core::ground)). A hunt stays within them, so each
+//!   violation of a protocol with all its rules is a defect.
 //! - A [`Strategy`] makes scenarios: with [random faults](Strategy::Swarm), with [priorities for chains of
 //!   messages](Strategy::Pct), by [changing interesting runs](Strategy::Guided), or in
 //!   [every order](Strategy::Exhaustive).
@@ -12,7 +11,8 @@
 //! - [`no_return`] finds the moment from which on the violation was unavoidable.
 //! - [`exhaust`] searches every order of any [`Space`].
 //!
-//! Everything follows from a seed: a repeated hunt finds the same.
+//! In a *manual* run, each message waits until the script delivers it. A hunt is deterministic: the same seed finds the
+//! same run.
 
 mod budget;
 mod changes;

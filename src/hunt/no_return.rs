@@ -1,5 +1,4 @@
-//! The point of no return: how likely a violation is when a run is left at some event and goes on
-//! at random from there.
+//! The point of no return: estimates how likely a violation is if a run continues at random from some event.
 
 use super::played::is_by_hand;
 use super::trial::{Breach, EVENTS_MAX};
@@ -11,23 +10,22 @@ use serde::Serialize;
 /// How likely the violation is from one event on.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Fate {
-    /// The event after which the run was left.
+    /// The event after which the continuations start.
     pub event: u32,
-    /// Its moment, in milliseconds.
+    /// Its time, in milliseconds.
     #[serde(rename = "at_ms")]
     pub at: Micros,
     /// How many continuations were tried.
     pub tried: u32,
-    /// How many of them came to the violation.
+    /// How many of them ended in the violation.
     pub violated: u32,
 }
 
-/// Leaves the run of `scenario`, which ends in `breach`, after event `event`, and goes on `tries`
-/// times at random: chance falls otherwise from there on, messages that waited for a hand travel by
-/// themselves, and what the script would still have done is done at a random moment or not at all.
+/// Runs `scenario`, which ends in `breach`, up to `event`, and tries `tries` random continuations. Each has a new
+/// random seed and automatic delivery. Each remaining script entry happens at a random time, or not at all.
 ///
 /// # Errors
-/// Where the scenario is wrong.
+/// The scenario is invalid.
 pub fn no_return(
     scenario: &Scenario,
     breach: &Breach,
@@ -37,15 +35,15 @@ pub fn no_return(
 ) -> Result<Fate, ScenarioError> {
     let mut run = build_walk(scenario, EVENTS_MAX)?;
     while run.position() <= event && run.now() <= scenario.until {
-        // One that would be too long ends there.
+        // Stop at the event limit.
         if !run.step().unwrap_or(false) {
             break;
         }
     }
     let at = run.now();
-    // Else it would all come at its moment, whatever chance makes of it.
+    // Remove the rest of the script, which would otherwise run at its original times.
     let rest = run.end_script();
-    // As long again as what is left, so that what comes late comes at all.
+    // Allow twice the remaining time, so that a delayed violation still occurs.
     let left = scenario.until.since(at);
     let span = Micros((2 * left.0).max(1_000_000));
     let mut violated = 0;
@@ -81,7 +79,7 @@ fn goes_wrong(
         }
     }
     coming.sort_by_key(|(at, _)| *at);
-    // What cannot be done at its new moment is passed over, as a script's is.
+    // Skip actions that are impossible at their new time, as a script does.
     let _ = run.apply(Action::Reseed { seed });
     let _ = run.apply(Action::Manual { on: false });
     for (at, action) in coming {
@@ -94,7 +92,7 @@ fn goes_wrong(
     match breach {
         Breach::History => contradicts(run),
         Breach::Silence => run.requests().checked_sub(1).is_some_and(|last| !run.is_answered(last)),
-        // Only the run as a whole tells how many messages are normal.
+        // Detecting a storm needs a comparison of whole runs.
         Breach::Storm => false,
         Breach::Invariant(_) => wrong(run),
     }

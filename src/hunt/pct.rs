@@ -1,9 +1,8 @@
-//! Probabilistic concurrency testing: messages wait, and what happens next is decided by priorities
-//! that change at a few random moments only (Burckhardt et al., *A randomized scheduler with
-//! probabilistic guarantees of finding bugs*, ASPLOS 2010; for chains of messages: Ozkan et al.,
-//! *Randomized testing of distributed systems with probabilistic guarantees*, OOPSLA 2018). A bug
-//! that takes `d` events in a certain order is found with a probability that does not sink as the
-//! runs get longer in everything else.
+//! Probabilistic concurrency testing (PCT). Random priorities decide the next event, and they change at only a few
+//! random steps. This finds a bug that needs `d` events in a certain order with a guaranteed probability. See
+//! Burckhardt et al., *A randomized scheduler with probabilistic guarantees of finding bugs*, ASPLOS 2010, and for
+//! chains of messages Ozkan et al., *Randomized testing of distributed systems with probabilistic guarantees*, OOPSLA
+//! 2018.
 
 use super::budget::Quarry;
 use super::played::BEAT;
@@ -18,22 +17,21 @@ use crate::scenario::{
 use crate::sim::{Action, Choice, Clients, Walk};
 use serde_json::Value;
 
-/// The least and the greatest depth: how many events in one order a fault needs, which is one more
-/// than priorities change.
+/// The range of the bug depth `d`. Priorities change `d - 1` times.
 pub(super) const DEPTHS: [u64; 2] = [2, 5];
 
-/// A chain of events whose order among themselves is given.
+/// A sequence of events with a fixed order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Chain {
     Link(NodeId, NodeId),
     Timers(NodeId),
-    /// Time goes on until a timer goes off by itself.
+    /// Time advances until a timer fires.
     Time,
     Requests,
     Faults,
 }
 
-/// A scenario without events, with a test setup for hunts that deliver each message themselves.
+/// A manual scenario with an empty script.
 pub(super) fn bare(quarry: &Quarry, setup: TestSetup, seed: u64) -> Scenario {
     let TestSetup { nodes, options, workload, .. } = setup;
     Scenario {
@@ -63,15 +61,15 @@ pub(super) fn bare(quarry: &Quarry, setup: TestSetup, seed: u64) -> Scenario {
 struct Schedule {
     rng: Draws,
     priorities: Vec<(Chain, u64)>,
-    /// At which steps the chain that would go on is put last instead.
+    /// The steps at which the top chain drops to the lowest priority.
     changes: Vec<u64>,
-    /// What is asked, in order.
+    /// The remaining requests, in order.
     requests: Vec<Action>,
-    /// What befalls the nodes, in order.
+    /// The remaining faults, in order.
     faults: Vec<Action>,
-    /// How many timers may still go off.
+    /// How many timers may still fire.
     timers: u64,
-    /// Whether they may before they are due.
+    /// Whether timers may fire early.
     early: bool,
     lowest: u64,
 }
@@ -94,7 +92,7 @@ impl Schedule {
         }
     }
 
-    /// What goes on next, by its place among the choices; a request, a fault or a wait has none.
+    /// The enabled chain with the highest priority. Requests, faults and waits have no [`Choice`].
     fn next(&mut self, choices: &[Choice]) -> Option<(Chain, Option<Choice>)> {
         let mut best: Option<(u64, Chain, Option<Choice>)> = None;
         let mut offer = |priority: u64, chain, choice| {
@@ -190,11 +188,10 @@ fn schedule(quarry: &Quarry, setup: &TestSetup, mut rng: Draws) -> Schedule {
     }
 }
 
-/// How many steps a run by hand has at the most.
+/// The maximum number of steps in a run.
 const STEPS: u64 = 120;
 
-/// The `n`-th run of a hunt by priorities. The scenario that comes with it has all that was done in
-/// its script.
+/// The `n`-th PCT run. The returned scenario replays it.
 ///
 /// # Errors
 /// When the protocol's own test setup is invalid.
@@ -212,7 +209,7 @@ pub(super) fn run(
     let mut run = build_walk(&scenario, EVENTS_MAX)?;
     let mut choices = Vec::new();
     let mut step = 0;
-    // A request or a reply is under way for a millisecond: the next step is taken after it.
+    // A request or a response takes a millisecond. The next step waits for it.
     while run.breach().is_none() && step < STEPS {
         step += 1;
         if run.advance(run.now() + BEAT).is_err() || run.breach().is_some() {
@@ -234,8 +231,7 @@ pub(super) fn run(
     Ok(judged(scenario, run, seen))
 }
 
-/// A run by hand at its end: what was asked last may still be under way. The scenario has all that
-/// was done in its script.
+/// Finishes and checks a manual run. Its last request may still be pending. The returned scenario replays it.
 pub(super) fn judged(
     mut scenario: Scenario,
     mut run: Box<dyn Walk>,
@@ -261,7 +257,7 @@ fn take(run: &mut dyn Walk, schedule: &mut Schedule, chain: Chain, choice: Optio
         (_, None) => Some(schedule.faults.remove(0)),
     };
     match chain {
-        // A node whose timer has gone off does not have the next one go off at once.
+        // Draw a new priority, so that one node's timers do not all fire in a row.
         Chain::Timers(_) | Chain::Time => {
             schedule.timers -= 1;
             let again = schedule.rng.between(1 << 20, 1 << 40);
@@ -273,10 +269,10 @@ fn take(run: &mut dyn Walk, schedule: &mut Schedule, chain: Chain, choice: Optio
         }
         Chain::Link(..) => {}
     }
-    // What cannot be done now, such as asking while one still waits, is passed over.
+    // Skip impossible actions, such as a request by a busy client.
     let _ = match action {
         Some(action) => run.apply(action).is_ok(),
-        // All messages wait: what is next is a timer.
+        // All messages wait, so the next event is a timer.
         None => run.step().is_ok(),
     };
 }

@@ -1,4 +1,4 @@
-//! Making plain what else is out of the ordinary in a scenario, beside the length of its script.
+//! Shrinking passes that simplify nodes, network, options, operations and times.
 
 use super::changes::{less_misbehaved, with_less_said, without_node};
 use super::played::{BEAT, at_beat};
@@ -8,8 +8,7 @@ use crate::scenario::{Network, Scenario, least_nodes};
 use serde_json::Value;
 
 impl Work<'_> {
-    /// Leaves out the last node, or any other by giving its number to the last, as long as there are
-    /// so many that the protocol claims anything.
+    /// Removes nodes, down to the smallest cluster for which the protocol claims safety.
     pub(super) fn fewer_nodes(&mut self, best: &mut Scenario) {
         'again: while usize::from(best.nodes) > least_nodes(best) && !self.is_over() {
             for gone in (0..best.nodes).rev() {
@@ -27,7 +26,7 @@ impl Work<'_> {
         let plain = Network { manual: best.network.manual, ..Network::default() };
         let mut changed = best.clone();
         changed.network = plain;
-        // Where the plain network does not do, as much of it as does.
+        // If the default network loses the violation, reset one setting at a time.
         if best.network != plain && !self.take(best, changed) {
             let changes: [fn(&mut Network); 4] = [
                 |network| network.loss = Ratio::ZERO,
@@ -50,7 +49,7 @@ impl Work<'_> {
         }
     }
 
-    /// Leaves each option to its default where that comes to the same.
+    /// Resets each option that the violation does not need.
     pub(super) fn plain_options(&mut self, best: &mut Scenario) {
         let Value::Object(options) = best.options.clone() else {
             return;
@@ -67,7 +66,7 @@ impl Work<'_> {
             workload: best.clients.workload.clone(),
             ..crate::sim::Clients::default()
         };
-        // Whoever gave up would not be answered either.
+        // With default settings a client could give up, which would look like a liveness violation.
         if !self.breach.is_of_liveness() {
             let mut changed = best.clone();
             changed.clients = plain;
@@ -80,8 +79,7 @@ impl Work<'_> {
         }
     }
 
-    /// Leaves out of operations what their protocol has a default for, from the end on: what is not
-    /// named was not needed, such as a token that nobody was granted.
+    /// Removes optional arguments that the violation does not need, last first.
     pub(super) fn plain_operations(&mut self, best: &mut Scenario) {
         for place in 0..best.script.len() {
             while !self.is_over()
@@ -91,7 +89,7 @@ impl Work<'_> {
         }
     }
 
-    /// Puts the script's moments on whole tens, or whole milliseconds.
+    /// Rounds the script's times to 10 ms, or else to 1 ms.
     pub(super) fn tidy_times(&mut self, best: &mut Scenario) {
         if best.network.manual {
             let mut changed = best.clone();
@@ -114,7 +112,7 @@ impl Work<'_> {
         }
     }
 
-    /// Has those who misbehave do so in as few ways as do.
+    /// Removes the Byzantine behaviours that the violation does not need.
     pub(super) fn fewer_ways(&mut self, best: &mut Scenario) {
         let mut place = 0;
         while place < best.script.len() && !self.is_over() {

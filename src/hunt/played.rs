@@ -1,21 +1,19 @@
-//! Runs as actions that leave nothing to chance.
+//! Manual runs: the script delivers every message, so the network makes no random choices.
 
 use crate::base::Micros;
 use crate::scenario::{Scenario, ScriptEntry};
 use crate::sim::{Action, Entry};
 
-/// How far apart the actions of a run by hand are: far enough to be followed on the stage, near
-/// enough that no timer goes off by itself.
+/// The time between the actions of a manual run. It is long enough to watch, and too short for a timer to fire.
 pub(super) const BEAT: Micros = Micros::from_ms(10);
 
-/// A scenario whose script is `actions`, a beat apart, with nobody else asking and every message
-/// waiting for the script.
+/// A manual scenario without built-in clients. Its script has `actions`, one every [`STEP_TIME`].
 pub(super) fn by_hand(base: &Scenario, actions: impl IntoIterator<Item = Action>) -> Scenario {
     let mut scenario = base.clone();
     scenario.network = crate::scenario::Network { manual: true, ..Default::default() };
     scenario.clients.count = 0;
     scenario.clients.latency = [Micros::from_ms(1); 2];
-    // Nobody turns to another node by himself.
+    // Clients never retry at another node.
     scenario.clients.timeout = Micros::from_ms(1_000_000);
     scenario.script =
         actions.into_iter().zip(1..).map(|(action, beat)| at_beat(action, beat)).collect();
@@ -24,7 +22,7 @@ pub(super) fn by_hand(base: &Scenario, actions: impl IntoIterator<Item = Action>
     scenario
 }
 
-/// A scenario in which what was done is at its own moment, but for timers: those go off by themselves.
+/// A manual scenario whose actions keep their original times. Timers fire on their own.
 pub(super) fn in_time(base: &Scenario, played: Vec<(Micros, Action)>) -> Scenario {
     let done = played.into_iter().filter(|(_, action)| !matches!(action, Action::Timeout { .. }));
     let (moments, actions): (Vec<_>, Vec<_>) = done.unzip();
@@ -40,7 +38,7 @@ pub(super) fn at_beat(action: Action, beat: u64) -> ScriptEntry {
     ScriptEntry(Entry { at: Micros(BEAT.0 * beat), after: 0, action })
 }
 
-/// Whether an action says what becomes of messages, which matters only where they wait for it.
+/// Whether an action controls message delivery.
 pub(super) fn is_by_hand(action: &Action) -> bool {
     matches!(
         action,

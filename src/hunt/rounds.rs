@@ -1,7 +1,6 @@
-//! Rounds with a partition each, as Bano et al. make scenarios in *Twins* (2021): in every round some
-//! of the nodes hear each other and the rest nobody, somebody asks, a timer goes off or a node
-//! crashes, and a few of the messages that wait within the group arrive. What is not delivered in its
-//! round waits, and may come much later.
+//! Rounds with one partition each, as in Bano et al., *Twins* (2021). In each round one group of nodes is connected. A
+//! client sends a request, a timer fires or a node crashes. Then a few messages within the group arrive. The other
+//! messages wait, and may arrive much later.
 
 use super::budget::Quarry;
 use super::pct::{bare, judged};
@@ -12,7 +11,7 @@ use crate::base::{Chance, Draws, NodeId, Pace, TestSetup};
 use crate::scenario::{Scenario, ScenarioError, build_walk, sample_op};
 use crate::sim::{Action, Choice, Pick, Walk};
 
-/// The run as it is made.
+/// Generates one run.
 struct Maker<'a> {
     quarry: &'a Quarry,
     workload: usize,
@@ -23,18 +22,18 @@ struct Maker<'a> {
     disk_loss: bool,
     /// See [`TestSetup::conducts`].
     conducts: &'static [&'static str],
-    /// Who did something last: often the same goes on.
+    /// The node that acted last. It often acts again.
     focus: NodeId,
-    /// Whether nodes may come and go.
+    /// Whether nodes may join and leave.
     members: bool,
-    /// Whether messages may be doubled.
+    /// Whether messages may be duplicated.
     copies: bool,
     /// Whether a message may arrive before older ones on its link.
     reorders: bool,
     choices: Vec<Choice>,
 }
 
-/// The `n`-th run of a hunt by rounds, with all that was done in its script.
+/// The `n`-th run of this strategy. The returned scenario replays it.
 ///
 /// # Errors
 /// When the protocol's own test setup is invalid.
@@ -80,22 +79,22 @@ pub(super) fn run(
 }
 
 impl Maker<'_> {
-    /// Lets a beat pass; false where something was found wrong.
+    /// Advances time by one step. Returns false after a violation.
     fn beat(&mut self) -> bool {
         self.run.advance(self.run.now() + BEAT).is_ok() && self.run.breach().is_none()
     }
 
-    /// Time goes on until a timer goes off by itself: all messages wait, so that nothing else is next.
+    /// Advances time until a timer fires. All messages wait, so no other event can come first.
     fn wait(&mut self) -> bool {
         self.beat() && self.run.step().is_ok() && self.run.breach().is_none()
     }
 
-    /// Does something a beat later; false where something was found wrong.
+    /// Applies an action one step later. Returns false after a violation.
     fn act(&mut self, action: Action) -> bool {
         if !self.beat() {
             return false;
         }
-        // What cannot be done now is passed over.
+        // Skip impossible actions.
         let _ = self.run.apply(action);
         self.run.breach().is_none()
     }
@@ -119,7 +118,7 @@ impl Maker<'_> {
         let budget = &self.quarry.budget;
         let (crashes, disks, timers) = (budget.crashes, self.disk_loss, budget.early());
         let all = 4 * (self.run.nodes() * self.run.nodes()) as u32;
-        // Who stands for something talks to the others; what is asked may get no further.
+        // A candidate always reaches some nodes. A request may reach no other node.
         let (on, most) = match self.rng.between(0, 19) {
             0..=7 => {
                 let on = if timers { self.fire(node, &group) } else { self.wait() };
@@ -140,7 +139,7 @@ impl Maker<'_> {
         on && self.flow(&group, most)
     }
 
-    /// Who hears each other in a round: most often just a majority.
+    /// The connected nodes of a round: usually the smallest majority.
     fn group(&mut self) -> Vec<NodeId> {
         let nodes = self.run.nodes();
         let mut group: Vec<NodeId> = NodeId::first(nodes).collect();
@@ -165,8 +164,8 @@ impl Maker<'_> {
         self.act(Action::Request { node, client, op })
     }
 
-    /// A timer of the node goes off; now and then the same of everybody in the group, as where all
-    /// have waited in vain for the same.
+    /// Fires a timer of `node`. Sometimes the same timer fires at all nodes of the group, as when they wait for the
+    /// same leader.
     fn fire(&mut self, node: NodeId, group: &[NodeId]) -> bool {
         self.run.choices(&mut self.choices);
         let of_node =
@@ -187,7 +186,7 @@ impl Maker<'_> {
         })
     }
 
-    /// Somebody is asked to leave, or comes.
+    /// Adds or removes a node.
     fn change(&mut self) -> bool {
         let node = NodeId(self.rng.between(0, self.run.nodes() as u64 - 1) as u16);
         let comes = self.rng.between(0, 3) == 0;
@@ -199,7 +198,7 @@ impl Maker<'_> {
         self.act(how) && self.act(Action::Restart { node })
     }
 
-    /// Delivers some of what waits within the group, answers and answers to them included.
+    /// Delivers up to `most` messages within the group, including new replies.
     fn flow(&mut self, group: &[NodeId], most: u32) -> bool {
         for _ in 0..most {
             self.run.choices(&mut self.choices);

@@ -1,12 +1,12 @@
-//! What a hunt has seen so far: the measure by which one run is more interesting than another.
+//! The coverage of a hunt. A run is interesting if it adds to the coverage.
 
 use crate::sim::Walk;
 use std::collections::BTreeSet;
 
-/// The moments between which a run is looked at: so many to a run.
+/// How often coverage is sampled in each run.
 pub(super) const LOOKS: u64 = 48;
 
-/// The most distinct things that are remembered, so that memory stays bounded.
+/// The maximum number of stored states, which bounds memory.
 const MOST: usize = 400_000;
 
 /// Distinct states and facts that came up in any run.
@@ -18,7 +18,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// How many distinct states: who is ahead of whom in each number that a glance shows.
+    /// The number of distinct abstract states. An abstract state ranks the nodes by each number of their summaries.
     pub fn states(&self) -> usize {
         self.states.len()
     }
@@ -28,7 +28,7 @@ impl Seen {
         self.facts.len()
     }
 
-    /// Looks at a run, whose events before `from` it has seen. Returns how much was new.
+    /// Adds the current state and the events from `from` on. Returns a score for the new coverage.
     pub(super) fn look(&mut self, run: &dyn Walk, from: u32) -> usize {
         let mut new = 0;
         if self.states.len() < MOST {

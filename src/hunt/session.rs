@@ -1,4 +1,4 @@
-//! A hunt as it goes on: which strategy is next, what it found, and the figures for the page.
+//! A running hunt: it chooses strategies, runs them, and keeps statistics.
 
 use super::budget::{Budget, Quarry};
 use super::guided::{self, Corpus};
@@ -17,13 +17,13 @@ use std::collections::VecDeque;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Strategy {
-    /// Random faults of random kinds; messages travel by themselves.
+    /// Random faults of random kinds, with automatic delivery.
     Swarm,
-    /// Messages wait; priorities to chains of them decide what is next.
+    /// Random priorities decide which message arrives next.
     Pct,
-    /// Messages wait; in each round some nodes hear each other and the rest nobody.
+    /// In each round, only one group of nodes is connected.
     Rounds,
-    /// Runs that showed something new are changed a little.
+    /// Small changes to runs that reached new states.
     Guided,
     /// Every order of few events, breadth first.
     Exhaustive,
@@ -32,18 +32,18 @@ pub enum Strategy {
 }
 
 impl Strategy {
-    /// Those that make scenarios by themselves.
+    /// All strategies except `Mixed`.
     pub const PLAIN: [Strategy; 5] =
         [Strategy::Swarm, Strategy::Pct, Strategy::Rounds, Strategy::Guided, Strategy::Exhaustive];
 }
 
-/// What a hunt is told.
+/// The configuration of a hunt.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Order {
     /// The protocol's name.
     pub protocol: String,
-    /// The rule that is left out; none for the protocol as it should be.
+    /// The rule that is left out, if any.
     #[serde(default)]
     pub mutant: Option<String>,
     /// How scenarios are made.
@@ -68,20 +68,20 @@ fn mixed() -> Strategy {
     Strategy::Mixed
 }
 
-/// What one strategy has done.
+/// The statistics of one strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Figures {
-    /// Which one.
+    /// The strategy.
     pub strategy: Strategy,
-    /// How many runs; of the exhaustive search, how many states.
+    /// The number of runs, or of states for the exhaustive search.
     pub runs: u64,
-    /// How many events in them.
+    /// The number of events in these runs.
     pub events: u64,
     /// How many of the runs ended in a violation.
     pub found: u64,
 }
 
-/// How a mixed hunt shares its events out.
+/// Each strategy's share of the events in a mixed hunt.
 const SHARES: [(Strategy, u64); 4] =
     [(Strategy::Rounds, 4), (Strategy::Swarm, 4), (Strategy::Pct, 2), (Strategy::Guided, 1)];
 
@@ -94,27 +94,26 @@ pub struct Hunt {
     seen: Seen,
     corpus: Corpus,
     figures: [Figures; 5],
-    /// Whether to leave out the strategies that decide by hand what happens next.
+    /// Whether the rule depends on real time, so that the manual strategies cannot test it.
     of_time: bool,
     /// How many runs were begun.
     begun: u64,
-    /// The widening bounds of the search of every order that are still to come.
+    /// The remaining bounds of the exhaustive search.
     ahead: VecDeque<Bounds>,
-    /// The search within those before them, where it is not over.
+    /// The exhaustive search in progress, if any.
     orders: Option<Orders>,
-    /// How far it has come within each that was begun.
+    /// Its progress within each set of bounds so far.
     reaches: Vec<Reach>,
 }
 
-/// A run that violates something.
+/// A counterexample.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Catch {
     /// The run.
     pub scenario: Scenario,
-    /// What is wrong with it.
+    /// The violation.
     pub breach: Breach,
-    /// Within what span its last request should have been answered, in milliseconds; 0 where that
-    /// is not looked at.
+    /// The timeout for its last request, in milliseconds. 0 if liveness is not checked.
     #[serde(rename = "patience_ms")]
     pub patience: Micros,
     /// Which strategy found it.
@@ -149,7 +148,7 @@ impl Hunt {
         })
     }
 
-    /// What each strategy has done.
+    /// The statistics of each strategy.
     pub fn figures(&self) -> &[Figures] {
         &self.figures
     }
@@ -159,26 +158,26 @@ impl Hunt {
         self.figures.iter().map(|figures| figures.events).sum()
     }
 
-    /// What was seen.
+    /// The coverage so far.
     pub fn seen(&self) -> &Seen {
         &self.seen
     }
 
-    /// Whether there is nothing left to try: a search of every order has seen all within its bounds.
+    /// Whether the exhaustive search has ended. The other strategies never end.
     pub fn is_over(&self) -> bool {
         self.strategy == Strategy::Exhaustive && self.ahead.is_empty() && self.orders.is_none()
     }
 
-    /// How far the search of every order has come within each of the bounds that it began with.
+    /// The progress of the exhaustive search within each set of bounds so far.
     pub fn reaches(&self) -> &[Reach] {
         &self.reaches
     }
 
-    /// Tries the next run. The exhaustive search goes on as long as `go_on`, which hears how many
-    /// states it has seen, says so.
+    /// Tries the next run. The exhaustive search calls `go_on` with its number of states, and pauses when that returns
+    /// false.
     ///
     /// # Errors
-    /// Where a scenario that was made is wrong: a defect of the hunt.
+    /// A generated scenario is invalid, which is a bug in the hunt.
     pub fn run(
         &mut self,
         go_on: &mut dyn FnMut(usize) -> bool,
@@ -231,7 +230,7 @@ impl Hunt {
         Ok(None)
     }
 
-    /// Whose turn it is: each has its share of the events, which are what takes time.
+    /// The strategy that is furthest behind its share of the events.
     fn turn(&self) -> Strategy {
         let behind = |(strategy, share): &(Strategy, u64)| {
             let mut all = self.figures.iter();
@@ -258,7 +257,7 @@ impl Hunt {
         }
     }
 
-    /// Goes on with the search of every order, from one of the widening bounds to the next.
+    /// Continues the exhaustive search, with the next wider bounds if the current ones are done.
     fn widen(&mut self, go_on: &mut dyn FnMut(usize) -> bool) -> Option<Catch> {
         let mut orders = match self.orders.take() {
             Some(orders) => orders,

@@ -5,16 +5,16 @@
 //! they were. A smaller scenario is accepted if the same property is violated first, and none is when the
 //! missing rule is put back. The steps:
 //!
-//! 1. Requests of built-in clients become entries of the script. A run in natural time is also tried as a run by
-//!    hand, in which each delivery and timer is an entry.
+//! 1. Requests of built-in clients become entries of the script. A run with automatic delivery is also tried as a
+//!    manual run, in which each delivery and timer is an entry.
 //! 2. Delta debugging (Zeller and Hildebrandt, *Simplifying and isolating failure-inducing input*, 2002)
 //!    removes chunks of the script, from halves to single entries, later also pairs and triples. Clients,
 //!    nodes, options, kinds of misbehaviour and faults of the network go too, but never so many nodes that the protocol
 //!    claims nothing any more ([`Core::least_nodes`](crate::base::Core::least_nodes)).
-//! 3. Messages travel by themselves from the earliest entry on from which that changes nothing.
-//! 4. Around a short run by hand, the exhaustive search looks for a shorter one (`space.rs`).
-//! 5. `wander.rs` looks at other runs of the same length, from which something may be removed.
-//! 6. The same violation is hunted again, and what is found is shrunk too.
+//! 3. Delivery becomes automatic from the earliest entry that preserves the violation.
+//! 4. For a short manual run, the exhaustive search looks for a shorter one (`space.rs`).
+//! 5. A random walk tries other runs of the same length, which may shrink further (`random_walk.rs`).
+//! 6. A new hunt looks for the same violation, and its counterexamples are shrunk too.
 //! 7. At last each entry is left out once more: if all are needed, the result is minimal.
 //!
 //! Constants beside each step bound its work; on the page all of them together take at most ten seconds.
@@ -33,54 +33,51 @@ use crate::scenario::{Scenario, ScriptEntry, build_walk};
 use crate::sim::{Action, Entry};
 use serde::Serialize;
 
-/// What was made of a scenario.
+/// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Shrunk {
     /// The scenario.
     pub scenario: Scenario,
     /// How many scenarios were tried on the way.
     pub tried: usize,
-    /// Whether it was seen that no single entry of the script can be left out.
+    /// Whether a check confirmed that every entry of the script is needed.
     pub minimal: bool,
 }
 
-/// How far the work of shrinking is.
+/// The progress of shrinking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The fewest entries that a script has had by now.
+    /// The length of the shortest script so far.
     pub entries: usize,
     /// How many scenarios were tried.
     pub tried: usize,
-    /// Whether the find itself is as small as it goes, and other runs with the same violation are
-    /// looked for.
+    /// Whether the original run is fully shrunk, and the search for other runs with the same violation has started.
     pub again: bool,
 }
 
-/// Hears how far the work is, and where that is new the smallest scenario by now; says whether to go on.
+/// Receives the progress, and each new smallest scenario. It returns false to stop.
 pub type Tell<'a> = dyn FnMut(Progress, Option<&Scenario>) -> bool + 'a;
 
-/// The work of shrinking one scenario.
+/// The state of shrinking one scenario.
 pub(super) struct Work<'a> {
     pub(super) breach: &'a Breach,
     answer_within: Micros,
     most: usize,
-    /// How many events there were in all that was tried.
+    /// The number of events in all attempts.
     events: u64,
-    /// Says whether to go on.
+    /// The progress callback.
     tell: &'a mut Tell<'a>,
     progress: Progress,
-    /// How small the smallest is that was told of.
+    /// The size of the smallest scenario reported so far.
     smallest: (usize, u16, u16),
-    /// Whether timers may go off before they are due.
+    /// Whether timers may fire early.
     early: bool,
     stopped: bool,
 }
 
-/// Makes `scenario`, which ends in `breach`, smaller, by at most `most` tries. `answer_within` is that of
-/// [`try_out`]. With `order`, that of the hunt which found it, the same violation is hunted again,
-/// for a while: what takes away alone ends where nothing can be spared, and from another run it may
-/// end lower. `tell` hears how far the work is; where it says no, the work ends but for seeing
-/// whether any single entry can go.
+/// Shrinks `scenario`, which ends in `breach`, with at most `most` attempts. See [`try_out`] for `answer_within`.
+/// Removing entries can end in a local minimum. So if `order` gives the original hunt, this also hunts for other runs
+/// with the same violation. When `on_progress` returns false, only the final check for minimality still runs.
 pub fn shrink(
     scenario: &Scenario,
     breach: &Breach,
@@ -118,37 +115,35 @@ pub fn shrink(
     Shrunk { scenario: best, tried: work.progress.tried, minimal }
 }
 
-/// How many other runs with the same violation are made small at the most; and for each entry of the
-/// smallest, up to [`AGAIN_LONG`], how many of them one after the other without coming lower, and
-/// within how many events, those of trying included.
+/// The limits of the new hunt. It shrinks at most `AGAIN_MAX` other runs. For each entry of the best script, up to
+/// [`AGAIN_LONG`] entries, it allows `AGAIN_FAILURES` runs in a row without improvement, and `AGAIN_EVENTS` events.
 const AGAIN_MOST: u32 = 48;
 const AGAIN_VAIN: u32 = 2;
 const AGAIN_EVENTS: u64 = 2_500_000;
 const AGAIN_LONG: usize = 8;
 
-/// How long the smallest is at the least where it is also looked beside other runs that are longer.
+/// If the best script has at least this length, random walks also start from longer runs.
 const WORTH_WANDERING: usize = 4;
 
-/// How they are hunted, in turn: what happens by itself in natural time becomes shorter scripts, and not
-/// everything happens in it.
+/// The new hunt alternates these strategies. Swarm gives shorter scripts, but does not find every violation.
 const AGAIN_BY: [Strategy; 2] = [Strategy::Mixed, Strategy::Swarm];
 
-/// The longest scripts in which every two and every three entries are tried without.
+/// The maximum script lengths for trying to remove every pair and every triple of entries.
 const PAIRS_LONGEST: usize = 24;
 const TRIPLES_LONGEST: usize = 20;
 
-/// How many ways of having messages travel by themselves are tried.
+/// The number of attempts to convert a manual run to automatic delivery.
 const PHASES: u32 = 2_000;
 
-/// After how many tries elsewhere in turn it is asked whether to go on.
+/// The number of attempts on other runs between two progress reports.
 pub(super) const ASKS: u32 = 64;
 
-/// The longest script for which another seed is tried in the place of an entry, and how many are.
+/// The maximum script length for replacing an entry with another random seed, and the number of seeds to try.
 const RESEED_LONGEST: usize = 30;
 const RESEED_TRIES: u64 = 32;
 
 impl Work<'_> {
-    /// Whether `scenario` comes to the same, and is none when its mutant is taken out.
+    /// Whether `scenario` has the same violation, and no violation without its mutant.
     fn holds(&mut self, scenario: &Scenario) -> bool {
         if self.is_over() {
             return false;
@@ -158,20 +153,20 @@ impl Work<'_> {
             && sound(scenario).is_none_or(|whole| self.ends_in(&whole).is_none())
     }
 
-    /// What is wrong with a run of `scenario`, if something is.
+    /// Runs `scenario` and returns its violation, if any.
     fn ends_in(&mut self, scenario: &Scenario) -> Option<Breach> {
         let trial = try_out(scenario, self.answer_within, None).ok()?;
         self.events += u64::from(trial.events);
         trial.breach
     }
 
-    /// Takes `changed` for `best` if it comes to the same.
+    /// Replaces `best` with `changed` if that reproduces the violation.
     pub(super) fn take(&mut self, best: &mut Scenario, changed: Scenario) -> bool {
         if changed == *best || !self.holds(&changed) {
             return false;
         }
         *best = changed;
-        // While others are made small, theirs are not the smallest, and may never be.
+        // Intermediate results of other runs are not reported, because they may never become the smallest.
         let own = !self.progress.again;
         if own {
             self.smallest = size(best);
@@ -181,14 +176,13 @@ impl Work<'_> {
         true
     }
 
-    /// Whether another than the find comes to the same: what bounds the tries bounds the work on the
-    /// find alone.
+    /// Like [`Shrinker::reproduces`], but does not count towards the limit, which applies only to the original run.
     pub(super) fn holds_elsewhere(&mut self, scenario: &Scenario) -> bool {
         self.most += usize::from(!self.is_over());
         self.holds(scenario)
     }
 
-    /// Tells of a scenario where it is smaller than all before it.
+    /// Reports a scenario if it is the smallest so far.
     pub(super) fn offer(&mut self, scenario: &Scenario) {
         if size(scenario) < self.smallest {
             self.smallest = size(scenario);
@@ -197,7 +191,7 @@ impl Work<'_> {
         }
     }
 
-    /// Whether to go on while others than the find are looked at.
+    /// Reports progress on other runs, and returns whether to continue.
     pub(super) fn goes_on_elsewhere(&mut self) -> bool {
         self.progress.again = true;
         self.tell(None);
@@ -208,20 +202,19 @@ impl Work<'_> {
         self.stopped |= !(self.tell)(self.progress, best);
     }
 
-    /// How many events there were in all that was tried.
+    /// The number of events in all attempts.
     pub(super) fn events(&self) -> u64 {
         self.events
     }
 
-    /// Whether no more may be tried.
+    /// Whether shrinking was stopped or has used all its attempts.
     pub(super) fn is_over(&self) -> bool {
         self.stopped || self.progress.tried >= self.most
     }
 
-    /// As small as taking away makes `scenario`, and the same run by hand.
+    /// Reduces `scenario` and its manual version, and returns the smaller result.
     fn small(&mut self, scenario: &Scenario) -> Scenario {
-        // Messages that are named by number are others as soon as one entry goes: a run by hand is
-        // taken by what its messages are.
+        // Message ids change when an entry is removed. So identify messages by sender, receiver and kind instead.
         let symbolic = match scenario.network.manual {
             true => self.played_by_hand(scenario, true),
             false => None,
@@ -241,7 +234,7 @@ impl Work<'_> {
         best
     }
 
-    /// Takes what a search of every order finds that is smaller still.
+    /// Replaces `best` if the exhaustive search finds a smaller run.
     fn search_around(&mut self, best: &mut Scenario) {
         if let Some(other) = self.searched(best) {
             let other = self.squeezed(other);
@@ -251,18 +244,18 @@ impl Work<'_> {
         }
     }
 
-    /// Takes what is a few changes away and smaller, as small as it goes.
+    /// Replaces `best` if a random walk finds a smaller run.
     fn wander_from(&mut self, order: &Order, best: &mut Scenario) {
         let Ok(quarry) = order.quarry() else {
             return;
         };
-        // Without a rule left out nothing tells a fault that is withstood from one that is not, and a
-        // silence is one only where all is well at its end.
+        // Without a mutant, there is no reference that shows which faults the protocol tolerates. And a liveness
+        // violation counts only if all faults have ended.
         if sound(best).is_none() || self.breach.is_of_liveness() {
             return;
         }
         let mut other = match best.network.manual {
-            // Who hears whom is then a matter of cuts.
+            // The conversion needs partitions.
             true if order.budget.cuts && order.budget.any() => self.flowing(best),
             true => None,
             false => Some(best.clone()),
@@ -271,7 +264,7 @@ impl Work<'_> {
             && (self.wander(&quarry, other) || best.network.manual)
         {
             let other = self.squeezed(other.clone());
-            // The cuts that it brings in are faults too.
+            // The new partitions count as faults.
             let may = order.budget.covers(&other) || !order.budget.covers(best);
             if size(&other) < size(best) && may {
                 *best = other;
@@ -279,7 +272,7 @@ impl Work<'_> {
         }
     }
 
-    /// What is by hand, with messages that travel by themselves.
+    /// Converts a manual run to automatic delivery.
     fn flowing(&mut self, best: &Scenario) -> Option<Scenario> {
         let mut rng = Draws::new(Chance::from_seed(best.seed).of(0x666c_6f77));
         for n in 0..PHASES {
@@ -294,11 +287,10 @@ impl Work<'_> {
         None
     }
 
-    /// Hunts for the same violation anew, and takes what becomes smaller than `best`; whether
-    /// anything did.
+    /// Hunts for the same violation again. Returns whether that improved `best`.
     fn hunt_again(&mut self, order: &Order, best: &mut Scenario) -> bool {
         self.progress.again = true;
-        // What is left is for seeing that the smallest can spare nothing.
+        // Reserve some attempts for the final check for minimality.
         let kept = self.most / 8;
         self.most -= kept;
         let (mut others, mut vain, mut better) = (0, 0, false);
@@ -345,7 +337,7 @@ impl Work<'_> {
         better
     }
 
-    /// All passes, until none changes anything.
+    /// Repeats all passes until nothing changes.
     fn squeezed(&mut self, mut best: Scenario) -> Scenario {
         self.shorten(&mut best);
         self.spell_out_requests(&mut best);
@@ -370,7 +362,7 @@ impl Work<'_> {
         best
     }
 
-    /// Ends the run where it is found, or a little later.
+    /// Ends the run just after the violation.
     fn shorten(&mut self, best: &mut Scenario) {
         if self.breach.is_of_liveness() {
             if let Some(last) = best.script.last().map(|entry| entry.0.at) {
@@ -382,14 +374,14 @@ impl Work<'_> {
         }
         let mut changed = best.clone();
         if let Ok(trial) = try_out(best, self.answer_within, None) {
-            // To the next whole millisecond, so that the violation is in it.
+            // Round up to a whole millisecond, so that the run includes the violation.
             changed.until = Micros((trial.at.0 / 1_000 + 1) * 1_000).min(best.until);
             changed.script.retain(|entry| entry.0.at <= changed.until);
             self.take(best, changed);
         }
     }
 
-    /// Has the clients' operations asked by the script, so that those that do not matter can go.
+    /// Moves the requests of built-in clients into the script, where they can be removed.
     fn spell_out_requests(&mut self, best: &mut Scenario) {
         if best.clients.count == 0 {
             return;
@@ -400,7 +392,7 @@ impl Work<'_> {
         let _ = run.advance(best.until);
         let mut changed = best.clone();
         changed.clients.count = 0;
-        // All of them with who asks, since without clients of their own numbers whoever is idle differs.
+        // Give every request an explicit client. Without the built-in clients, another one would be idle.
         let asks = |entry: &ScriptEntry| matches!(entry.0.action, Action::Request { .. });
         changed.script.retain(|entry| !asks(entry));
         for (at, action) in run.asked() {
@@ -440,8 +432,7 @@ impl Work<'_> {
         }
     }
 
-    /// Takes out two entries at once, or three: what crashes is restarted, what is cut is healed, and
-    /// neither can go alone. Whether any went.
+    /// Removes two or three entries at once, such as a crash and its restart. Returns whether it removed any.
     fn thin_together(&mut self, best: &mut Scenario) -> bool {
         let mut went = false;
         for (together, longest) in [(2, PAIRS_LONGEST), (3, TRIPLES_LONGEST)] {
@@ -465,8 +456,7 @@ impl Work<'_> {
         went
     }
 
-    /// Has chance do what an entry does, where messages travel by themselves and few entries are
-    /// left. Whether any went.
+    /// Tries to replace an entry of a short script with another random seed. Returns whether it removed any.
     fn seed_instead(&mut self, best: &mut Scenario) -> bool {
         let before = best.script.len();
         let few = |best: &Scenario| (1..=RESEED_LONGEST).contains(&best.script.len());
@@ -486,7 +476,7 @@ impl Work<'_> {
         best.script.len() < before
     }
 
-    /// Has each delivery take the oldest message that fits, where that comes to the same.
+    /// Makes each delivery pick the oldest matching message, if that preserves the violation.
     fn oldest_messages(&mut self, best: &mut Scenario) {
         for place in 0..best.script.len() {
             let mut changed = best.clone();
@@ -502,8 +492,7 @@ impl Work<'_> {
         }
     }
 
-    /// Has messages travel by themselves from some entry on, the earliest that does, so that no entry
-    /// delivers them.
+    /// Turns on automatic delivery as early as possible, which removes the later delivery entries.
     fn let_go(&mut self, best: &mut Scenario) {
         let lets_go = |entry: &ScriptEntry| matches!(entry.0.action, Action::Manual { .. });
         if !best.network.manual || best.script.iter().any(lets_go) {
@@ -527,8 +516,7 @@ impl Work<'_> {
         }
     }
 
-    /// The same run with each delivery and timer in the script; with `quiet`, under options with
-    /// which no timer goes off by itself.
+    /// Converts a run to a manual run. With `quiet`, timeouts are so long that no timer fires on its own.
     fn played_by_hand(&mut self, scenario: &Scenario, quiet: bool) -> Option<Scenario> {
         let mut run = build_walk(scenario, EVENTS_MAX).ok()?;
         let until = try_out(scenario, self.answer_within, None).ok()?.at;
@@ -547,7 +535,7 @@ impl Work<'_> {
         }
         let mut made = by_hand(&base, actions);
         if !quiet {
-            // So close together that no timer comes between them.
+            // Keep the entries so close that no timer fires between them.
             for (entry, n) in made.script.iter_mut().zip(1..) {
                 entry.0.at = Micros(1_500 * n);
             }
@@ -556,8 +544,8 @@ impl Work<'_> {
         self.holds(&made).then_some(made)
     }
 
-    /// What comes to the same in fewer steps, where every order of as little as happens can be
-    /// searched: taking away alone ends at what can spare nothing, which need not be the shortest.
+    /// Searches exhaustively for a shorter run with the same violation. Removing entries alone can end in a local
+    /// minimum.
     fn searched(&mut self, best: &Scenario) -> Option<Scenario> {
         let Breach::Invariant(property) = self.breach else {
             return None;
@@ -572,7 +560,7 @@ impl Work<'_> {
         self.played_by_hand(&found, true).or_else(|| self.holds(&found).then_some(found))
     }
 
-    /// Whether it was seen that no single entry can go.
+    /// Checks that every entry is needed.
     fn is_minimal(&mut self, best: &Scenario) -> bool {
         self.stopped = false;
         let goes = (0..best.script.len()).any(|place| {
@@ -584,7 +572,7 @@ impl Work<'_> {
     }
 }
 
-/// A hunt like that of `order`, with another seed for each `n`, in runs with at most so many faults.
+/// A hunt like `order`, with a different seed for each `n` and at most `faults` faults.
 fn lesser_hunt(order: &Order, strategy: Strategy, faults: usize, n: u32) -> Option<Hunt> {
     let rng = Chance::from_seed(order.seed).of(0x6167_6169);
     let mut order = Order { strategy, seed: rng.draw(u64::from(n)), ..order.clone() };

@@ -1,5 +1,5 @@
-//! A protocol's runs by hand as a space to search: every delivery, timeout, request and crash that
-//! the bounds allow, in every order.
+//! The state space of a protocol's manual runs: every order of the deliveries, timeouts, requests and crashes that the
+//! bounds allow.
 
 use super::budget::{Budget, Quarry};
 use super::exhaust::{Search, Space};
@@ -12,21 +12,21 @@ use crate::sim::{Action, Choice, Pick, Status, Walk};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// How much may happen beside deliveries, which come in any order, or never.
+/// The bounds of an exhaustive search. Messages may always arrive in any order, or never.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Bounds {
-    /// So many requests.
+    /// The maximum number of requests.
     pub requests: u8,
-    /// Timers go off so often.
+    /// The maximum number of timeouts.
     pub timers: u8,
-    /// Nodes crash so often; whoever is down may start again.
+    /// The maximum number of crashes. A crashed node may restart.
     pub crashes: u8,
-    /// So many messages are doubled.
+    /// The maximum number of duplicated messages.
     pub copies: u8,
 }
 
 impl Bounds {
-    /// What both allow.
+    /// The smaller of each bound.
     fn and(self, other: Bounds) -> Bounds {
         Bounds {
             requests: self.requests.min(other.requests),
@@ -36,8 +36,8 @@ impl Bounds {
         }
     }
 
-    /// What of it a hunt's budget allows. Where that has fewer faults than there would be, crashes go
-    /// before copies. Timers count as early: time stands almost still.
+    /// Restricts the bounds to a budget. Crashes have priority over duplicates. All timeouts count as early, because
+    /// almost no time passes.
     fn allowed(self, budget: &Budget) -> Bounds {
         let faults = u8::try_from(budget.faults).unwrap_or(u8::MAX);
         let few = |allowed: bool, most: u8, faults: u8| if allowed { most.min(faults) } else { 0 };
@@ -50,7 +50,7 @@ impl Bounds {
         }
     }
 
-    /// The widening bounds as `narrow` makes each; what comes to the same as an earlier one is left out.
+    /// Applies `narrow` to each of [`WIDENING`], and removes duplicates.
     fn widening(narrow: impl Fn(Bounds) -> Bounds) -> Vec<Bounds> {
         let mut all = Vec::new();
         for bounds in WIDENING.map(narrow) {
@@ -71,15 +71,15 @@ impl Bounds {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum End {
-    /// All states within them were seen.
+    /// The search visited all states.
     All,
-    /// As many were seen as are looked at.
+    /// The search reached its limit of states.
     Most,
-    /// One of them is wrong.
+    /// The search found a violation.
     Found,
 }
 
-/// How far the search of every order has come within some bounds.
+/// The progress of the exhaustive search within one set of bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Reach {
     /// The bounds.
@@ -91,7 +91,7 @@ pub struct Reach {
     pub end: Option<End>,
 }
 
-/// Bounds from narrow to wide: what needs little is found soon.
+/// Bounds from narrow to wide, so that simple bugs are found first.
 const WIDENING: [Bounds; 7] = [
     Bounds { requests: 2, timers: 0, crashes: 0, copies: 0 },
     Bounds { requests: 2, timers: 1, crashes: 0, copies: 0 },
@@ -102,14 +102,14 @@ const WIDENING: [Bounds; 7] = [
     Bounds { requests: 3, timers: 3, crashes: 1, copies: 1 },
 ];
 
-/// The way to a state, from its end.
+/// The path to a state, as a list that starts with the last action.
 #[derive(Debug)]
 struct Way {
     before: Option<Arc<Way>>,
     action: Action,
 }
 
-/// A state: the way there, and what was seen there.
+/// A state of the search, with the path that leads to it.
 #[derive(Clone, Debug)]
 pub(super) struct Moment {
     way: Option<Arc<Way>>,
@@ -131,18 +131,18 @@ impl Moment {
     }
 }
 
-/// The runs by hand of one protocol within bounds.
+/// The manual runs of one protocol within bounds.
 #[derive(Debug)]
 pub(super) struct Runs {
     bare: Scenario,
     bounds: Bounds,
-    /// What is asked, in order, and by whom.
+    /// The requests in order, each with its client.
     requests: Vec<(Option<u32>, serde_json::Value)>,
-    /// Which node is asked first: where nodes are alike, it does not matter.
+    /// The node that receives the first request. Nodes are symmetric, so one choice is enough.
     first: NodeId,
     /// How many steps a run has at the most.
     deepest: usize,
-    /// What is looked for; anything that is wrong where it is not said.
+    /// The invariant to look for. `None` accepts any violation.
     property: Option<String>,
 }
 
@@ -159,8 +159,8 @@ impl Runs {
         Runs { bare, bounds, requests, first: NodeId(0), deepest: usize::MAX, property: None }
     }
 
-    /// The runs with a test setup for hand-made deliveries, with as much in them as in that at the most. `None`
-    /// where something happens in it that a search does not try.
+    /// The runs with at most the requests and faults of `scenario`. `None` if it has an action that the search does not
+    /// support.
     fn around(scenario: &Scenario, property: &str) -> Option<Runs> {
         let mut has = Bounds::default();
         let (mut requests, mut first) = (Vec::new(), None);
@@ -203,7 +203,7 @@ impl Runs {
         Ok(run)
     }
 
-    /// What may happen next, beside what the choices are, and which of the bounds it uses up.
+    /// The possible next actions, each with the index of the bound that it uses.
     fn moves(&self, run: &dyn Walk, used: [u8; 4]) -> Vec<(Action, Option<usize>)> {
         let Bounds { requests, timers, crashes, copies } = self.bounds;
         let nodes = run.nodes();
@@ -256,11 +256,11 @@ impl Space for Runs {
             return;
         };
         let steps = moment.actions().len();
-        // What has gone wrong does not go wrong again.
+        // A run ends at its first violation.
         if steps >= self.deepest || moment.breach.is_some() {
             return;
         }
-        // A request or a reply is under way for a millisecond.
+        // A request or a response takes a millisecond.
         let steps = steps as u64;
         let beat = |n: u64| Micros(BEAT.0 * n);
         let _ = run.advance(beat(steps + 1));
@@ -284,8 +284,7 @@ impl Space for Runs {
     }
 
     fn digest(&self, moment: &Moment) -> u64 {
-        // With more left to happen, the same state leads further.
-        // What is wrong in it may have come of an order that its digest does not tell.
+        // Include the used bounds, which decide the successors. Include the violation, which may depend on the path.
         crate::base::Digest::of(&(moment.digest, moment.used, moment.breach))
     }
 
@@ -296,7 +295,7 @@ impl Space for Runs {
     }
 }
 
-/// A search of a quarry's runs by hand within bounds.
+/// An exhaustive search of a target within one set of bounds.
 #[derive(Debug)]
 pub(super) struct Orders {
     runs: Runs,
@@ -311,12 +310,12 @@ impl Orders {
         Orders { runs: Runs::new(quarry, seed, bounds), search: Search::default() }
     }
 
-    /// Goes on as long as `go_on`, which hears the number of distinct states, says so.
+    /// Continues until `go_on`, which receives the number of distinct states, returns false.
     pub(super) fn go(&mut self, go_on: &mut dyn FnMut(usize) -> bool) {
         self.search.go(&self.runs, STATES_MAX, go_on);
     }
 
-    /// How far it has come.
+    /// The progress so far.
     pub(super) fn reach(&self) -> Reach {
         let survey = &self.search.survey;
         Reach {
@@ -335,7 +334,7 @@ impl Orders {
         self.search.survey.reached
     }
 
-    /// The shortest scenario that is wrong.
+    /// The shortest scenario with a violation.
     pub(super) fn found(&self) -> Option<(Scenario, Breach)> {
         let found = self.search.survey.found.as_ref()?;
         let breach = Breach::Invariant(found.what.clone());
@@ -343,15 +342,14 @@ impl Orders {
     }
 }
 
-/// The most states that are looked at within each of the bounds for a run that is shorter than one
-/// at hand.
+/// The state limit for each set of bounds in the search for a shorter run.
 const SHORTER_MAX: usize = 25_000;
 
-/// The longest script around which it is searched: longer ones have too many orders.
+/// The maximum script length for that search. Longer scripts have too many orders.
 const LONGEST: usize = 14;
 
-/// A run by hand that comes to the violation of `property` in fewer steps than that of `scenario`
-/// does, with the same test setup and with the same requests, or less of them.
+/// Finds a manual run that violates `property` in fewer steps than `scenario`, with the same test setup and no other
+/// requests.
 pub(super) fn shorter(
     scenario: &Scenario,
     property: &str,
@@ -429,12 +427,12 @@ mod tests {
         let up = numbers(of(r#"{ "crashes": false }"#));
         assert_eq!(up.len(), 5);
         assert!(up.iter().all(|[.., crashes, _]| *crashes == 0), "{up:?}");
-        // One fault is a crash or a copy, and not both; none is neither, nor an early timer.
+        // A limit of 1 allows a crash or a duplicate, but not both. A limit of 0 also excludes early timers.
         let one = numbers(of(r#"{ "faults": 1 }"#));
         assert!(one.contains(&[2, 1, 0, 1]) && one.contains(&[3, 3, 1, 0]));
         let none = numbers(of(r#"{ "faults": 0 }"#));
         assert_eq!(none, [[2, 0, 0, 0], [3, 0, 0, 0]]);
-        // What never befalls a search of every order changes nothing.
+        // Faults that the exhaustive search never injects do not change its bounds.
         let others = r#"{ "cuts": false, "pauses": false, "clocks": false, "disks": false,
             "liars": false, "members": false }"#;
         assert_eq!(of(others), WIDENING);

@@ -7,7 +7,7 @@ use crate::scenario::{FORMAT_VERSION, Network, Scenario, ScriptEntry, sample_op}
 use crate::sim::{Action, Clients, Entry};
 use serde_json::Value;
 
-/// A scenario that nobody has tried yet.
+/// A generated scenario that has not run yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Draft {
     pub scenario: Scenario,
@@ -15,11 +15,11 @@ pub(super) struct Draft {
     pub answer_within: Micros,
 }
 
-/// Within what span a request is answered once everything has healed, where the protocol claims no shorter
-/// one: timeouts that were doubled while nothing went on take that long.
+/// The default timeout for a request after all faults have ended. Exponential backoff during the faults can cause a
+/// delay this long.
 const HEALED: Micros = Micros::from_ms(20_000);
 
-/// A kind of trouble, which brings its own end with it or does not.
+/// A kind of fault. Some kinds also schedule their repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     Crash,
@@ -39,7 +39,7 @@ enum Kind {
     Garbage,
 }
 
-/// What a run's draw is made of.
+/// Generates one scenario.
 struct Maker<'a> {
     quarry: &'a Quarry,
     setup: TestSetup,
@@ -49,7 +49,7 @@ struct Maker<'a> {
     /// How many nodes there have been by now, those that joined included.
     nodes: u64,
     clients: u64,
-    /// Faults come until then.
+    /// The time after which no new fault starts, in milliseconds.
     calm: u64,
     asked: u64,
     /// Which nodes are to misbehave.
@@ -107,7 +107,7 @@ impl Maker<'_> {
         if self.kinds.is_empty() {
             self.kinds = all.clone();
         }
-        // Every other fault, at the least.
+        // At least half of the faults are membership changes.
         if self.setup.of_members && all.contains(&Kind::Members) {
             let often = self.kinds.len();
             self.kinds.extend(vec![Kind::Members; often]);
@@ -133,14 +133,14 @@ impl Maker<'_> {
         self.script.push(Entry { at: Micros::from_ms(at_ms), after: 0, action });
     }
 
-    /// Somebody asks for something by hand.
+    /// Adds a request to the script.
     fn ask(&mut self, at: u64, node: Option<NodeId>) {
         let client = self.clients + self.rng.between(0, 2);
         self.asked += 1;
         let (workload, n) = (self.setup.workload, self.asked);
         let name = &self.quarry.protocol;
         let op = sample_op(name, workload, client as u32, n, &mut self.rng).unwrap_or_default();
-        // Whoever still waits cannot ask: let each have its own client where that may be.
+        // A busy client cannot send a request, so sometimes let any idle client send it.
         let client = self.rng.coin().then_some(client as u32);
         self.put(at, Action::Request { node, client, op });
     }
@@ -282,13 +282,13 @@ impl Maker<'_> {
         }
     }
 
-    /// A node is cut off, wholly or so that it hears without being heard, another takes its place,
-    /// and both are asked: where leaders, leases and views are put to the test.
+    /// Tests leaders, leases and views. Cuts a node off in one or both directions, lets another node take over, and
+    /// sends requests to both.
     fn usurp(&mut self, at: u64, node: NodeId, other: NodeId) {
         let Budget { cuts, network, crashes, .. } = self.quarry.budget;
         let slow = self.rng.between(2, 140);
         let one_way = self.rng.coin();
-        // Most often it is to lead before it is cut off.
+        // Usually make the node the leader first.
         if self.rng.between(0, 3) > 0 {
             let before = at.saturating_sub(self.rng.between(60, 250)).max(1);
             self.put(before, Action::Timeout { node, timer: None });
@@ -349,7 +349,7 @@ impl Maker<'_> {
         }
     }
 
-    /// Mends everything at the moment that it returns, from when on messages take so long.
+    /// Repairs all faults and sets the latency of all links. Returns the time of the repair.
     fn mend(&mut self, latency: [Micros; 2]) -> u64 {
         let calm = self.calm + 900;
         self.put(calm, Action::Heal {});
@@ -371,15 +371,15 @@ impl Maker<'_> {
         calm
     }
 
-    /// Mends everything, and asks once more.
+    /// Repairs all faults, and adds a last request.
     fn mend_and_ask(&mut self, network: &Network) {
         let (at, node) = (self.mend(network.latency) + 1_500, self.node());
         self.asked = 0;
         self.ask(at, Some(node));
     }
 
-    /// Mends everything and stops the built-in clients; some time later somebody asks once more. Nodes
-    /// that have left, and those that misbehave, may be down for good by then.
+    /// Repairs all faults, stops the built-in clients, and later adds a last request. Removed and Byzantine nodes may
+    /// have crashed permanently by then.
     fn heal(&mut self, network: &Network) {
         let [low, high] = network.latency;
         let quick = Micros::from_ms(10);
@@ -408,7 +408,7 @@ impl Maker<'_> {
         let node = self.node();
         let node = self.rng.coin().then_some(node);
         self.ask(quiet + 4_000, node);
-        // Whoever still waits could not ask.
+        // Use any idle client, because a busy one cannot send the request.
         if let Some(Entry { action: Action::Request { client, .. }, .. }) = self.script.last_mut() {
             *client = None;
         }
@@ -422,7 +422,7 @@ impl Maker<'_> {
         if answer_within > Micros::ZERO {
             self.mend_and_ask(&network);
         } else if self.quarry.mutant.is_none() && self.rng.coin() {
-            // A rule that is left out may be one that an answer rests on.
+            // Mutants skip this check, because a response may depend on the missing rule.
             self.heal(&network);
             (answer_within, attempts) = (HEALED, 200);
         }
@@ -466,7 +466,7 @@ impl Maker<'_> {
     }
 }
 
-/// The name of the workload of that place.
+/// The name of the workload with this index.
 pub(super) fn workload_name(protocol: &str, workload: usize) -> Option<String> {
     let info = crate::scenario::describe(protocol).ok()?;
     info.workloads.get(workload).cloned()
@@ -488,8 +488,7 @@ fn pairs(nodes: u64) -> impl Iterator<Item = (NodeId, NodeId)> {
 mod tests {
     use super::*;
 
-    /// The names of what befalls the first runs of a hunt with that budget, but for what mends all at
-    /// their end.
+    /// The names of the actions in the first runs of a hunt, except for runs that check liveness.
     fn befalls(budget: Budget) -> Vec<&'static str> {
         let quarry = Quarry::new("raft", Some("no_log_check"), budget).expect("it is there");
         let mut names: Vec<&str> = (0..400)

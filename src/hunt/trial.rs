@@ -7,51 +7,48 @@ use crate::scenario::{Scenario, ScenarioError, build_walk, contradicts};
 use crate::sim::Walk;
 use serde::{Deserialize, Serialize};
 
-/// The events and messages that a run of a hunt may have; one that would have more ends there.
+/// A run ends when it has this many events and messages.
 pub(super) const EVENTS_MAX: u32 = 400_000;
 
-/// What is wrong with a run.
+/// A violation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Breach {
-    /// A safety property is violated, the one of that name first.
+    /// The name of the first invariant that was violated.
     Invariant(String),
-    /// No order of the clients' operations explains what they were answered.
+    /// The clients' history is not linearizable.
     History,
-    /// Everything has healed, and yet the last request is not answered.
+    /// The last request gets no response, although all faults have ended.
     Silence,
-    /// Everything has healed, and yet nodes send each other many times as many messages as those of a
-    /// new cluster do.
+    /// Nodes send many times as many messages as in a new cluster, although all faults have ended.
     Storm,
 }
 
 impl Breach {
-    /// Whether it is about what happens once everything has healed, so that the run has to go on to its
-    /// end.
+    /// Whether this is a liveness violation, which shows only at the end of a run.
     pub(super) fn is_of_liveness(&self) -> bool {
         matches!(self, Breach::Silence | Breach::Storm)
     }
 }
 
-/// What became of a run.
+/// The result of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trial {
-    /// What is wrong with it, if something is.
+    /// The violation, if any.
     pub breach: Option<Breach>,
-    /// When that was found; the end of the run where nothing is wrong.
+    /// The time at which the violation was detected, or else the end of the run.
     pub at: Micros,
     /// How many events it had.
     pub events: u32,
-    /// How much in it was new to the hunt.
+    /// The score for its new coverage.
     pub new: usize,
 }
 
-/// Runs `scenario` until something is wrong, or to its end. `answer_within` is the span within which
-/// the last request of the script has to be answered if everything has healed when it is asked; zero
-/// where that is not looked at. Once that is answered, the run ends.
+/// Runs `scenario` to its first violation or to its end. `answer_within` is the timeout for the script's last request,
+/// which applies if all faults have ended by then. The run ends after that response. Zero turns this check off.
 ///
 /// # Errors
-/// Where the scenario is wrong.
+/// The scenario is invalid.
 pub fn try_out(
     scenario: &Scenario,
     answer_within: Micros,

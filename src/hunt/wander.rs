@@ -1,6 +1,5 @@
-//! Looking among runs that are as small for one that can spare something: where taking away ends, a
-//! change that neither helps nor harms may open the way, as on the plateaus of a search by hill
-//! climbing.
+//! A random walk among runs of the same size. When no entry can be removed, a neutral change may make one removable, as
+//! on a plateau in hill climbing.
 
 use super::budget::Quarry;
 use super::changes::size;
@@ -12,20 +11,19 @@ use crate::scenario::{Network, Scenario, ScriptEntry};
 use crate::sim::Action;
 use std::collections::BTreeSet;
 
-/// Within how many events what is as small is looked at; and how many of them, and of the tries for each
-/// entry that there is, may come to nothing smaller.
+/// The limits of a walk: events in total, events without improvement, and attempts per entry without improvement.
 const EVENTS: u64 = 8_000_000;
 const VAIN_EVENTS: u64 = 4_000_000;
 const VAIN_TRIES: usize = 1_000;
 
-/// The longest scripts for which it is done.
+/// The maximum script length for a walk.
 const LONGEST: usize = 40;
 
-/// How much later the violation may come than it does.
+/// How much a change may delay the violation.
 const LATER: Micros = Micros::from_ms(500);
 
 impl Work<'_> {
-    /// Takes for `best` what is smaller and a few changes away. Whether anything was.
+    /// Replaces `best` with smaller runs that the walk finds. Returns whether it found any.
     pub(super) fn wander(&mut self, quarry: &Quarry, best: &mut Scenario) -> bool {
         if best.script.is_empty() || best.script.len() > LONGEST {
             return false;
@@ -72,7 +70,7 @@ impl Work<'_> {
     }
 }
 
-/// What befalls a run by now.
+/// The actions that a run already has.
 struct Known {
     /// The kinds of its script's entries.
     kinds: BTreeSet<&'static str>,
@@ -90,8 +88,8 @@ impl Known {
         }
     }
 
-    /// Whether an entry of another draft can go in: the two may differ in what they claim to withstand,
-    /// and in who misbehaves, but not where the same befalls both.
+    /// Whether an action from another draft can be added. The drafts may tolerate different faults, but most kinds that
+    /// this run already has are safe.
     fn allows(&self, action: &Action, nodes: u16) -> bool {
         use Action::{Conduct, DiskLoss, Request, Skew, SkewClient};
         let odd =
@@ -148,8 +146,7 @@ fn change(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
     }
 }
 
-/// Has requests of the script in the place of clients that ask by themselves, as many at the most as
-/// those count for.
+/// Replaces built-in clients with scripted requests, without increasing the size.
 fn asked_instead(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
     let clients = scenario.clients.count;
     let fewer = rng.between(0, u64::from(clients));
@@ -164,7 +161,7 @@ fn asked_instead(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws
     }
 }
 
-/// A moment not far from `at`.
+/// A random time near `at`.
 fn near(at: Micros, until: u64, rng: &mut Draws) -> Micros {
     let span = rng.one(&[2_000, 20_000, 200_000]);
     let at = (at.0 + rng.between(0, 2 * span)).saturating_sub(span);

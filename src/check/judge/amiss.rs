@@ -1,14 +1,14 @@
-//! What is wrong with an answer that lists much, or that says there is nothing: what is missing, or too much.
+//! Explains a wrong response of a list, set or queue by naming the missing or extra values.
 
 use super::Bench;
 use crate::check::collections::{Growing, ListCall, QueueCall};
 use crate::check::linear::{Blame, Call};
 use std::collections::BTreeMap;
 
-/// How many values are named.
+/// How many values an explanation names.
 const NAMED: usize = 4;
 
-/// How often a value was put in before an answer was asked for, how often by the time it came, and how often it was seen.
+/// How often a value was added before the call, how often before the return, and how often it was seen.
 #[derive(Default)]
 struct Count {
     before: usize,
@@ -17,7 +17,7 @@ struct Count {
 }
 
 impl Bench<'_> {
-    /// What a read of a list or a set should have had, or cannot have had.
+    /// The missing, unknown and duplicate values in a read of a list or a set.
     pub(super) fn amiss_in_read<S>(
         &self,
         model: Growing,
@@ -55,7 +55,7 @@ impl Bench<'_> {
         (!told.is_empty()).then(|| told.join("; "))
     }
 
-    /// What was still in a queue that somebody found empty, or what somebody took out that was not in it.
+    /// The values that a queue lost, invented or duplicated.
     pub(super) fn amiss_in_queue<S>(
         &self,
         calls: &[Call<QueueCall, Option<i64>>],
@@ -67,7 +67,7 @@ impl Bench<'_> {
         let mut untold = false;
         for place in &blame.among {
             let Call { op, called, returned, .. } = &calls[*place];
-            // An answer that came later is not known yet.
+            // A later response is not part of the prefix.
             let returned =
                 returned.as_ref().filter(|(at, _)| (at, place) <= (end, &blame.operation));
             match (op, returned) {
@@ -90,7 +90,8 @@ impl Bench<'_> {
             return Some(format!("{names} had been enqueued before, and nobody took {them} out"));
         };
         let name = self.record.value(*taken);
-        // Of several dequeues it is said which answers do not go together; a drain is a single answer.
+        // The general explanation names the conflicting dequeues. It cannot do that for a drain, which is one
+        // operation.
         let drains = self.record.operations[self.record.places[blame.operation]].op == "drain";
         let Count { by_then, seen, .. } = counts.get(taken)?;
         match *by_then {
@@ -102,7 +103,7 @@ impl Bench<'_> {
         }
     }
 
-    /// The values with such a count in words, and the verb for them.
+    /// Lists the values whose count satisfies `has`, with the matching verb: "is" or "are".
     fn names(
         &self,
         counts: &BTreeMap<i64, Count>,

@@ -1,4 +1,4 @@
-//! Verdicts and their sentences, on small histories as a user has them.
+//! Verdicts and explanations for small input files.
 
 use super::*;
 use std::cell::Cell;
@@ -7,7 +7,7 @@ fn judged(text: &str, model: Option<Kind>) -> Result<Judgement, InvalidValue> {
     judge_file(text.as_bytes(), &Terms { model, ..Terms::default() })
 }
 
-/// A log of operations one after the other, such as `write 1 1`: the verb, what it is given, and its answer.
+/// A sequential log. Each operation has a name, an argument and a result, such as `write 1 1`.
 fn log(operations: &[&str]) -> String {
     let lines = operations.iter().map(|operation| {
         let [verb, given, answer] = operation.splitn(3, ' ').collect::<Vec<_>>()[..] else {
@@ -18,7 +18,7 @@ fn log(operations: &[&str]) -> String {
     lines.collect()
 }
 
-/// The verdict on a log, and the sentences on its keys.
+/// The verdict on a log, and its explanations.
 fn told(operations: &[&str], model: Option<Kind>) -> (Option<Answer>, String) {
     let judged = judged(&log(operations), model).expect("a history");
     let blames = judged.keys.into_iter().filter_map(|key| key.blame);
@@ -27,7 +27,7 @@ fn told(operations: &[&str], model: Option<Kind>) -> (Option<Answer>, String) {
 
 #[test]
 fn a_hard_key_hides_no_violation_on_others() {
-    // Swaps at one time that no order fits: each but for the first finds a value that many leave behind.
+    // Many concurrent swaps of few values: there is no valid order, and the search is very long.
     let ends = |n: u32| ((n * 7 + 1) % 6, (n * n + n / 3) % 6);
     let mut text = String::from("99 :invoke :write [0 0]\n99 :ok :write [0 0]\n");
     for stage in ["invoke", "ok"] {
@@ -65,7 +65,7 @@ fn a_drain_finds_what_is_in_the_queue() {
             assert_eq!(lost, taken == "[1]", "{text}");
         }
     }
-    // A drain that nobody heard the end of may have taken all.
+    // A drain that timed out may have removed all values.
     let open = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n1 :invoke :drain nil\n1 :info :drain :timed-out\n\
         0 :invoke :drain nil\n0 :ok :drain []\n";
     assert_eq!(judged(open, None).expect("a history").linearizable, Some(Answer::Yes));

@@ -1,11 +1,11 @@
-//! Who is to blame, in sentences.
+//! The sentences that explain a violation.
 
 use super::Bench;
 use crate::base::counted;
 use crate::check::record::{Form, Shown, Status};
 
 impl Bench<'_> {
-    /// That an answer needs what nobody had written, in words.
+    /// Explains a response with a value that no client had written.
     pub(super) fn unwritten(&self, operation: usize, value: &str, later: bool) -> String {
         let operations = &self.record.operations;
         let Shown { key, .. } = &operations[operation];
@@ -22,7 +22,7 @@ impl Bench<'_> {
             let Shown { op, .. } = &operations[place];
             format!(" {}’s {op} failed, so that it had no effect.", self.who(place))
         });
-        // The same letters can be another value.
+        // The string "1" and the number 1 look the same.
         let twin = match value.split_once(' ') {
             Some(("the", rest)) => match rest.split_once(' ') {
                 Some(("text", same)) => Some(format!("the number {same}")),
@@ -38,7 +38,7 @@ impl Bench<'_> {
         format!("{said}, and yet {}.{failed}{twin}", self.told(operation))
     }
 
-    /// Why an operation has no place, in words.
+    /// Explains why an operation cannot be ordered.
     pub(super) fn why(
         &self,
         key: &str,
@@ -71,7 +71,7 @@ impl Bench<'_> {
         let told = self.told(operation);
         let Shown { call, end, .. } = &self.record.operations[operation];
         let span = match (end, self.record.unit.as_str()) {
-            // Only the order is written down there.
+            // A log has line numbers instead of times.
             (Some(end), "line") => {
                 format!("from its call in line {call} to its return in line {end}")
             }
@@ -103,8 +103,8 @@ impl Bench<'_> {
         }
     }
 
-    /// Each as [`Bench::told`] says it, and where two read the same with their moments: "process 3’s
-    /// read was answered 1 (line 12)".
+    /// Like [`Checker::describe`], but adds the time if a description is ambiguous: "process 3’s read returned 1 (line
+    /// 12)".
     pub(super) fn told_apart(&self, places: &[usize]) -> Vec<String> {
         let operations = &self.record.operations;
         let each = places.iter().map(|place| {
@@ -117,7 +117,7 @@ impl Bench<'_> {
         each.collect()
     }
 
-    /// "process 3’s read was answered 1".
+    /// "process 3’s read returned 1".
     pub(super) fn told(&self, place: usize) -> String {
         let Shown { op, result, .. } = &self.record.operations[place];
         let who = self.who(place);
@@ -144,7 +144,7 @@ impl Bench<'_> {
     }
 }
 
-/// A long value as one says it: its beginning and its last word.
+/// Shortens a long value to its beginning and its last word.
 fn brief(value: &str) -> String {
     const LONGEST: usize = 80;
     if value.chars().count() <= LONGEST {
@@ -156,7 +156,7 @@ fn brief(value: &str) -> String {
     format!("{begin} … {}", last.unwrap_or_default()).trim_end().to_owned()
 }
 
-/// A key as one says it: a number needs a noun.
+/// The name of a key in a sentence: "x", "key 7".
 fn noun(key: &str) -> String {
     match key.parse::<f64>() {
         Ok(_) => format!("key {key}"),

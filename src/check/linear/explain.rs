@@ -1,4 +1,4 @@
-//! Who is to blame where a part of a history has no order.
+//! Finds the responses to blame when a part of a history is not linearizable.
 
 use super::{Cut, Hunt, Search};
 use crate::check::model::Model;
@@ -6,10 +6,10 @@ use crate::check::sets::set_of;
 use crate::check::walk::Walk;
 use std::collections::BTreeSet;
 
-/// How often it is tried to find fewer answers to blame.
+/// The maximum number of attempts to reduce the set of blamed responses.
 const TRIES: u32 = 200;
 
-/// With how many steps it is tried to find fewer of the answers that tell what changed the object.
+/// The steps for reducing the blamed responses of updates.
 const FACTS_STEPS: u64 = 200_000;
 
 /// See [`Blame`](super::Blame).
@@ -20,8 +20,8 @@ pub(super) struct Explained<S> {
 }
 
 impl<M: Model> Hunt<'_, M> {
-    /// The fewest answers beside the last that leave no order, as far as they can be found: first of
-    /// those that only look, where all that changed the object is as it was answered; then of all.
+    /// Finds a small set of responses that conflicts with the last one. It first reduces the read-only operations, with
+    /// the responses of all updates fixed. Then it reduces all responses.
     pub(super) fn explain(&mut self, among: &[usize], cut: Cut) -> Explained<M::State> {
         let says = |place: &usize| {
             let call = &self.history[*place];
@@ -56,7 +56,7 @@ impl<M: Model> Hunt<'_, M> {
             let kept = self.left.saturating_sub(FACTS_STEPS);
             self.left -= kept;
             let found = [against.as_slice(), &facts].concat();
-            // What is left out of a search altogether is freer than what may be answered otherwise.
+            // Removing an operation allows more orders than ignoring its response, so check again.
             let enough = self.fails(among, cut, &freeing(&found)) == Some(true);
             let (fewer, all_needed) =
                 fewest(if enough { found } else { told.clone() }, |answers| {
@@ -79,15 +79,15 @@ impl<M: Model> Hunt<'_, M> {
         Explained { against, needed: needed && reads_alone, states }
     }
 
-    /// The same where the last answer is wrong whatever the others are, so that none of them is to blame.
+    /// The explanation if the last response is wrong regardless of all others.
     pub(super) fn alone(&mut self, among: &[usize], cut: Cut) -> Explained<M::State> {
         let others = among.iter().copied().filter(|place| *place != cut.1);
         let others = set_of(others);
         Explained { against: Vec::new(), needed: true, states: self.states(among, cut, &others) }
     }
 
-    /// Whether a prefix has no order where any answer will do of those that are `freed`; nothing where
-    /// the search for one comes to its limits.
+    /// Whether a prefix has no valid order, even if the operations in `freed` may have any response. `None` if the
+    /// search reaches a limit.
     fn fails(&mut self, places: &[usize], cut: Cut, freed: &BTreeSet<usize>) -> Option<bool> {
         match self.order_without(places, cut, freed) {
             Search::None(_) => Some(true),
@@ -96,8 +96,8 @@ impl<M: Model> Hunt<'_, M> {
         }
     }
 
-    /// The states that the object can have been in while the last operation was under way, whatever
-    /// those that are `freed` were answered, if it fits none; none too where there are many.
+    /// The possible states of the object during the last operation, ignoring the responses in `freed`. Empty if one of
+    /// them explains its response, or if there are too many.
     fn states(&mut self, among: &[usize], cut: Cut, freed: &BTreeSet<usize>) -> Vec<M::State> {
         let (places, asked) = self.prefix(among, cut, freed);
         let Some(number) = places.iter().position(|place| *place == cut.1) else {
@@ -114,8 +114,8 @@ impl<M: Model> Hunt<'_, M> {
     }
 }
 
-/// The fewest of some answers that fail, where all of them do, as far as `fails` can tell; and whether it
-/// could always tell, so that each of them is needed (Zeller and Hildebrandt 2002).
+/// Delta debugging (Zeller and Hildebrandt 2002): reduces a failing set of responses. Also returns whether the result
+/// is minimal. It stops early when `fails` returns `None`.
 fn fewest(
     mut answers: Vec<usize>,
     mut fails: impl FnMut(&[usize]) -> Option<bool>,

@@ -1,4 +1,4 @@
-//! The search against trying every order, and its memory on long histories.
+//! Compares the search with brute force, and checks its memory use on long histories.
 
 use super::super::model::{KvCall, KvResult};
 use super::*;
@@ -8,7 +8,7 @@ type KvHistory = Vec<Call<KvCall, KvResult>>;
 
 const KEY_VALUE: super::super::model::KeyValue = super::super::model::KeyValue { initial: None };
 
-/// Every order that respects real time, one after the other.
+/// Tries every order that respects real time.
 fn by_hand(history: &KvHistory, state: Option<i64>, done: u32) -> bool {
     let left = |place: usize| done & (1 << place) == 0;
     let ended = |call: &Call<KvCall, KvResult>| call.returned.map_or(Micros::NEVER, |(at, _)| at);
@@ -24,7 +24,7 @@ fn by_hand(history: &KvHistory, state: Option<i64>, done: u32) -> bool {
     })
 }
 
-/// A small history on one register: sound, or with answers as they come.
+/// A small random history on one register. Some of its responses may be wrong.
 fn random(rng: &mut Draws) -> KvHistory {
     let count = rng.between(1, 7);
     let mut state = None;
@@ -76,7 +76,7 @@ fn agrees_with_trying_every_order() {
     assert!(verdicts.iter().all(|count| *count > 2_000), "{verdicts:?}");
 }
 
-/// An order must keep real time, give every answer, and hold all that returned.
+/// A valid order respects real time, explains every response, and contains all completed operations.
 fn assert_order(history: &KvHistory, order: &[usize]) {
     let mut state = None;
     for (n, place) in order.iter().enumerate() {
@@ -184,7 +184,7 @@ fn the_first_operation_that_cannot_be_ordered_is_blamed() {
     assert_eq!(blame.among, [0, 2, 3]);
 }
 
-/// Writes that nobody heard the end of, which may each have happened at any moment or never.
+/// Pending writes. Each may have taken effect at any time, or never.
 fn unanswered(count: u64) -> KvHistory {
     let write = |n| Call {
         client: n as u32,
@@ -216,13 +216,13 @@ fn what_nobody_wrote_is_seen_without_a_search() {
         };
         assert_eq!((blame.operation, blame.shortest), (41, true));
         assert!(blame.against.is_empty(), "nothing else is to blame");
-        // Without a step it is certain too, but not whether less would do.
+        // The verdict needs no search steps, but the shortest prefix does.
         let Verdict::Violated(_, blame) = check(&KEY_VALUE, &history, Limits::steps(0)) else {
             panic!("70 came from nowhere");
         };
         assert_eq!((blame.operation, blame.shortest), (41, false));
     }
-    // What is written at the same time may be seen.
+    // A read may see a concurrent write.
     let history = vec![
         answered(get(), 10, 20, KvResult::Value(Some(70))),
         answered(KvCall::Put("x".into(), 70), 20, 25, KvResult::Ok),

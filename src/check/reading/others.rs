@@ -1,4 +1,4 @@
-//! Reads what is asked of mutexes and semaphores, lists, sets, counters, queues, banks, and of who gives out ids.
+//! Converts operations on mutexes, semaphores, lists, sets, counters, queues, banks and id generators.
 
 use super::{Reading, Spans, Words, answer, field, kind_of, truth};
 use crate::base::InvalidValue;
@@ -36,7 +36,7 @@ impl Reading {
             "release" => false,
             _ => return self.other_verb(entry),
         };
-        // Only a truth value is an answer; some systems tell a token or their name for the lock.
+        // Some systems return a token or the name of the lock. Only `false` means failure.
         let done = match (&entry.result, spans.returned) {
             (_, None) => None,
             (Some(result @ Value::Bool(_)), Some(_)) => Some(truth(result)?),
@@ -63,7 +63,7 @@ impl Reading {
             }
             ("read", _) => {
                 let items = match answer(entry, heard)? {
-                    // One that is not there has nothing in it.
+                    // A missing collection is empty.
                     None | Some(Value::Null) => &Vec::new(),
                     Some(Value::Array(items)) => items,
                     Some(other) => {
@@ -133,7 +133,7 @@ impl Reading {
                 self.queued(spans, QueueCall::Dequeue(key.to_owned()), taken);
                 Ok((entry.op.clone(), told))
             }
-            // As many dequeues, in no certain order, and one that found the queue empty: a drain goes on until then.
+            // A drain becomes one concurrent dequeue for each value, and one that finds the queue empty.
             "drain" => {
                 let taken = match answer(entry, heard)? {
                     None | Some(Value::Null) => &Vec::new(),
@@ -164,7 +164,7 @@ impl Reading {
         }
     }
 
-    /// A drain whose end nobody heard may have taken out all that no answer tells of.
+    /// A drain without a response may have removed every value that no other response contains.
     pub(super) fn part_drains(&mut self) {
         let Calls::Queues(_, calls) = &mut self.calls else {
             return;
@@ -200,7 +200,7 @@ impl Reading {
         Ok((entry.op.clone(), told))
     }
 
-    /// Parts the ids that were given out several times from the rest.
+    /// Gives each duplicate id a key of its own.
     pub(super) fn part_ids(&mut self) {
         let Calls::Ids(calls) = &mut self.calls else {
             return;

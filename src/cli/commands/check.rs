@@ -1,4 +1,4 @@
-//! `synod check`: the verdict on histories, and who is to blame.
+//! `synod check`: checks histories and explains violations.
 
 use super::console::{hint, say, tell};
 use super::verdict::{end, words};
@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 use synod::base::InvalidValue;
 use synod::check::{FORMS, Judgement, Kind, Limits, Terms, Work, judge_file};
 
-/// How long a search may take unless told otherwise, in seconds, and what it may remember, in megabytes.
+/// The default limits, in seconds and megabytes.
 const TIMEOUT: u64 = 60;
 const MEMORY: u64 = 1024;
 
@@ -67,13 +67,13 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     for file in &files {
         ends.push(judge(args, file)?);
     }
-    // The worst counts.
+    // The worst result decides the exit code.
     let worst = [End::Violated, End::Unreadable, End::Undecided];
     let worst = worst.into_iter().find(|end| ends.contains(end));
     Ok(worst.unwrap_or(End::Good))
 }
 
-/// Refuses to write a page over a file that is none.
+/// Refuses to overwrite a file that is not HTML.
 fn spare_others(to: &Path) -> Result<(), String> {
     let mut begin = [0; 512];
     let read = match File::open(to) {
@@ -88,7 +88,7 @@ fn spare_others(to: &Path) -> Result<(), String> {
     }
 }
 
-/// Judges a file and says what it comes to.
+/// Checks a file and prints the result.
 fn judge(args: &ArgMatches, file: &Path) -> Result<End, String> {
     let name = name_of(file);
     let is_json = args.get_flag("json");
@@ -118,7 +118,7 @@ fn judge(args: &ArgMatches, file: &Path) -> Result<End, String> {
     Ok(end(&judgement))
 }
 
-/// Says why a file is no history.
+/// Prints why a file is not a valid history.
 fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<End, String> {
     let InvalidValue { path, found, expected } = invalid;
     if is_json {
@@ -134,14 +134,14 @@ fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<End, Stri
         true => tell(&format!("{name}: {at}found {found}, which is no history.")),
         false => tell(&format!("{name}: {at}found {found}, expected {expected}.")),
     }
-    // What the user says beside the file is not about its form.
+    // The list of formats does not help with a wrong initial value.
     if path != "initial" {
         tell(&format!("What can be read: {FORMS}."));
     }
     Ok(End::Unreadable)
 }
 
-/// What `--json` prints of a history.
+/// One line of `--json` output.
 #[derive(Serialize)]
 struct Line<'a> {
     file: &'a str,
@@ -166,7 +166,7 @@ fn history_in(file: &Path) -> Result<PathBuf, String> {
 fn judged(args: &ArgMatches, bytes: &[u8]) -> Result<Judgement, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
         None => Value::Null,
-        // A word is a text.
+        // A value that is not JSON is a string.
         Some(text) => serde_json::from_str(text).unwrap_or_else(|_| json!(text)),
     };
     let model = args.get_one::<String>("model");
@@ -191,10 +191,10 @@ fn judged(args: &ArgMatches, bytes: &[u8]) -> Result<Judgement, InvalidValue> {
     judged
 }
 
-/// What is said at a terminal of a search that takes long.
+/// Shows the progress of a long search.
 struct Progress {
     begun: Instant,
-    /// When something was said last, in seconds.
+    /// The time of the last update, in seconds.
     told: Cell<u64>,
 }
 

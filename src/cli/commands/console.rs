@@ -1,11 +1,11 @@
-//! What is said at a terminal. Whoever listens may leave before the end, as `head` does: that changes no verdict.
+//! Console output. A closed pipe, as in `synod check | head`, does not change the exit code.
 
 use std::io::{ErrorKind, Write, stderr, stdout};
 
 /// Writes to standard output.
 ///
 /// # Errors
-/// It cannot be written, for another reason than that nobody listens any more.
+/// Any write error except a closed pipe.
 pub fn say(text: &str) -> Result<(), String> {
     let mut out = stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
@@ -16,7 +16,7 @@ pub fn say(text: &str) -> Result<(), String> {
     }
 }
 
-/// Writes a line to standard error, if anybody listens.
+/// Writes a line to standard error, and ignores write errors.
 pub fn tell(line: &str) {
     hint(&format!("{line}\n"));
 }

@@ -13,11 +13,11 @@ use synod::base::counted;
 use synod::hunt::{Breach, Budget, Catch, Hunt, Order, Strategy, shrink, try_out};
 use synod::scenario::{Scenario, ScenarioError, protocols};
 
-/// How many seeds are hunted with unless told otherwise, and how many events each may have.
+/// The default number of seeds, and of events for each seed.
 const SEEDS: u64 = 16;
 const EVENTS: u64 = 2_000_000;
 
-/// How often it is tried to make a find smaller, and for how long others like it are looked for.
+/// The limits of shrinking: the number of attempts, and the time to search for shorter counterexamples.
 const TRIES: usize = 4_000;
 const AGAIN: Duration = Duration::from_secs(10);
 
@@ -96,11 +96,11 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     let jobs = number_of(args, "jobs").unwrap_or_else(cores);
     let mut found = share.hunt(&order, jobs, &|smallest| {
         if to.to_str() != Some("-") {
-            // It is written again in the end, and then it is said where that fails.
+            // The final write reports any error.
             let _ = text_of(smallest).and_then(|text| write(to, &text));
         }
     })?;
-    // Which thread was first does not count.
+    // The result must not depend on which thread finished first.
     found.sort_by_key(|(catch, order)| (size(&catch.scenario), order.seed));
     let Some((catch, order)) = found.first() else {
         let tried = counted(share.count(), "seed");
@@ -115,13 +115,13 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     keep(to, &shrunk.scenario, &words(&catch.breach))
 }
 
-/// The seeds that are hunted with here.
+/// The seeds that this process tries.
 struct Share {
-    /// Which part of all seeds, from 1, of how many.
+    /// This is shard `part` of `parts`, counted from 1.
     part: u64,
     parts: u64,
     seeds: u64,
-    /// How many events each may have.
+    /// The event limit for each seed.
     events: u64,
 }
 
@@ -130,8 +130,8 @@ impl Share {
         self.seeds.saturating_sub(self.part - 1).div_ceil(self.parts)
     }
 
-    /// Hunts with several seeds at one time. `so_far` is told of each find that is smaller than all before, so that
-    /// whoever ends the hunt early has it.
+    /// Tries the seeds on `jobs` threads. Calls `so_far` with each new smallest counterexample, so that an interrupted
+    /// hunt keeps it.
     fn hunt(
         &self,
         order: &Order,
@@ -171,7 +171,7 @@ impl Share {
     }
 }
 
-/// The first find with a seed, within so many events.
+/// The first counterexample for one seed, within `events` events.
 fn first(order: &Order, events: u64) -> Result<Option<Catch>, String> {
     let mut hunt = Hunt::new(order).map_err(|error| error.to_string())?;
     while hunt.events() < events && !hunt.is_over() {
@@ -192,12 +192,12 @@ fn words(breach: &Breach) -> String {
     }
 }
 
-/// How much there is to understand in a run.
+/// The size by which counterexamples are compared.
 fn size(scenario: &Scenario) -> (usize, u16, u16) {
     (scenario.script.len(), scenario.nodes, scenario.clients.count)
 }
 
-/// Where the smallest run goes. That its folder is there is known before a long search.
+/// The output path. A missing folder is reported before the long search starts.
 fn place(args: &ArgMatches) -> Result<&Path, String> {
     let to = path_of(args, "out").map_or(Path::new(OUT), PathBuf::as_path);
     match to.parent() {
@@ -266,7 +266,7 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
     }
 }
 
-/// What is wrong with a run. Its last request has until the end to be answered.
+/// The violation in a run, if any. The last request must get a response before the run ends.
 fn breach(scenario: &Scenario) -> Result<Option<Breach>, ScenarioError> {
     let last = scenario.script.last().map_or(scenario.until, |entry| entry.0.at);
     Ok(try_out(scenario, scenario.until.since(last), None)?.breach)

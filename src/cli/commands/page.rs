@@ -1,4 +1,4 @@
-//! The files of the page, which build.rs puts into this program; where it has none, those that the checkout has built.
+//! The files of the page, which build.rs embeds. A binary without them reads the `dist` folder of its checkout.
 
 use std::borrow::Cow;
 use std::path::{Component, Path};

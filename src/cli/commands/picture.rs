@@ -1,4 +1,4 @@
-//! A history as a page of its own: the verdict, who is to blame, and a drawing with a row for each process.
+//! A self-contained HTML page with the verdict, the explanation, and a drawing with a row for each process.
 
 use super::verdict::{noun, verdict, whereabouts};
 use std::cmp::Ordering;
@@ -6,15 +6,14 @@ use std::collections::BTreeMap;
 use synod::base::counted;
 use synod::check::{Judgement, KeyJudgement, Moment, Shown, Status};
 
-/// How many operations are drawn at the most: the first ones, or of a key without an order the last before its answer
-/// that has no place.
+/// The drawing shows the first `DRAWN_MAX` operations, or the last `LAST_MAX` before a violation.
 const DRAWN_MOST: usize = 300;
 const LAST_MOST: usize = 60;
 
-/// How many more keys without an order are told of.
+/// The maximum number of further keys whose violations are listed.
 const KEYS_MOST: usize = 20;
 
-/// How far two moments stand apart at the least, how high a row is, and how wide a letter.
+/// In pixels: the minimum distance between two times, the height of a row, and the width of a character.
 const STEP: usize = 16;
 const ROW: usize = 44;
 const LETTER: usize = 7;
@@ -62,7 +61,7 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
     )
 }
 
-/// Who is to blame.
+/// The explanation of a key's violation.
 fn why(judgement: &Judgement, key: &KeyJudgement) -> String {
     key.blame.as_ref().map_or(String::new(), |blame| {
         let at = capital(&whereabouts(judgement, blame.operation));
@@ -124,7 +123,7 @@ fn drawing(judgement: &Judgement, key: &KeyJudgement) -> String {
     )
 }
 
-/// How an operation is drawn, and what stands before its words, so that no colour is needed to see it.
+/// The CSS class of an operation, and a symbol that shows its role without colour.
 fn role(key: &KeyJudgement, place: usize, status: Status) -> (&'static str, &'static str) {
     match (&key.blame, status) {
         (Some(blame), _) if blame.operation == place => ("blamed", "✗ "),
@@ -135,7 +134,7 @@ fn role(key: &KeyJudgement, place: usize, status: Status) -> (&'static str, &'st
     }
 }
 
-/// What the looks mean that occur.
+/// The legend for the styles that the drawing uses.
 fn legend(judgement: &Judgement, key: &KeyJudgement, places: &[usize]) -> String {
     let is_drawn = |class: &str| {
         let mut each = places.iter();
@@ -155,7 +154,7 @@ fn legend(judgement: &Judgement, key: &KeyJudgement, places: &[usize]) -> String
     }
 }
 
-/// Where moments stand. Only their order counts, so that each is as far from the last as the words below need.
+/// The x coordinate of each time. Only the order of times matters, so the labels decide the distances.
 struct Columns {
     moments: Vec<Moment>,
     at: Vec<usize>,
@@ -172,7 +171,7 @@ impl Columns {
         for shown in operations {
             begun[moments.partition_point(|other| *other < shown.call)].push(shown);
         }
-        // By process, where the words of its last operation end.
+        // The right edge of the last label in each row.
         let mut free: BTreeMap<usize, usize> = BTreeMap::new();
         let mut x = 2;
         let mut at = Vec::with_capacity(moments.len());
@@ -190,7 +189,7 @@ impl Columns {
         Columns { moments, at, width }
     }
 
-    /// From where to where an operation goes; to the end where nobody heard its own.
+    /// The left and right edge of an operation. A pending operation extends to the end.
     fn span(&self, shown: &Shown) -> (usize, usize) {
         let column = |at: Moment| self.at[self.moments.partition_point(|other| *other < at)];
         let from = column(shown.call);
@@ -199,7 +198,7 @@ impl Columns {
     }
 }
 
-/// The operations that are drawn: those that are to blame are always among them.
+/// The operations to draw. They always include the blamed ones.
 fn drawn(key: &KeyJudgement) -> Vec<usize> {
     let Some(blame) = &key.blame else {
         return key.operations.iter().take(DRAWN_MOST).copied().collect();

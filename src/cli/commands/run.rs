@@ -80,7 +80,7 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     })
 }
 
-/// The report for people.
+/// The report as text.
 fn words(name: &str, verdict: &str, report: &Report) -> String {
     let mut text = format!("{name}: {verdict} in {} ms\n", report.end.as_ms());
     let (answered, asked) = (report.availability.answered, report.availability.asked);

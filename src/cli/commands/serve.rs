@@ -65,7 +65,7 @@ fn answer(server: &Server) {
                 response.add_header(header);
             }
         }
-        // Whoever asked may have gone.
+        // The client may have closed the connection.
         let _ = request.respond(response);
     }
 }

@@ -1,4 +1,4 @@
-//! What happened in a run as text, in the forms of docs/TRACE.md.
+//! Writes the trace of a run in the formats of docs/TRACE.md.
 
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -21,10 +21,10 @@ pub fn json_lines(run: &dyn Simulation, scenario: &Scenario) -> String {
     text
 }
 
-/// By what ShiViz takes a log apart.
+/// The regular expression with which ShiViz parses the log.
 const SHIVIZ: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
-/// How many events of each host one may know of.
+/// A vector clock.
 type Clock = Rc<BTreeMap<String, u32>>;
 
 /// The trace as a log with vector clocks.
@@ -54,7 +54,7 @@ pub fn shiviz(run: &dyn Simulation) -> String {
     text
 }
 
-/// Whose event it is; nobody's where a message is lost.
+/// The host of an event. A lost message has no host.
 fn host_of(event: &TraceEvent) -> Option<String> {
     match (event.kind.as_str(), event.node, event.client) {
         ("lose", ..) => None,

@@ -1,14 +1,14 @@
-//! What a judgement comes to, in words and as an exit code.
+//! Converts a judgement to text and to an exit code.
 
 use super::End;
 use synod::base::counted;
 use synod::check::{Answer, Judgement};
 
-/// How the command ends.
+/// The exit code for a judgement.
 pub fn end(judgement: &Judgement) -> End {
     let mut sessions = judgement.sessions.iter().flatten();
     match judgement.linearizable {
-        // A test whose clients did nothing has shown nothing.
+        // An empty history proves nothing.
         _ if judgement.operations.is_empty() => End::Undecided,
         Some(Answer::No) => End::Violated,
         Some(Answer::Unknown) => End::Undecided,
@@ -32,7 +32,7 @@ pub fn verdict(judgement: &Judgement) -> &'static str {
     }
 }
 
-/// The judgement for people: a line with the verdict, and one for each key that has no order.
+/// The judgement as text: one line for the verdict, and one for each key with a violation.
 pub fn words(name: &str, judgement: &Judgement) -> String {
     let operations = counted(judgement.operations.len(), "operation");
     let keys = counted(judgement.keys.len(), "key");
@@ -55,7 +55,7 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
     text
 }
 
-/// Where an operation stands in the history: "line 7", "at 12 ms".
+/// The position of an operation in the history: "line 7", "at 12 ms".
 pub fn whereabouts(judgement: &Judgement, place: usize) -> String {
     let operation = &judgement.operations[place];
     let at = operation.end.unwrap_or(operation.call);
@@ -65,7 +65,7 @@ pub fn whereabouts(judgement: &Judgement, place: usize) -> String {
     }
 }
 
-/// A name as one says it: a number needs a noun.
+/// Puts a noun before a numeric name: "key 7".
 pub fn noun(noun: &str, name: &str) -> String {
     match name.parse::<f64>() {
         Ok(_) => format!("{noun} {name}"),
