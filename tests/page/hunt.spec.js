@@ -208,10 +208,17 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   await expect(page.locator("#hunt-headline")).toHaveText(found ?? "");
   await page.getByText("Faults to try").click();
   const faults = page.getByRole("spinbutton", { name: "At most" });
-  for (const typed of ["0", "-5"]) {
-    await faults.fill(typed);
-    await faults.blur();
-  }
+  // The redraw for one change comes while the user is already typing the next value.
+  const typed = await faults.evaluate((/** @type {HTMLInputElement} */ field) => {
+    field.value = "0";
+    field.dispatchEvent(new Event("change"));
+    field.value = "7";
+    window.synod.hunt.draw();
+    return field.value;
+  });
+  expect(typed).toBe("7");
+  await faults.fill("-5");
+  await faults.blur();
   await expect(faults).toHaveValue("0");
   await expect(page.locator("#notices")).toContainText(
     "“−5” is not a whole number from 0 to 100. Taken: at most 0 faults in a run.",

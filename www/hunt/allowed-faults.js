@@ -69,14 +69,14 @@ function drawNumber(page, key, label, unit, most) {
     const taken = Number.isNaN(typed) ? page[key] : Math.min(most, Math.max(0, Math.round(typed)));
     if (taken !== typed)
       notice(takenInstead(valueOf(event), `${label} ${number(taken)} ${unit}`.trim().toLowerCase(), most));
-    // What is drawn anew only where it changed says what is taken in any case.
     /** @type {HTMLInputElement} */ (event.currentTarget).value = String(taken);
     page[key] = taken;
     page.changed();
   };
+  // Bind the attribute, not the property: a late redraw must not overwrite what the user is typing.
   return html`<label class="choice"
     >${label}
-    <input type="number" min="0" max=${most} step="1" .value=${String(page[key])} @change=${change} />
+    <input type="number" min="0" max=${most} step="1" value=${String(page[key])} @change=${change} />
     ${unit}</label
   >`;
 }
