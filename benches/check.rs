@@ -5,6 +5,8 @@
 //! and measures Synod alone.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
+#[path = "check/knossos.rs"]
+mod knossos;
 #[path = "check/made.rs"]
 mod made;
 #[path = "check/peer.rs"]
@@ -72,20 +74,25 @@ fn main() {
         Ok(_) => println!("beside porcupine, on the same histories, in this run"),
         Err(why) => println!("porcupine is absent ({why}): nothing is measured against it"),
     }
-    for operations in [100_000, 1_000_000] {
-        whole::measure(operations);
+    let mut ratios = Vec::new();
+    for (name, history, expected) in folder().into_iter().chain(knossos::histories()) {
+        assert_eq!(measure(&history).linearizable, Some(expected), "{name}");
+        ratios.extend(compare(&name, &history, peer.as_ref().ok()));
     }
-    let mut histories = made();
-    let others = folder();
-    if others.is_empty() {
-        println!("the histories with others' verdicts are absent");
+    ratios.sort_by(f64::total_cmp);
+    if let [least, .., most] = ratios[..] {
+        let (ahead, all) = (ratios.iter().filter(|ratio| **ratio > 1.0).count(), ratios.len());
+        println!(
+            "ahead of porcupine on {ahead} of {all} shared histories: {least:.1} to {most:.1} x"
+        );
+    } else {
+        println!("no history of ../shared/histories was compared with porcupine");
     }
-    for (name, history, expected) in others {
-        let taken = measure(&history);
-        assert_eq!(taken.linearizable, Some(expected), "{name}");
-        histories.push((name, history));
+    for operations in [10_000, 100_000, 1_000_000] {
+        whole::measure(operations, false);
+        whole::measure(operations, true);
     }
-    for (name, history) in &histories {
+    for (name, history) in &made() {
         compare(name, history, peer.as_ref().ok());
     }
 }
@@ -121,8 +128,9 @@ fn made() -> Vec<(String, History)> {
     histories
 }
 
-/// Measures a history, beside the peer where there is one, and prints what it took.
-fn compare(name: &str, history: &History, peer: Option<&Peer>) {
+/// Measures a history, beside the peer where there is one, and prints the times. Returns the speed-up.
+fn compare(name: &str, history: &History, peer: Option<&Peer>) -> Option<f64> {
+    let mut speed_up = None;
     let taken = measure(history);
     let mut line = format!(
         "{name:30} {:>16} {:>9.3} ms, {:>9} steps, {:>8} configurations, {:>7} KiB",
@@ -137,6 +145,7 @@ fn compare(name: &str, history: &History, peer: Option<&Peer>) {
             Some((theirs, verdict)) => {
                 assert!(verdict.is_none() || verdict == taken.linearizable, "{name}: {verdict:?}");
                 let ratio = theirs / taken.time.as_secs_f64();
+                speed_up = Some(ratio);
                 let end = if verdict.is_none() { " and no end" } else { "" };
                 format!("; porcupine {:.3} ms{end} ({ratio:.1} x)", theirs * 1e3)
             }
@@ -144,4 +153,5 @@ fn compare(name: &str, history: &History, peer: Option<&Peer>) {
         };
     }
     println!("{line}");
+    speed_up
 }

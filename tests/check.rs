@@ -12,6 +12,8 @@ mod forms;
 mod long;
 #[path = "check/others.rs"]
 mod others;
+#[path = "check/queues.rs"]
+mod queues;
 #[path = "check/random.rs"]
 mod random;
 #[path = "check/runs.rs"]

@@ -48,13 +48,15 @@ fn a_verdict_is_an_exit_code() {
         ),
         "{said}"
     );
-    // Equal values leave it to a search, which has no time.
-    let lines = |process: usize| format!("{process}\t:invoke\t:write\t{}\n", process % 2);
-    let many: String = (0..40).map(lines).collect();
-    let ends: String = (0..40).map(|it| format!("{it}\t:ok\t:write\t{}\n", it % 2)).collect();
-    let read = "50\t:invoke\t:read\tnil\n50\t:ok\t:read\t1\n";
-    let (code, said, _) = synod(&["check", "--timeout", "0"], &format!("{many}{ends}{read}"));
-    assert!(code == 3 || code == 0, "{said}");
+    // Repeated values need a search, and the limits allow none.
+    for limit in ["--timeout", "--memory"] {
+        let (code, said, _) = synod(&["check", limit, "0"], &GOOD.repeat(1_000));
+        assert_eq!((code, said.contains("undecided")), (3, true), "{said}");
+    }
+    let (_, said, _) = synod(&["check"], &stale);
+    assert!(said.ends_with("It is not sequentially consistent.\n"), "{said}");
+    let (code, said, _) = synod(&["check"], "0 :invoke :read nil\n0 :ok :read {0 5, 1 5}");
+    assert_eq!((code, said.contains("balances are consistent")), (0, true), "{said}");
 }
 
 /// `synod check | head`, in a CI job whose log nobody reads to its end.
@@ -266,4 +268,14 @@ fn parts_of_a_hunt_may_find_nothing() {
     let sound = json!({ "protocol": "raft", "until_ms": 1500 }).to_string();
     let (code, _, wrong) = synod(&["merge", "-"], &sound);
     assert_eq!((code, wrong.contains("this run violates nothing")), (2, true), "{wrong}");
+}
+
+#[test]
+fn a_liveness_violation_can_be_replayed() {
+    let stored = "tests/scenarios/raft/mutant-no-random-timeout.json";
+    let out = folder("liveness").join("found.json").display().to_string();
+    let (code, said, wrong) = synod(&["merge", stored, "--out", &out], "");
+    assert_eq!((code, said.contains("synod run --liveness")), (1, true), "{said}{wrong}");
+    let (code, _, wrong) = synod(&["run", "--liveness", &out], "");
+    assert_eq!((code, wrong.contains("liveness: ")), (1, true), "{wrong}");
 }

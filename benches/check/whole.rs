@@ -2,15 +2,17 @@
 //! under way at once on each.
 
 use super::made::{History, Load, made_up};
-use serde_json::Value;
 use std::fmt::Write;
 use std::time::Instant;
 use synod::check::{Answer, Call, KvCall, KvResult, Terms, judge_file};
 
 /// Measures the reading and judging of a history, and the most memory that this process has meanwhile.
-pub fn measure(operations: u64) {
-    let text = edn(operations);
-    let terms = Terms { linearizable_only: true, ..Terms::default() };
+/// With `repeated`, there are only five different values, so the verdict needs a search.
+pub fn measure(operations: u64, repeated: bool) {
+    let text = edn(operations, if repeated { 5 } else { i64::MAX });
+    let values = if repeated { "five" } else { "unique" };
+    let mut terms = Terms::default();
+    terms.budget.linear.steps = u64::MAX;
     // What it took to make the history up does not count.
     let from_now = std::fs::write("/proc/self/clear_refs", "5").is_ok();
     let start = Instant::now();
@@ -20,14 +22,14 @@ pub fn measure(operations: u64) {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let most = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).filter(|_| from_now);
     println!(
-        "a history.edn of {operations} operations on 100 keys ({} MB): {time:.2} s, the process had {} at the most",
+        "a history.edn of {operations} operations on 100 keys, {values} values ({} MB): {time:.2} s, the process had {} at the most",
         text.len() >> 20,
         most.map_or("an unknown amount", str::trim),
     );
 }
 
-/// Calls and ends as Jepsen writes them. Swaps that did not come to pass are `:fail`.
-fn edn(operations: u64) -> String {
+/// Calls and ends as Jepsen writes them. Swaps that did not succeed are `:fail`.
+fn edn(operations: u64, values: i64) -> String {
     let load = Load { operations, clients: 1_000, keys: 100, loyal: true, lost: 0, spoilt: false };
     let History::Kv(_, calls) = made_up(load) else {
         return String::new();
@@ -48,14 +50,14 @@ fn edn(operations: u64) -> String {
             Some(_) => "ok",
         };
         let nil =
-            |value: Option<i64>| value.map_or("nil".to_owned(), |it| Value::from(it).to_string());
+            |value: Option<i64>| value.map_or("nil".to_owned(), |it| (it % values).to_string());
         let (verb, key, value) = match op {
             KvCall::Get(key) => match answer {
                 Some(KvResult::Value(read)) => ("read", key, nil(read)),
                 _ => ("read", key, nil(None)),
             },
-            KvCall::Put(key, value) => ("write", key, value.to_string()),
-            KvCall::Cas(key, old, new) => ("cas", key, format!("[{} {new}]", nil(*old))),
+            KvCall::Put(key, value) => ("write", key, nil(Some(*value))),
+            KvCall::Cas(key, old, new) => ("cas", key, format!("[{} {}]", nil(*old), new % values)),
             KvCall::Delete(key) => ("write", key, nil(None)),
         };
         let key = key.trim_start_matches('k');

@@ -1,7 +1,7 @@
 //! Sequential specifications of lists, sets and queues.
 
 use super::model::{Layers, Model, Timed};
-use crate::base::Micros;
+use super::queue_order;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -101,12 +101,12 @@ impl Model for Growing {
     /// Sorts the reads by length. A value that is new in a read was added between the previous read and this one.
     fn layers<'a>(
         &self,
-        asked: impl Iterator<Item = (&'a ListCall, Option<&'a Option<Vec<i64>>>)>,
+        asked: impl Iterator<Item = Timed<'a, ListCall, Option<Vec<i64>>>>,
     ) -> Layers {
         let mut added = BTreeMap::new();
         let mut reads = Vec::new();
         let mut layers = Vec::new();
-        for (number, (op, outcome)) in asked.enumerate() {
+        for (number, (op, outcome, _)) in asked.enumerate() {
             layers.push(None);
             match (op, outcome) {
                 (ListCall::Append(_, value), _) if added.insert(*value, number).is_none() => {}
@@ -223,44 +223,43 @@ impl Model for Queue {
         matches!(op, QueueCall::Enqueue(..))
     }
 
+    fn layers<'a>(&self, asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>) -> Layers {
+        queue_order::layers(*self, &asked.collect::<Vec<_>>())
+    }
+
     /// Detects a value that was dequeued more often than it was enqueued. Also detects lost values: the queue was
     /// empty, and more values are missing than dequeues without a response can explain.
     fn miscounts<'a>(
         &self,
         asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>,
     ) -> bool {
-        let mut enqueued: BTreeMap<i64, Vec<Option<Micros>>> = BTreeMap::new();
-        let mut dequeued: BTreeMap<i64, Vec<Micros>> = BTreeMap::new();
-        let mut untold = Vec::new();
+        let asked: Vec<_> = asked.collect();
         // A lost value is still missing the last time that a dequeue finds the queue empty.
-        let mut empty: Option<(Micros, Micros)> = None;
+        let empty = asked.iter().filter(|it| matches!(it, (QueueCall::Dequeue(_), Some(None), _)));
+        let empty =
+            empty.filter_map(|(_, _, (called, returned))| Some((*called, (*returned)?))).max();
+        // For each value, enqueues minus dequeues: in total, and at least when the queue was empty.
+        let mut total: BTreeMap<i64, i64> = BTreeMap::new();
+        let mut left: BTreeMap<i64, i64> = BTreeMap::new();
+        let mut unknown = 0;
         for (op, outcome, (called, returned)) in asked {
-            match (op, outcome) {
-                (QueueCall::Enqueue(_, value), _) => {
-                    enqueued.entry(*value).or_default().push(returned);
+            let had_begun = i64::from(empty.is_some_and(|(_, end)| called <= end));
+            let had_ended =
+                i64::from(empty.zip(returned).is_some_and(|((start, _), at)| at < start));
+            let (value, in_total, by_then) = match (op, outcome) {
+                (QueueCall::Enqueue(_, value), _) => (value, 1, had_ended),
+                (QueueCall::Dequeue(_), Some(Some(value))) => (value, -1, -had_begun),
+                (QueueCall::Dequeue(_), Some(None)) => continue,
+                (QueueCall::Dequeue(_), None) => {
+                    unknown += had_begun;
+                    continue;
                 }
-                (QueueCall::Dequeue(_), None) => untold.push(called),
-                (QueueCall::Dequeue(_), Some(Some(value))) => {
-                    dequeued.entry(*value).or_default().push(called);
-                }
-                (QueueCall::Dequeue(_), Some(None)) => {
-                    empty = empty.max(returned.map(|returned| (called, returned)));
-                }
-            }
+            };
+            *total.entry(*value).or_insert(0) += in_total;
+            *left.entry(*value).or_insert(0) += by_then;
         }
-        let put_in = |value: &i64| enqueued.get(value).map_or(0, Vec::len);
-        if dequeued.iter().any(|(value, taken)| taken.len() > put_in(value)) {
-            return true;
-        }
-        let Some((called, returned)) = empty else {
-            return false;
-        };
-        let begun = |calls: &[Micros]| calls.iter().filter(|at| **at <= returned).count();
-        let left = enqueued.iter().map(|(value, ends)| {
-            let before = ends.iter().flatten().filter(|end| **end < called).count();
-            before.saturating_sub(dequeued.get(value).map_or(0, |taken| begun(taken)))
-        });
-        left.sum::<usize>() > begun(&untold)
+        total.values().any(|count| *count < 0)
+            || left.values().filter(|count| **count > 0).sum::<i64>() > unknown
     }
 
     fn weight(&self, state: &Self::State) -> usize {

@@ -21,12 +21,14 @@ pub(super) struct Reader<'a> {
     line: usize,
     /// In JSON a colon separates a name from its value. In EDN it begins a keyword.
     json: bool,
+    /// The number of discarded values (`#_`) around the cursor.
+    discards: u32,
 }
 
 impl<'a> Reader<'a> {
     /// A reader for `text`, which starts at line number `line` of its file.
     pub(super) fn new(text: &'a str, line: usize) -> Reader<'a> {
-        let mut reader = Reader { text, at: 0, line, json: false };
+        let mut reader = Reader { text, at: 0, line, json: false, discards: 0 };
         // The input is JSON if the first field name is quoted.
         let mut ahead = reader.clone();
         while matches!(ahead.peek(), Some('[' | '(' | '{')) {
@@ -160,7 +162,10 @@ impl<'a> Reader<'a> {
             self.bump();
             if rest.starts_with('_') {
                 self.bump();
-                self.value(0)?;
+                self.discards = self.deeper(self.discards)?;
+                // The discarded value may nest only a little, which bounds the recursion.
+                self.value(DEPTH_MAX - 10)?;
+                self.discards -= 1;
             } else {
                 self.word();
             }
@@ -411,5 +416,6 @@ mod tests {
         }
         let deep = read(&"[".repeat(1_000_000)).expect_err("too deep");
         assert_eq!(deep.expected, NOT_DEEPER);
+        assert_eq!(read(&"#_".repeat(100_000)).expect_err("too deep").expected, NOT_DEEPER);
     }
 }

@@ -28,7 +28,7 @@ type Moment = u64;
 
 /// Decides whether the operations on one key have a valid order.
 pub(super) fn decide<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Decision {
-    match model.layers(asked.iter().map(|asked| (asked.op, asked.outcome))) {
+    match model.layers(asked.iter().map(|asked| (asked.op, asked.outcome, asked.span))) {
         Layers::Untold => {}
         Layers::Broken => return Decision::Broken,
         Layers::Known(layers) => return layered(asked, &layers),

@@ -29,7 +29,9 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
             Err(_) if bytes.contains(&0) => refused("bytes that are no text"),
             Err(error) => {
                 let at = error.valid_up_to();
-                let line = 1 + bytes[..at].iter().filter(|byte| **byte == b'\n').count();
+                let ends_line =
+                    |pair: &&[u8]| pair[0] == b'\n' || pair[0] == b'\r' && pair[1] != b'\n';
+                let line = 1 + bytes[..=at].windows(2).filter(ends_line).count();
                 let found = format!(
                     "the byte {:02X}, as in Windows-1252 or another old encoding",
                     bytes[at]
@@ -82,6 +84,7 @@ mod tests {
         let old = said(b"{\n\"key\": \"\xe9\"}");
         assert!(old.starts_with("line 2: found the byte E9, as in Windows-1252"), "{old}");
         assert!(said(b"\xff\xfe\0\0a\0\0\0").contains("UTF-32"));
+        assert!(said(b"a\rb\r\n\xe9").starts_with("line 3"));
         assert!(said(b"\x1f\x8b\x08").contains("packed"));
         assert!(said(b"\x7fELF\x02\0\xd0").contains("bytes that are no text"));
     }

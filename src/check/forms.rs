@@ -33,7 +33,8 @@ pub(super) fn read(
 ) -> Result<Record, InvalidValue> {
     // Pasted text may begin with a byte-order mark.
     let text = text.trim_start_matches('\u{feff}');
-    let text = &*plain_lines(text);
+    let text = plain_lines(text);
+    let text = &*without_colours(&text);
     told_apart(text, Said { model, initial })
         .map_err(|invalid| InvalidValue { found: shortened(&invalid.found), ..invalid })
 }
@@ -53,6 +54,23 @@ fn plain_lines(text: &str) -> Cow<'_, str> {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
         false => Cow::Borrowed(text),
     }
+}
+
+/// Removes the colour codes of a log that was copied from a terminal.
+fn without_colours(text: &str) -> Cow<'_, str> {
+    if !text.contains('\u{1b}') {
+        return Cow::Borrowed(text);
+    }
+    let mut pieces = text.split('\u{1b}');
+    let mut plain = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let code = piece.trim_start_matches(|sign| matches!(sign, '[' | ';' | '0'..='9'));
+        match code.strip_prefix('m') {
+            Some(rest) => plain += rest,
+            None => plain.extend(["\u{1b}", piece]),
+        }
+    }
+    Cow::Owned(plain)
 }
 
 /// Truncates input that an error message quotes.
@@ -78,6 +96,15 @@ fn told_apart(text: &str, said: Said<'_>) -> Result<Record, InvalidValue> {
     let is_list = matches!(first, '[' | '(');
     let names = start.first_names();
     let has = |name: &str| names.iter().any(|known| known == name);
+    // A log prefix such as `{n1}` looks like a map.
+    if !names.is_empty()
+        && !start.is_json()
+        && !has("type")
+        && let Ok(log) = Log::of_lines(text)
+        && !log.operations.is_empty()
+    {
+        return logged::record(&log, Written::Lines, said);
+    }
     if !names.is_empty() && (!start.is_json() || has("type") && !has("client")) {
         return logged::record(&Log::of_maps(text)?, Written::Maps, said);
     }

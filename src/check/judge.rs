@@ -268,7 +268,9 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
                     gone => format!("[{}] without {gone} of them", values.join(" ")),
                 }
             };
-            let amiss = |blame: &Blame<_>| bench.amiss_in_queue(calls, blame);
+            let amiss = |blame: &Blame<_>| {
+                bench.amiss_in_queue(calls, blame).or_else(|| bench.overtaken(*model, calls, blame))
+            };
             bench.hold_telling(model, calls, words, &amiss)
         }
         Calls::Ids(calls) => bench.hold(&Calls::IDS, calls, |_| "given out".to_owned()),

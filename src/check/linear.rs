@@ -295,6 +295,9 @@ const TURN: u32 = 256;
 const EXPLAIN_STEPS: u64 = 2_000_000;
 const GLANCE_STEPS: u64 = 20_000;
 
+/// The memory for an explanation. The states of a large set or queue would fill any limit.
+const EXPLAIN_BYTES: usize = 64 << 20;
+
 /// The steps for finding the shortest invalid prefix. A higher limit of the user applies only to the verdict.
 const SHORTER_STEPS: u64 = 20_000_000;
 
@@ -525,10 +528,13 @@ impl<'a, M: Model> Hunt<'a, M> {
         };
         let kept = self.left.saturating_sub(most);
         self.left -= kept;
+        let bytes = self.bytes;
+        self.bytes = bytes.min(EXPLAIN_BYTES);
         let Explained { against, needed, states } = match unwritten {
             Some(_) => self.alone(&among, cut),
             None => self.explain(&among, cut),
         };
+        self.bytes = bytes;
         self.left += kept;
         Finding::Broken(Blame {
             unwritten,

@@ -198,7 +198,9 @@ fn says_again(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
     let same = |one: &Value, other: &Value| one.is_null() || other.is_null() || one == other;
     let is_reason = end.stage != "ok" && (end.value.is_string() && !logged.given.is_string());
     let is_keyword = |value: &Value| value.as_str().is_some_and(|text| text.starts_with(':'));
-    let excused = !repeats(verb) || is_reason || end.stage != "ok" && is_keyword(&end.value);
+    let excused = !repeats(verb)
+        || is_reason
+        || end.stage != "ok" && is_keyword(end.value.get(0).unwrap_or(&end.value));
     (end.verb.is_empty() || end.verb == verb)
         && end.key.iter().all(|key| logged.key.as_ref() == Some(key))
         && (excused || same(&end.value, &logged.given))
@@ -261,35 +263,20 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     let words = line.split_whitespace();
     let words: Vec<(&str, usize)> = words
         .map(|word| (word, word.as_ptr().addr() - line.as_ptr().addr() + word.len()))
-        .take(WORDS_MOST)
         .collect();
-    let is_stage = |word: &str| word.strip_prefix(':').is_some_and(|it| STAGES.contains(&it));
-    let is_client = |word: &str| word.bytes().all(|digit| digit.is_ascii_digit());
-    let Some(at) = (1..words.len()).find(|at| is_stage(words[*at].0)) else {
-        // What Jepsen logs of a client is a call or an end.
-        let told = words.windows(3).any(|told| {
-            let [(logger, _), (client, _), (stage, _)] = told else {
-                return false;
-            };
-            let is_logger = *logger == "-" || logger.ends_with("jepsen.util:");
-            is_logger && is_client(client) && stage.starts_with(':')
-        });
-        return match told {
-            true => Err(wrong(STAGE)),
-            false => Ok(None),
-        };
+    let is_event = |three: &&[(&str, usize)]| {
+        let (process, stage, verb) = (three[0].0, three[1].0, three[2].0);
+        is_stage(stage)
+            && (process.ends_with("nemesis")
+                || client_in(process).is_some() && verb.starts_with(':'))
     };
-    let client = words[at - 1].0;
-    if client.starts_with(':') || client == "nemesis" {
+    let Some([(process, _), (stage, _), (verb, end)]) = words.windows(3).find(is_event) else {
+        return damage(line, &words).map_or(Ok(None), |expected| Err(wrong(expected)));
+    };
+    let Some(client) = client_in(process) else {
         return Ok(None);
-    }
-    let Some((verb, end)) = words.get(at + 1).filter(|(verb, _)| verb.starts_with(':')) else {
-        return Err(wrong("client :kind :operation argument"));
     };
-    if !is_client(client) {
-        return Err(wrong("a client's number"));
-    }
-    let stage = words[at].0.trim_start_matches(':');
+    let stage = stage.trim_start_matches(':');
     let mut rest = Reader::new(&line[*end..], number);
     let value = match rest.peek() {
         None => Value::Null,
@@ -310,5 +297,31 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     }))
 }
 
-/// The maximum number of words in a log prefix: time, level, thread and logger.
-const WORDS_MOST: usize = 24;
+fn is_stage(word: &str) -> bool {
+    word.strip_prefix(':').is_some_and(|it| STAGES.contains(&it))
+}
+
+/// The client number in a word. A log prefix may end without a space, as in `[main]3`.
+fn client_in(word: &str) -> Option<&str> {
+    let number = word.rsplit([':', ']', '|', '>']).next()?;
+    number.parse::<u64>().is_ok().then_some(number)
+}
+
+/// The error for a line that is clearly a damaged event. Skipping it could change the verdict.
+fn damage(line: &str, words: &[(&str, usize)]) -> Option<Expected> {
+    let is_logger = |word: &str| word.contains("jepsen.util") || word.contains("jepsen.print");
+    let logger = words.iter().position(|(word, _)| is_logger(word));
+    let message = words[logger.map_or(0, |at| at + 1)..].iter().map(|(word, _)| *word);
+    let mut message = message.skip_while(|word| *word == "-");
+    let (client, stage) = (message.next()?, message.next()?);
+    // Jepsen's analysis prints maps, whose lines are indented.
+    if line.starts_with(' ') && logger.is_none() || client.contains(':') {
+        return None;
+    }
+    match (client_in(client), is_stage(stage)) {
+        (Some(_), true) => Some("client :kind :operation argument"),
+        (Some(_), false) if stage.starts_with(':') => Some(STAGE),
+        (None, true) if message.next()?.starts_with(':') => Some("a client's number"),
+        _ => None,
+    }
+}

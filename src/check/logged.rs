@@ -24,7 +24,7 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
         let found = format!("{} operations", log.operations.len());
         return Err(InvalidValue::new("", found, format!("{OPERATIONS_MAX} at the most")));
     }
-    let keyed = is_keyed(log);
+    let keyed = is_keyed(log)?;
     let model = match said.model {
         Some(model) => model,
         None => recognise(&signs(log, keyed)).map_err(|invalid| {
@@ -61,17 +61,32 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
 
 /// Whether every argument is a pair of a key and a value, as in Jepsen's independent tests: `[7 nil]` reads key 7, and
 /// `[7 [1 2]]` is a compare-and-swap. Results then have their key too.
-fn is_keyed(log: &Log) -> bool {
+fn is_keyed(log: &Log) -> Result<bool, InvalidValue> {
     let is_pair = |value: &Value| value.as_array().is_some_and(|parts| parts.len() == 2);
-    let mut calls = log.operations.iter();
-    !log.operations.is_empty()
-        && calls.all(|logged| {
-            let Logged { given, answer, .. } = logged;
-            let swaps = log.verbs[logged.verb] == "cas";
-            is_pair(given)
-                && (!swaps || is_pair(&given[1]))
-                && (answer.is_null() || is_pair(answer) && answer[0] == given[0])
-        })
+    let has_key = |Logged { given, verb, .. }: &Logged| {
+        is_pair(given) && (log.verbs[*verb] != "cas" || is_pair(&given[1]))
+    };
+    if log.operations.is_empty() || !log.operations.iter().all(has_key) {
+        return Ok(false);
+    }
+    let repeats_key = |Logged { given, answer, .. }: &Logged| {
+        answer.is_null() || is_pair(answer) && answer[0] == given[0]
+    };
+    match log.operations.iter().find(|logged| !repeats_key(logged)) {
+        None => Ok(true),
+        // Taking the pairs as values would report a violation that is not there.
+        Some(Logged { given, answer, end: Some(end), .. })
+            if given[1].is_null() && !answer.is_array() =>
+        {
+            let expected = format!("a result with its key: [{} value]", given[0]);
+            Err(InvalidValue::new(
+                format!("line {}", log.lines[*end]),
+                answer.to_string(),
+                expected,
+            ))
+        }
+        Some(_) => Ok(false),
+    }
 }
 
 fn signs(log: &Log, keyed: bool) -> Signs<'_> {

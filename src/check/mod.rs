@@ -28,6 +28,7 @@ mod logged;
 mod model;
 mod objects;
 mod permits;
+mod queue_order;
 mod reading;
 mod recognise;
 mod record;

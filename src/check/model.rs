@@ -71,10 +71,7 @@ pub trait Model {
     }
 
     /// Orders the operations on one part without a search, if their responses allow that.
-    fn layers<'a>(
-        &self,
-        _asked: impl Iterator<Item = (&'a Self::Op, Option<&'a Self::Outcome>)>,
-    ) -> Layers
+    fn layers<'a>(&self, _asked: impl Iterator<Item = Timed<'a, Self::Op, Self::Outcome>>) -> Layers
     where
         Self: 'a,
     {

@@ -3,6 +3,7 @@
 use super::collections::{Growing, Queue};
 use super::document::{Ending, Entry, Kind};
 use super::linear::Call;
+use super::log::TRANSACTIONS;
 use super::model::{KeyValue, KvCall, KvResult};
 use super::objects::{LockCall, LockDeed, TextCall};
 use super::permits::Permits;
@@ -159,6 +160,9 @@ impl Reading {
 
     /// Reads the `n`-th operation.
     pub(super) fn take(&mut self, n: usize, entry: &Entry) -> Result<(), InvalidValue> {
+        if entry.op == "txn" {
+            return Err(InvalidValue::new("", "a transaction", TRANSACTIONS));
+        }
         let name = named("process", &entry.process)?;
         let next = self.processes.len();
         let process = *self.process_numbers.entry(name.clone()).or_insert(next);

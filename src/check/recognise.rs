@@ -1,6 +1,7 @@
 //! Infers the model of a history from its operations and responses.
 
 use super::document::Kind;
+use super::log::TRANSACTIONS;
 use crate::base::InvalidValue;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -11,7 +12,7 @@ pub(super) struct Signs<'a> {
     verbs: BTreeSet<&'a str>,
     /// A client wrote a value that is not a string.
     other_than_texts: bool,
-    /// A client read a number.
+    /// A client read a number, which may be written as a string.
     sums: bool,
     /// A client read an object, such as account balances.
     accounts: bool,
@@ -24,7 +25,7 @@ impl<'a> Signs<'a> {
 
     /// Records an operation with its argument and result.
     pub(super) fn see(&mut self, verb: &str, given: &Value, answer: &Value) {
-        self.sums |= verb == "read" && answer.is_number();
+        self.sums |= verb == "read" && (answer.is_number() || answer.is_string());
         self.accounts |= verb == "read" && answer.is_object();
         self.other_than_texts |= matches!(verb, "put" | "append") && !given.is_string();
     }
@@ -79,6 +80,9 @@ pub(super) fn first_odd<'a>(all: impl Iterator<Item = Sign<'a>>) -> Option<(usiz
             signs.verbs.iter().copied().filter(|other| *other != verb).collect();
         signs.verbs.insert(verb);
         signs.see(verb, given, answer);
+        if verb == "txn" {
+            return Some((place, InvalidValue::new("", "a transaction", TRANSACTIONS)));
+        }
         if recognise(&signs).is_err() {
             let beside = match others.is_empty() {
                 true => String::new(),

@@ -78,9 +78,20 @@ fn in_line(number: u64, invalid: InvalidValue) -> InvalidValue {
     InvalidValue::new(format!("line {number}"), found, expected)
 }
 
-/// Reads a table, if the text is one: its first row names the fields.
+/// The header must be among this many non-empty lines. Spreadsheets may write a title or `sep=;` above it.
+const HEADER_WITHIN: usize = 10;
+
+/// Reads a table, if the text has a header row that names the fields.
 pub(super) fn read_rows(text: &str, said: Said<'_>) -> Option<Result<Record, InvalidValue>> {
-    let (number, first) = (1..).zip(text.lines()).find(|(_, line)| !line.trim().is_empty())?;
+    let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
+    lines.take(HEADER_WITHIN).find_map(|header| read_below(text, header, said))
+}
+
+fn read_below(
+    text: &str,
+    (number, first): (u64, &str),
+    said: Said<'_>,
+) -> Option<Result<Record, InvalidValue>> {
     let delimiter =
         [b'\t', b';', b','].into_iter().find(|sign| first.contains(char::from(*sign)))?;
     // The rows start after the header.
@@ -121,6 +132,17 @@ fn entries(
             InvalidValue::new(format!("line {line}"), error.to_string(), "a row of a table")
         })?;
         let line = line_of(row.position());
+        if row.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
+            let expected = format!(
+                "{}, as in the header: quote a value that contains the separator",
+                names.len()
+            );
+            return Err(InvalidValue::new(
+                format!("line {line}"),
+                format!("{} cells", row.len()),
+                expected,
+            ));
+        }
         let cells = names.iter().zip(row.iter());
         let mut fields: Map<String, Value> = cells
             .filter(|(name, cell)| !name.is_empty() && !cell.is_empty())
@@ -147,6 +169,12 @@ fn value(name: &str, cell: &str) -> Value {
     let text = || Value::String(cell.to_owned());
     match name {
         "op" | "status" => text(),
+        "process" | "key" | "id" if cell.starts_with(|first: char| first.is_ascii_alphabetic()) => {
+            text()
+        }
+        _ if cell == "nil" => Value::Null,
+        _ if cell.eq_ignore_ascii_case("true") => Value::Bool(true),
+        _ if cell.eq_ignore_ascii_case("false") => Value::Bool(false),
         _ => serde_json::from_str(cell).unwrap_or_else(|_| text()),
     }
 }

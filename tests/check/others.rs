@@ -307,3 +307,48 @@ const JEPSEN: [(&str, &str); 28] = [
     ("set_full.json", "no"),
     ("si-without-g-single.edn", "transactions"),
 ];
+
+#[test]
+fn any_log_prefix_and_foreign_lines_change_nothing() {
+    let foreign = "INFO jepsen.db: n1 is :ok\n {:type :ok :f :read}\nINFO jepsen.db - 3 :started\n{:nodes {1 :ok 2 :ok}}\n";
+    let events = [
+        "0 :invoke :write 1",
+        "0 :info :write [:timeout 5]",
+        "1 :invoke :read nil",
+        "1 :ok :read 1\u{1b}[m",
+    ];
+    for prefix in ["{n1} ", "[main]", "12:00 :info ", "\u{1b}[1;32m", &"word ".repeat(40)] {
+        let judged = judged(&events.map(|event| format!("{prefix}{event}\n{foreign}")).concat());
+        assert_eq!(
+            (judged.linearizable, judged.operations.len()),
+            (Some(Answer::Yes), 2),
+            "{prefix}"
+        );
+        assert_eq!(judged.operations[1].result.as_deref(), Some("1"));
+    }
+}
+
+#[test]
+fn tables_from_spreadsheets_and_amounts_as_strings_are_read() {
+    for text in [
+        "sep=;\nMy test\nprocess;op;from;to;result;call;return\n0;cas;nil;1;TRUE;0;1",
+        "0 :invoke :add \"9007199254740993\"\n0 :ok :add\n0 :invoke :read\n0 :ok :read \"9007199254740993\"",
+    ] {
+        assert_eq!(judged(text).linearizable, Some(Answer::Yes), "{text}");
+    }
+}
+
+#[test]
+fn input_that_could_be_misread_is_refused() {
+    for (text, error) in [
+        ("0 :invoke :read nil\n0 :ok", "line 2: found `0 :ok`"),
+        (
+            "0 :invoke :read [1 nil]\n0 :ok :read 5",
+            "line 2: found 5, expected a result with its key",
+        ),
+        ("process,op,call,value\n0,write,0,1,500", "line 2: found 5 cells, expected 4"),
+        ("process,op,call\n0,txn,0", "transactions are not judged yet"),
+    ] {
+        assert!(refused(text).contains(error), "{}", refused(text));
+    }
+}

@@ -15,7 +15,7 @@ import (
 )
 
 const rounds = 5
-const patience = 10 * time.Second
+const timeout = 10 * time.Second
 
 type input struct {
 	verb, key, old, new string
@@ -114,9 +114,9 @@ func main() {
 	best := time.Duration(math.MaxInt64)
 	var verdict porcupine.CheckResult
 	begun := time.Now()
-	for round := 0; round < rounds && time.Since(begun) < patience; round++ {
+	for round := 0; round < rounds && time.Since(begun) < timeout; round++ {
 		start := time.Now()
-		verdict = porcupine.CheckOperationsTimeout(model(initial), history, patience)
+		verdict = porcupine.CheckOperationsTimeout(model(initial), history, timeout)
 		if taken := time.Since(start); taken < best {
 			best = taken
 		}

@@ -1,7 +1,7 @@
 //! Explains a wrong response of a list, set or queue by naming the missing or extra values.
 
 use super::Bench;
-use crate::check::collections::{Growing, ListCall, QueueCall};
+use crate::check::collections::{Growing, ListCall, Queue, QueueCall};
 use crate::check::linear::{Blame, Call};
 use std::collections::BTreeMap;
 
@@ -101,6 +101,39 @@ impl Bench<'_> {
             }
             _ => None,
         }
+    }
+
+    /// The older values that were still in a FIFO queue when a dequeue returned a newer one.
+    pub(super) fn overtaken<S>(
+        &self,
+        model: Queue,
+        calls: &[Call<QueueCall, Option<i64>>],
+        blame: &Blame<S>,
+    ) -> Option<String> {
+        let (Queue::InOrder, Some((_, Some(taken)))) = (model, calls[blame.operation].returned)
+        else {
+            return None;
+        };
+        let prefix = || blame.among.iter().map(|place| &calls[*place]);
+        let own = prefix()
+            .filter(|call| matches!(call.op, QueueCall::Enqueue(_, value) if value == taken));
+        let enqueued = own.map(|call| call.called).min()?;
+        let mut counts: BTreeMap<i64, Count> = BTreeMap::new();
+        for Call { op, returned, .. } in prefix() {
+            match (op, returned) {
+                (QueueCall::Enqueue(_, value), Some((at, _))) if *at < enqueued => {
+                    counts.entry(*value).or_default().before += 1;
+                }
+                (QueueCall::Dequeue(_), Some((_, Some(value)))) => {
+                    counts.entry(*value).or_default().seen += 1;
+                }
+                (QueueCall::Dequeue(_), None) => return None,
+                _ => {}
+            }
+        }
+        let (names, is) = self.names(&counts, |count| count.seen < count.before)?;
+        let taken = self.record.value(taken);
+        Some(format!("{names} had been enqueued before {taken}, and {is} still in the queue"))
     }
 
     /// Lists the values whose count satisfies `has`, with the matching verb: "is" or "are".

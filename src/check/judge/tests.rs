@@ -169,3 +169,9 @@ fn what_cannot_be_read_is_refused_with_its_line() {
         assert!(refused.starts_with(said), "{refused}\n{said}");
     }
 }
+
+#[test]
+fn a_value_that_was_overtaken_is_named() {
+    let (_, text) = told(&["enqueue 1 1", "enqueue 2 2", "dequeue nil 2"], Some(Kind::FifoQueue));
+    assert!(text.ends_with("1 had been enqueued before 2, and is still in the queue."), "{text}");
+}

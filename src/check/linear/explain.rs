@@ -89,6 +89,7 @@ impl<M: Model> Hunt<'_, M> {
     /// Whether a prefix has no valid order, even if the operations in `freed` may have any response. `None` if the
     /// search reaches a limit.
     fn fails(&mut self, places: &[usize], cut: Cut, freed: &BTreeSet<usize>) -> Option<bool> {
+        self.ended |= !(self.go_on)(self.work);
         match self.order_without(places, cut, freed) {
             Search::None(_) => Some(true),
             Search::Found(_) => Some(false),
@@ -120,14 +121,10 @@ fn fewest(
     mut answers: Vec<usize>,
     mut fails: impl FnMut(&[usize]) -> Option<bool>,
 ) -> (Vec<usize>, bool) {
-    let mut certain = true;
-    let mut fails_with = |answers: &[usize]| {
-        let fails = fails(answers);
-        certain &= fails.is_some();
-        fails == Some(true)
-    };
-    if fails_with(&[]) {
-        answers.clear();
+    match fails(&[]) {
+        None => return (answers, false),
+        Some(true) => answers.clear(),
+        Some(false) => {}
     }
     let mut size = answers.len().div_ceil(2);
     while size > 0 && answers.len() > 1 {
@@ -135,13 +132,13 @@ fn fewest(
         while at < answers.len() {
             let end = (at + size).min(answers.len());
             let rest = [&answers[..at], &answers[end..]].concat();
-            if fails_with(&rest) {
-                answers = rest;
-            } else {
-                at = end;
+            match fails(&rest) {
+                None => return (answers, false),
+                Some(true) => answers = rest,
+                Some(false) => at = end,
             }
         }
         size /= 2;
     }
-    (answers, certain)
+    (answers, true)
 }

@@ -12,6 +12,11 @@ use crate::check::totals::{Balances, BankCall, CounterCall, Issued};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+/// An integer to calculate with. It may be a string, because JavaScript numbers cannot hold all 64-bit integers.
+fn amount(value: &Value) -> Option<i64> {
+    super::whole(value).or_else(|| value.as_str()?.parse().ok())
+}
+
 impl Reading {
     /// An operation on an object of one of those kinds.
     pub(super) fn other(
@@ -95,7 +100,7 @@ impl Reading {
         let key = key.to_owned();
         let whole = |name: &str, value: &Value| {
             let wrong = || InvalidValue::new(name, kind_of(value), "a whole number");
-            value.as_i64().ok_or_else(wrong)
+            amount(value).ok_or_else(wrong)
         };
         let (op, words, read) = match entry.op.as_str() {
             "add" => {
@@ -247,7 +252,7 @@ impl Reading {
                         let path = format!("result.{account}");
                         InvalidValue::new(path, kind_of(balance), "a whole number")
                     };
-                    let balance = balance.as_i64().ok_or_else(wrong)?;
+                    let balance = amount(balance).ok_or_else(wrong)?;
                     balances.total += i128::from(balance);
                     balances.least = balances.least.min(balance);
                 }

@@ -134,9 +134,9 @@ fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<End, Stri
         true => tell(&format!("{name}: {at}found {found}, which is no history.")),
         false => tell(&format!("{name}: {at}found {found}, expected {expected}.")),
     }
-    // The list of formats does not help with a wrong initial value.
-    if path != "initial" {
-        tell(&format!("What can be read: {FORMS}."));
+    match path.as_str() {
+        "initial" => tell("Set the initial value with --initial."),
+        _ => tell(&format!("What can be read: {FORMS}.")),
     }
     Ok(End::Unreadable)
 }
@@ -196,24 +196,33 @@ struct Progress {
     begun: Instant,
     /// The time of the last update, in seconds.
     told: Cell<u64>,
+    is_terminal: bool,
 }
 
 impl Progress {
     fn new() -> Progress {
-        Progress { begun: Instant::now(), told: Cell::new(0) }
+        Progress {
+            begun: Instant::now(),
+            told: Cell::new(0),
+            is_terminal: std::io::stderr().is_terminal(),
+        }
     }
 
     fn tell(&self, work: Work) {
         let seconds = self.begun.elapsed().as_secs();
-        if seconds > self.told.get() && std::io::stderr().is_terminal() {
+        // A terminal has one line that changes every second. A log gets a new line every ten seconds.
+        let (every, start, end) = if self.is_terminal { (1, "\r", " ") } else { (10, "", "\n") };
+        if seconds >= self.told.get() + every {
             self.told.set(seconds);
             let (steps, megabytes) = (work.steps / 1_000_000, work.bytes >> 20);
-            hint(&format!("\r{seconds} s: {steps} million steps, {megabytes} MB remembered "));
+            hint(&format!(
+                "{start}{seconds} s: {steps} million steps, {megabytes} MB of memory{end}"
+            ));
         }
     }
 
     fn clear(&self) {
-        if self.told.get() > 0 {
+        if self.is_terminal && self.told.get() > 0 {
             hint(&format!("\r{:60}\r", ""));
         }
     }

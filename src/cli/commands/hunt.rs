@@ -112,7 +112,7 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
         shrink(&catch.scenario, &catch.breach, catch.patience, Some(order), TRIES, &mut |_, _| {
             Instant::now() < again
         });
-    keep(to, &shrunk.scenario, &words(&catch.breach))
+    keep(to, &shrunk.scenario, &catch.breach, &words(&catch.breach))
 }
 
 /// The seeds that this process tries.
@@ -183,7 +183,7 @@ fn first(order: &Order, events: u64) -> Result<Option<Catch>, String> {
     Ok(None)
 }
 
-fn words(breach: &Breach) -> String {
+pub fn words(breach: &Breach) -> String {
     match breach {
         Breach::Invariant(name) => format!("the invariant `{name}` is violated"),
         Breach::History => "no order explains what clients were answered".to_owned(),
@@ -213,17 +213,19 @@ fn text_of(scenario: &Scenario) -> Result<String, String> {
     Ok(format!("{text}\n"))
 }
 
-fn keep(to: &Path, scenario: &Scenario, what: &str) -> Result<End, String> {
+fn keep(to: &Path, scenario: &Scenario, breach: &Breach, what: &str) -> Result<End, String> {
     write(to, &text_of(scenario)?)?;
     if to.to_str() != Some("-") {
         let to = to.display();
+        let flag =
+            if matches!(breach, Breach::Silence | Breach::Storm) { " --liveness" } else { "" };
         let entries = match scenario.script.len() {
             0 => "has no script".to_owned(),
             1 => "has 1 entry in its script".to_owned(),
             count => format!("has {count} entries in its script"),
         };
         say(&format!(
-            "{to}: {what}. The run {entries}.\nsynod run {to} shows it, and so does the page.\n"
+            "{to}: {what}. The run {entries}.\nReplay it with `synod run{flag} {to}`, or open it in the page.\n"
         ))?;
     }
     Ok(End::Violated)
@@ -242,9 +244,11 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
                 "{why}; a part of a hunt that finds nothing writes none, and --none-is-fine allows that"
             ),
         });
-        let text = String::from_utf8_lossy(&text?).into_owned();
+        let bytes = text?;
+        let text = synod::check::text_of(&bytes)
+            .map_err(|error| format!("{}: {error}", file.display()))?;
         let at = |error: ScenarioError| format!("{}: {error}", file.display());
-        let scenario = Scenario::parse(&text).map_err(at)?;
+        let scenario = Scenario::parse(text.trim_start_matches('\u{feff}')).map_err(at)?;
         let Some(breach) = breach(&scenario).map_err(at)? else {
             return Err(format!("{}: this run violates nothing", file.display()));
         };
@@ -257,7 +261,7 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
                 1 => words(breach),
                 count => format!("the smallest of {count} runs: {}", words(breach)),
             };
-            keep(place(args)?, smallest, &what)
+            keep(place(args)?, smallest, breach, &what)
         }
         None => {
             say("No part of the hunt has found anything.\n")?;
@@ -267,7 +271,7 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
 }
 
 /// The violation in a run, if any. The last request must get a response before the run ends.
-fn breach(scenario: &Scenario) -> Result<Option<Breach>, ScenarioError> {
+pub fn breach(scenario: &Scenario) -> Result<Option<Breach>, ScenarioError> {
     let last = scenario.script.last().map_or(scenario.until, |entry| entry.0.at);
     Ok(try_out(scenario, scenario.until.since(last), None)?.breach)
 }

@@ -1,10 +1,11 @@
 //! `synod run`: a scenario's report.
 
 use super::console::{say, tell};
-use super::{End, flag, name_of, path, path_of, read, spare_input, trace, write};
+use super::{End, flag, hunt, name_of, path, path_of, read, spare_input, trace, write};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::path::PathBuf;
 use synod::check::text_of;
+use synod::hunt::Breach;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
 
 pub fn command() -> Command {
@@ -18,6 +19,7 @@ pub fn command() -> Command {
                 .help("The scenario as JSON; - for standard input"),
         )
         .arg(flag("json", "Prints the whole report"))
+        .arg(flag("liveness", "Also checks that the cluster recovers for the last request of the script"))
         .arg(path("trace", "Writes all that happened, as JSON Lines; - for standard output"))
         .arg(flag("shiviz", "Writes the trace in the form that ShiViz reads").requires("trace"))
 }
@@ -55,7 +57,12 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
         let invariants = expect.violated.as_ref();
         invariants.is_some_and(|names| !names.is_empty()) || expect.linearizable == Some(false)
     });
-    let violated = report.verdict == Verdict::Violated;
+    let liveness = match args.get_flag("liveness") {
+        true => hunt::breach(&scenario).map_err(|error| at(&error))?,
+        false => None,
+    };
+    let liveness = liveness.filter(|breach| matches!(breach, Breach::Silence | Breach::Storm));
+    let violated = report.verdict == Verdict::Violated || liveness.is_some();
     if args.get_flag("json") {
         let text = serde_json::to_string_pretty(&report).map_err(|error| error.to_string())?;
         say(&format!("{text}\n"))?;
@@ -70,9 +77,13 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     for unmet in &unmet {
         tell(&format!("not as expected: {unmet}."));
     }
+    if let Some(breach) = liveness {
+        tell(&format!("liveness: {}.", hunt::words(&breach)));
+        return Ok(End::Violated);
+    }
     if !is_whole {
         tell(&format!("the run ended early: it has more than {BUDGET} events and messages"));
-        return Ok(End::Undecided);
+        return Ok(if violated && !expects { End::Violated } else { End::Undecided });
     }
     Ok(match violated && !expects || !unmet.is_empty() {
         true => End::Violated,

@@ -23,6 +23,8 @@ pub fn end(judgement: &Judgement) -> End {
 pub fn verdict(judgement: &Judgement) -> &'static str {
     match (judgement.linearizable, end(judgement)) {
         _ if judgement.operations.is_empty() => "not judged: it has no operations of clients",
+        // The bank model accepts stale reads, so it proves less than linearizability.
+        (Some(Answer::Yes), _) if judgement.model == "bank" => "balances are consistent",
         (Some(Answer::Yes), _) => "linearizable",
         (Some(Answer::No), _) => "not linearizable",
         (Some(Answer::Unknown), _) => "undecided",
@@ -47,6 +49,15 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
     }
     if judgement.linearizable == Some(Answer::Unknown) {
         text += "  The search came to its limits: --timeout and --memory allow more.\n";
+    }
+    if let Some(sequential) = &judgement.sequential
+        && judgement.linearizable != Some(Answer::Yes)
+    {
+        text += match sequential.verdict {
+            Answer::Yes => "  It is sequentially consistent.\n",
+            Answer::No => "  It is not sequentially consistent.\n",
+            Answer::Unknown => "  Sequential consistency is undecided.\n",
+        };
     }
     let breaches = judgement.sessions.iter().flatten();
     for breach in breaches.filter_map(|each| each.breaches.first()) {
