@@ -44,7 +44,7 @@ fn a_verdict_is_an_exit_code() {
     assert_eq!(code, 2);
     assert!(
         said.contains(
-            "line 1: found nonsense, which is no history.\nWhat can be read: a history as JSON"
+            "line 1: found nonsense, which is not a history.\nSupported formats: a history as JSON"
         ),
         "{said}"
     );
@@ -92,15 +92,15 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
     let folder = folder.to_str().expect("a plain path");
     let nowhere = format!("{folder}/no/find.json");
     for (args, said) in [
-        (&["check", &empty][..], "found an empty text, which is no history"),
-        (&["check", &program], "found bytes that are no text"),
+        (&["check", &empty][..], "found an empty text, which is not a history"),
+        (&["check", &program], "found binary data"),
         (&["check", &packed], "unpack the file first"),
         (&["check", "missing"], "missing: there is no such file"),
         (&["check", folder], "this folder has none of history.edn,"),
         (&["check", &history, "--model", "set"], "expected add or read"),
-        (&["run", &history], "this is no scenario. Histories are judged by `synod check`"),
+        (&["run", &history], "this is not a scenario. For a history, use `synod check`"),
         (&["run", folder], "this is a folder, and a file is expected"),
-        (&["merge", "find-*.json"], "a part of a hunt that finds nothing writes none"),
+        (&["merge", "find-*.json"], "a shard without a counterexample writes no file"),
         (&["hunt", "raft", "--out", &nowhere], "there is no such folder"),
         (&["serve", "--port", "99999"], "99999"),
     ] {
@@ -202,11 +202,11 @@ fn a_page_replaces_no_history() {
         let (code, _, wrong) = synod(&["check", "--html", to, &history], "");
         assert_eq!(code, expected, "{wrong}");
         let kept = std::fs::read_to_string(to).expect("it is there") == before;
-        assert_eq!((kept, wrong.contains("not written over")), (expected == 2, expected == 2));
+        assert_eq!((kept, wrong.contains("not overwritten")), (expected == 2, expected == 2));
     }
     let scenario = file("scenario.json", r#"{ "protocol": "raft", "until_ms": 100 }"#);
     let (code, _, wrong) = synod(&["run", &scenario, "--trace", &scenario], "");
-    assert_eq!((code, wrong.contains("not written over")), (2, true), "{wrong}");
+    assert_eq!((code, wrong.contains("not overwritten")), (2, true), "{wrong}");
 }
 
 #[test]

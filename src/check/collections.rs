@@ -19,7 +19,7 @@ pub enum Growing {
 pub type AppendList = Growing;
 
 /// See [`Growing::List`].
-#[allow(non_upper_case_globals)] // it was a type with a single value
+#[allow(non_upper_case_globals)] // released as a unit struct
 pub const AppendList: Growing = Growing::List;
 
 /// An operation on a list or a set.
@@ -111,14 +111,14 @@ impl Model for Growing {
             match (op, outcome) {
                 (ListCall::Append(_, value), _) if added.insert(*value, number).is_none() => {}
                 (ListCall::Read(_), Some(Some(read))) => reads.push((read.as_slice(), number)),
-                _ => return Layers::Untold,
+                _ => return Layers::Unknown,
             }
         }
         reads.sort_by_key(|(read, _)| read.len());
         let mut before: &[i64] = &[];
         for (read, number) in reads {
             if matches!(self, Growing::Set) && !read.is_sorted() {
-                return Layers::Broken; // no state is written so
+                return Layers::Broken; // the states of a set are sorted
             }
             let mut known = before.iter().peekable();
             for (at, value) in read.iter().enumerate() {

@@ -9,7 +9,7 @@
 
 use super::model::{Layers, Model};
 use super::sets::set_of;
-use super::walk::Asked;
+use super::walk::SearchOp;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The result of [`decide`].
@@ -27,9 +27,9 @@ pub(super) enum Decision {
 type Moment = u64;
 
 /// Decides whether the operations on one key have a valid order.
-pub(super) fn decide<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Decision {
+pub(super) fn decide<M: Model>(model: &M, asked: &[SearchOp<'_, M>]) -> Decision {
     match model.layers(asked.iter().map(|asked| (asked.op, asked.outcome, asked.span))) {
-        Layers::Untold => {}
+        Layers::Unknown => {}
         Layers::Broken => return Decision::Broken,
         Layers::Known(layers) => return layered(asked, &layers),
     }
@@ -46,7 +46,7 @@ pub(super) fn decide<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Decision {
 }
 
 /// Orders operations by their layers, if that keeps real time.
-fn layered<M: Model>(asked: &[Asked<'_, M>], layers: &[Option<usize>]) -> Decision {
+fn layered<M: Model>(asked: &[SearchOp<'_, M>], layers: &[Option<usize>]) -> Decision {
     let spans = (0..asked.len()).map(|number| span(asked, number));
     let counts = |(layer, span): &(usize, Span)| *layer < usize::MAX || span.end < Moment::MAX;
     let numbered = layers.iter().map(|layer| layer.unwrap_or(usize::MAX));
@@ -71,7 +71,7 @@ struct Span {
     end: Moment,
 }
 
-fn span<M: Model>(asked: &[Asked<'_, M>], number: usize) -> Span {
+fn span<M: Model>(asked: &[SearchOp<'_, M>], number: usize) -> Span {
     let (called, returned) = asked[number].span;
     Span {
         number,
@@ -105,7 +105,7 @@ const UNSEEN: usize = usize::MAX;
 
 impl Values {
     /// Returns `None` if a value was written twice or a response is missing.
-    fn of<M: Model>(model: &M, asked: &[Asked<'_, M>]) -> Option<Values> {
+    fn of<M: Model>(model: &M, asked: &[SearchOp<'_, M>]) -> Option<Values> {
         let mut numbers: BTreeMap<M::State, usize> = BTreeMap::new();
         numbers.insert(model.init(), 0);
         let mut all = vec![Value::default()];
@@ -113,7 +113,7 @@ impl Values {
         let mut found: Vec<Option<M::State>> = vec![None];
         let mut seen: Vec<(usize, M::State)> = Vec::new();
         let mut apart = Vec::new();
-        for (number, Asked { op, outcome, span: (_, returned) }) in asked.iter().enumerate() {
+        for (number, SearchOp { op, outcome, span: (_, returned) }) in asked.iter().enumerate() {
             let own = span(asked, number);
             if outcome.is_some() && model.looks(op, *outcome) {
                 match model.needs(op, (*outcome)?) {
@@ -148,8 +148,8 @@ impl Values {
     /// Links each value to its successor, for all swaps that must have taken effect.
     fn link<S: Ord>(&mut self, numbers: &BTreeMap<S, usize>, found: &[Option<S>]) {
         let counts = |value: &Value| {
-            let heard = value.writer.is_some_and(|writer| writer.end != Moment::MAX);
-            heard || !value.reads.is_empty()
+            let completed = value.writer.is_some_and(|writer| writer.end != Moment::MAX);
+            completed || !value.reads.is_empty()
         };
         let mut waiting: Vec<usize> =
             (1..self.all.len()).filter(|at| counts(&self.all[*at])).collect();
@@ -269,7 +269,7 @@ fn in_order(blocks: Vec<Block>) -> Option<Vec<Span>> {
 /// Inserts the read-only operations that do not reveal which value they saw, each at its first valid position.
 fn place_the_rest<M: Model>(
     model: &M,
-    asked: &[Asked<'_, M>],
+    asked: &[SearchOp<'_, M>],
     order: Vec<Span>,
     apart: &[Span],
 ) -> Decision {
@@ -279,13 +279,13 @@ fn place_the_rest<M: Model>(
     }
     let mut states = vec![model.init()];
     for Span { number, .. } in &order {
-        let Asked { op, outcome, .. } = asked[*number];
+        let SearchOp { op, outcome, .. } = asked[*number];
         match states.last().and_then(|state| model.step(state, op, outcome)) {
             Some(state) => states.push(state),
             None => return Decision::Open,
         }
     }
-    let room = Room::of(&order);
+    let positions = Positions::of(&order);
     let mut apart = apart.to_vec();
     apart.sort_unstable();
     // The return times and positions of the operations inserted so far.
@@ -297,8 +297,8 @@ fn place_the_rest<M: Model>(
             least = least.max(at);
             ends.remove(&(end, at));
         }
-        let Asked { op, outcome, .. } = asked[span.number];
-        let (from, to) = room.around(span);
+        let SearchOp { op, outcome, .. } = asked[span.number];
+        let (from, to) = positions.around(span);
         let mut places = from.max(least)..=to;
         let Some(at) = places.find(|at| model.step(&states[*at], op, outcome).is_some()) else {
             return Decision::Open;
@@ -319,15 +319,15 @@ fn place_the_rest<M: Model>(
 }
 
 /// An index of the positions in an order that real time allows.
-struct Room {
+struct Positions {
     /// For each return time, the position after all operations that had returned by then.
     ended: Vec<(Moment, usize)>,
     /// For each call time, latest first, the first position of an operation called then or later.
     called: Vec<(Moment, usize)>,
 }
 
-impl Room {
-    fn of(order: &[Span]) -> Room {
+impl Positions {
+    fn of(order: &[Span]) -> Positions {
         let numbered = || order.iter().enumerate();
         let mut ended: Vec<(Moment, usize)> =
             numbered().map(|(at, span)| (span.end, at + 1)).collect();
@@ -340,7 +340,7 @@ impl Room {
             ended[at].1 = ended[at].1.max(ended[at - 1].1);
             called[at].1 = called[at].1.min(called[at - 1].1);
         }
-        Room { ended, called }
+        Positions { ended, called }
     }
 
     /// The first and the last position at which an operation with this span can be inserted.

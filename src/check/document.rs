@@ -1,6 +1,6 @@
 //! Parses and validates Synod's own history format (docs/HISTORY.md).
 
-use super::forms::Said;
+use super::formats::Overrides;
 use super::reading::{Reading, kind_of};
 use super::record::{Form, Moment, Ranks, Record};
 use super::totals::Bank;
@@ -183,7 +183,7 @@ pub struct Entry {
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Value"))]
     pub call: Number,
     /// The time of the response or of the timeout.
-    #[serde(default, rename = "return", deserialize_with = "perhaps_moment")]
+    #[serde(default, rename = "return", deserialize_with = "optional_moment")]
     #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Option<Value>"))]
     pub end: Option<Number>,
     /// The response: the value read, or whether a `cas` or a lock operation succeeded.
@@ -220,13 +220,13 @@ fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Number, D::Error
     let fits = |number: &Number| number.as_f64().is_some_and(|it| it.abs() < 2_f64.powi(63));
     let expected = match number {
         Some(number) if number.as_i128().is_some() || fits(&number) => return Ok(number),
-        Some(_) => "a moment of at most 64 bits: count from a later one, or in a larger unit",
+        Some(_) => "a time of at most 64 bits: use a later origin or a larger unit",
         None => "a number, which may be a text",
     };
     Err(de::Error::custom(InvalidValue::new("", kind_of(&value), expected).packed()))
 }
 
-fn perhaps_moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Number>, D::Error> {
+fn optional_moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Number>, D::Error> {
     let value = Value::deserialize(deserializer)?;
     match value {
         Value::Null => Ok(None),
@@ -240,16 +240,16 @@ pub(super) fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option
 }
 
 /// Reads the text of a document.
-pub(super) fn read(text: &str, said: Said<'_>) -> Result<Record, InvalidValue> {
+pub(super) fn read(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
     let mut document: Document = InvalidValue::read_text(text)?;
     if document.version != HISTORY_VERSION {
         let found = document.version.to_string();
         return Err(InvalidValue::new("version", found, HISTORY_VERSION.to_string()));
     }
-    if !said.initial.is_null() {
-        document.initial = said.initial.clone();
+    if !overrides.initial.is_null() {
+        document.initial = overrides.initial.clone();
     }
-    record(&document, said.model.unwrap_or(document.model))
+    record(&document, overrides.model.unwrap_or(document.model))
 }
 
 /// Converts a document to a [`Record`].

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 const EXPECTED: &str = "a text in UTF-8 or UTF-16: save the file in one of these";
 
 /// How many bytes are inspected to detect UTF-16 without a byte-order mark.
-const LOOKED_AT: usize = 256;
+const SAMPLE_BYTES: usize = 256;
 
 /// The text of a file.
 ///
@@ -20,13 +20,13 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
             let expected = "a text: unpack the file first";
             Err(InvalidValue::new("", "a packed file", expected))
         }
-        [0xff, 0xfe, text @ ..] => wide(text, u16::from_le_bytes),
-        [0xfe, 0xff, text @ ..] => wide(text, u16::from_be_bytes),
-        _ if is_wide(bytes, 1) => wide(bytes, u16::from_le_bytes),
-        _ if is_wide(bytes, 0) => wide(bytes, u16::from_be_bytes),
+        [0xff, 0xfe, text @ ..] => decode_utf16(text, u16::from_le_bytes),
+        [0xfe, 0xff, text @ ..] => decode_utf16(text, u16::from_be_bytes),
+        _ if is_utf16(bytes, 1) => decode_utf16(bytes, u16::from_le_bytes),
+        _ if is_utf16(bytes, 0) => decode_utf16(bytes, u16::from_be_bytes),
         _ => match std::str::from_utf8(bytes) {
             Ok(text) => Ok(Cow::Borrowed(text)),
-            Err(_) if bytes.contains(&0) => refused("bytes that are no text"),
+            Err(_) if bytes.contains(&0) => refused("binary data"),
             Err(error) => {
                 let at = error.valid_up_to();
                 let ends_line =
@@ -43,21 +43,21 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
 }
 
 /// Detects UTF-16. Most of a history is ASCII, so nearly every second byte, starting at `from`, is zero.
-fn is_wide(bytes: &[u8], from: usize) -> bool {
-    let pairs = bytes[..bytes.len().min(LOOKED_AT)].chunks_exact(2);
+fn is_utf16(bytes: &[u8], from: usize) -> bool {
+    let pairs = bytes[..bytes.len().min(SAMPLE_BYTES)].chunks_exact(2);
     pairs.len() > 0
         && pairs.clone().all(|pair| pair[1 - from] != 0)
         && pairs.clone().filter(|pair| pair[from] == 0).count() * 10 > pairs.len() * 9
 }
 
-fn wide(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, InvalidValue> {
+fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, InvalidValue> {
     let pairs = bytes.chunks_exact(2);
     let whole = pairs.remainder().is_empty();
     let units = pairs.map(|pair| unit([pair[0], pair[1]]));
     let text: Result<String, _> = char::decode_utf16(units).collect();
     match text {
         Ok(text) if whole => Ok(Cow::Owned(text)),
-        _ => Err(InvalidValue::new("", "a text in UTF-16 with a piece missing", EXPECTED)),
+        _ => Err(InvalidValue::new("", "incomplete UTF-16", EXPECTED)),
     }
 }
 
@@ -80,12 +80,12 @@ mod tests {
             let plain: Vec<u8> = "{\"version\": 1}".encode_utf16().flat_map(unit).collect();
             assert_eq!(text_of(&plain).expect("it is seen"), "{\"version\": 1}");
         }
-        let said = |bytes: &[u8]| text_of(bytes).expect_err("another encoding").to_string();
-        let old = said(b"{\n\"key\": \"\xe9\"}");
+        let error = |bytes: &[u8]| text_of(bytes).expect_err("another encoding").to_string();
+        let old = error(b"{\n\"key\": \"\xe9\"}");
         assert!(old.starts_with("line 2: found the byte E9, as in Windows-1252"), "{old}");
-        assert!(said(b"\xff\xfe\0\0a\0\0\0").contains("UTF-32"));
-        assert!(said(b"a\rb\r\n\xe9").starts_with("line 3"));
-        assert!(said(b"\x1f\x8b\x08").contains("packed"));
-        assert!(said(b"\x7fELF\x02\0\xd0").contains("bytes that are no text"));
+        assert!(error(b"\xff\xfe\0\0a\0\0\0").contains("UTF-32"));
+        assert!(error(b"a\rb\r\n\xe9").starts_with("line 3"));
+        assert!(error(b"\x1f\x8b\x08").contains("packed"));
+        assert!(error(b"\x7fELF\x02\0\xd0").contains("binary data"));
     }
 }

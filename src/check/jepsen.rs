@@ -2,7 +2,7 @@
 //! as times.
 
 use super::linear::Call;
-use super::log::{Fate, Log, Logged};
+use super::log::{Log, Logged, Outcome};
 use super::model::{KvCall, KvResult};
 use super::objects::TextCall;
 use crate::base::Micros;
@@ -43,14 +43,14 @@ pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadL
     }
     calls(&log, |logged, verb| {
         let key = REGISTER.to_owned();
-        let (op, answer) = match (verb, &logged.given) {
-            ("read", _) => (KvCall::Get(key), KvResult::Value(perhaps(&logged.answer)?)),
+        let (op, answer) = match (verb, &logged.argument) {
+            ("read", _) => (KvCall::Get(key), KvResult::Value(optional_number(&logged.answer)?)),
             ("write", value) => (KvCall::Put(key, number(value)?), KvResult::Ok),
             ("cas", Value::Array(values)) => {
                 let [old, new] = &values[..] else {
                     return Err(SWAP);
                 };
-                let op = KvCall::Cas(key, perhaps(old)?, number(new)?);
+                let op = KvCall::Cas(key, optional_number(old)?, number(new)?);
                 (op, KvResult::Swapped(true))
             }
             ("cas", _) => return Err(SWAP),
@@ -60,10 +60,10 @@ pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadL
     })
 }
 
-const SWAP: Expected = "two values behind :cas, [old new]";
+const SWAP: Expected = "two values after :cas, [old new]";
 
 /// A number, or `None` for `nil`.
-fn perhaps(value: &Value) -> Result<Option<i64>, Expected> {
+fn optional_number(value: &Value) -> Result<Option<i64>, Expected> {
     match value {
         Value::Null => Ok(None),
         value => value.as_i64().map(Some).ok_or("a whole number or nil"),
@@ -71,7 +71,7 @@ fn perhaps(value: &Value) -> Result<Option<i64>, Expected> {
 }
 
 fn number(value: &Value) -> Result<i64, Expected> {
-    perhaps(value)?.ok_or("a whole number")
+    optional_number(value)?.ok_or("a whole number")
 }
 
 /// Reads lines such as `{:process 0, :type :invoke, :f :append, :key "7", :value "x"}`: a store of
@@ -92,8 +92,8 @@ pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>
             // A missing key reads as an empty string.
             "get" if logged.answer.is_null() => (TextCall::Get(key), Some(String::new())),
             "get" => (TextCall::Get(key), Some(text(&logged.answer)?)),
-            "put" => (TextCall::Put(key, text(&logged.given)?), None),
-            "append" => (TextCall::Append(key, text(&logged.given)?), None),
+            "put" => (TextCall::Put(key, text(&logged.argument)?), None),
+            "append" => (TextCall::Append(key, text(&logged.argument)?), None),
             _ => return Err(":f with :get, :put or :append"),
         })
     })
@@ -110,14 +110,14 @@ fn calls<O, R>(
         let verb = &log.verbs[logged.verb];
         let bad = |expected| BadLine {
             line: log.lines[logged.call],
-            found: format!(":{verb} {}", logged.given),
+            found: format!(":{verb} {}", logged.argument),
             expected,
         };
         let (op, answer) = read(logged, verb).map_err(bad)?;
         let name = &log.processes[logged.process];
         let client = name.parse().map_err(|_| bad("a client's number"))?;
-        let end = logged.end.filter(|_| logged.fate == Fate::Done);
-        if logged.fate != Fate::Failed {
+        let end = logged.end.filter(|_| logged.outcome == Outcome::Done);
+        if logged.outcome != Outcome::Failed {
             calls.push(Call {
                 client,
                 op,
@@ -161,34 +161,37 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_is_none_is_told_with_its_number() {
-        let told = |text: &str| read_register_log(text).expect_err("no log");
-        let sound = "INFO jepsen.util - 1 :invoke :read nil\n";
-        assert_eq!(told("nonsense").line, 1);
+    fn an_invalid_line_is_reported_with_its_number() {
+        let error = |text: &str| read_register_log(text).expect_err("no log");
+        let valid = "INFO jepsen.util - 1 :invoke :read nil\n";
+        assert_eq!(error("nonsense").line, 1);
         let done = "INFO jepsen.util - 1 :done :read";
-        assert_eq!(told(&format!("{sound}{done}")).line, 2);
+        assert_eq!(error(&format!("{valid}{done}")).line, 2);
         assert_eq!(
-            told(&format!("{sound}{sound}")).expected,
-            "a call by a client whose last one has ended"
+            error(&format!("{valid}{valid}")).expected,
+            "the completion of this client’s previous operation"
         );
         let ends = "INFO jepsen.util - 1 :ok :read 4";
-        assert_eq!(told(ends).expected, "the end of a call that has begun");
-        assert_eq!(told("INFO jepsen.util - x :ok :read 4").expected, "a client's number");
-        assert_eq!(told("INFO jepsen.util - 1 :invoke :write x").expected, "a whole number or nil");
-        let told = |text: &str| read_text_store(text).expect_err("no history").expected;
+        assert_eq!(error(ends).expected, "an :invoke of this client first");
+        assert_eq!(error("INFO jepsen.util - x :ok :read 4").expected, "a client's number");
+        assert_eq!(
+            error("INFO jepsen.util - 1 :invoke :write x").expected,
+            "a whole number or nil"
+        );
+        let error = |text: &str| read_text_store(text).expect_err("no history").expected;
         for (line, expected) in [
             ("[1 2]", "an operation: {:process 0, :type :invoke, ...}"),
-            ("{:process \"0}", "a quote behind it"),
+            ("{:process \"0}", "a closing quote"),
             ("{:type :ok}", "a :process"),
             ("{:process 0, :type :invoke, :f :drop, :key \"a\"}", ":f with :get, :put or :append"),
             ("{:process 0, :type :invoke, :f :put, :key \"a\", :value 1}", ":value with a text"),
         ] {
-            assert_eq!(told(line), expected, "{line}");
+            assert_eq!(error(line), expected, "{line}");
         }
     }
 
     #[test]
-    fn an_end_says_what_its_call_said() {
+    fn a_completion_must_match_its_invocation() {
         let log = |lines: &[&str]| {
             let lines = lines.iter().map(|line| format!("INFO jepsen.util - {line}"));
             read_register_log(&lines.collect::<Vec<_>>().join("\n"))
@@ -205,7 +208,7 @@ mod tests {
             assert_eq!((bad.line, bad.expected), (2, AS_CALLED), "{end}");
         }
         let bad = log(&["0 :invoke :cas [1]"]).expect_err("one value");
-        assert_eq!(bad.expected, "two values behind :cas, [old new]");
+        assert_eq!(bad.expected, "two values after :cas, [old new]");
         let bad = log(&["0 :invoke :write 1", "0 :done :write 1"]).expect_err("no end");
         assert_eq!(bad.expected, ":invoke, :ok, :fail or :info");
         let text = |end: &str| {

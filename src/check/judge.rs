@@ -3,14 +3,14 @@
 use super::collections::Growing;
 use super::document::Kind;
 use super::encoding::text_of;
-use super::forms;
+use super::formats;
 use super::linear::{
     Blame, Call, Finding, GoOn, History, Limits, PartVerdict, Unwritten, Work, check_parts_while,
 };
 use super::model::Model;
 use super::record::{Calls, Form, Record, Shown, Status};
 use super::sequential::{Sequential, check_sequential_while};
-use super::sessions::{Breach, Guarantee, Visit, sessions};
+use super::sessions::{Access, Breach, Guarantee, sessions};
 use super::totals::Bank;
 use crate::base::InvalidValue;
 use serde::Serialize;
@@ -223,20 +223,20 @@ pub fn judge_text(text: &str, budget: Budget) -> Result<Judgement, InvalidValue>
 /// As [`judge_text`]; or the file is not in UTF-8 or UTF-16.
 pub fn judge_file(bytes: &[u8], terms: &Terms<'_>) -> Result<Judgement, InvalidValue> {
     let text = text_of(bytes)?;
-    let record = forms::read(&text, terms.model, terms.initial)?;
+    let record = formats::read(&text, terms.model, terms.initial)?;
     drop(text);
     Ok(judge(record, terms))
 }
 
 fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
-    let bench = Bench { record: &record, terms };
+    let checker = Checker { record: &record, terms };
     let value = |value: &Option<i64>| value.map_or("nothing".to_owned(), |v| record.value(v));
     let name = |client: &u32| match record.processes.get(*client as usize) {
         Some(name) => name.clone(),
         None => client.to_string(),
     };
     let found = match &record.calls {
-        Calls::Registers(model, calls) => bench.hold(model, calls, value),
+        Calls::Registers(model, calls) => checker.check(model, calls, value),
         Calls::Growing(model, calls) => {
             let words = |state: &Arc<[i64]>| {
                 let items: Vec<String> = state.iter().map(|item| record.value(*item)).collect();
@@ -245,42 +245,37 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
                     Growing::Set => format!("{{{}}}", items.join(" ")),
                 }
             };
-            let amiss = |blame: &Blame<_>| bench.amiss_in_read(*model, calls, blame);
-            bench.hold_telling(model, calls, words, &amiss)
+            let mismatch = |blame: &Blame<_>| checker.mismatch_in_read(*model, calls, blame);
+            checker.check_with(model, calls, words, &mismatch)
         }
-        Calls::Texts(calls) => bench.hold(&Calls::TEXT, calls, |text| format!("“{text}”")),
-        Calls::Locks(calls) => bench.hold(&Calls::LOCK, calls, |lock| lock.words(&name)),
-        Calls::Proposals(calls) => bench.hold(&Calls::PROPOSAL, calls, |decided| {
+        Calls::Texts(calls) => checker.check(&Calls::TEXT, calls, |text| format!("“{text}”")),
+        Calls::Locks(calls) => checker.check(&Calls::LOCK, calls, |lock| lock.words(&name)),
+        Calls::Proposals(calls) => checker.check(&Calls::PROPOSAL, calls, |decided| {
             decided.clone().unwrap_or("nothing".to_owned())
         }),
-        Calls::Fenced(calls) => bench.hold(&Calls::FENCED, calls, |(token, held)| match held {
+        Calls::Fenced(calls) => checker.check(&Calls::FENCED, calls, |(token, held)| match held {
             None => format!("token {token}"),
             Some(held) => format!("{held}, token {token}"),
         }),
-        Calls::Permits(model, calls) => bench.hold(model, calls, |held| held.words(&name)),
-        Calls::Counters(calls) => bench.hold(&Calls::COUNTER, calls, i64::to_string),
+        Calls::Permits(model, calls) => checker.check(model, calls, |held| held.words(&name)),
+        Calls::Counters(calls) => checker.check(&Calls::COUNTER, calls, i64::to_string),
         Calls::Queues(model, calls) => {
-            let words = |(held, gone): &(Arc<[i64]>, usize)| {
-                let values: Vec<String> = held.iter().map(|value| record.value(*value)).collect();
-                match gone {
-                    _ if held.len() == *gone => "empty".to_owned(),
-                    0 => format!("[{}]", values.join(" ")),
-                    gone => format!("[{}] without {gone} of them", values.join(" ")),
-                }
+            let words = |state: &_| queue_words(&record, state);
+            let mismatch = |blame: &Blame<_>| {
+                checker
+                    .mismatch_in_queue(calls, blame)
+                    .or_else(|| checker.overtaken(*model, calls, blame))
             };
-            let amiss = |blame: &Blame<_>| {
-                bench.amiss_in_queue(calls, blame).or_else(|| bench.overtaken(*model, calls, blame))
-            };
-            bench.hold_telling(model, calls, words, &amiss)
+            checker.check_with(model, calls, words, &mismatch)
         }
-        Calls::Ids(calls) => bench.hold(&Calls::IDS, calls, |_| "given out".to_owned()),
+        Calls::Ids(calls) => checker.check(&Calls::IDS, calls, |_| "given out".to_owned()),
         Calls::Bank(total, calls) => {
             let total = total.unwrap_or_default();
             let words = |_: &()| format!("{total} in all, with no account below 0");
-            bench.hold(&Bank { total }, calls, words)
+            checker.check(&Bank { total }, calls, words)
         }
-        Calls::Visits(visits) => bench.visits(visits),
-        Calls::Apart => Found::default(),
+        Calls::Accesses(accesses) => checker.accesses(accesses),
+        Calls::NoModel => Found::default(),
     };
     let Found { linearizable, keys, sequential, sessions, work } = found;
     Judgement {
@@ -300,6 +295,15 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
     }
 }
 
+fn queue_words(record: &Record, (held, gone): &(Arc<[i64]>, usize)) -> String {
+    let values: Vec<String> = held.iter().map(|value| record.value(*value)).collect();
+    match gone {
+        _ if held.len() == *gone => "empty".to_owned(),
+        0 => format!("[{}]", values.join(" ")),
+        gone => format!("[{}] without {gone} of them", values.join(" ")),
+    }
+}
+
 /// The verdicts on a history.
 #[derive(Default)]
 struct Found {
@@ -311,28 +315,28 @@ struct Found {
 }
 
 /// Runs the checks on one history and explains their results.
-struct Bench<'a> {
+struct Checker<'a> {
     record: &'a Record,
     terms: &'a Terms<'a>,
 }
 
-impl Bench<'_> {
-    fn hold<M: Model>(
+impl Checker<'_> {
+    fn check<M: Model>(
         &self,
         model: &M,
         calls: &History<M>,
         words: impl Fn(&M::State) -> String,
     ) -> Found {
-        self.hold_telling(model, calls, words, &|_| None)
+        self.check_with(model, calls, words, &|_| None)
     }
 
     /// Like [`Checker::check`]. `mismatch` may replace the general explanation with one that is specific to the model.
-    fn hold_telling<M: Model>(
+    fn check_with<M: Model>(
         &self,
         model: &M,
         calls: &History<M>,
         words: impl Fn(&M::State) -> String,
-        amiss: &dyn Fn(&Blame<M::State>) -> Option<String>,
+        mismatch: &dyn Fn(&Blame<M::State>) -> Option<String>,
     ) -> Found {
         let Terms { budget, go_on, .. } = *self.terms;
         let (parts, work) = check_parts_while(model, calls, budget.linear, go_on);
@@ -359,7 +363,7 @@ impl Bench<'_> {
         });
         Found {
             linearizable: Some(linearizable),
-            keys: parts.into_iter().map(|part| self.key(part, calls, &words, amiss)).collect(),
+            keys: parts.into_iter().map(|part| self.key(part, calls, &words, mismatch)).collect(),
             sequential,
             sessions: None,
             work: work.into(),
@@ -376,7 +380,7 @@ impl Bench<'_> {
         part: PartVerdict<S>,
         calls: &[Call<O, R>],
         words: &impl Fn(&S) -> String,
-        amiss: &dyn Fn(&Blame<S>) -> Option<String>,
+        mismatch: &dyn Fn(&Blame<S>) -> Option<String>,
     ) -> KeyJudgement {
         let linearizable = Some(answer(&part.finding));
         let (order, blame) = match part.finding {
@@ -389,15 +393,15 @@ impl Bench<'_> {
                         states.push(state);
                     }
                 }
-                let mut told = self.blame(&part.part, &blame, states, calls);
+                let mut described = self.blame(&part.part, &blame, states, calls);
                 if let Some(Unwritten { state, later }) = &blame.unwritten {
-                    told.text = self.unwritten(told.operation, &words(state), *later);
+                    described.text = self.unwritten(described.operation, &words(state), *later);
                 }
-                if let Some(amiss) = amiss(&blame) {
-                    let answer = self.told(told.operation);
-                    told.text = format!("No order explains that {answer}: {amiss}.");
+                if let Some(mismatch) = mismatch(&blame) {
+                    let answer = self.describe(described.operation);
+                    described.text = format!("No order explains that {answer}: {mismatch}.");
                 }
-                (None, Some(told))
+                (None, Some(described))
             }
             Finding::Unknown => (None, None),
         };
@@ -417,7 +421,7 @@ impl Bench<'_> {
     ) -> BlameRecord {
         let blamed = &calls[blame.operation];
         let end = blamed.returned.as_ref().map(|(at, _)| *at);
-        let beside = |place: &usize| {
+        let overlaps = |place: &usize| {
             let call = &calls[*place];
             let before = call.returned.as_ref();
             let ended = before.is_some_and(|(at, _)| *at < blamed.called);
@@ -433,7 +437,7 @@ impl Bench<'_> {
             shortest: blame.shortest,
             prefix: self.shown(blame.among.iter().copied()),
             order: self.shown(blame.order.iter().copied()),
-            under_way: self.shown(blame.among.iter().copied().filter(beside)),
+            under_way: self.shown(blame.among.iter().copied().filter(overlaps)),
             against,
             states,
             text,
@@ -449,30 +453,28 @@ impl Bench<'_> {
         let (verdict, order, text) = match found {
             Sequential::Ordered(order) => {
                 let text = match linearizable {
-                    Answer::Yes => {
-                        "An order that keeps real time keeps each process’s own order too."
-                    }
+                    Answer::Yes => "Every linearizable history is also sequentially consistent.",
                     Answer::No => {
-                        "There is one order of all operations that keeps each process’s own, though not real time: nobody could tell without a clock."
+                        "One order explains all responses and keeps each process’s program order, but not real time. Without a clock, no process can notice that."
                     }
                     Answer::Unknown => {
-                        "There is one order of all operations that keeps each process’s own; whether one keeps real time too is not known."
+                        "One order explains all responses and keeps each process’s program order. Whether one keeps real time too is not known."
                     }
                 };
                 (Answer::Yes, Some(self.shown(order)), text.to_owned())
             }
             Sequential::Broken(Some(part)) => {
                 let text = format!(
-                    "Even where real time does not count, the operations on {part} have no order that keeps each process’s own."
+                    "Even if real time is ignored, no valid order of the operations on {part} keeps each process’s program order."
                 );
                 (Answer::No, None, text)
             }
             Sequential::Broken(None) => {
-                let text = "Each key by itself has an order that keeps each process’s own, but no order of all keys together does.";
+                let text = "Each key by itself has a valid order that keeps each process’s program order, but no order of all keys together does.";
                 (Answer::No, None, text.to_owned())
             }
             Sequential::Unknown => {
-                let text = "The search for an order came to its limits.";
+                let text = "The search for an order reached a limit.";
                 (Answer::Unknown, None, text.to_owned())
             }
         };
@@ -480,7 +482,7 @@ impl Bench<'_> {
     }
 
     /// Checks the session guarantees of a store with causal contexts, which has no sequential model.
-    fn visits(&self, visits: &[Visit]) -> Found {
+    fn accesses(&self, accesses: &[Access]) -> Found {
         let mut keys: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (place, shown) in self.record.operations.iter().enumerate() {
             if shown.status != Status::Fail {
@@ -494,7 +496,7 @@ impl Bench<'_> {
             order: None,
             blame: None,
         });
-        let kept = sessions(visits, self.terms.budget.linear);
+        let kept = sessions(accesses, self.terms.budget.linear);
         let guarantees = kept.map(|kept| {
             let each = Guarantee::ALL.into_iter().zip(kept);
             each.map(|(guarantee, kept)| GuaranteeJudgement {
@@ -513,18 +515,18 @@ impl Bench<'_> {
     }
 
     fn breach(&self, guarantee: Guarantee, breach: &Breach) -> BreachRecord {
-        let place = |visit: usize| self.record.places[visit];
+        let place = |access: usize| self.record.places[access];
         let (read, missed) = (place(breach.read), place(breach.missed));
         let write = breach.write.map(place);
         let places: Vec<usize> = [Some(read), Some(missed), write].into_iter().flatten().collect();
-        let mut told = self.told_apart(&places).into_iter();
-        let [reads, misses, wrote] = [(); 3].map(|()| told.next().unwrap_or_default());
+        let mut described = self.describe_each(&places).into_iter();
+        let [reads, misses, wrote] = [(); 3].map(|()| described.next().unwrap_or_default());
         let text = match guarantee {
             Guarantee::ReadYourWrites => {
-                format!("After {misses}, {reads}, which knows nothing of that write.")
+                format!("After {misses}, {reads}, which misses that write.")
             }
             Guarantee::MonotonicReads => {
-                format!("After {misses}, {reads}, which knows less.")
+                format!("After {misses}, {reads}, which misses a write that the earlier read saw.")
             }
             Guarantee::MonotonicWrites => {
                 format!(
@@ -553,7 +555,7 @@ fn answer<S>(finding: &Finding<S>) -> Answer {
     }
 }
 
-mod amiss;
+mod mismatch;
+mod sentences;
 #[cfg(test)]
 mod tests;
-mod words;

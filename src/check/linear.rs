@@ -7,7 +7,7 @@
 use self::explain::Explained;
 use super::direct::{Decision, decide};
 use super::model::Model;
-use super::walk::{Asked, Walk};
+use super::walk::{SearchOp, Walk};
 use crate::base::{ClientId, Micros};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -134,7 +134,7 @@ pub enum Brief {
 
 /// Like [`check`], but without an explanation.
 pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Brief {
-    let name: Blaming<M> = |hunt, places, furthest| hunt.name(places, furthest);
+    let name: Blaming<M> = |searcher, places, furthest| searcher.name(places, furthest);
     let (parts, _) = judge(model, history, (limits, &|_| true), true, name);
     let broken = parts.iter().find_map(|part| match &part.finding {
         Finding::Broken(blame) => Some((&part.part, blame.operation)),
@@ -149,7 +149,7 @@ pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) 
 
 /// Checks a history against a model. Stops at the first part that is not linearizable.
 pub fn check<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Verdict<M::State> {
-    let blame: Blaming<M> = |hunt, places, furthest| hunt.blame(places, furthest);
+    let blame: Blaming<M> = |searcher, places, furthest| searcher.blame(places, furthest);
     let (parts, _) = judge(model, history, (limits, &|_| true), true, blame);
     let mut orders = Vec::with_capacity(parts.len());
     let mut unknown = false;
@@ -182,7 +182,7 @@ pub fn check_parts_while<M: Model>(
     limits: Limits,
     go_on: GoOn<'_>,
 ) -> (Vec<PartVerdict<M::State>>, Work) {
-    let blame: Blaming<M> = |hunt, places, furthest| hunt.blame(places, furthest);
+    let blame: Blaming<M> = |searcher, places, furthest| searcher.blame(places, furthest);
     judge(model, history, (limits, go_on), false, blame)
 }
 
@@ -207,7 +207,7 @@ fn judge<M: Model>(
     for (place, call) in history.iter().enumerate() {
         by_part.entry(model.part(&call.op)).or_default().push(place);
     }
-    let mut hunt = Hunt {
+    let mut searcher = Searcher {
         model,
         history,
         left: limits.steps,
@@ -225,17 +225,17 @@ fn judge<M: Model>(
     let mut parts: Vec<PartVerdict<M::State>> = by_part.into_iter().map(unjudged).collect();
     let mut open: Vec<usize> = (0..parts.len()).collect();
     let mut most = if parts.len() == 1 { u64::MAX } else { FIRST_STEPS };
-    while !open.is_empty() && !hunt.ended {
-        let has_all = most >= hunt.left;
+    while !open.is_empty() && !searcher.ended {
+        let has_all = most >= searcher.left;
         let mut still_open = Vec::new();
         for (n, at) in open.iter().enumerate() {
             let part = &mut parts[*at];
             let share = (open.len() - n) as u64;
-            part.finding = hunt.part(&part.places, (share, most), blame);
+            part.finding = searcher.part(&part.places, (share, most), blame);
             match part.finding {
-                Finding::Broken(_) if first_only => return (parts, hunt.work),
+                Finding::Broken(_) if first_only => return (parts, searcher.work),
                 // More steps do not help if the memory is full.
-                Finding::Unknown if !hunt.full => still_open.push(*at),
+                Finding::Unknown if !searcher.full => still_open.push(*at),
                 _ => {}
             }
         }
@@ -245,14 +245,14 @@ fn judge<M: Model>(
         open = still_open;
         most = most.saturating_mul(MORE_STEPS);
     }
-    (parts, hunt.work)
+    (parts, searcher.work)
 }
 
 /// Explains a violation, given the part's operations and the most returns that the search got past.
-type Blaming<M> = fn(&mut Hunt<'_, M>, &[usize], usize) -> Finding<<M as Model>::State>;
+type Blaming<M> = fn(&mut Searcher<'_, M>, &[usize], usize) -> Finding<<M as Model>::State>;
 
 /// The searches of one history.
-struct Hunt<'a, M: Model> {
+struct Searcher<'a, M: Model> {
     model: &'a M,
     history: &'a History<M>,
     /// Steps that are left.
@@ -293,7 +293,7 @@ const TURN: u32 = 256;
 
 /// The steps for an explanation. The second limit applies if one response is wrong by itself.
 const EXPLAIN_STEPS: u64 = 2_000_000;
-const GLANCE_STEPS: u64 = 20_000;
+const SHORT_EXPLAIN_STEPS: u64 = 20_000;
 
 /// The memory for an explanation. The states of a large set or queue would fill any limit.
 const EXPLAIN_BYTES: usize = 64 << 20;
@@ -301,7 +301,7 @@ const EXPLAIN_BYTES: usize = 64 << 20;
 /// The steps for finding the shortest invalid prefix. A higher limit of the user applies only to the verdict.
 const SHORTER_STEPS: u64 = 20_000_000;
 
-impl<'a, M: Model> Hunt<'a, M> {
+impl<'a, M: Model> Searcher<'a, M> {
     /// Judges a part; `share` parts share the steps that are left. The search for an order has at most `most` steps,
     /// and one for each operation.
     fn part(
@@ -332,17 +332,17 @@ impl<'a, M: Model> Hunt<'a, M> {
         places: &[usize],
         until: Cut,
         freed: &BTreeSet<usize>,
-    ) -> (Vec<usize>, Vec<Asked<'a, M>>) {
+    ) -> (Vec<usize>, Vec<SearchOp<'a, M>>) {
         let begun = |place: &usize| {
             let call = &self.history[*place];
             let answer = call.returned.as_ref();
             let answer = answer.filter(|(at, _)| (*at, *place) <= until);
-            let told = answer.filter(|_| !freed.contains(place));
-            let counts = told.is_some() || !self.model.is_read(&call.op);
+            let response = answer.filter(|_| !freed.contains(place));
+            let counts = response.is_some() || !self.model.is_read(&call.op);
             (call.called <= until.0 && counts).then(|| {
-                let asked = Asked {
+                let asked = SearchOp {
                     op: &call.op,
-                    outcome: told.map(|(_, outcome)| outcome),
+                    outcome: response.map(|(_, outcome)| outcome),
                     span: (call.called, answer.map(|(at, _)| *at)),
                 };
                 (*place, asked)
@@ -353,17 +353,21 @@ impl<'a, M: Model> Hunt<'a, M> {
 
     /// The first response that needs a state which no client had started to write, and that state. One pass finds it,
     /// while a search would try every order.
-    fn first_unwritten(&self, places: &[usize], asked: &[Asked<'_, M>]) -> Option<(Cut, M::State)> {
+    fn first_unwritten(
+        &self,
+        places: &[usize],
+        asked: &[SearchOp<'_, M>],
+    ) -> Option<(Cut, M::State)> {
         let mut left = BTreeMap::new();
         left.insert(self.model.init(), Micros::ZERO);
-        for Asked { op, span, .. } in asked {
+        for SearchOp { op, span, .. } in asked {
             if let Some(state) = self.model.leaves(op) {
                 let first = left.entry(state).or_insert(span.0);
                 *first = span.0.min(*first);
             }
         }
         let nowhere = places.iter().zip(asked).filter_map(|(place, asked)| {
-            let Asked { op, outcome, span } = asked;
+            let SearchOp { op, outcome, span } = asked;
             let state = self.model.needs(op, (*outcome)?)?;
             let end = span.1?;
             let is_late = left.get(&state).is_none_or(|first| *first > end);
@@ -411,12 +415,12 @@ impl<'a, M: Model> Hunt<'a, M> {
 
     fn search(&mut self, walks: &mut [Walk<'_, M>], places: &[usize]) -> Search {
         let found = self.turns(walks, places);
-        self.weigh(walks);
+        self.measure_memory(walks);
         found
     }
 
     /// Updates the peak memory use, and returns the current size of the caches in bytes.
-    fn weigh(&mut self, walks: &[Walk<'_, M>]) -> usize {
+    fn measure_memory(&mut self, walks: &[Walk<'_, M>]) -> usize {
         let configurations = walks.iter().map(|walk| walk.configurations()).sum();
         let bytes = walks.iter().map(|walk| walk.bytes()).sum();
         self.work.configurations = self.work.configurations.max(configurations);
@@ -443,7 +447,7 @@ impl<'a, M: Model> Hunt<'a, M> {
                 }
             }
             self.ended = !(self.go_on)(self.work);
-            self.full = self.weigh(walks) > self.bytes;
+            self.full = self.measure_memory(walks) > self.bytes;
             if self.full || self.ended {
                 return Search::OutOfBudget;
             }
@@ -523,7 +527,7 @@ impl<'a, M: Model> Hunt<'a, M> {
             Unwritten { state, later }
         });
         let most = match unwritten {
-            Some(_) => GLANCE_STEPS,
+            Some(_) => SHORT_EXPLAIN_STEPS,
             None => EXPLAIN_STEPS,
         };
         let kept = self.left.saturating_sub(most);

@@ -1,6 +1,6 @@
 //! Parses the logs of Jepsen and related tools, and pairs each invocation with its completion.
 
-use super::data::Reader;
+use super::edn::Reader;
 use super::jepsen::{BadLine, Expected};
 use serde_json::Value;
 use std::borrow::Cow;
@@ -16,7 +16,7 @@ pub(super) struct Logged {
     /// The `:key` field, if any.
     pub key: Option<Value>,
     /// The argument.
-    pub given: Value,
+    pub argument: Value,
     /// The result, or null.
     pub answer: Value,
     /// The index of the invocation among all events.
@@ -24,12 +24,12 @@ pub(super) struct Logged {
     /// The index of the completion among all events.
     pub end: Option<usize>,
     /// The outcome.
-    pub fate: Fate,
+    pub outcome: Outcome,
 }
 
 /// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum Outcome {
     /// It took place.
     Done,
     /// It did not take place.
@@ -66,8 +66,7 @@ struct Event<'a> {
 }
 
 /// The error for a completion that does not match its invocation.
-pub(super) const AS_CALLED: Expected =
-    "the operation of the client’s open call, with what that was given";
+pub(super) const AS_CALLED: Expected = "the same operation and argument as in the client’s :invoke";
 
 const STAGES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 const STAGE: Expected = ":invoke, :ok, :fail or :info";
@@ -100,7 +99,7 @@ impl Log {
                     reader.take(sign);
                     return match reader.peek() {
                         None => Ok(log),
-                        Some(_) => Err(reader.wrong("nothing behind the list")),
+                        Some(_) => Err(reader.wrong("nothing after the list")),
                     };
                 }
                 _ => return Err(reader.wrong("an operation: {:process 0, :type :invoke, ...}")),
@@ -136,39 +135,39 @@ impl Log {
         let process = known(&mut self.known_processes, &mut self.processes, &name);
         let at = self.lines.len();
         self.lines.push(line);
-        let told = || format!("`:{} :{}`", event.stage, event.verb);
+        let quoted = || format!("`:{} :{}`", event.stage, event.verb);
         if event.stage == "invoke" {
             let verb = known(&mut self.known_verbs, &mut self.verbs, &event.verb);
             self.operations.push(Logged {
                 process,
                 verb,
                 key: event.key,
-                given: event.value,
+                argument: event.value,
                 answer: Value::Null,
                 call: at,
                 end: None,
-                fate: Fate::Open,
+                outcome: Outcome::Open,
             });
             return match self.open.insert(process, self.operations.len() - 1) {
                 None => Ok(()),
-                Some(_) => wrong(told(), "a call by a client whose last one has ended"),
+                Some(_) => wrong(quoted(), "the completion of this client’s previous operation"),
             };
         }
         let place = self.open.remove(&process);
         let Some(logged) = place.and_then(|place| self.operations.get_mut(place)) else {
-            return wrong(told(), "the end of a call that has begun");
+            return wrong(quoted(), "an :invoke of this client first");
         };
-        if !says_again(logged, &self.verbs[logged.verb], &event) {
-            return wrong(told(), AS_CALLED);
+        if !matches_invocation(logged, &self.verbs[logged.verb], &event) {
+            return wrong(quoted(), AS_CALLED);
         }
         logged.end = Some(at);
-        logged.fate = match &*event.stage {
-            "ok" => Fate::Done,
+        logged.outcome = match &*event.stage {
+            "ok" => Outcome::Done,
             // An operation that timed out may still take effect.
-            "fail" if !is_timeout(&event.error) && !is_timeout(&event.value) => Fate::Failed,
-            _ => Fate::Open,
+            "fail" if !is_timeout(&event.error) && !is_timeout(&event.value) => Outcome::Failed,
+            _ => Outcome::Open,
         };
-        if logged.fate == Fate::Done && !repeats(&self.verbs[logged.verb]) {
+        if logged.outcome == Outcome::Done && !repeats(&self.verbs[logged.verb]) {
             logged.answer = event.value;
         }
         Ok(())
@@ -194,16 +193,16 @@ fn repeats(verb: &str) -> bool {
 }
 
 /// Whether a completion matches its invocation. Its value may differ if it is a result or the reason for a failure.
-fn says_again(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
+fn matches_invocation(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
     let same = |one: &Value, other: &Value| one.is_null() || other.is_null() || one == other;
-    let is_reason = end.stage != "ok" && (end.value.is_string() && !logged.given.is_string());
+    let is_reason = end.stage != "ok" && (end.value.is_string() && !logged.argument.is_string());
     let is_keyword = |value: &Value| value.as_str().is_some_and(|text| text.starts_with(':'));
-    let excused = !repeats(verb)
+    let may_differ = !repeats(verb)
         || is_reason
         || end.stage != "ok" && is_keyword(end.value.get(0).unwrap_or(&end.value));
     (end.verb.is_empty() || end.verb == verb)
         && end.key.iter().all(|key| logged.key.as_ref() == Some(key))
-        && (excused || same(&end.value, &logged.given))
+        && (may_differ || same(&end.value, &logged.argument))
 }
 
 /// Whether a reason is a client timeout: `:timed-out`, `:timeout`, `[:timeout "n1"]`.

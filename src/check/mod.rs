@@ -13,18 +13,18 @@
 
 mod collections;
 mod consensus;
-mod data;
 mod direct;
 mod document;
 mod done;
+mod edn;
 mod encoding;
 mod fenced;
-mod forms;
+mod formats;
+mod from_log;
 mod jepsen;
 mod judge;
 mod linear;
 mod log;
-mod logged;
 mod model;
 mod objects;
 mod permits;
@@ -32,12 +32,12 @@ mod queue_order;
 mod reading;
 mod recognise;
 mod record;
+mod reported;
 mod sequential;
 mod sessions;
 mod sets;
 mod table;
 mod timeline;
-mod told;
 mod totals;
 mod walk;
 
@@ -46,7 +46,7 @@ pub use consensus::Consensus;
 pub use document::{Document, Ending, Entry, HISTORY_VERSION, Kind, OPERATIONS_MAX};
 pub use encoding::text_of;
 pub use fenced::{Fenced, FencedCall, FencedResult};
-pub use forms::{FORMS, TEXT_MAX};
+pub use formats::{FORMS, TEXT_MAX};
 pub use jepsen::{BadLine, read_register_log, read_text_store};
 pub use judge::{
     Answer, BlameRecord, BreachRecord, Budget, GuaranteeJudgement, Judgement, KeyJudgement,
@@ -57,9 +57,16 @@ pub use linear::{
     check, check_briefly, check_parts, check_parts_while,
 };
 pub use model::{KeyValue, KvCall, KvResult, Layers, Model};
-pub use objects::{FifoLock, LockCall, LockDeed, LockState, TextCall, TextStore};
+pub use objects::{FifoLock, LockAction, LockCall, LockState, TextCall, TextStore};
 pub use permits::{Held, PermitCall, Permits};
 pub use record::{Form, Moment, Shown, Status};
+pub use reported::{ReportedCall, key_value, proposal};
 pub use sequential::{Sequential, check_sequential, check_sequential_while};
-pub use told::{Told, key_value, proposal};
 pub use totals::{Balances, Bank, BankCall, Counter, CounterCall, Issued, UniqueIds};
+
+/// The former name of [`LockAction`].
+#[deprecated(note = "use `LockAction`")]
+pub type LockDeed = LockAction;
+
+/// The former name of [`ReportedCall`].
+pub type Told<'a> = ReportedCall<'a>;

@@ -75,7 +75,7 @@ pub trait Model {
     where
         Self: 'a,
     {
-        Layers::Untold
+        Layers::Unknown
     }
 
     /// Whether simple counting proves that the operations on one part have no valid order.
@@ -106,7 +106,7 @@ pub type Timed<'a, O, R> = (&'a O, Option<&'a R>, (Micros, Option<Micros>));
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Layers {
     /// A search is needed.
-    Untold,
+    Unknown,
     /// There is no valid order.
     Broken,
     /// The layer of each operation. Lower layers come first, and the order within a layer is free. An operation without

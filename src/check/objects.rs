@@ -84,12 +84,12 @@ pub struct LockCall {
     /// The name of the lock.
     pub lock: String,
     /// The action.
-    pub deed: LockDeed,
+    pub deed: LockAction,
 }
 
 /// What can be done with a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LockDeed {
+pub enum LockAction {
     /// Takes a place at the end of the queue.
     Join,
     /// Takes the lock if it is free and the client is first in the queue.
@@ -137,23 +137,23 @@ impl Model for FifoLock {
         let client = op.client;
         let holds = state.holder == Some(client);
         let done = match op.deed {
-            LockDeed::Join => !holds && !state.queue.contains(&client),
-            LockDeed::Enter => state.holder.is_none() && state.queue.front() == Some(&client),
-            LockDeed::Try => state.holder.is_none() && state.queue.is_empty(),
-            LockDeed::Leave => holds,
+            LockAction::Join => !holds && !state.queue.contains(&client),
+            LockAction::Enter => state.holder.is_none() && state.queue.front() == Some(&client),
+            LockAction::Try => state.holder.is_none() && state.queue.is_empty(),
+            LockAction::Leave => holds,
         };
         if outcome.is_some_and(|outcome| *outcome != done) {
             return None;
         }
         match op.deed {
             _ if !done => {}
-            LockDeed::Join => after.queue.push_back(client),
-            LockDeed::Enter => {
+            LockAction::Join => after.queue.push_back(client),
+            LockAction::Enter => {
                 after.queue.pop_front();
                 after.holder = Some(client);
             }
-            LockDeed::Try => after.holder = Some(client),
-            LockDeed::Leave => after.holder = None,
+            LockAction::Try => after.holder = Some(client),
+            LockAction::Leave => after.holder = None,
         }
         Some(after)
     }
@@ -190,23 +190,23 @@ mod tests {
     }
 
     #[test]
-    fn nobody_enters_before_who_joined_first() {
+    fn clients_enter_in_the_order_of_joining() {
         let call = |client, deed| LockCall { client, lock: "a".into(), deed };
         let mut state = FifoLock.init();
         for (client, deed, outcome) in [
-            (1, LockDeed::Join, true),
-            (2, LockDeed::Join, true),
-            (2, LockDeed::Enter, false),
-            (2, LockDeed::Join, false),
-            (3, LockDeed::Try, false),
-            (1, LockDeed::Enter, true),
-            (2, LockDeed::Enter, false),
-            (2, LockDeed::Leave, false),
-            (1, LockDeed::Leave, true),
-            (3, LockDeed::Try, false),
-            (2, LockDeed::Enter, true),
-            (2, LockDeed::Leave, true),
-            (3, LockDeed::Try, true),
+            (1, LockAction::Join, true),
+            (2, LockAction::Join, true),
+            (2, LockAction::Enter, false),
+            (2, LockAction::Join, false),
+            (3, LockAction::Try, false),
+            (1, LockAction::Enter, true),
+            (2, LockAction::Enter, false),
+            (2, LockAction::Leave, false),
+            (1, LockAction::Leave, true),
+            (3, LockAction::Try, false),
+            (2, LockAction::Enter, true),
+            (2, LockAction::Leave, true),
+            (3, LockAction::Try, true),
         ] {
             let op = call(client, deed);
             assert!(FifoLock.step(&state, &op, Some(&!outcome)).is_none(), "{op:?}");

@@ -56,7 +56,7 @@ fn partners(operations: &[Operation<'_>]) -> Result<Vec<Option<usize>>, Layers> 
             (QueueCall::Enqueue(_, value), ..) if enqueues.insert(*value, n).is_none() => {}
             (QueueCall::Dequeue(_), Some(_), _) => {}
             (QueueCall::Dequeue(_), None, (called, None)) => pending.push((called.0, n)),
-            _ => return Err(Layers::Untold),
+            _ => return Err(Layers::Unknown),
         }
     }
     let mut partner = vec![None; operations.len()];

@@ -5,7 +5,7 @@ use super::document::{Ending, Entry, Kind};
 use super::linear::Call;
 use super::log::TRANSACTIONS;
 use super::model::{KeyValue, KvCall, KvResult};
-use super::objects::{LockCall, LockDeed, TextCall};
+use super::objects::{LockAction, LockCall, TextCall};
 use super::permits::Permits;
 use super::record::{Calls, Form, Moment, Ranks, Record, Shown, Status};
 use crate::base::{InvalidValue, Micros};
@@ -25,10 +25,10 @@ pub(super) struct Reading {
     calls: Calls,
     values: Vec<String>,
     /// The index of each value in `values`. Integers are the most common values and have their own map.
-    wholes: BTreeMap<i64, i64>,
+    integers: BTreeMap<i64, i64>,
     others: BTreeMap<String, i64>,
     /// Whether some string looks like another value, such as a number.
-    posing: bool,
+    has_lookalike: bool,
     /// Whether descriptions include the type of a value: "the text 1", "the number 1".
     exact: bool,
     processes: Vec<String>,
@@ -38,7 +38,7 @@ pub(super) struct Reading {
     operations: Vec<Shown>,
     places: Vec<usize>,
     /// The drains without a response, each with its key and its index among the operations.
-    open_drains: Vec<(Spans, String, usize)>,
+    open_drains: Vec<(Timing, String, usize)>,
 }
 
 impl Reading {
@@ -52,7 +52,7 @@ impl Reading {
     ) -> Result<Reading, InvalidValue> {
         let mut reading = Reading::new(model, initial, ranks, false)?;
         each(&mut reading)?;
-        if reading.has_doubles() {
+        if reading.has_ambiguous_values() {
             reading = Reading::new(model, initial, reading.ranks, true)?;
             each(&mut reading)?;
         }
@@ -69,9 +69,9 @@ impl Reading {
             model,
             calls: Calls::Locks(Vec::new()),
             values: Vec::new(),
-            wholes: BTreeMap::new(),
+            integers: BTreeMap::new(),
             others: BTreeMap::new(),
-            posing: false,
+            has_lookalike: false,
             exact,
             processes: Vec::new(),
             process_numbers: BTreeMap::new(),
@@ -81,7 +81,7 @@ impl Reading {
             places: Vec::new(),
             open_drains: Vec::new(),
         };
-        let held = reading.perhaps(initial);
+        let held = reading.optional_value(initial);
         reading.calls = match model {
             Kind::Register | Kind::CasRegister | Kind::Map => {
                 Calls::Registers(KeyValue { initial: held }, Vec::new())
@@ -89,14 +89,13 @@ impl Reading {
             Kind::Semaphore => {
                 let permits = initial.as_u64().and_then(|permits| u32::try_from(permits).ok());
                 let permits = permits.ok_or_else(|| {
-                    let expected = "how many may hold the semaphore at one time";
+                    let expected = "the number of permits of the semaphore";
                     InvalidValue::new("initial", kind_of(initial), expected)
                 })?;
                 Calls::Permits(Permits::Shared(permits), Vec::new())
             }
             _ if held.is_some() => {
-                let expected =
-                    "nothing: only registers, maps and semaphores can hold something at first";
+                let expected = "nothing: only registers, maps and semaphores have an initial value";
                 return Err(InvalidValue::new("initial", initial.to_string(), expected));
             }
             Kind::FifoLock => Calls::Locks(Vec::new()),
@@ -115,8 +114,8 @@ impl Reading {
     }
 
     /// Whether two values look the same, such as the string "1" and the number 1.
-    fn has_doubles(&self) -> bool {
-        let mut values: Vec<&String> = self.values.iter().filter(|_| self.posing).collect();
+    fn has_ambiguous_values(&self) -> bool {
+        let mut values: Vec<&String> = self.values.iter().filter(|_| self.has_lookalike).collect();
         values.sort_unstable();
         values.windows(2).any(|pair| pair[0] == pair[1])
     }
@@ -148,11 +147,11 @@ impl Reading {
     fn value(&mut self, value: &Value) -> i64 {
         let next = self.values.len() as i64;
         let number = *match whole(value) {
-            Some(whole) => self.wholes.entry(whole).or_insert(next),
+            Some(whole) => self.integers.entry(whole).or_insert(next),
             None => self.others.entry(value.to_string()).or_insert(next),
         };
         if number == next {
-            self.posing |= is_posing(value);
+            self.has_lookalike |= is_lookalike(value);
             self.values.push(self.words(value));
         }
         number
@@ -178,7 +177,11 @@ impl Reading {
             (Some(Ending::Fail), _) => Status::Fail,
             (Some(Ending::Unknown), _) | (None, None) => Status::Unknown,
             (Some(Ending::Ok), None) => {
-                return Err(InvalidValue::new("return", "nothing", "a moment: its status is ok"));
+                return Err(InvalidValue::new(
+                    "return",
+                    "nothing",
+                    "a time, because its status is ok",
+                ));
             }
             (Some(Ending::Ok) | None, Some(_)) => Status::Ok,
         };
@@ -198,48 +201,53 @@ impl Reading {
         };
         let called = self.ranks.rank(call);
         let answered = end.filter(|_| status == Status::Ok);
-        let spans = Spans {
+        let timing = Timing {
             client: process as u32,
             called,
             returned: answered.map(|end| self.ranks.rank(end)),
             counts: status != Status::Fail,
         };
         let (op, result) = match self.model {
-            Kind::Register | Kind::CasRegister | Kind::Map => self.register(entry, &key, spans)?,
-            Kind::FifoLock => self.lock(entry, &key, spans)?,
-            Kind::TextStore => self.text(entry, &key, spans)?,
-            _ => self.other(entry, &key, spans)?,
+            Kind::Register | Kind::CasRegister | Kind::Map => self.register(entry, &key, timing)?,
+            Kind::FifoLock => self.lock(entry, &key, timing)?,
+            Kind::TextStore => self.text(entry, &key, timing)?,
+            _ => self.other(entry, &key, timing)?,
         };
         self.places.resize(self.calls.count(), n);
         self.operations.push(Shown { id, process, key, op, result, call, end, status });
         Ok(())
     }
 
-    fn other_verb<T>(&self, entry: &Entry) -> Result<T, InvalidValue> {
+    fn unknown_op<T>(&self, entry: &Entry) -> Result<T, InvalidValue> {
         let found = format!("`{}`", entry.op);
         Err(InvalidValue::new("op", found, self.model.verbs()))
     }
 
-    fn register(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
+    fn register(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
         let key = || key.to_owned();
-        let heard = spans.returned.is_some();
+        let completed = timing.returned.is_some();
         let (op, words, result) = match (entry.op.as_str(), self.model) {
             ("read", Kind::Register | Kind::CasRegister) | ("get", Kind::Map) => {
-                let read = answer(entry, heard)?;
-                let read = read.map(|read| self.perhaps(read));
+                let read = answer(entry, completed)?;
+                let read = read.map(|read| self.optional_value(read));
                 (KvCall::Get(key()), entry.op.clone(), read.map(KvResult::Value))
             }
             ("write", Kind::Register | Kind::CasRegister) | ("put", Kind::Map) => {
                 let value = field("value", &entry.value)?;
                 let words = format!("{} {}", entry.op, self.words(value));
-                let op = match self.perhaps(value) {
+                let op = match self.optional_value(value) {
                     Some(number) => KvCall::Put(key(), number),
                     None => KvCall::Delete(key()),
                 };
-                (op, words, heard.then_some(KvResult::Ok))
+                (op, words, completed.then_some(KvResult::Ok))
             }
             ("delete", Kind::Map) => {
-                let done = heard.then_some(KvResult::Ok);
+                let done = completed.then_some(KvResult::Ok);
                 (KvCall::Delete(key()), "delete".to_owned(), done)
             }
             ("cas", Kind::CasRegister | Kind::Map) => {
@@ -248,64 +256,74 @@ impl Reading {
                     return Err(InvalidValue::new("to", "null", "a value"));
                 }
                 let words = format!("cas {} to {}", self.words(from), self.words(to));
-                let op = KvCall::Cas(key(), self.perhaps(from), self.value(to));
-                let swapped = answer(entry, heard)?.map(truth).transpose()?;
+                let op = KvCall::Cas(key(), self.optional_value(from), self.value(to));
+                let swapped = answer(entry, completed)?.map(boolean).transpose()?;
                 (op, words, swapped.map(KvResult::Swapped))
             }
-            _ => return self.other_verb(entry),
+            _ => return self.unknown_op(entry),
         };
-        let told = result.map(|result| match result {
+        let response = result.map(|result| match result {
             KvResult::Ok => "ok".to_owned(),
             KvResult::Value(None) => "nothing".to_owned(),
             KvResult::Value(Some(value)) => self.values[value as usize].clone(),
             KvResult::Swapped(true) => "swapped".to_owned(),
             KvResult::Swapped(false) => "not swapped".to_owned(),
         });
-        if let (Calls::Registers(_, calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, result));
+        if let (Calls::Registers(_, calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, result));
         }
-        Ok((words, told))
+        Ok((words, response))
     }
 
     /// Like [`Reading::value`], but null gives `None`.
-    fn perhaps(&mut self, value: &Value) -> Option<i64> {
+    fn optional_value(&mut self, value: &Value) -> Option<i64> {
         (!value.is_null()).then(|| self.value(value))
     }
 
-    fn lock(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
+    fn lock(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
         let deed = match entry.op.as_str() {
-            "join" => LockDeed::Join,
-            "enter" => LockDeed::Enter,
-            "try" => LockDeed::Try,
-            "leave" => LockDeed::Leave,
-            _ => return self.other_verb(entry),
+            "join" => LockAction::Join,
+            "enter" => LockAction::Enter,
+            "try" => LockAction::Try,
+            "leave" => LockAction::Leave,
+            _ => return self.unknown_op(entry),
         };
-        let done = match (&entry.result, spans.returned) {
+        let done = match (&entry.result, timing.returned) {
             (_, None) => None,
             (None, Some(_)) => Some(true),
-            (Some(result), Some(_)) => Some(truth(result)?),
+            (Some(result), Some(_)) => Some(boolean(result)?),
         };
-        let op = LockCall { client: spans.client, lock: key.to_owned(), deed };
-        if let (Calls::Locks(calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, done));
+        let op = LockCall { client: timing.client, lock: key.to_owned(), deed };
+        if let (Calls::Locks(calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, done));
         }
-        let told = done.map(|done| if done { "done" } else { "refused" }.to_owned());
-        Ok((entry.op.clone(), told))
+        let response = done.map(|done| if done { "done" } else { "refused" }.to_owned());
+        Ok((entry.op.clone(), response))
     }
 
-    fn text(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
-        let heard = spans.returned.is_some();
+    fn text(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
+        let completed = timing.returned.is_some();
         let text = |name: &str, value: &Value| match value {
             Value::String(text) => Ok(text.clone()),
             other => Err(InvalidValue::new(name, kind_of(other), "a text")),
         };
         let key = key.to_owned();
-        let (op, words, told, read) = match entry.op.as_str() {
+        let (op, words, response, read) = match entry.op.as_str() {
             "get" => {
-                let read = answer(entry, heard)?.map(|read| text("result", read));
+                let read = answer(entry, completed)?.map(|read| text("result", read));
                 let read = read.transpose()?;
-                let told = read.as_ref().map(|read| format!("“{read}”"));
-                (TextCall::Get(key), "get".to_owned(), told, read)
+                let response = read.as_ref().map(|read| format!("“{read}”"));
+                (TextCall::Get(key), "get".to_owned(), response, read)
             }
             verb @ ("put" | "append") => {
                 let value = text("value", field("value", &entry.value)?)?;
@@ -316,18 +334,18 @@ impl Reading {
                 };
                 (op, words, Some("ok".to_owned()), None)
             }
-            _ => return self.other_verb(entry),
+            _ => return self.unknown_op(entry),
         };
-        if let (Calls::Texts(calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, heard.then_some(read)));
+        if let (Calls::Texts(calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, completed.then_some(read)));
         }
-        Ok((words, told.filter(|_| heard)))
+        Ok((words, response.filter(|_| completed)))
     }
 
     /// Builds the record.
     pub(super) fn finish(mut self, form: Form, unit: String) -> Record {
-        self.part_ids();
-        self.part_drains();
+        self.split_duplicate_ids();
+        self.expand_open_drains();
         Record {
             form,
             model: self.model.name(),
@@ -344,11 +362,11 @@ impl Reading {
 }
 
 /// The descriptions of an operation and of its response.
-type Words = (String, Option<String>);
+type Descriptions = (String, Option<String>);
 
 /// The client and the times of an operation.
 #[derive(Clone, Copy)]
-struct Spans {
+struct Timing {
     client: u32,
     called: Micros,
     /// The time of the response, if there was one.
@@ -357,18 +375,18 @@ struct Spans {
     counts: bool,
 }
 
-impl Spans {
+impl Timing {
     fn call<O, R>(self, op: O, result: Option<R>) -> Call<O, R> {
         Call { client: self.client, op, called: self.called, returned: self.returned.zip(result) }
     }
 }
 
 /// The result of an operation. It is required if the operation completed.
-fn answer(entry: &Entry, heard: bool) -> Result<Option<&Value>, InvalidValue> {
+fn answer(entry: &Entry, completed: bool) -> Result<Option<&Value>, InvalidValue> {
     match &entry.result {
-        _ if !heard => Ok(None),
+        _ if !completed => Ok(None),
         Some(result) => Ok(Some(result)),
-        None => Err(InvalidValue::new("result", "nothing", "what was answered")),
+        None => Err(InvalidValue::new("result", "nothing", "the response")),
     }
 }
 
@@ -376,7 +394,7 @@ fn field<'a>(name: &str, value: &'a Option<Value>) -> Result<&'a Value, InvalidV
     value.as_ref().ok_or_else(|| InvalidValue::new(name, "nothing", "a value"))
 }
 
-fn truth(value: &Value) -> Result<bool, InvalidValue> {
+fn boolean(value: &Value) -> Result<bool, InvalidValue> {
     let fault = || InvalidValue::new("result", kind_of(value), "true or false");
     value.as_bool().ok_or_else(fault)
 }
@@ -400,7 +418,7 @@ fn shown(value: &Value) -> String {
 }
 
 /// Whether a value is a string that looks like another value.
-fn is_posing(value: &Value) -> bool {
+fn is_lookalike(value: &Value) -> bool {
     let text = value.as_str();
     text.is_some_and(|text| text == "nothing" || text.parse::<Value>().is_ok())
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 /// The features of a history that identify its model.
 #[derive(Debug, Default)]
-pub(super) struct Signs<'a> {
+pub(super) struct Features<'a> {
     verbs: BTreeSet<&'a str>,
     /// A client wrote a value that is not a string.
     other_than_texts: bool,
@@ -18,9 +18,9 @@ pub(super) struct Signs<'a> {
     accounts: bool,
 }
 
-impl<'a> Signs<'a> {
-    pub(super) fn of(verbs: BTreeSet<&'a str>) -> Signs<'a> {
-        Signs { verbs, ..Signs::default() }
+impl<'a> Features<'a> {
+    pub(super) fn of(verbs: BTreeSet<&'a str>) -> Features<'a> {
+        Features { verbs, ..Features::default() }
     }
 
     /// Records an operation with its argument and result.
@@ -39,12 +39,14 @@ impl<'a> Signs<'a> {
 ///
 /// # Errors
 /// No model has all these operations.
-pub(super) fn recognise(signs: &Signs<'_>) -> Result<Kind, InvalidValue> {
+pub(super) fn recognise(features: &Features<'_>) -> Result<Kind, InvalidValue> {
     let fits = |model| match model {
-        Kind::CasRegister | Kind::AppendList => !signs.accounts || signs.verbs.contains("write"),
-        Kind::TextStore => !signs.other_than_texts,
-        Kind::Counter => signs.sums,
-        Kind::Set => !signs.accounts,
+        Kind::CasRegister | Kind::AppendList => {
+            !features.accounts || features.verbs.contains("write")
+        }
+        Kind::TextStore => !features.other_than_texts,
+        Kind::Counter => features.sums,
+        Kind::Set => !features.accounts,
         _ => true,
     };
     for (verbs, model) in [
@@ -60,30 +62,32 @@ pub(super) fn recognise(signs: &Signs<'_>) -> Result<Kind, InvalidValue> {
         (&["generate"], Kind::UniqueIds),
         (&["transfer", "read"], Kind::Bank),
     ] {
-        if signs.only(verbs) && fits(model) {
+        if features.only(verbs) && fits(model) {
             return Ok(model);
         }
     }
-    let asked: Vec<&str> = signs.verbs.iter().copied().collect();
+    let asked: Vec<&str> = features.verbs.iter().copied().collect();
     let found = format!("the operations {}", asked.join(", "));
     Err(InvalidValue::new("", found, KNOWN))
 }
 
 /// The name, the argument and the result of an operation.
-pub(super) type Sign<'a> = (&'a str, &'a Value, &'a Value);
+pub(super) type Sample<'a> = (&'a str, &'a Value, &'a Value);
 
 /// The index of the first operation that shares no model with the earlier ones, and the error for it.
-pub(super) fn first_odd<'a>(all: impl Iterator<Item = Sign<'a>>) -> Option<(usize, InvalidValue)> {
-    let mut signs = Signs::default();
+pub(super) fn first_mismatch<'a>(
+    all: impl Iterator<Item = Sample<'a>>,
+) -> Option<(usize, InvalidValue)> {
+    let mut features = Features::default();
     for (place, (verb, given, answer)) in all.enumerate() {
         let others: Vec<&str> =
-            signs.verbs.iter().copied().filter(|other| *other != verb).collect();
-        signs.verbs.insert(verb);
-        signs.see(verb, given, answer);
+            features.verbs.iter().copied().filter(|other| *other != verb).collect();
+        features.verbs.insert(verb);
+        features.see(verb, given, answer);
         if verb == "txn" {
             return Some((place, InvalidValue::new("", "a transaction", TRANSACTIONS)));
         }
-        if recognise(&signs).is_err() {
+        if recognise(&features).is_err() {
             let beside = match others.is_empty() {
                 true => String::new(),
                 false => format!(" beside {}", others.join(", ")),
@@ -95,5 +99,5 @@ pub(super) fn first_odd<'a>(all: impl Iterator<Item = Sign<'a>>) -> Option<(usiz
     None
 }
 
-const KNOWN: &str = "those of one model: read, write and cas; get, put, append, delete and cas; join, enter, try and leave; \
+const KNOWN: &str = "the operations of one model: read, write and cas; get, put, append, delete and cas; join, enter, try and leave; \
     append and read; acquire and release; add and read; enqueue, dequeue and drain; generate; or transfer and read";

@@ -7,7 +7,7 @@ use super::linear::Call;
 use super::model::{KeyValue, KvCall, KvResult};
 use super::objects::{FifoLock, LockCall, TextCall, TextStore};
 use super::permits::{PermitCall, Permits};
-use super::sessions::Visit;
+use super::sessions::Access;
 use super::totals::{Balances, BankCall, Counter, CounterCall, Issued, UniqueIds};
 use crate::base::Micros;
 use serde::{Serialize, Serializer};
@@ -77,7 +77,7 @@ pub struct Shown {
 
 impl Shown {
     /// The time of the return, or else of the call: "line 7", "at 12 ms".
-    pub(super) fn whereabouts(&self, unit: &str) -> String {
+    pub(super) fn position_text(&self, unit: &str) -> String {
         let at = self.end.unwrap_or(self.call);
         match unit {
             "line" => format!("line {at}"),
@@ -109,9 +109,9 @@ pub(super) enum Calls {
     /// The total balance in the first read, and all reads.
     Bank(Option<i128>, Vec<Call<BankCall, Balances>>),
     /// The responses of a store with siblings, which has no sequential model.
-    Visits(Vec<Visit>),
+    Accesses(Vec<Access>),
     /// There is no model: replicas may give different responses.
-    Apart,
+    NoModel,
 }
 
 impl Calls {
@@ -136,8 +136,8 @@ impl Calls {
             Calls::Queues(_, calls) => calls.len(),
             Calls::Ids(calls) => calls.len(),
             Calls::Bank(_, calls) => calls.len(),
-            Calls::Visits(visits) => visits.len(),
-            Calls::Apart => 0,
+            Calls::Accesses(accesses) => accesses.len(),
+            Calls::NoModel => 0,
         }
     }
 }

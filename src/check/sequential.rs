@@ -75,10 +75,10 @@ pub fn check_sequential_while<M: Model>(
     for (n, (part, places)) in (0..).zip(&by_part) {
         // Half of the steps go to the single parts, and half to the whole history.
         let share = if parts == 1 { left } else { left / (2 * (parts - n)) };
-        let mut weave = Weave::new(model, history, places);
-        let found = weave.search(share, limits.bytes, go_on);
-        left = left.saturating_sub(weave.work.steps);
-        add(&mut work, weave.work);
+        let mut search = Search::new(model, history, places);
+        let found = search.search(share, limits.bytes, go_on);
+        left = left.saturating_sub(search.work.steps);
+        add(&mut work, search.work);
         match found {
             Some(None) => return (Sequential::Broken(Some((*part).to_owned())), work),
             Some(Some(order)) if parts == 1 => return (Sequential::Ordered(order), work),
@@ -93,9 +93,9 @@ pub fn check_sequential_while<M: Model>(
         return (Sequential::Unknown, work);
     }
     let all: Vec<usize> = (0..history.len()).collect();
-    let mut weave = Weave::new(model, history, &all);
-    let found = weave.search(left, limits.bytes, go_on);
-    add(&mut work, weave.work);
+    let mut search = Search::new(model, history, &all);
+    let found = search.search(left, limits.bytes, go_on);
+    add(&mut work, search.work);
     let found = match found {
         Some(Some(order)) => Sequential::Ordered(order),
         Some(None) => Sequential::Broken(None),
@@ -143,7 +143,7 @@ fn merged<O, R>(history: &[Call<O, R>], orders: &[&[usize]]) -> Vec<usize> {
 type Seen<S> = BTreeSet<(Box<[u32]>, Box<[u64]>, Box<[S]>)>;
 
 /// The completed operations of one client, or a single pending operation.
-struct Strand {
+struct Thread {
     places: Vec<usize>,
     /// For a pending operation: its client's thread, and how many operations of that thread come first.
     after: Option<(usize, u32)>,
@@ -152,7 +152,7 @@ struct Strand {
 /// A choice, with the data to undo it.
 struct Choice<S> {
     /// The thread, and whether its operation counts as overwritten.
-    strand: usize,
+    thread: usize,
     absorbed: bool,
     /// The part that it changed, and its state and last write before.
     part: usize,
@@ -167,10 +167,10 @@ struct Choice<S> {
 }
 
 /// The state of a search.
-struct Weave<'a, M: Model> {
+struct Search<'a, M: Model> {
     model: &'a M,
     history: &'a History<M>,
-    strands: Vec<Strand>,
+    threads: Vec<Thread>,
     /// The first `clients` threads belong to clients. The others are pending operations.
     clients: usize,
     parts: BTreeMap<&'a str, usize>,
@@ -187,42 +187,42 @@ struct Weave<'a, M: Model> {
     work: Work,
 }
 
-impl<'a, M: Model> Weave<'a, M> {
+impl<'a, M: Model> Search<'a, M> {
     fn new(model: &'a M, history: &'a History<M>, places: &[usize]) -> Self {
         let mut sorted: Vec<usize> = places.to_vec();
         sorted.sort_unstable_by_key(|place| (history[*place].called, *place));
         let mut by_client: BTreeMap<u32, usize> = BTreeMap::new();
-        let mut strands: Vec<Strand> = Vec::new();
+        let mut threads: Vec<Thread> = Vec::new();
         let mut opens = Vec::new();
         let mut parts = BTreeMap::new();
         for place in sorted {
             let call = &history[place];
             let count = parts.len();
             parts.entry(model.part(&call.op)).or_insert(count);
-            let strand = *by_client.entry(call.client).or_insert_with(|| {
-                strands.push(Strand { places: Vec::new(), after: None });
-                strands.len() - 1
+            let thread = *by_client.entry(call.client).or_insert_with(|| {
+                threads.push(Thread { places: Vec::new(), after: None });
+                threads.len() - 1
             });
             if call.returned.is_some() {
-                strands[strand].places.push(place);
+                threads[thread].places.push(place);
             } else if !model.is_read(&call.op) {
-                let after = Some((strand, strands[strand].places.len() as u32));
-                opens.push(Strand { places: vec![place], after });
+                let after = Some((thread, threads[thread].places.len() as u32));
+                opens.push(Thread { places: vec![place], after });
             }
         }
-        let clients = strands.len();
-        let waiting = strands.iter().map(|strand| strand.places.len()).sum();
-        strands.extend(opens);
-        Weave {
+        let clients = threads.len();
+        let waiting = threads.iter().map(|thread| thread.places.len()).sum();
+        threads.extend(opens);
+        Search {
             model,
             history,
             clients,
             states: vec![model.init(); parts.len()],
             wrote: vec![0; parts.len()],
             parts,
-            done: vec![0; strands.len()],
-            since: vec![0; strands.len()],
-            strands,
+            done: vec![0; threads.len()],
+            since: vec![0; threads.len()],
+            threads,
             time: 0,
             waiting,
             taken: Vec::new(),
@@ -233,7 +233,7 @@ impl<'a, M: Model> Weave<'a, M> {
 
     /// Returns `Some(None)` if there is no valid order, and `None` if the search reached a limit.
     fn search(&mut self, steps: u64, bytes: usize, go_on: GoOn<'_>) -> Option<Option<Vec<usize>>> {
-        let first = self.close();
+        let first = self.take_reads();
         let mut rest = self.choices();
         let size = 64 + 4 * self.done.len() + size_of::<M::State>() * self.states.len();
         while self.waiting > 0 {
@@ -243,14 +243,14 @@ impl<'a, M: Model> Weave<'a, M> {
             if self.work.steps > steps || self.work.bytes > bytes || ends {
                 return None;
             }
-            let Some((strand, absorbed)) = rest.pop() else {
-                match self.go_back() {
+            let Some((thread, absorbed)) = rest.pop() else {
+                match self.backtrack() {
                     Some(before) => rest = before,
                     None => return Some(None),
                 }
                 continue;
             };
-            if !self.choose(strand, absorbed, &mut rest) {
+            if !self.choose(thread, absorbed, &mut rest) {
                 continue;
             }
             if self.is_new() {
@@ -258,7 +258,7 @@ impl<'a, M: Model> Weave<'a, M> {
                 let heap = self.states.iter().map(|state| self.model.weight(state));
                 self.work.bytes += size + heap.sum::<usize>();
                 rest = self.choices();
-            } else if let Some(before) = self.go_back() {
+            } else if let Some(before) = self.backtrack() {
                 rest = before;
             }
         }
@@ -268,23 +268,23 @@ impl<'a, M: Model> Weave<'a, M> {
     fn is_new(&mut self) -> bool {
         let clients = &self.done[..self.clients];
         let mut bits = vec![0u64; self.done.len().div_ceil(64)];
-        for strand in 0..self.done.len() {
-            let set = match self.head(strand) {
-                _ if strand >= self.clients => self.done[strand] > 0,
-                Some(place) => self.overwritten(strand, place, self.part(place)),
+        for thread in 0..self.done.len() {
+            let set = match self.head(thread) {
+                _ if thread >= self.clients => self.done[thread] > 0,
+                Some(place) => self.overwritten(thread, place, self.part(place)),
                 None => false,
             };
-            bits[strand / 64] |= u64::from(set) << (strand % 64);
+            bits[thread / 64] |= u64::from(set) << (thread % 64);
         }
         let states = self.states.clone().into();
         self.seen.insert((clients.into(), bits.into(), states))
     }
 
     /// The next operation of a thread.
-    fn head(&self, strand: usize) -> Option<usize> {
-        let Strand { places, after } = &self.strands[strand];
+    fn head(&self, thread: usize) -> Option<usize> {
+        let Thread { places, after } = &self.threads[thread];
         let may = after.is_none_or(|(client, count)| self.done[client] >= count);
-        let next = places.get(self.done[strand] as usize).copied();
+        let next = places.get(self.done[thread] as usize).copied();
         next.filter(|_| may)
     }
 
@@ -306,39 +306,39 @@ impl<'a, M: Model> Weave<'a, M> {
     }
 
     /// Advances a thread, and returns its previous `since`.
-    fn advance(&mut self, strand: usize) -> u64 {
-        self.done[strand] += 1;
+    fn advance(&mut self, thread: usize) -> u64 {
+        self.done[thread] += 1;
         self.time += 1;
-        self.waiting -= usize::from(strand < self.clients);
-        std::mem::replace(&mut self.since[strand], self.time)
+        self.waiting -= usize::from(thread < self.clients);
+        std::mem::replace(&mut self.since[thread], self.time)
     }
 
-    fn retreat(&mut self, strand: usize, since: u64) {
-        self.done[strand] -= 1;
-        self.since[strand] = since;
-        self.waiting += usize::from(strand < self.clients);
+    fn retreat(&mut self, thread: usize, since: u64) {
+        self.done[thread] -= 1;
+        self.since[thread] = since;
+        self.waiting += usize::from(thread < self.clients);
     }
 
     /// Whether a thread's next operation, a write to `part`, may count as overwritten.
-    fn overwritten(&self, strand: usize, place: usize, part: usize) -> bool {
+    fn overwritten(&self, thread: usize, place: usize, part: usize) -> bool {
         let Call { op, returned, .. } = &self.history[place];
-        let came_before = self.since[strand] < self.wrote[part];
+        let came_before = self.since[thread] < self.wrote[part];
         came_before && returned.is_some() && self.model.is_blind(op)
     }
 
     /// Orders all read-only operations that match the current states.
-    fn close(&mut self) -> Vec<(usize, u64)> {
+    fn take_reads(&mut self) -> Vec<(usize, u64)> {
         let mut followed = Vec::new();
         let mut idle = 0;
-        let mut strand = 0;
+        let mut thread = 0;
         while idle < self.clients {
             let fits = |place: &usize| self.looks(*place) && self.after(*place).is_some();
-            if self.head(strand).filter(fits).is_some() {
-                followed.push((strand, self.advance(strand)));
+            if self.head(thread).filter(fits).is_some() {
+                followed.push((thread, self.advance(thread)));
                 idle = 0;
             } else {
                 idle += 1;
-                strand = (strand + 1) % self.clients;
+                thread = (thread + 1) % self.clients;
             }
         }
         followed
@@ -347,15 +347,15 @@ impl<'a, M: Model> Weave<'a, M> {
     /// The possible choices, best last. Best is a write that a read waits for, then an update that depends on the
     /// state, then a blind write. The earlier call wins a tie.
     fn choices(&self) -> Vec<(usize, bool)> {
-        let heads: Vec<(usize, usize)> = (0..self.strands.len())
-            .filter_map(|strand| Some((strand, self.head(strand)?)))
+        let heads: Vec<(usize, usize)> = (0..self.threads.len())
+            .filter_map(|thread| Some((thread, self.head(thread)?)))
             .collect();
         let mut waits = vec![Vec::new(); self.states.len()];
         for (_, place) in heads.iter().filter(|(_, place)| self.looks(*place)) {
             waits[self.part(*place)].push(*place);
         }
         let mut choices = Vec::new();
-        for (strand, place) in heads {
+        for (thread, place) in heads {
             if self.looks(place) {
                 continue;
             }
@@ -372,7 +372,7 @@ impl<'a, M: Model> Weave<'a, M> {
                 let outcome = returned.as_ref().map(|(_, outcome)| outcome);
                 self.model.step(&after, op, outcome).is_some()
             };
-            let next = self.strands[strand].places.get(self.done[strand] as usize + 1);
+            let next = self.threads[thread].places.get(self.done[thread] as usize + 1);
             let next = next.filter(|next| self.looks(**next) && self.part(**next) == part);
             let blind = self.model.is_blind(&call.op);
             let rank = match waits[part].iter().chain(next).any(sees) {
@@ -380,18 +380,18 @@ impl<'a, M: Model> Weave<'a, M> {
                 false if !blind => 1,
                 false => 2,
             };
-            choices.push((rank, call.called, strand, false));
-            if self.overwritten(strand, place, part) {
-                choices.push((1, call.called, strand, true));
+            choices.push((rank, call.called, thread, false));
+            if self.overwritten(thread, place, part) {
+                choices.push((1, call.called, thread, true));
             }
         }
         choices.sort_unstable_by(|one, other| other.cmp(one));
-        choices.into_iter().map(|(_, _, strand, absorbed)| (strand, absorbed)).collect()
+        choices.into_iter().map(|(_, _, thread, absorbed)| (thread, absorbed)).collect()
     }
 
     /// Orders a thread's next operation and the reads that follow. Saves the alternatives `rest` for backtracking.
-    fn choose(&mut self, strand: usize, absorbed: bool, rest: &mut Vec<(usize, bool)>) -> bool {
-        let Some(place) = self.head(strand) else {
+    fn choose(&mut self, thread: usize, absorbed: bool, rest: &mut Vec<(usize, bool)>) -> bool {
+        let Some(place) = self.head(thread) else {
             return false;
         };
         let part = self.part(place);
@@ -402,13 +402,13 @@ impl<'a, M: Model> Weave<'a, M> {
         let Some(after) = after else { return false };
         let state = std::mem::replace(&mut self.states[part], after);
         let wrote = self.wrote[part];
-        let since = self.advance(strand);
+        let since = self.advance(thread);
         if !absorbed && self.model.is_blind(&self.history[place].op) {
             self.wrote[part] = self.time;
         }
-        let followed = self.close();
+        let followed = self.take_reads();
         self.taken.push(Choice {
-            strand,
+            thread,
             absorbed,
             part,
             state,
@@ -421,12 +421,12 @@ impl<'a, M: Model> Weave<'a, M> {
     }
 
     /// Undoes the last choice, and returns its alternatives.
-    fn go_back(&mut self) -> Option<Vec<(usize, bool)>> {
+    fn backtrack(&mut self) -> Option<Vec<(usize, bool)>> {
         let choice = self.taken.pop()?;
-        for (strand, since) in choice.followed.iter().rev() {
-            self.retreat(*strand, *since);
+        for (thread, since) in choice.followed.iter().rev() {
+            self.retreat(*thread, *since);
         }
-        self.retreat(choice.strand, choice.since);
+        self.retreat(choice.thread, choice.since);
         self.states[choice.part] = choice.state;
         self.wrote[choice.part] = choice.wrote;
         Some(choice.rest)
@@ -434,22 +434,22 @@ impl<'a, M: Model> Weave<'a, M> {
 
     /// The order found. An overwritten write comes directly before the write that overwrote it.
     fn order(&self, first: &[(usize, u64)]) -> Vec<usize> {
-        let mut done = vec![0; self.strands.len()];
-        let mut next = |strand: usize| {
-            done[strand] += 1;
-            self.strands[strand].places[done[strand] - 1]
+        let mut done = vec![0; self.threads.len()];
+        let mut next = |thread: usize| {
+            done[thread] += 1;
+            self.threads[thread].places[done[thread] - 1]
         };
-        let mut order: Vec<usize> = first.iter().map(|(strand, _)| next(*strand)).collect();
+        let mut order: Vec<usize> = first.iter().map(|(thread, _)| next(*thread)).collect();
         let mut last_write: Vec<Option<usize>> = vec![None; self.states.len()];
         for choice in &self.taken {
-            let place = next(choice.strand);
+            let place = next(choice.thread);
             let over = last_write[choice.part].filter(|_| choice.absorbed);
             let at = over.and_then(|write| order.iter().rposition(|known| *known == write));
             order.insert(at.unwrap_or(order.len()), place);
             if !choice.absorbed && self.model.is_blind(&self.history[place].op) {
                 last_write[choice.part] = Some(place);
             }
-            order.extend(choice.followed.iter().map(|(strand, _)| next(*strand)));
+            order.extend(choice.followed.iter().map(|(thread, _)| next(*thread)));
         }
         order
     }

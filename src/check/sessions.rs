@@ -16,11 +16,11 @@ pub(super) type Clock = BTreeMap<String, u64>;
 
 /// A completed read or write.
 #[derive(Clone, Debug)]
-pub(super) struct Visit {
+pub(super) struct Access {
     pub client: ClientId,
     pub key: String,
     pub returned: Micros,
-    pub deed: Deed,
+    pub kind: AccessKind,
 }
 
 /// An actor and the sequence number of one of its writes.
@@ -35,7 +35,7 @@ pub(super) struct Version {
 
 /// The response to a read or a write.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum AccessKind {
     /// A read: its version vector and the versions that it returned.
     Read(Clock, Vec<Version>),
     /// A write: its name, and its dot if the response has it.
@@ -82,7 +82,7 @@ pub(super) struct Breach {
 
 /// How often a guarantee was kept, and where it was not.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Kept {
+pub(super) struct Tally {
     pub held: u64,
     pub broken: u64,
     /// The first violations.
@@ -92,7 +92,7 @@ pub(super) struct Kept {
 /// The maximum number of violations reported for each guarantee.
 const BREACHES: usize = 100;
 
-impl Kept {
+impl Tally {
     fn breaks(&mut self, breach: Breach) {
         self.broken += 1;
         if self.breaches.len() < BREACHES {
@@ -109,14 +109,14 @@ struct Past {
     /// The dots of its writes, joined.
     written: Rc<Clock>,
     /// The number of operations in the session so far.
-    visits: usize,
+    accesses: usize,
 }
 
 /// What a client did with a key, in order.
 #[derive(Clone, Debug, Default)]
 struct Session<'a> {
     /// The indices of its operations.
-    visits: Vec<usize>,
+    accesses: Vec<usize>,
     past: Past,
     /// For each version, the first operation of the session that returned it.
     first_shown: BTreeMap<&'a str, usize>,
@@ -124,21 +124,21 @@ struct Session<'a> {
 
 /// Counts how often each guarantee was kept, in the order of [`Guarantee::ALL`]; `None` where that would
 /// take more steps than are allowed.
-pub(super) fn sessions(visits: &[Visit], limits: Limits) -> Option<[Kept; 4]> {
-    let mut order: Vec<usize> = (0..visits.len()).collect();
-    order.sort_unstable_by_key(|place| (visits[*place].returned, *place));
+pub(super) fn sessions(accesses: &[Access], limits: Limits) -> Option<[Tally; 4]> {
+    let mut order: Vec<usize> = (0..accesses.len()).collect();
+    order.sort_unstable_by_key(|place| (accesses[*place].returned, *place));
     let mut judge = Judge {
-        visits,
+        accesses,
         dots: BTreeMap::new(),
         sessions: BTreeMap::new(),
         writes: BTreeMap::new(),
-        pasts: vec![Past::default(); visits.len()],
+        pasts: vec![Past::default(); accesses.len()],
         kept: Default::default(),
         left: limits.steps,
     };
-    judge.look_round(&order)?;
+    judge.build_index(&order)?;
     for place in order {
-        if let Deed::Read(clock, shown) = &visits[place].deed {
+        if let AccessKind::Read(clock, shown) = &accesses[place].kind {
             judge.read(place, clock, shown)?;
         }
     }
@@ -146,7 +146,7 @@ pub(super) fn sessions(visits: &[Visit], limits: Limits) -> Option<[Kept; 4]> {
 }
 
 struct Judge<'a> {
-    visits: &'a [Visit],
+    accesses: &'a [Access],
     /// The dots of each write. A retried write has several if two nodes accepted it.
     dots: BTreeMap<&'a str, BTreeSet<(&'a str, u64)>>,
     sessions: BTreeMap<(ClientId, &'a str), Session<'a>>,
@@ -154,7 +154,7 @@ struct Judge<'a> {
     writes: BTreeMap<&'a str, usize>,
     /// For each operation, the past of its session.
     pasts: Vec<Past>,
-    kept: [Kept; 4],
+    kept: [Tally; 4],
     /// How many steps may still be taken.
     left: u64,
 }
@@ -167,14 +167,14 @@ impl<'a> Judge<'a> {
 
     /// Indexes all versions, and the past of each operation. A client's operations do not overlap, so their return
     /// order is their program order.
-    fn look_round(&mut self, order: &[usize]) -> Option<()> {
-        for visit in self.visits {
-            match &visit.deed {
-                Deed::Write(name, dot) => {
+    fn build_index(&mut self, order: &[usize]) -> Option<()> {
+        for access in self.accesses {
+            match &access.kind {
+                AccessKind::Write(name, dot) => {
                     let dots = self.dots.entry(name).or_default();
                     dots.extend(dot.iter().map(|(actor, count)| (actor.as_str(), *count)));
                 }
-                Deed::Read(_, shown) => {
+                AccessKind::Read(_, shown) => {
                     for version in shown {
                         let dots = self.dots.entry(&version.name).or_default();
                         let dot = version.dot.iter();
@@ -184,12 +184,12 @@ impl<'a> Judge<'a> {
             }
         }
         for place in order {
-            let visit = &self.visits[*place];
-            let session = self.sessions.entry((visit.client, &visit.key));
+            let access = &self.accesses[*place];
+            let session = self.sessions.entry((access.client, &access.key));
             let session = session.or_default();
             self.pasts[*place] = session.past.clone();
-            let steps = match &visit.deed {
-                Deed::Write(name, _) => {
+            let steps = match &access.kind {
+                AccessKind::Write(name, _) => {
                     self.writes.insert(name, *place);
                     let dots = self.dots.get(name.as_str()).into_iter().flatten();
                     for (actor, count) in dots {
@@ -197,11 +197,11 @@ impl<'a> Judge<'a> {
                     }
                     session.past.written.len()
                 }
-                Deed::Read(clock, shown) => {
+                AccessKind::Read(clock, shown) => {
                     for version in shown {
                         let name = version.name.as_str();
                         let first = session.first_shown.entry(name);
-                        first.or_insert(session.visits.len());
+                        first.or_insert(session.accesses.len());
                     }
                     for (actor, count) in clock {
                         raise(&mut session.past.read, actor, *count);
@@ -209,8 +209,8 @@ impl<'a> Judge<'a> {
                     session.past.read.len() + shown.len()
                 }
             };
-            session.visits.push(*place);
-            session.past.visits = session.visits.len();
+            session.accesses.push(*place);
+            session.past.accesses = session.accesses.len();
             self.spend(steps)?;
         }
         Some(())
@@ -229,15 +229,15 @@ impl<'a> Judge<'a> {
     /// The latest operation before `access` in its session that satisfies `fits`.
     fn last_before(
         &mut self,
-        visit: usize,
-        fits: impl Fn(&Self, &'a Deed) -> bool,
+        access: usize,
+        fits: impl Fn(&Self, &'a AccessKind) -> bool,
     ) -> Option<Option<usize>> {
-        let all = self.visits;
-        let key = (all[visit].client, all[visit].key.as_str());
-        for n in (0..self.pasts[visit].visits).rev() {
-            let place = self.sessions.get(&key)?.visits[n];
+        let all = self.accesses;
+        let key = (all[access].client, all[access].key.as_str());
+        for n in (0..self.pasts[access].accesses).rev() {
+            let place = self.sessions.get(&key)?.accesses[n];
             self.spend(0)?;
-            if fits(self, &all[place].deed) {
+            if fits(self, &all[place].kind) {
                 return Some(Some(place));
             }
         }
@@ -248,27 +248,27 @@ impl<'a> Judge<'a> {
     /// them.
     fn missed_write(
         &mut self,
-        visit: usize,
+        access: usize,
         clock: &Clock,
         live: &BTreeSet<&str>,
     ) -> Option<Option<usize>> {
-        if covers(clock, &self.pasts[visit].written) {
+        if covers(clock, &self.pasts[access].written) {
             return Some(None);
         }
-        self.last_before(visit, |judge, deed| match deed {
-            Deed::Write(name, _) => judge.knows(clock, live, name) == Some(false),
-            Deed::Read(..) => false,
+        self.last_before(access, |judge, kind| match kind {
+            AccessKind::Write(name, _) => judge.knows(clock, live, name) == Some(false),
+            AccessKind::Read(..) => false,
         })
     }
 
     /// Finds a read before `access` in its session that `clock` does not cover.
-    fn missed_read(&mut self, visit: usize, clock: &Clock) -> Option<Option<usize>> {
-        if covers(clock, &self.pasts[visit].read) {
+    fn missed_read(&mut self, access: usize, clock: &Clock) -> Option<Option<usize>> {
+        if covers(clock, &self.pasts[access].read) {
             return Some(None);
         }
-        self.last_before(visit, |_, deed| match deed {
-            Deed::Read(before, _) => !covers(clock, before),
-            Deed::Write(..) => false,
+        self.last_before(access, |_, kind| match kind {
+            AccessKind::Read(before, _) => !covers(clock, before),
+            AccessKind::Write(..) => false,
         })
     }
 
@@ -304,25 +304,25 @@ impl<'a> Judge<'a> {
         let mut first_written: BTreeMap<ClientId, usize> = BTreeMap::new();
         let mut first_read: BTreeMap<ClientId, usize> = BTreeMap::new();
         for write in &writes {
-            let visit = &self.visits[*write];
-            let visits = self.pasts[*write].visits;
-            let first = first_written.entry(visit.client).or_insert(visits);
-            *first = visits.min(*first);
+            let access = &self.accesses[*write];
+            let accesses = self.pasts[*write].accesses;
+            let first = first_written.entry(access.client).or_insert(accesses);
+            *first = accesses.min(*first);
         }
         for client in first_written.keys() {
-            let key = self.visits[read].key.as_str();
+            let key = self.accesses[read].key.as_str();
             self.spend(live.len())?;
             let session = self.sessions.get(&(*client, key));
             let shown = live.iter().filter_map(|name| session?.first_shown.get(name));
             first_read.extend(shown.min().map(|first| (*client, *first)));
         }
         for write in writes {
-            let Visit { client, key, .. } = &self.visits[write];
+            let Access { client, key, .. } = &self.accesses[write];
             let past = self.pasts[write].clone();
             let beside = |judge: &Self, first: &BTreeMap<ClientId, usize>| {
-                let first = first.get(client).filter(|first| **first < past.visits)?;
+                let first = first.get(client).filter(|first| **first < past.accesses)?;
                 let session = judge.sessions.get(&(*client, key.as_str()))?;
-                session.visits.get(*first).copied()
+                session.accesses.get(*first).copied()
             };
             let stands = beside(self, &first_written);
             if stands.is_some() || !past.written.is_empty() {
@@ -362,32 +362,37 @@ fn covers(large: &Clock, small: &Clock) -> bool {
 mod tests {
     use super::*;
 
-    fn visit(n: u64, client: ClientId, deed: Deed) -> Visit {
-        Visit { client, key: "x".into(), returned: Micros(n * 10 + 5), deed }
+    fn access(n: u64, client: ClientId, kind: AccessKind) -> Access {
+        Access { client, key: "x".into(), returned: Micros(n * 10 + 5), kind }
     }
 
-    fn write(n: u64, client: ClientId, name: &str) -> Visit {
-        visit(n, client, Deed::Write(name.into(), None))
+    fn write(n: u64, client: ClientId, name: &str) -> Access {
+        access(n, client, AccessKind::Write(name.into(), None))
     }
 
     /// A write whose response has its dot.
-    fn counted(n: u64, client: ClientId, name: &str, dot: (&str, u64)) -> Visit {
+    fn counted(n: u64, client: ClientId, name: &str, dot: (&str, u64)) -> Access {
         let dot = (dot.0.to_owned(), dot.1);
-        visit(n, client, Deed::Write(name.into(), Some(dot)))
+        access(n, client, AccessKind::Write(name.into(), Some(dot)))
     }
 
     /// Versions are given as the name of a write and its dot.
-    fn read(n: u64, client: ClientId, clock: &[(&str, u64)], shown: &[(&str, &str, u64)]) -> Visit {
+    fn read(
+        n: u64,
+        client: ClientId,
+        clock: &[(&str, u64)],
+        shown: &[(&str, &str, u64)],
+    ) -> Access {
         let clock = clock.iter().map(|(actor, count)| ((*actor).to_owned(), *count));
         let shown = shown.iter().map(|(name, actor, count)| Version {
             name: (*name).to_owned(),
             dot: Some(((*actor).to_owned(), *count)),
         });
-        visit(n, client, Deed::Read(clock.collect(), shown.collect()))
+        access(n, client, AccessKind::Read(clock.collect(), shown.collect()))
     }
 
-    fn counts(visits: &[Visit]) -> [(u64, u64); 4] {
-        let kept = sessions(visits, Limits::steps(1_000)).expect("few steps");
+    fn counts(accesses: &[Access]) -> [(u64, u64); 4] {
+        let kept = sessions(accesses, Limits::steps(1_000)).expect("few steps");
         kept.map(|kept| (kept.held, kept.broken))
     }
 
@@ -396,9 +401,9 @@ mod tests {
     const BOTH: [(&str, u64); 2] = [("a", 1), ("b", 1)];
 
     #[test]
-    fn who_misses_its_own_write_is_told() {
+    fn a_read_that_misses_its_own_write_is_reported() {
         let seen = read(9, 3, &[("a", 1)], &[A1]);
-        let looks = |client, look: Visit| counts(&[write(0, client, "w1"), look, seen.clone()])[0];
+        let looks = |client, look: Access| counts(&[write(0, client, "w1"), look, seen.clone()])[0];
         assert_eq!(looks(1, read(1, 1, &[("a", 1)], &[A1])), (1, 0));
         assert_eq!(looks(1, read(1, 1, &BOTH, &[B1])), (1, 0), "it was overwritten");
         assert_eq!(looks(1, read(1, 1, &[], &[])), (0, 1));
@@ -413,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn a_read_that_goes_back_is_told() {
+    fn a_read_that_goes_back_is_reported() {
         let first = read(0, 1, &[("a", 2)], &[("w", "a", 2)]);
         let then = |clock: &[(&str, u64)]| counts(&[first.clone(), read(1, 1, clock, &[])])[1];
         assert_eq!(then(&[("a", 1), ("b", 3)]), (0, 1));
@@ -421,8 +426,8 @@ mod tests {
     }
 
     #[test]
-    fn writes_have_their_order_or_have_it_not() {
-        let two = |seen: Visit| {
+    fn monotonic_writes_are_checked() {
+        let two = |seen: Access| {
             let shown = read(9, 3, &[("a", 1)], &[A1]);
             counts(&[write(0, 1, "w1"), write(1, 1, "w2"), seen, shown])[2]
         };
@@ -434,7 +439,7 @@ mod tests {
 
     #[test]
     fn a_write_comes_after_what_its_client_had_read() {
-        let follows = |seen: Visit| {
+        let follows = |seen: Access| {
             let look = read(1, 1, &[("a", 1)], &[A1]);
             counts(&[write(0, 2, "w1"), look, write(2, 1, "w2"), seen])[3]
         };
@@ -444,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_counts_that_nobody_shows_where_its_answer_tells_its_dot() {
+    fn an_unread_write_counts_if_its_response_has_its_dot() {
         let wrote = || counted(0, 1, "w1", ("a", 1));
         assert_eq!(counts(&[wrote(), read(1, 1, &[], &[])])[0], (0, 1));
         assert_eq!(counts(&[wrote(), read(1, 1, &BOTH, &[B1])])[0], (1, 0));

@@ -1,8 +1,8 @@
 //! Reads Synod's own format with one operation per line: JSON Lines or CSV.
 
 use super::document::{self, Document, Entry, HISTORY_VERSION, Kind};
-use super::forms::Said;
-use super::recognise::{Sign, Signs, first_odd, recognise};
+use super::formats::Overrides;
+use super::recognise::{Features, Sample, first_mismatch, recognise};
 use super::record::Record;
 use crate::base::InvalidValue;
 use serde::Deserialize;
@@ -21,9 +21,13 @@ struct Head {
 }
 
 /// Reads a JSON list of operations, or JSON Lines with an optional [`Head`].
-pub(super) fn read_json(text: &str, is_list: bool, said: Said<'_>) -> Result<Record, InvalidValue> {
+pub(super) fn read_json(
+    text: &str,
+    is_list: bool,
+    overrides: Overrides<'_>,
+) -> Result<Record, InvalidValue> {
     if is_list {
-        return judged(Head::default(), InvalidValue::read_text(text)?, said);
+        return judged(Head::default(), InvalidValue::read_text(text)?, overrides);
     }
     let mut head = Head::default();
     let mut entries = Vec::new();
@@ -40,7 +44,7 @@ pub(super) fn read_json(text: &str, is_list: bool, said: Said<'_>) -> Result<Rec
         entries.push(InvalidValue::read_text(line).map_err(at)?);
         lines.push(number);
     }
-    judged(head, entries, said).map_err(|invalid| by_line(invalid, &lines))
+    judged(head, entries, overrides).map_err(|invalid| by_line(invalid, &lines))
 }
 
 /// Replaces the index of an operation in an error with its line number.
@@ -82,15 +86,18 @@ fn in_line(number: u64, invalid: InvalidValue) -> InvalidValue {
 const HEADER_WITHIN: usize = 10;
 
 /// Reads a table, if the text has a header row that names the fields.
-pub(super) fn read_rows(text: &str, said: Said<'_>) -> Option<Result<Record, InvalidValue>> {
+pub(super) fn read_rows(
+    text: &str,
+    overrides: Overrides<'_>,
+) -> Option<Result<Record, InvalidValue>> {
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    lines.take(HEADER_WITHIN).find_map(|header| read_below(text, header, said))
+    lines.take(HEADER_WITHIN).find_map(|header| read_below(text, header, overrides))
 }
 
 fn read_below(
     text: &str,
     (number, first): (u64, &str),
-    said: Said<'_>,
+    overrides: Overrides<'_>,
 ) -> Option<Result<Record, InvalidValue>> {
     let delimiter =
         [b'\t', b';', b','].into_iter().find(|sign| first.contains(char::from(*sign)))?;
@@ -109,7 +116,7 @@ fn read_below(
     let has = |name: &str| names.iter().any(|known| known == name);
     (has("process") && has("op")).then(|| {
         let (entries, lines) = entries(rows, text, &names, number)?;
-        judged(Head::default(), entries, said).map_err(|invalid| by_line(invalid, &lines))
+        judged(Head::default(), entries, overrides).map_err(|invalid| by_line(invalid, &lines))
     })
 }
 
@@ -179,35 +186,39 @@ fn value(name: &str, cell: &str) -> Value {
     }
 }
 
-fn sign(entry: &Entry) -> Sign<'_> {
+fn sign(entry: &Entry) -> Sample<'_> {
     let [given, answer] =
         [&entry.value, &entry.result].map(|it| it.as_ref().unwrap_or(&Value::Null));
     (&entry.op, given, answer)
 }
 
-fn judged(head: Head, operations: Vec<Entry>, said: Said<'_>) -> Result<Record, InvalidValue> {
+fn judged(
+    head: Head,
+    operations: Vec<Entry>,
+    overrides: Overrides<'_>,
+) -> Result<Record, InvalidValue> {
     let version = head.version.unwrap_or(HISTORY_VERSION);
     if version != HISTORY_VERSION {
         let expected = HISTORY_VERSION.to_string();
         return Err(InvalidValue::new("version", version.to_string(), expected));
     }
-    let mut signs = Signs::of(operations.iter().map(|entry| entry.op.as_str()).collect());
+    let mut features = Features::of(operations.iter().map(|entry| entry.op.as_str()).collect());
     for (verb, given, answer) in operations.iter().map(sign) {
-        signs.see(verb, given, answer);
+        features.see(verb, given, answer);
     }
-    let model = match said.model.or(head.model) {
+    let model = match overrides.model.or(head.model) {
         Some(model) => model,
-        None => {
-            recognise(&signs).map_err(|invalid| match first_odd(operations.iter().map(sign)) {
+        None => recognise(&features).map_err(|invalid| {
+            match first_mismatch(operations.iter().map(sign)) {
                 Some((place, odd)) => odd.under(&format!("{PLACE}{place}]")),
                 None => invalid,
-            })?
-        }
+            }
+        })?,
     };
     let document = Document {
         version,
         model,
-        initial: match said.initial {
+        initial: match overrides.initial {
             Value::Null => head.initial,
             initial => initial.clone(),
         },

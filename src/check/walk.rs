@@ -28,7 +28,7 @@ const TWINS: usize = 256;
 const STATES_MAX: usize = 64;
 
 /// An operation of the part that is searched.
-pub(super) struct Asked<'a, M: Model> {
+pub(super) struct SearchOp<'a, M: Model> {
     pub op: &'a M::Op,
     /// The response. `None` if the operation is pending in this prefix, or may have any response.
     pub outcome: Option<&'a M::Outcome>,
@@ -38,7 +38,7 @@ pub(super) struct Asked<'a, M: Model> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     /// Changes nothing.
-    Look,
+    Read,
     /// Produces the same state from every state.
     Blind,
     Other,
@@ -95,7 +95,7 @@ pub(super) struct Watch<S> {
 /// The state of a search.
 pub(super) struct Walk<'a, M: Model> {
     model: &'a M,
-    asked: &'a [Asked<'a, M>],
+    asked: &'a [SearchOp<'a, M>],
     kinds: Vec<Kind>,
     timeline: Timeline,
     /// The number of completed operations that are not ordered yet.
@@ -126,7 +126,7 @@ pub(super) struct Walk<'a, M: Model> {
 }
 
 impl<'a, M: Model> Walk<'a, M> {
-    pub(super) fn new(model: &'a M, asked: &'a [Asked<'a, M>], apart: bool) -> Self {
+    pub(super) fn new(model: &'a M, asked: &'a [SearchOp<'a, M>], apart: bool) -> Self {
         let spans: Vec<Span> = asked.iter().map(|asked| asked.span).collect();
         let timeline = Timeline::new(&spans, apart);
         let numbers = timeline.opens.iter().map(|entry| timeline.number(*entry));
@@ -137,9 +137,9 @@ impl<'a, M: Model> Walk<'a, M> {
             let mut same = recent.filter(|other| asked[**other].op == asked[*number].op);
             twin[*number] = same.next().copied();
         }
-        let kind = |asked: &Asked<'a, M>| {
+        let kind = |asked: &SearchOp<'a, M>| {
             if asked.outcome.is_some() && model.looks(asked.op, asked.outcome) {
-                Kind::Look
+                Kind::Read
             } else if model.is_blind(asked.op) {
                 Kind::Blind
             } else {
@@ -147,7 +147,7 @@ impl<'a, M: Model> Walk<'a, M> {
             }
         };
         let tells = |number: &usize| {
-            let Asked { op, outcome, .. } = asked[*number];
+            let SearchOp { op, outcome, .. } = asked[*number];
             outcome.map_or(0, |outcome| model.tells(op, outcome))
         };
         let best = (0..asked.len()).max_by_key(tells);
@@ -172,7 +172,7 @@ impl<'a, M: Model> Walk<'a, M> {
             watch: None,
             timeline,
         };
-        walk.close();
+        walk.take_reads();
         walk.enter();
         walk
     }
@@ -217,12 +217,12 @@ impl<'a, M: Model> Walk<'a, M> {
         }
         let in_list = matches!(self.stage, Stage::Goal | Stage::All);
         if self.at == END || in_list && !self.timeline.is_call(self.at) {
-            return self.turn() || self.go_back();
+            return self.next_stage() || self.backtrack();
         }
         let number = self.timeline.number(self.at);
         match self.after(number) {
             Some(after) => self.choose(number, after),
-            None => self.go_on(),
+            None => self.next_candidate(),
         }
         true
     }
@@ -236,7 +236,7 @@ impl<'a, M: Model> Walk<'a, M> {
         let returns = self.timeline.returns(number);
         let waits_for_twin = self.twin[number].is_some_and(|twin| !self.timeline.is_lifted(twin));
         let unseen_again = self.unseen && self.kinds[number] == Kind::Blind;
-        if waits_for_twin || unseen_again || self.kinds[number] == Kind::Look {
+        if waits_for_twin || unseen_again || self.kinds[number] == Kind::Read {
             return None;
         }
         let after = self.model.step(&self.state, asked.op, asked.outcome)?;
@@ -245,13 +245,13 @@ impl<'a, M: Model> Walk<'a, M> {
         }
         if self.stage <= Stage::GoalOpen {
             let goal = self.timeline.number(self.boundary);
-            let Asked { op, outcome, .. } = self.asked[goal];
+            let SearchOp { op, outcome, .. } = self.asked[goal];
             if number != goal && self.model.step(&after, op, outcome).is_none() {
                 return None;
             }
         }
         let fits = self.witness.is_none_or(|witness| {
-            let Asked { op, outcome, .. } = self.asked[witness];
+            let SearchOp { op, outcome, .. } = self.asked[witness];
             outcome.is_none_or(|outcome| self.model.agrees(&after, op, outcome))
         });
         fits.then_some(after)
@@ -289,7 +289,7 @@ impl<'a, M: Model> Walk<'a, M> {
                 self.mark = self.boundary;
             }
         }
-        self.close();
+        self.take_reads();
         if let Some(watch) = &mut self.watch {
             watch.placed |= self.timeline.is_lifted(watch.number);
         }
@@ -297,17 +297,17 @@ impl<'a, M: Model> Walk<'a, M> {
             self.note();
             self.enter();
         } else {
-            self.go_back();
+            self.backtrack();
         }
     }
 
     /// Orders all read-only operations that match, and finds the earliest remaining return.
-    fn close(&mut self) {
+    fn take_reads(&mut self) {
         let mut at = self.timeline.first();
         while self.timeline.is_call(at) {
             let number = self.timeline.number(at);
-            let Asked { op, outcome, .. } = self.asked[number];
-            let looks = self.kinds[number] == Kind::Look;
+            let SearchOp { op, outcome, .. } = self.asked[number];
+            let looks = self.kinds[number] == Kind::Read;
             if looks && self.model.step(&self.state, op, outcome).is_some() {
                 self.done.add(self.timeline.rank(number));
                 self.waiting -= 1;
@@ -335,7 +335,7 @@ impl<'a, M: Model> Walk<'a, M> {
     }
 
     /// Turns to the next stage; false after the last.
-    fn turn(&mut self) -> bool {
+    fn next_stage(&mut self) -> bool {
         let apart = self.timeline.apart;
         let opens = &self.timeline.opens;
         let under_way = || opens.partition_point(|entry| *entry < self.boundary);
@@ -362,7 +362,7 @@ impl<'a, M: Model> Walk<'a, M> {
 
     /// Moves to the next candidate. Pending operations are tried latest first, because a read most likely saw a recent
     /// one.
-    fn go_on(&mut self) {
+    fn next_candidate(&mut self) {
         self.at = match self.stage {
             Stage::Goal | Stage::All => self.timeline.after(self.at),
             Stage::First | Stage::Absorb => END,
@@ -410,7 +410,7 @@ impl<'a, M: Model> Walk<'a, M> {
     }
 
     /// Undoes the last choice and moves to its next alternative. Returns false if there is no choice to undo.
-    fn go_back(&mut self) -> bool {
+    fn backtrack(&mut self) -> bool {
         while let Some(taken) = self.taken.pop() {
             match taken {
                 Taken::Follow(call) => {
@@ -431,7 +431,7 @@ impl<'a, M: Model> Walk<'a, M> {
                     self.timeline.unlift(call);
                     (self.state, self.stage, self.at) = (state, stage, call);
                     (self.boundary, self.mark, self.unseen) = (boundary, mark, unseen);
-                    self.go_on();
+                    self.next_candidate();
                     return true;
                 }
             }

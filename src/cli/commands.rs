@@ -10,7 +10,7 @@ mod serve;
 mod trace;
 mod verdict;
 
-use self::console::{say, tell};
+use self::console::{eprint_line, print};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use std::io::{Error, ErrorKind, IsTerminal, Read};
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ use std::process::ExitCode;
 
 /// How a command ends: the exit codes that docs/COMMANDS.md lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum End {
+enum Exit {
     /// No violation.
     Good,
     /// Something is violated.
@@ -29,13 +29,13 @@ enum End {
     Undecided,
 }
 
-impl From<End> for ExitCode {
-    fn from(end: End) -> ExitCode {
+impl From<Exit> for ExitCode {
+    fn from(end: Exit) -> ExitCode {
         ExitCode::from(match end {
-            End::Good => 0,
-            End::Violated => 1,
-            End::Unreadable => 2,
-            End::Undecided => 3,
+            Exit::Good => 0,
+            Exit::Violated => 1,
+            Exit::Unreadable => 2,
+            Exit::Undecided => 3,
         })
     }
 }
@@ -49,13 +49,13 @@ pub fn main() -> ExitCode {
         Some(("hunt", args)) => hunt::run(args),
         Some(("merge", args)) => hunt::merge(args),
         Some(("serve", args)) => serve::run(args),
-        _ => Ok(End::Unreadable), // clap asks for a command
+        _ => Ok(Exit::Unreadable), // clap asks for a command
     };
     match done {
         Ok(end) => end.into(),
         Err(wrong) => {
-            tell(&format!("synod: {wrong}"));
-            End::Unreadable.into()
+            eprint_line(&format!("synod: {wrong}"));
+            Exit::Unreadable.into()
         }
     }
 }
@@ -63,7 +63,7 @@ pub fn main() -> ExitCode {
 fn synod() -> Command {
     Command::new("synod")
         .version(env!("CARGO_PKG_VERSION"))
-        .about("Tests protocols by which machines agree, and judges the histories of any system")
+        .about("Tests consensus protocols, and checks the histories of any system")
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommand(check::command())
@@ -122,11 +122,11 @@ fn name_of(path: &Path) -> String {
 fn read(path: &Path) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     if path.to_str() != Some("-") {
-        return std::fs::read(path).map_err(|error| unread(path, &error));
+        return std::fs::read(path).map_err(|error| read_error(path, &error));
     }
     let mut input = std::io::stdin();
     if input.is_terminal() {
-        tell("Reading what is typed here. Ctrl+D ends it, or Ctrl+Z and Enter on Windows.");
+        eprint_line("Reading standard input. Ctrl+D ends it, or Ctrl+Z and Enter on Windows.");
     }
     let read = input.read_to_end(&mut bytes);
     read.map_err(|error| format!("{STANDARD_INPUT}: {error}"))?;
@@ -134,7 +134,7 @@ fn read(path: &Path) -> Result<Vec<u8>, String> {
 }
 
 /// The message for a file that cannot be read.
-fn unread(path: &Path, error: &Error) -> String {
+fn read_error(path: &Path, error: &Error) -> String {
     let path = path.display();
     match error.kind() {
         ErrorKind::NotFound => format!("{path}: there is no such file"),
@@ -144,10 +144,10 @@ fn unread(path: &Path, error: &Error) -> String {
 }
 
 /// Refuses to overwrite an input file.
-fn spare_input(to: &Path, input: &Path) -> Result<(), String> {
+fn protect_input(to: &Path, input: &Path) -> Result<(), String> {
     match (to.canonicalize(), input.canonicalize()) {
         (Ok(target), Ok(read)) if target == read => {
-            Err(format!("{}: this file is read, and is not written over", to.display()))
+            Err(format!("{}: this is an input file, so it is not overwritten", to.display()))
         }
         _ => Ok(()),
     }
@@ -156,7 +156,7 @@ fn spare_input(to: &Path, input: &Path) -> Result<(), String> {
 /// Writes a file, or to standard output for `-`.
 fn write(path: &Path, text: &str) -> Result<(), String> {
     match path.to_str() {
-        Some("-") => say(text),
+        Some("-") => print(text),
         _ => std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display())),
     }
 }

@@ -1,5 +1,5 @@
 //! `synod`: judges histories, runs scenarios, hunts for violations and serves the page. docs/COMMANDS.md is its manual.
-#![allow(clippy::disallowed_types)] // whoever waits at a terminal waits in real time
+#![allow(clippy::disallowed_types)] // timeouts and progress use real time
 
 #[cfg(not(target_arch = "wasm32"))]
 mod commands;

@@ -96,7 +96,7 @@ impl Budget {
 
 /// The protocol and the faults that a hunt tests.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Quarry {
+pub struct Target {
     /// The protocol's name.
     pub protocol: String,
     /// The rule that is left out, if any.
@@ -107,7 +107,7 @@ pub struct Quarry {
     pub(super) conducts: Vec<String>,
 }
 
-impl Quarry {
+impl Target {
     /// Validates the names and creates a target.
     ///
     /// # Errors
@@ -116,7 +116,7 @@ impl Quarry {
         protocol: &str,
         mutant: Option<&str>,
         budget: Budget,
-    ) -> Result<Quarry, ScenarioError> {
+    ) -> Result<Target, ScenarioError> {
         let info = describe(protocol)?;
         if let Some(mutant) = mutant
             && !info.mutants.iter().any(|known| known == mutant)
@@ -124,7 +124,7 @@ impl Quarry {
             let expected = format!("one of {}", info.mutants.join(", "));
             return Err(ScenarioError::new("mutant", format!("{mutant:?}"), expected));
         }
-        Ok(Quarry {
+        Ok(Target {
             protocol: protocol.to_owned(),
             mutant: mutant.map(str::to_owned),
             budget,

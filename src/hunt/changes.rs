@@ -1,6 +1,6 @@
 //! Small changes to a scenario that may preserve its violation.
 
-use super::played::{BEAT, is_by_hand};
+use super::manual::{STEP_TIME, controls_delivery};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace};
 use crate::scenario::{Scenario, ScriptEntry, test_setup};
 use crate::sim::{Action, Entry, Pick};
@@ -10,10 +10,10 @@ use serde_json::Value;
 const PAUSE: Micros = Micros::from_ms(100);
 
 /// How long a run continues after its last entry.
-const AFTERMATH: Micros = Micros::from_ms(2_000);
+const TAIL: Micros = Micros::from_ms(2_000);
 
 /// Switches a manual scenario to automatic delivery from the entry at `place` on.
-pub(super) fn flowing_from(scenario: &Scenario, place: usize) -> Scenario {
+pub(super) fn automatic_from(scenario: &Scenario, place: usize) -> Scenario {
     let mut changed = scenario.clone();
     let rest = changed.script.split_off(place);
     let mut at = changed.script.last().map_or(Micros::ZERO, |last| last.0.at);
@@ -24,14 +24,14 @@ pub(super) fn flowing_from(scenario: &Scenario, place: usize) -> Scenario {
     };
     match place {
         0 => changed.network.manual = false,
-        _ => put(&mut changed.script, BEAT, Action::Manual { on: false }),
+        _ => put(&mut changed.script, STEP_TIME, Action::Manual { on: false }),
     }
     for entry in rest {
-        if !is_by_hand(&entry.0.action) {
+        if !controls_delivery(&entry.0.action) {
             put(&mut changed.script, PAUSE, entry.0.action);
         }
     }
-    changed.until = at + AFTERMATH;
+    changed.until = at + TAIL;
     changed
 }
 
@@ -48,51 +48,51 @@ pub(super) fn in_phases(scenario: &Scenario, rng: &mut Draws) -> Scenario {
     changed.seed = rng.between(1, 1_000);
     let pause = Micros::from_ms(rng.one(&[40, 60, 100, 150]));
     let mut nodes = usize::from(scenario.nodes);
-    let mut parted: Vec<Vec<NodeId>> = Vec::new();
+    let mut current: Vec<Vec<NodeId>> = Vec::new();
     let mut at = Micros::ZERO;
     let mut put = |at, action| {
         let after = 0;
         changed.script.push(ScriptEntry(Entry { at, after, action }));
     };
     let mut rest = &scenario.script[..];
-    let mut flows = false;
+    let mut automatic = false;
     while let Some((first, others)) = rest.split_first() {
-        let own = others.iter().take_while(|it| is_by_hand(&it.0.action));
+        let own = others.iter().take_while(|it| controls_delivery(&it.0.action));
         let next = own.take_while(|_| rng.between(0, 7) > 0).count();
         let (own, later) = others.split_at(next);
         rest = later;
         at += pause;
-        let by_hand = is_by_hand(&first.0.action);
-        let deliveries = Some(first).filter(|_| by_hand).into_iter().chain(own);
-        flows |= deliveries.clone().any(lets_go);
-        let groups = match flows {
+        let is_delivery = controls_delivery(&first.0.action);
+        let deliveries = Some(first).filter(|_| is_delivery).into_iter().chain(own);
+        automatic |= deliveries.clone().any(turns_automatic);
+        let groups = match automatic {
             true => Vec::new(),
-            false => hearing(deliveries, nodes),
+            false => partition_for(deliveries, nodes),
         };
         nodes += usize::from(matches!(first.0.action, Action::Join {}));
-        if groups != parted {
+        if groups != current {
             let action = match groups.is_empty() {
                 true => Action::Heal {},
                 false => Action::Partition { groups: groups.clone() },
             };
             put(at, action);
-            parted = groups;
+            current = groups;
         }
-        if !by_hand {
-            put(at + BEAT, first.0.action.clone());
+        if !is_delivery {
+            put(at + STEP_TIME, first.0.action.clone());
         }
     }
-    changed.until = at + AFTERMATH;
+    changed.until = at + TAIL;
     changed
 }
 
 /// Whether an entry turns on automatic delivery.
-fn lets_go(entry: &ScriptEntry) -> bool {
+fn turns_automatic(entry: &ScriptEntry) -> bool {
     matches!(entry.0.action, Action::Manual { on: false })
 }
 
 /// The finest partition that allows `deliveries`. The last group is implicit.
-fn hearing<'a>(
+fn partition_for<'a>(
     deliveries: impl Iterator<Item = &'a ScriptEntry>,
     nodes: usize,
 ) -> Vec<Vec<NodeId>> {
@@ -116,7 +116,7 @@ fn hearing<'a>(
 }
 
 /// The scenario without its mutant, or `None` if it has no mutant.
-pub(super) fn sound(scenario: &Scenario) -> Option<Scenario> {
+pub(super) fn without_mutant(scenario: &Scenario) -> Option<Scenario> {
     let mut whole = scenario.clone();
     let Value::Object(options) = &mut whole.options else {
         return None;
@@ -126,7 +126,7 @@ pub(super) fn sound(scenario: &Scenario) -> Option<Scenario> {
 }
 
 /// Copies all options about time from the protocol's test setup for hunts that deliver each message themselves.
-pub(super) fn calm(scenario: &mut Scenario) {
+pub(super) fn use_long_timeouts(scenario: &mut Scenario) {
     let Value::Object(options) = &mut scenario.options else {
         return;
     };
@@ -141,7 +141,7 @@ pub(super) fn calm(scenario: &mut Scenario) {
 }
 
 /// All variants of the scenario in which the Byzantine entry at `place` has one behaviour less.
-pub(super) fn less_misbehaved(scenario: &Scenario, place: usize) -> Vec<Scenario> {
+pub(super) fn with_one_behaviour_less(scenario: &Scenario, place: usize) -> Vec<Scenario> {
     let Some(Action::Conduct { ways, .. }) = scenario.script.get(place).map(|it| &it.0.action)
     else {
         return Vec::new();
@@ -252,7 +252,7 @@ fn count_down(op: &mut Value, gone: u64) -> bool {
 }
 
 /// Removes the last argument of the operation at `place`. `None` if it has fewer than two.
-pub(super) fn with_less_said(scenario: &Scenario, place: usize) -> Option<Scenario> {
+pub(super) fn without_last_argument(scenario: &Scenario, place: usize) -> Option<Scenario> {
     let mut changed = scenario.clone();
     let Action::Request { op, .. } = &mut changed.script.get_mut(place)?.0.action else {
         return None;
@@ -260,11 +260,11 @@ pub(super) fn with_less_said(scenario: &Scenario, place: usize) -> Option<Scenar
     let Value::Object(verb) = op else {
         return None;
     };
-    let said = verb.values_mut().find_map(Value::as_array_mut)?;
-    if said.len() < 2 {
+    let arguments = verb.values_mut().find_map(Value::as_array_mut)?;
+    if arguments.len() < 2 {
         return None;
     }
-    said.pop();
+    arguments.pop();
     Some(changed)
 }
 
@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_protocol_counts_goes_down_with_what_went() {
+    fn tokens_decrease_when_entries_are_removed() {
         let scenario = scenario(
             r#"[
             { "at_ms": 1, "do": "request", "op": { "acquire": ["a", { "mode": "exclusive" }] } },
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn those_hear_each_other_between_whom_something_is_delivered() {
+    fn partitions_connect_the_nodes_that_exchange_messages() {
         let scenario = scenario(
             r#"[
             { "at_ms": 1, "do": "timeout", "node": 0 },
@@ -354,8 +354,8 @@ mod tests {
         );
         let lone = NodeId::first(3).map(|node| vec![node]);
         let lone: Vec<_> = lone.collect();
-        assert_eq!(hearing([].iter(), 3), lone[..2], "the last is in no group");
-        let votes = hearing(scenario.script[..3].iter(), 3);
+        assert_eq!(partition_for([].iter(), 3), lone[..2], "the last is in no group");
+        let votes = partition_for(scenario.script[..3].iter(), 3);
         assert_eq!(votes, [vec![NodeId(0), NodeId(1)]]);
 
         let mut rng = Draws::new(Chance::from_seed(1));
@@ -369,26 +369,26 @@ mod tests {
             assert_eq!(nodes, [0, 2, 1], "in their order");
             assert!(entries.iter().all(|entry| entry["do"] != "deliver"));
             // The partition heals when automatic delivery starts.
-            let parted = entries.iter().rposition(|entry| entry["do"] == "partition");
+            let current = entries.iter().rposition(|entry| entry["do"] == "partition");
             let healed = entries.iter().rposition(|entry| entry["do"] == "heal");
-            assert!(healed.is_some() && parted < healed, "{is}");
+            assert!(healed.is_some() && current < healed, "{is}");
         }
     }
 
     #[test]
-    fn whoever_misbehaves_does_so_in_one_way_less() {
+    fn one_byzantine_behaviour_is_removed() {
         let text = r#"{ "protocol": "pbft", "nodes": 4, "script": [
             { "at_ms": 1, "do": "conduct", "node": 2, "ways": ["forge", "slow", "silent"] },
             { "at_ms": 2, "do": "conduct", "node": 3, "ways": ["slow"] }] }"#;
         let scenario = Scenario::parse(text).expect("it is sound");
-        let less = less_misbehaved(&scenario, 0);
+        let less = with_one_behaviour_less(&scenario, 0);
         let ways: Vec<Value> = less.iter().map(|it| script(it)[0]["ways"].clone()).collect();
         assert_eq!(
             Value::from(ways),
             serde_json::json!([["forge", "slow"], ["forge", "silent"], ["slow", "silent"]])
         );
-        let none = less_misbehaved(&scenario, 1);
+        let none = with_one_behaviour_less(&scenario, 1);
         assert!(none.is_empty(), "without the last it would be another entry");
-        assert!(less_misbehaved(&scenario, 2).is_empty());
+        assert!(with_one_behaviour_less(&scenario, 2).is_empty());
     }
 }

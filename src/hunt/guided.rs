@@ -1,6 +1,6 @@
 //! Mutates runs that reached new states, as in coverage-guided fuzzing (Zalewski, *afl*).
 
-use super::budget::Quarry;
+use super::budget::Target;
 use super::swarm::{self, Draft};
 use crate::base::{Chance, Draws, Micros, Ratio};
 use crate::scenario::ScriptEntry;
@@ -35,8 +35,8 @@ impl Corpus {
 }
 
 /// The `n`-th draft: usually a mutation of a draft in the corpus.
-pub(super) fn draft(quarry: &Quarry, corpus: &Corpus, seed: u64, n: u64) -> Draft {
-    let fresh = swarm::draft(quarry, seed ^ 0x6775_6964, n);
+pub(super) fn draft(target: &Target, corpus: &Corpus, seed: u64, n: u64) -> Draft {
+    let fresh = swarm::draft(target, seed ^ 0x6775_6964, n);
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6775_6964).of(n));
     let Some(last) = corpus.kept.len().checked_sub(1) else {
         return fresh;
@@ -59,7 +59,7 @@ pub(super) fn draft(quarry: &Quarry, corpus: &Corpus, seed: u64, n: u64) -> Draf
 }
 
 /// Whether every test setup with `nodes` nodes tolerates an action. Only such actions can be copied between drafts.
-pub(super) fn is_always_withstood(action: &Action, nodes: u16) -> bool {
+pub(super) fn is_always_tolerated(action: &Action, nodes: u16) -> bool {
     use Action::*;
     let harmless = matches!(
         action,
@@ -106,7 +106,7 @@ fn change(draft: &mut Draft, other: &Draft, rng: &mut Draws) {
         }
         _ => {
             let nodes = draft.scenario.nodes;
-            let fits = |entry: &&ScriptEntry| is_always_withstood(&entry.0.action, nodes);
+            let fits = |entry: &&ScriptEntry| is_always_tolerated(&entry.0.action, nodes);
             let open = other.scenario.script.iter().filter(fits);
             let fitting: Vec<&ScriptEntry> = open.collect();
             if !fitting.is_empty() {

@@ -4,7 +4,7 @@
 //! The reference is a new cluster with the same options, all rules and no faults. If that cluster does not respond
 //! either, there is no violation. For example, a read may wait for the first write, or the load may be too high.
 
-use super::changes::sound;
+use super::changes::without_mutant;
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::Micros;
 use crate::scenario::{Network, Scenario, ScriptEntry, build_walk};
@@ -17,7 +17,7 @@ const COUNTED: Micros = Micros::from_ms(2_000);
 const START: Micros = Micros::from_ms(3_000);
 
 /// A storm has at least `STORM_MIN` messages in that span, and `STORM_TIMES` times as many as a new cluster.
-const STORM_LEAST: u32 = 2_000;
+const STORM_MIN: u32 = 2_000;
 const STORM_TIMES: u32 = 8;
 
 /// Tracks the last request of a run.
@@ -53,15 +53,15 @@ impl LastRequest {
     }
 
     /// The next time after `now` at which to call [`LastRequest::observe`].
-    pub(super) fn next_look(&self, now: Micros) -> Option<Micros> {
+    pub(super) fn next_sample(&self, now: Micros) -> Option<Micros> {
         let just_before = Micros(self.at.0.saturating_sub(1));
         let looks = [just_before, self.at, self.at + COUNTED];
-        looks.into_iter().find(|look| *look > now)
+        looks.into_iter().find(|observe| *observe > now)
     }
 
     /// Updates the counts. Returns true when the run can end: the response and the counts are there, or no response is
     /// required.
-    pub(super) fn look(&mut self, run: &dyn Walk) -> bool {
+    pub(super) fn observe(&mut self, run: &dyn Walk) -> bool {
         let now = run.now();
         if now < self.at {
             self.before = run.requests();
@@ -104,7 +104,7 @@ impl LastRequest {
             return None;
         }
         let sent = self.sent.1.filter(|_| !self.busy).unwrap_or_default();
-        if self.answered && sent < STORM_LEAST {
+        if self.answered && sent < STORM_MIN {
             return None;
         }
         let new = in_new_cluster(scenario, span, self.busy)?;
@@ -118,7 +118,7 @@ impl LastRequest {
 /// The number of messages that a new cluster sends after the same request, or `None` if it does not respond. With
 /// `busy`, the built-in clients run too.
 fn in_new_cluster(scenario: &Scenario, span: Micros, busy: bool) -> Option<u32> {
-    let mut new = sound(scenario).unwrap_or_else(|| scenario.clone());
+    let mut new = without_mutant(scenario).unwrap_or_else(|| scenario.clone());
     let mut last = new.script.pop()?.0;
     last.at = START;
     if let Action::Request { node, .. } = &mut last.action {
@@ -134,9 +134,9 @@ fn in_new_cluster(scenario: &Scenario, span: Micros, busy: bool) -> Option<u32> 
     let mut request = LastRequest::of(&new, span)?;
     while run.now() < new.until {
         let step = run.now() + COUNTED;
-        let next = request.next_look(run.now()).unwrap_or(step).min(step);
+        let next = request.next_sample(run.now()).unwrap_or(step).min(step);
         run.advance(next.min(new.until)).ok()?;
-        if request.look(run.as_ref()) {
+        if request.observe(run.as_ref()) {
             break;
         }
     }

@@ -16,27 +16,35 @@
 
 mod budget;
 mod changes;
+mod coverage;
 mod exhaust;
 mod guided;
 mod liveness;
+mod manual;
 mod no_return;
 mod pct;
-mod plain;
-mod played;
+mod random_walk;
 mod rounds;
-mod seen;
 mod session;
 mod shrink;
+mod simplify;
 mod space;
 mod swarm;
 mod trial;
-mod wander;
 
-pub use budget::{Budget, Quarry};
+pub use budget::{Budget, Target};
+pub use coverage::Seen;
 pub use exhaust::{Found, Search, Space, Survey, exhaust};
 pub use no_return::{Fate, no_return};
-pub use seen::Seen;
 pub use session::{Catch, Figures, Hunt, Order, Strategy};
-pub use shrink::{Progress, Shrunk, Tell, shrink};
+pub use shrink::{OnProgress, Progress, Shrunk, shrink};
 pub use space::{Bounds, End, Reach};
 pub use trial::{Breach, Trial, try_out};
+
+/// The former name of [`Target`].
+#[deprecated(note = "use `Target`")]
+pub type Quarry = Target;
+
+/// The former name of [`OnProgress`].
+#[deprecated(note = "use `OnProgress`")]
+pub type Tell<'a> = OnProgress<'a>;

@@ -1,6 +1,6 @@
 //! The point of no return: estimates how likely a violation is if a run continues at random from some event.
 
-use super::played::is_by_hand;
+use super::manual::controls_delivery;
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::{Chance, Draws, Micros};
 use crate::scenario::{Scenario, ScenarioError, build_walk, contradicts};
@@ -73,7 +73,7 @@ fn goes_wrong(
     let start = run.now();
     let mut coming: Vec<(Micros, &Action)> = Vec::new();
     for entry in rest {
-        if !is_by_hand(&entry.action) && rng.coin() {
+        if !controls_delivery(&entry.action) && rng.coin() {
             let at = start + Micros(rng.between(0, span.0 / 2));
             coming.push((at, &entry.action));
         }

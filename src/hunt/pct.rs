@@ -4,9 +4,9 @@
 //! chains of messages Ozkan et al., *Randomized testing of distributed systems with probabilistic guarantees*, OOPSLA
 //! 2018.
 
-use super::budget::Quarry;
-use super::played::BEAT;
-use super::seen::Seen;
+use super::budget::Target;
+use super::coverage::Seen;
+use super::manual::STEP_TIME;
 use super::swarm::workload_name;
 use super::trial::{Breach, EVENTS_MAX, Trial};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace, TestSetup};
@@ -32,11 +32,11 @@ enum Chain {
 }
 
 /// A manual scenario with an empty script.
-pub(super) fn bare(quarry: &Quarry, setup: TestSetup, seed: u64) -> Scenario {
+pub(super) fn empty_scenario(target: &Target, setup: TestSetup, seed: u64) -> Scenario {
     let TestSetup { nodes, options, workload, .. } = setup;
     Scenario {
         version: FORMAT_VERSION,
-        protocol: quarry.protocol.clone(),
+        protocol: target.protocol.clone(),
         title: None,
         about: None,
         watch: None,
@@ -48,12 +48,12 @@ pub(super) fn bare(quarry: &Quarry, setup: TestSetup, seed: u64) -> Scenario {
         clients: Clients {
             timeout: Micros::from_ms(1_000_000),
             latency: [Micros::from_ms(1); 2],
-            workload: workload_name(&quarry.protocol, workload),
+            workload: workload_name(&target.protocol, workload),
             ..Clients::default()
         },
         invariants: true,
         script: Vec::new(),
-        until: BEAT,
+        until: STEP_TIME,
         expect: None,
     }
 }
@@ -127,7 +127,7 @@ impl Schedule {
     }
 }
 
-fn schedule(quarry: &Quarry, setup: &TestSetup, mut rng: Draws) -> Schedule {
+fn schedule(target: &Target, setup: &TestSetup, mut rng: Draws) -> Schedule {
     let nodes = u64::from(setup.nodes);
     let any = |rng: &mut Draws| NodeId(rng.between(0, nodes - 1) as u16);
     let length = rng.one(&[12, 25, 50, 90]);
@@ -135,7 +135,7 @@ fn schedule(quarry: &Quarry, setup: &TestSetup, mut rng: Draws) -> Schedule {
     let mut requests = Vec::new();
     for n in 0..rng.between(1, 5) {
         let (client, node) = (rng.between(0, 3) as u32, any(&mut rng));
-        let op = sample_op(&quarry.protocol, setup.workload, client, n / 2, &mut rng);
+        let op = sample_op(&target.protocol, setup.workload, client, n / 2, &mut rng);
         requests.push(Action::Request {
             node: Some(node),
             client: rng.coin().then_some(client),
@@ -143,7 +143,7 @@ fn schedule(quarry: &Quarry, setup: &TestSetup, mut rng: Draws) -> Schedule {
         });
     }
     let mut faults = Vec::new();
-    let budget = &quarry.budget;
+    let budget = &target.budget;
     for _ in 0..rng.between(0, u64::from(budget.faults.min(3))) {
         let (node, other) = (any(&mut rng), any(&mut rng));
         match rng.between(0, 5) {
@@ -171,7 +171,7 @@ fn schedule(quarry: &Quarry, setup: &TestSetup, mut rng: Draws) -> Schedule {
     }
     for liar in 0..rng.between(0, u64::from(setup.hardships.liars)) {
         let node = NodeId(((u64::from(any(&mut rng).0) + liar) % nodes) as u16);
-        let ways = quarry.ways(setup.conducts, &mut rng);
+        let ways = target.ways(setup.conducts, &mut rng);
         if !ways.is_empty() {
             faults.insert(0, Action::Conduct { node, ways });
         }
@@ -196,23 +196,23 @@ const STEPS: u64 = 120;
 /// # Errors
 /// When the protocol's own test setup is invalid.
 pub(super) fn run(
-    quarry: &Quarry,
+    target: &Target,
     seed: u64,
     n: u64,
     seen: Option<&mut Seen>,
 ) -> Result<(Scenario, Trial), ScenarioError> {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x7063_7400).of(n));
-    let setup = quarry.setup(Pace::ByHand, &mut rng);
-    let mut schedule = schedule(quarry, &setup, rng);
+    let setup = target.setup(Pace::ByHand, &mut rng);
+    let mut schedule = schedule(target, &setup, rng);
     let run_seed = rng.between(0, u64::from(u32::MAX));
-    let mut scenario = bare(quarry, setup, run_seed);
+    let mut scenario = empty_scenario(target, setup, run_seed);
     let mut run = build_walk(&scenario, EVENTS_MAX)?;
     let mut choices = Vec::new();
     let mut step = 0;
     // A request or a response takes a millisecond. The next step waits for it.
     while run.breach().is_none() && step < STEPS {
         step += 1;
-        if run.advance(run.now() + BEAT).is_err() || run.breach().is_some() {
+        if run.advance(run.now() + STEP_TIME).is_err() || run.breach().is_some() {
             break;
         }
         run.choices(&mut choices);
@@ -227,7 +227,7 @@ pub(super) fn run(
         }
         take(run.as_mut(), &mut schedule, chain, choice);
     }
-    scenario.until = run.now() + BEAT;
+    scenario.until = run.now() + STEP_TIME;
     Ok(judged(scenario, run, seen))
 }
 
@@ -240,7 +240,7 @@ pub(super) fn judged(
     let _ = run.advance(scenario.until);
     scenario.script = run.script().iter().cloned().map(ScriptEntry).collect();
     scenario.until = run.now();
-    let new = seen.map_or(0, |seen| seen.look(run.as_ref(), 0));
+    let new = seen.map_or(0, |seen| seen.observe(run.as_ref(), 0));
     let breach = match run.breach() {
         Some(name) => Some(Breach::Invariant(name.to_owned())),
         None => contradicts(run.as_ref()).then_some(Breach::History),

@@ -2,18 +2,18 @@
 //! client sends a request, a timer fires or a node crashes. Then a few messages within the group arrive. The other
 //! messages wait, and may arrive much later.
 
-use super::budget::Quarry;
-use super::pct::{bare, judged};
-use super::played::BEAT;
-use super::seen::Seen;
+use super::budget::Target;
+use super::coverage::Seen;
+use super::manual::STEP_TIME;
+use super::pct::{empty_scenario, judged};
 use super::trial::{EVENTS_MAX, Trial};
 use crate::base::{Chance, Draws, NodeId, Pace, TestSetup};
 use crate::scenario::{Scenario, ScenarioError, build_walk, sample_op};
 use crate::sim::{Action, Choice, Pick, Walk};
 
 /// Generates one run.
-struct Maker<'a> {
-    quarry: &'a Quarry,
+struct Generator<'a> {
+    target: &'a Target,
     workload: usize,
     run: Box<dyn Walk>,
     rng: Draws,
@@ -38,60 +38,60 @@ struct Maker<'a> {
 /// # Errors
 /// When the protocol's own test setup is invalid.
 pub(super) fn run(
-    quarry: &Quarry,
+    target: &Target,
     seed: u64,
     n: u64,
     seen: Option<&mut Seen>,
 ) -> Result<(Scenario, Trial), ScenarioError> {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x726f_756e).of(n));
-    let setup = quarry.setup(Pace::ByHand, &mut rng);
-    let liars = quarry.liars(&setup, &mut rng);
+    let setup = target.setup(Pace::ByHand, &mut rng);
+    let liars = target.liars(&setup, &mut rng);
     let TestSetup { workload, hardships, conducts, .. } = setup;
-    let mut scenario = bare(quarry, setup, rng.between(0, u64::from(u32::MAX)));
-    let any = quarry.budget.any();
-    let mut maker = Maker {
-        quarry,
+    let mut scenario = empty_scenario(target, setup, rng.between(0, u64::from(u32::MAX)));
+    let any = target.budget.any();
+    let mut generator = Generator {
+        target,
         workload,
         run: build_walk(&scenario, EVENTS_MAX)?,
         asked: 0,
-        faults: rng.between(0, u64::from(quarry.budget.faults.min(4))),
-        disk_loss: hardships.disk_loss && quarry.budget.disks,
-        members: hardships.membership && quarry.budget.members && any,
+        faults: rng.between(0, u64::from(target.budget.faults.min(4))),
+        disk_loss: hardships.disk_loss && target.budget.disks,
+        members: hardships.membership && target.budget.members && any,
         conducts,
-        copies: quarry.budget.network && any,
-        reorders: quarry.budget.network && rng.coin(),
+        copies: target.budget.network && any,
+        reorders: target.budget.network && rng.coin(),
         choices: Vec::new(),
         focus: NodeId(0),
         rng,
     };
     for liar in 0..liars {
-        maker.lie(liar);
+        generator.lie(liar);
     }
-    let rounds = maker.rng.between(4, 14);
+    let rounds = generator.rng.between(4, 14);
     for _ in 0..rounds {
-        if !maker.round() {
+        if !generator.round() {
             break;
         }
     }
-    let run = maker.run;
-    scenario.until = run.now() + BEAT;
+    let run = generator.run;
+    scenario.until = run.now() + STEP_TIME;
     Ok(judged(scenario, run, seen))
 }
 
-impl Maker<'_> {
+impl Generator<'_> {
     /// Advances time by one step. Returns false after a violation.
-    fn beat(&mut self) -> bool {
-        self.run.advance(self.run.now() + BEAT).is_ok() && self.run.breach().is_none()
+    fn tick(&mut self) -> bool {
+        self.run.advance(self.run.now() + STEP_TIME).is_ok() && self.run.breach().is_none()
     }
 
     /// Advances time until a timer fires. All messages wait, so no other event can come first.
     fn wait(&mut self) -> bool {
-        self.beat() && self.run.step().is_ok() && self.run.breach().is_none()
+        self.tick() && self.run.step().is_ok() && self.run.breach().is_none()
     }
 
     /// Applies an action one step later. Returns false after a violation.
     fn act(&mut self, action: Action) -> bool {
-        if !self.beat() {
+        if !self.tick() {
             return false;
         }
         // Skip impossible actions.
@@ -102,7 +102,7 @@ impl Maker<'_> {
     fn lie(&mut self, liar: u64) {
         let node = self.rng.between(0, self.run.nodes() as u64 - 1) + liar;
         let node = NodeId((node % self.run.nodes() as u64) as u16);
-        let ways = self.quarry.ways(self.conducts, &mut self.rng);
+        let ways = self.target.ways(self.conducts, &mut self.rng);
         if !ways.is_empty() {
             self.act(Action::Conduct { node, ways });
         }
@@ -115,7 +115,7 @@ impl Maker<'_> {
             false => self.rng.one(&group),
         };
         self.focus = node;
-        let budget = &self.quarry.budget;
+        let budget = &self.target.budget;
         let (crashes, disks, timers) = (budget.crashes, self.disk_loss, budget.early());
         let all = 4 * (self.run.nodes() * self.run.nodes()) as u32;
         // A candidate always reaches some nodes. A request may reach no other node.
@@ -156,7 +156,7 @@ impl Maker<'_> {
 
     fn ask(&mut self, node: NodeId) -> bool {
         let client = self.rng.between(0, 2) as u32;
-        let (name, n) = (&self.quarry.protocol, self.asked / 2);
+        let (name, n) = (&self.target.protocol, self.asked / 2);
         self.asked += 1;
         let op = sample_op(name, self.workload, client, n, &mut self.rng).unwrap_or_default();
         let client = self.rng.coin().then_some(client);

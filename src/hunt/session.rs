@@ -1,11 +1,11 @@
 //! A running hunt: it chooses strategies, runs them, and keeps statistics.
 
-use super::budget::{Budget, Quarry};
+use super::budget::{Budget, Target};
+use super::coverage::Seen;
 use super::guided::{self, Corpus};
 use super::pct;
 use super::rounds;
-use super::seen::Seen;
-use super::space::{Bounds, Orders, Reach};
+use super::space::{Bounds, ExhaustiveSearch, Reach};
 use super::swarm::{self, Draft};
 use super::trial::{Breach, Trial, try_out};
 use crate::base::{Chance, Draws, Micros, Pace};
@@ -58,9 +58,9 @@ pub struct Order {
 }
 
 impl Order {
-    pub(super) fn quarry(&self) -> Result<Quarry, ScenarioError> {
+    pub(super) fn target(&self) -> Result<Target, ScenarioError> {
         let mutant = self.mutant.as_deref();
-        Quarry::new(&self.protocol, mutant, self.budget.clone())
+        Target::new(&self.protocol, mutant, self.budget.clone())
     }
 }
 
@@ -88,7 +88,7 @@ const SHARES: [(Strategy, u64); 4] =
 /// A hunt.
 #[derive(Debug)]
 pub struct Hunt {
-    quarry: Quarry,
+    target: Target,
     strategy: Strategy,
     seed: u64,
     seen: Seen,
@@ -101,7 +101,7 @@ pub struct Hunt {
     /// The remaining bounds of the exhaustive search.
     ahead: VecDeque<Bounds>,
     /// The exhaustive search in progress, if any.
-    orders: Option<Orders>,
+    exhaustive: Option<ExhaustiveSearch>,
     /// Its progress within each set of bounds so far.
     reaches: Vec<Reach>,
 }
@@ -128,13 +128,13 @@ impl Hunt {
     /// # Errors
     /// When there is no such protocol or mutant.
     pub fn new(order: &Order) -> Result<Hunt, ScenarioError> {
-        let quarry = order.quarry()?;
+        let target = order.target()?;
         let mut rng = Draws::new(Chance::from_seed(order.seed));
-        let of_time = quarry.setup(Pace::Natural, &mut rng).of_time;
+        let of_time = target.setup(Pace::Natural, &mut rng).of_time;
         let figures =
             Strategy::PLAIN.map(|strategy| Figures { strategy, runs: 0, events: 0, found: 0 });
         Ok(Hunt {
-            quarry,
+            target,
             strategy: order.strategy,
             seed: order.seed,
             seen: Seen::default(),
@@ -143,7 +143,7 @@ impl Hunt {
             of_time,
             begun: 0,
             ahead: Bounds::of(&order.budget).into(),
-            orders: None,
+            exhaustive: None,
             reaches: Vec::new(),
         })
     }
@@ -165,7 +165,7 @@ impl Hunt {
 
     /// Whether the exhaustive search has ended. The other strategies never end.
     pub fn is_over(&self) -> bool {
-        self.strategy == Strategy::Exhaustive && self.ahead.is_empty() && self.orders.is_none()
+        self.strategy == Strategy::Exhaustive && self.ahead.is_empty() && self.exhaustive.is_none()
     }
 
     /// The progress of the exhaustive search within each set of bounds so far.
@@ -198,17 +198,17 @@ impl Hunt {
                     Strategy::Pct => pct::run,
                     _ => rounds::run,
                 };
-                let (scenario, trial) = run(&self.quarry, self.seed, n, seen)?;
+                let (scenario, trial) = run(&self.target, self.seed, n, seen)?;
                 let answer_within = Micros::ZERO;
                 (Draft { scenario, answer_within }, trial)
             }
             Strategy::Guided => {
-                let draft = guided::draft(&self.quarry, &self.corpus, self.seed, n);
+                let draft = guided::draft(&self.target, &self.corpus, self.seed, n);
                 let trial = self.try_out(&draft)?;
                 (draft, trial)
             }
             _ => {
-                let draft = swarm::draft(&self.quarry, self.seed, n);
+                let draft = swarm::draft(&self.target, self.seed, n);
                 let trial = self.try_out(&draft)?;
                 (draft, trial)
             }
@@ -259,27 +259,28 @@ impl Hunt {
 
     /// Continues the exhaustive search, with the next wider bounds if the current ones are done.
     fn widen(&mut self, go_on: &mut dyn FnMut(usize) -> bool) -> Option<Catch> {
-        let mut orders = match self.orders.take() {
-            Some(orders) => orders,
+        let mut exhaustive = match self.exhaustive.take() {
+            Some(exhaustive) => exhaustive,
             None => {
-                let orders = Orders::new(&self.quarry, self.seed, self.ahead.pop_front()?);
-                self.reaches.push(orders.reach());
-                orders
+                let exhaustive =
+                    ExhaustiveSearch::new(&self.target, self.seed, self.ahead.pop_front()?);
+                self.reaches.push(exhaustive.reach());
+                exhaustive
             }
         };
-        let before = (orders.reach().states, orders.reached());
-        orders.go(go_on);
-        let found = orders.found();
+        let before = (exhaustive.reach().states, exhaustive.reached());
+        exhaustive.go(go_on);
+        let found = exhaustive.found();
         let trial = Trial {
             breach: found.as_ref().map(|(_, breach)| breach.clone()),
             at: Micros::ZERO,
-            events: (orders.reached() - before.1) as u32,
+            events: (exhaustive.reached() - before.1) as u32,
             new: 0,
         };
-        let reach = orders.reach();
+        let reach = exhaustive.reach();
         self.count(Strategy::Exhaustive, (reach.states - before.0) as u64, &trial);
         if reach.end.is_none() {
-            self.orders = Some(orders);
+            self.exhaustive = Some(exhaustive);
         }
         if let Some(last) = self.reaches.last_mut() {
             *last = reach;

@@ -22,9 +22,10 @@
 //! Long because: the steps share one budget and one notion of what still shows the violation.
 
 use super::changes::{
-    calm, counted_down, flowing_from, in_phases, next_choice, size, sound, undelivered,
+    automatic_from, counted_down, in_phases, next_choice, size, undelivered, use_long_timeouts,
+    without_mutant,
 };
-use super::played::{by_hand, in_time};
+use super::manual::{manual_scenario, with_original_times};
 use super::session::{Hunt, Order, Strategy};
 use super::space::shorter;
 use super::trial::{Breach, EVENTS_MAX, try_out};
@@ -56,17 +57,17 @@ pub struct Progress {
 }
 
 /// Receives the progress, and each new smallest scenario. It returns false to stop.
-pub type Tell<'a> = dyn FnMut(Progress, Option<&Scenario>) -> bool + 'a;
+pub type OnProgress<'a> = dyn FnMut(Progress, Option<&Scenario>) -> bool + 'a;
 
 /// The state of shrinking one scenario.
-pub(super) struct Work<'a> {
+pub(super) struct Shrinker<'a> {
     pub(super) breach: &'a Breach,
     answer_within: Micros,
     most: usize,
     /// The number of events in all attempts.
     events: u64,
     /// The progress callback.
-    tell: &'a mut Tell<'a>,
+    on_progress: &'a mut OnProgress<'a>,
     progress: Progress,
     /// The size of the smallest scenario reported so far.
     smallest: (usize, u16, u16),
@@ -84,46 +85,46 @@ pub fn shrink(
     answer_within: Micros,
     order: Option<&Order>,
     most: usize,
-    tell: &mut Tell<'_>,
+    on_progress: &mut OnProgress<'_>,
 ) -> Shrunk {
-    let mut work = Work {
+    let mut shrinker = Shrinker {
         breach,
         answer_within,
         most,
         events: 0,
-        tell,
+        on_progress,
         progress: Progress { entries: scenario.script.len(), tried: 0, again: false },
         smallest: size(scenario),
         early: order.is_none_or(|order| order.budget.early()),
         stopped: false,
     };
-    let mut best = work.small(scenario);
-    work.search_around(&mut best);
+    let mut best = shrinker.reduce_both(scenario);
+    shrinker.search_around(&mut best);
     if let Some(order) = order {
-        work.wander_from(order, &mut best);
-        work.offer(&best);
-        if work.hunt_again(order, &mut best) {
-            work.search_around(&mut best);
-            work.wander_from(order, &mut best);
-            work.offer(&best);
+        shrinker.random_walk_from(order, &mut best);
+        shrinker.offer(&best);
+        if shrinker.hunt_again(order, &mut best) {
+            shrinker.search_around(&mut best);
+            shrinker.random_walk_from(order, &mut best);
+            shrinker.offer(&best);
         }
     }
-    if work.seed_instead(&mut best) {
-        best = work.squeezed(best);
+    if shrinker.seed_instead(&mut best) {
+        best = shrinker.reduce(best);
     }
-    let minimal = work.is_minimal(&best);
-    Shrunk { scenario: best, tried: work.progress.tried, minimal }
+    let minimal = shrinker.is_minimal(&best);
+    Shrunk { scenario: best, tried: shrinker.progress.tried, minimal }
 }
 
 /// The limits of the new hunt. It shrinks at most `AGAIN_MAX` other runs. For each entry of the best script, up to
 /// [`AGAIN_LONG`] entries, it allows `AGAIN_FAILURES` runs in a row without improvement, and `AGAIN_EVENTS` events.
-const AGAIN_MOST: u32 = 48;
-const AGAIN_VAIN: u32 = 2;
+const AGAIN_MAX: u32 = 48;
+const AGAIN_FAILURES: u32 = 2;
 const AGAIN_EVENTS: u64 = 2_500_000;
 const AGAIN_LONG: usize = 8;
 
 /// If the best script has at least this length, random walks also start from longer runs.
-const WORTH_WANDERING: usize = 4;
+const RANDOM_WALK_MIN: usize = 4;
 
 /// The new hunt alternates these strategies. Swarm gives shorter scripts, but does not find every violation.
 const AGAIN_BY: [Strategy; 2] = [Strategy::Mixed, Strategy::Swarm];
@@ -136,21 +137,21 @@ const TRIPLES_LONGEST: usize = 20;
 const PHASES: u32 = 2_000;
 
 /// The number of attempts on other runs between two progress reports.
-pub(super) const ASKS: u32 = 64;
+pub(super) const REPORT_EVERY: u32 = 64;
 
 /// The maximum script length for replacing an entry with another random seed, and the number of seeds to try.
 const RESEED_LONGEST: usize = 30;
 const RESEED_TRIES: u64 = 32;
 
-impl Work<'_> {
+impl Shrinker<'_> {
     /// Whether `scenario` has the same violation, and no violation without its mutant.
-    fn holds(&mut self, scenario: &Scenario) -> bool {
+    fn reproduces(&mut self, scenario: &Scenario) -> bool {
         if self.is_over() {
             return false;
         }
         self.progress.tried += 1;
         self.ends_in(scenario).as_ref() == Some(self.breach)
-            && sound(scenario).is_none_or(|whole| self.ends_in(&whole).is_none())
+            && without_mutant(scenario).is_none_or(|correct| self.ends_in(&correct).is_none())
     }
 
     /// Runs `scenario` and returns its violation, if any.
@@ -162,7 +163,7 @@ impl Work<'_> {
 
     /// Replaces `best` with `changed` if that reproduces the violation.
     pub(super) fn take(&mut self, best: &mut Scenario, changed: Scenario) -> bool {
-        if changed == *best || !self.holds(&changed) {
+        if changed == *best || !self.reproduces(&changed) {
             return false;
         }
         *best = changed;
@@ -172,14 +173,14 @@ impl Work<'_> {
             self.smallest = size(best);
             self.progress.entries = best.script.len();
         }
-        self.tell(own.then_some(&*best));
+        self.on_progress(own.then_some(&*best));
         true
     }
 
     /// Like [`Shrinker::reproduces`], but does not count towards the limit, which applies only to the original run.
-    pub(super) fn holds_elsewhere(&mut self, scenario: &Scenario) -> bool {
+    pub(super) fn reproduces_uncounted(&mut self, scenario: &Scenario) -> bool {
         self.most += usize::from(!self.is_over());
-        self.holds(scenario)
+        self.reproduces(scenario)
     }
 
     /// Reports a scenario if it is the smallest so far.
@@ -187,19 +188,19 @@ impl Work<'_> {
         if size(scenario) < self.smallest {
             self.smallest = size(scenario);
             self.progress.entries = scenario.script.len();
-            self.tell(Some(scenario));
+            self.on_progress(Some(scenario));
         }
     }
 
     /// Reports progress on other runs, and returns whether to continue.
-    pub(super) fn goes_on_elsewhere(&mut self) -> bool {
+    pub(super) fn continues_with_others(&mut self) -> bool {
         self.progress.again = true;
-        self.tell(None);
+        self.on_progress(None);
         !self.stopped
     }
 
-    fn tell(&mut self, best: Option<&Scenario>) {
-        self.stopped |= !(self.tell)(self.progress, best);
+    fn on_progress(&mut self, best: Option<&Scenario>) {
+        self.stopped |= !(self.on_progress)(self.progress, best);
     }
 
     /// The number of events in all attempts.
@@ -213,18 +214,18 @@ impl Work<'_> {
     }
 
     /// Reduces `scenario` and its manual version, and returns the smaller result.
-    fn small(&mut self, scenario: &Scenario) -> Scenario {
+    fn reduce_both(&mut self, scenario: &Scenario) -> Scenario {
         // Message ids change when an entry is removed. So identify messages by sender, receiver and kind instead.
         let symbolic = match scenario.network.manual {
-            true => self.played_by_hand(scenario, true),
+            true => self.manual_version(scenario, true),
             false => None,
         };
-        let again = symbolic.is_none() && !self.breach.is_of_liveness();
-        let mut best = self.squeezed(symbolic.unwrap_or_else(|| scenario.clone()));
+        let again = symbolic.is_none() && !self.breach.is_liveness();
+        let mut best = self.reduce(symbolic.unwrap_or_else(|| scenario.clone()));
         if again {
             for quiet in [true, false] {
-                if let Some(other) = self.played_by_hand(scenario, quiet) {
-                    let other = self.squeezed(other);
+                if let Some(other) = self.manual_version(scenario, quiet) {
+                    let other = self.reduce(other);
                     if size(&other) < size(&best) {
                         best = other;
                     }
@@ -237,7 +238,7 @@ impl Work<'_> {
     /// Replaces `best` if the exhaustive search finds a smaller run.
     fn search_around(&mut self, best: &mut Scenario) {
         if let Some(other) = self.searched(best) {
-            let other = self.squeezed(other);
+            let other = self.reduce(other);
             if size(&other) < size(best) {
                 *best = other;
             }
@@ -245,25 +246,25 @@ impl Work<'_> {
     }
 
     /// Replaces `best` if a random walk finds a smaller run.
-    fn wander_from(&mut self, order: &Order, best: &mut Scenario) {
-        let Ok(quarry) = order.quarry() else {
+    fn random_walk_from(&mut self, order: &Order, best: &mut Scenario) {
+        let Ok(target) = order.target() else {
             return;
         };
         // Without a mutant, there is no reference that shows which faults the protocol tolerates. And a liveness
         // violation counts only if all faults have ended.
-        if sound(best).is_none() || self.breach.is_of_liveness() {
+        if without_mutant(best).is_none() || self.breach.is_liveness() {
             return;
         }
         let mut other = match best.network.manual {
             // The conversion needs partitions.
-            true if order.budget.cuts && order.budget.any() => self.flowing(best),
+            true if order.budget.cuts && order.budget.any() => self.automatic_version(best),
             true => None,
             false => Some(best.clone()),
         };
         if let Some(other) = &mut other
-            && (self.wander(&quarry, other) || best.network.manual)
+            && (self.random_walk(&target, other) || best.network.manual)
         {
-            let other = self.squeezed(other.clone());
+            let other = self.reduce(other.clone());
             // The new partitions count as faults.
             let may = order.budget.covers(&other) || !order.budget.covers(best);
             if size(&other) < size(best) && may {
@@ -273,15 +274,15 @@ impl Work<'_> {
     }
 
     /// Converts a manual run to automatic delivery.
-    fn flowing(&mut self, best: &Scenario) -> Option<Scenario> {
+    fn automatic_version(&mut self, best: &Scenario) -> Option<Scenario> {
         let mut rng = Draws::new(Chance::from_seed(best.seed).of(0x666c_6f77));
         for n in 0..PHASES {
-            if n.is_multiple_of(ASKS) && !self.goes_on_elsewhere() {
+            if n.is_multiple_of(REPORT_EVERY) && !self.continues_with_others() {
                 return None;
             }
-            let flowing = in_phases(best, &mut rng);
-            if self.holds_elsewhere(&flowing) {
-                return Some(flowing);
+            let automatic_version = in_phases(best, &mut rng);
+            if self.reproduces_uncounted(&automatic_version) {
+                return Some(automatic_version);
             }
         }
         None
@@ -293,21 +294,22 @@ impl Work<'_> {
         // Reserve some attempts for the final check for minimality.
         let kept = self.most / 8;
         self.most -= kept;
-        let (mut others, mut vain, mut better) = (0, 0, false);
+        let (mut others, mut failures, mut better) = (0, 0, false);
         let (before, mut hunted) = (self.events, 0);
         let mut hunts: [Option<Hunt>; AGAIN_BY.len()] = Default::default();
         let mut turns = (0..AGAIN_BY.len()).cycle();
         let long = |best: &Scenario| size(best).0.min(AGAIN_LONG) as u32;
-        while others < AGAIN_MOST
-            && vain < AGAIN_VAIN * long(best)
+        while others < AGAIN_MAX
+            && failures < AGAIN_FAILURES * long(best)
             && hunted + self.events - before < AGAIN_EVENTS * u64::from(long(best))
             && !self.is_over()
         {
-            self.tell(None);
+            self.on_progress(None);
             let turn = turns.next().unwrap_or_default();
             let (hunt, by) = (&mut hunts[turn], AGAIN_BY[turn]);
             let faults = size(best).0;
-            let Some(hunting) = hunt.take().or_else(|| lesser_hunt(order, by, faults, others))
+            let Some(hunting) =
+                hunt.take().or_else(|| hunt_with_fewer_faults(order, by, faults, others))
             else {
                 break;
             };
@@ -321,14 +323,14 @@ impl Work<'_> {
                 continue;
             };
             others += 1;
-            vain += 1;
-            let mut other = self.small(&found.scenario);
-            if size(&other) >= size(best) && size(best).0 >= WORTH_WANDERING {
-                self.wander_from(order, &mut other);
+            failures += 1;
+            let mut other = self.reduce_both(&found.scenario);
+            if size(&other) >= size(best) && size(best).0 >= RANDOM_WALK_MIN {
+                self.random_walk_from(order, &mut other);
             }
             if size(&other) < size(best) && !self.is_over() {
                 *best = other;
-                (vain, better) = (0, true);
+                (failures, better) = (0, true);
                 self.offer(best);
                 hunts = Default::default();
             }
@@ -338,33 +340,33 @@ impl Work<'_> {
     }
 
     /// Repeats all passes until nothing changes.
-    fn squeezed(&mut self, mut best: Scenario) -> Scenario {
+    fn reduce(&mut self, mut best: Scenario) -> Scenario {
         self.shorten(&mut best);
-        self.spell_out_requests(&mut best);
+        self.script_requests(&mut best);
         loop {
             let before = best.clone();
-            self.thin_script(&mut best);
+            self.remove_chunks(&mut best);
             self.fewer_clients(&mut best);
             self.fewer_nodes(&mut best);
             self.fewer_ways(&mut best);
-            self.plain_network(&mut best);
-            self.plain_options(&mut best);
-            self.plain_operations(&mut best);
+            self.simplify_network(&mut best);
+            self.simplify_options(&mut best);
+            self.simplify_operations(&mut best);
             self.oldest_messages(&mut best);
-            self.let_go(&mut best);
+            self.deliver_automatically(&mut best);
             self.shorten(&mut best);
-            if self.is_over() || (best == before && !self.thin_together(&mut best)) {
+            if self.is_over() || (best == before && !self.remove_groups(&mut best)) {
                 break;
             }
         }
         self.tidy_times(&mut best);
-        self.thin_script(&mut best);
+        self.remove_chunks(&mut best);
         best
     }
 
     /// Ends the run just after the violation.
     fn shorten(&mut self, best: &mut Scenario) {
-        if self.breach.is_of_liveness() {
+        if self.breach.is_liveness() {
             if let Some(last) = best.script.last().map(|entry| entry.0.at) {
                 let mut changed = best.clone();
                 changed.until = last + self.answer_within;
@@ -382,7 +384,7 @@ impl Work<'_> {
     }
 
     /// Moves the requests of built-in clients into the script, where they can be removed.
-    fn spell_out_requests(&mut self, best: &mut Scenario) {
+    fn script_requests(&mut self, best: &mut Scenario) {
         if best.clients.count == 0 {
             return;
         }
@@ -404,11 +406,11 @@ impl Work<'_> {
     }
 
     /// Takes out chunks of the script, from large to single entries, until none can go.
-    fn thin_script(&mut self, best: &mut Scenario) {
+    fn remove_chunks(&mut self, best: &mut Scenario) {
         let mut chunk = best.script.len().div_ceil(2).max(1);
         loop {
             let mut start = 0;
-            let mut went = false;
+            let mut removed = false;
             while start < best.script.len() && !self.is_over() {
                 let end = (start + chunk).min(best.script.len());
                 let mut changed = best.clone();
@@ -418,23 +420,23 @@ impl Work<'_> {
                 let others = counted.into_iter().chain(passed.into_iter().flatten());
                 let mut tried = std::iter::once(changed).chain(others);
                 if tried.any(|changed| self.take(best, changed)) {
-                    went = true;
+                    removed = true;
                 } else {
                     start = end;
                 }
             }
-            if self.is_over() || (chunk == 1 && !went) {
+            if self.is_over() || (chunk == 1 && !removed) {
                 return;
             }
-            if !went {
+            if !removed {
                 chunk = chunk.div_ceil(2).max(1);
             }
         }
     }
 
     /// Removes two or three entries at once, such as a crash and its restart. Returns whether it removed any.
-    fn thin_together(&mut self, best: &mut Scenario) -> bool {
-        let mut went = false;
+    fn remove_groups(&mut self, best: &mut Scenario) -> bool {
+        let mut removed = false;
         for (together, longest) in [(2, PAIRS_LONGEST), (3, TRIPLES_LONGEST)] {
             let mut places: Vec<usize> = (0..together).collect();
             while best.script.len() <= longest && !self.is_over() {
@@ -446,14 +448,14 @@ impl Work<'_> {
                     changed.script.remove(*place);
                 }
                 if self.take(best, changed) {
-                    went = true;
+                    removed = true;
                     places = (0..together).collect();
                 } else if !next_choice(&mut places, best.script.len()) {
                     break;
                 }
             }
         }
-        went
+        removed
     }
 
     /// Tries to replace an entry of a short script with another random seed. Returns whether it removed any.
@@ -493,13 +495,13 @@ impl Work<'_> {
     }
 
     /// Turns on automatic delivery as early as possible, which removes the later delivery entries.
-    fn let_go(&mut self, best: &mut Scenario) {
-        let lets_go = |entry: &ScriptEntry| matches!(entry.0.action, Action::Manual { .. });
-        if !best.network.manual || best.script.iter().any(lets_go) {
+    fn deliver_automatically(&mut self, best: &mut Scenario) {
+        let turns_automatic = |entry: &ScriptEntry| matches!(entry.0.action, Action::Manual { .. });
+        if !best.network.manual || best.script.iter().any(turns_automatic) {
             return;
         }
         for place in 0..best.script.len().saturating_sub(1) {
-            let changed = flowing_from(best, place);
+            let changed = automatic_from(best, place);
             if size(&changed) < size(best) && self.take(best, changed) {
                 return;
             }
@@ -517,13 +519,13 @@ impl Work<'_> {
     }
 
     /// Converts a run to a manual run. With `quiet`, timeouts are so long that no timer fires on its own.
-    fn played_by_hand(&mut self, scenario: &Scenario, quiet: bool) -> Option<Scenario> {
+    fn manual_version(&mut self, scenario: &Scenario, quiet: bool) -> Option<Scenario> {
         let mut run = build_walk(scenario, EVENTS_MAX).ok()?;
         let until = try_out(scenario, self.answer_within, None).ok()?.at;
         let _ = run.advance(until);
         if !self.early {
-            let made = in_time(scenario, run.as_played());
-            return self.holds(&made).then_some(made);
+            let made = with_original_times(scenario, run.as_played());
+            return self.reproduces(&made).then_some(made);
         }
         let actions: Vec<Action> = run.as_played().into_iter().map(|(_, a)| a).collect();
         if actions.len() > 2_000 {
@@ -531,9 +533,9 @@ impl Work<'_> {
         }
         let mut base = scenario.clone();
         if quiet {
-            calm(&mut base);
+            use_long_timeouts(&mut base);
         }
-        let mut made = by_hand(&base, actions);
+        let mut made = manual_scenario(&base, actions);
         if !quiet {
             // Keep the entries so close that no timer fires between them.
             for (entry, n) in made.script.iter_mut().zip(1..) {
@@ -541,7 +543,7 @@ impl Work<'_> {
             }
             made.until = Micros(1_500 * (made.script.len() as u64 + 1));
         }
-        self.holds(&made).then_some(made)
+        self.reproduces(&made).then_some(made)
     }
 
     /// Searches exhaustively for a shorter run with the same violation. Removing entries alone can end in a local
@@ -550,14 +552,15 @@ impl Work<'_> {
         let Breach::Invariant(property) = self.breach else {
             return None;
         };
-        let (tell, progress, stopped) = (&mut *self.tell, self.progress, &mut self.stopped);
+        let (on_progress, progress, stopped) =
+            (&mut *self.on_progress, self.progress, &mut self.stopped);
         let mut looked = 0_u32;
         let found = shorter(best, property, &mut |_| {
             looked += 1;
-            *stopped |= looked.is_multiple_of(256) && !tell(progress, None);
+            *stopped |= looked.is_multiple_of(256) && !on_progress(progress, None);
             !*stopped
         })?;
-        self.played_by_hand(&found, true).or_else(|| self.holds(&found).then_some(found))
+        self.manual_version(&found, true).or_else(|| self.reproduces(&found).then_some(found))
     }
 
     /// Checks that every entry is needed.
@@ -566,14 +569,19 @@ impl Work<'_> {
         let goes = (0..best.script.len()).any(|place| {
             let mut changed = best.clone();
             changed.script.remove(place);
-            self.holds(&changed)
+            self.reproduces(&changed)
         });
         !goes && !self.is_over()
     }
 }
 
 /// A hunt like `order`, with a different seed for each `n` and at most `faults` faults.
-fn lesser_hunt(order: &Order, strategy: Strategy, faults: usize, n: u32) -> Option<Hunt> {
+fn hunt_with_fewer_faults(
+    order: &Order,
+    strategy: Strategy,
+    faults: usize,
+    n: u32,
+) -> Option<Hunt> {
     let rng = Chance::from_seed(order.seed).of(0x6167_6169);
     let mut order = Order { strategy, seed: rng.draw(u64::from(n)), ..order.clone() };
     let faults = faults.try_into().unwrap_or(u16::MAX);

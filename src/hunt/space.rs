@@ -1,10 +1,10 @@
 //! The state space of a protocol's manual runs: every order of the deliveries, timeouts, requests and crashes that the
 //! bounds allow.
 
-use super::budget::{Budget, Quarry};
+use super::budget::{Budget, Target};
 use super::exhaust::{Search, Space};
-use super::pct::bare;
-use super::played::{BEAT, by_hand};
+use super::manual::{STEP_TIME, manual_scenario};
+use super::pct::empty_scenario;
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace};
 use crate::scenario::{Scenario, ScenarioError, build_walk, sample_op};
@@ -104,27 +104,27 @@ const WIDENING: [Bounds; 7] = [
 
 /// The path to a state, as a list that starts with the last action.
 #[derive(Debug)]
-struct Way {
-    before: Option<Arc<Way>>,
+struct Path {
+    before: Option<Arc<Path>>,
     action: Action,
 }
 
 /// A state of the search, with the path that leads to it.
 #[derive(Clone, Debug)]
-pub(super) struct Moment {
-    way: Option<Arc<Way>>,
+pub(super) struct SearchState {
+    path: Option<Arc<Path>>,
     digest: u64,
     breach: Option<&'static str>,
     used: [u8; 4],
 }
 
-impl Moment {
+impl SearchState {
     fn actions(&self) -> Vec<Action> {
         let mut actions = Vec::new();
-        let mut at = self.way.as_ref();
-        while let Some(way) = at {
-            actions.push(way.action.clone());
-            at = way.before.as_ref();
+        let mut at = self.path.as_ref();
+        while let Some(path) = at {
+            actions.push(path.action.clone());
+            at = path.before.as_ref();
         }
         actions.reverse();
         actions
@@ -134,7 +134,7 @@ impl Moment {
 /// The manual runs of one protocol within bounds.
 #[derive(Debug)]
 pub(super) struct Runs {
-    bare: Scenario,
+    empty_scenario: Scenario,
     bounds: Bounds,
     /// The requests in order, each with its client.
     requests: Vec<(Option<u32>, serde_json::Value)>,
@@ -147,16 +147,23 @@ pub(super) struct Runs {
 }
 
 impl Runs {
-    pub(super) fn new(quarry: &Quarry, seed: u64, bounds: Bounds) -> Runs {
+    pub(super) fn new(target: &Target, seed: u64, bounds: Bounds) -> Runs {
         let mut rng = Draws::new(Chance::from_seed(seed).of(0x6578_6861));
-        let setup = quarry.setup(Pace::ByHand, &mut rng);
+        let setup = target.setup(Pace::ByHand, &mut rng);
         let requests = (0..u32::from(bounds.requests)).map(|client| {
-            let op = sample_op(&quarry.protocol, setup.workload, client, 0, &mut rng);
+            let op = sample_op(&target.protocol, setup.workload, client, 0, &mut rng);
             (Some(client), op.unwrap_or_default())
         });
         let requests = requests.collect();
-        let bare = bare(quarry, setup, 1);
-        Runs { bare, bounds, requests, first: NodeId(0), deepest: usize::MAX, property: None }
+        let empty_scenario = empty_scenario(target, setup, 1);
+        Runs {
+            empty_scenario,
+            bounds,
+            requests,
+            first: NodeId(0),
+            deepest: usize::MAX,
+            property: None,
+        }
     }
 
     /// The runs with at most the requests and faults of `scenario`. `None` if it has an action that the search does not
@@ -179,7 +186,7 @@ impl Runs {
             }
         }
         Some(Runs {
-            bare: by_hand(scenario, []),
+            empty_scenario: manual_scenario(scenario, []),
             bounds: has,
             requests,
             first: first.unwrap_or(NodeId(0)),
@@ -189,15 +196,15 @@ impl Runs {
     }
 
     /// A state as a scenario.
-    pub(super) fn scenario(&self, moment: &Moment) -> Scenario {
-        by_hand(&self.bare, moment.actions())
+    pub(super) fn scenario(&self, current: &SearchState) -> Scenario {
+        manual_scenario(&self.empty_scenario, current.actions())
     }
 
     /// The run at a state.
-    fn at(&self, moment: &Moment) -> Result<Box<dyn Walk>, ScenarioError> {
-        let mut run = build_walk(&self.bare, EVENTS_MAX)?;
-        for (action, beat) in moment.actions().into_iter().zip(1..) {
-            let _ = run.advance(Micros(BEAT.0 * beat));
+    fn at(&self, current: &SearchState) -> Result<Box<dyn Walk>, ScenarioError> {
+        let mut run = build_walk(&self.empty_scenario, EVENTS_MAX)?;
+        for (action, tick) in current.actions().into_iter().zip(1..) {
+            let _ = run.advance(Micros(STEP_TIME.0 * tick));
             let _ = run.apply(action);
         }
         Ok(run)
@@ -241,41 +248,41 @@ impl Runs {
 }
 
 impl Space for Runs {
-    type State = Moment;
+    type State = SearchState;
 
-    fn starts(&self) -> Vec<Moment> {
-        let mut start = Moment { way: None, digest: 0, breach: None, used: [0; 4] };
+    fn starts(&self) -> Vec<SearchState> {
+        let mut start = SearchState { path: None, digest: 0, breach: None, used: [0; 4] };
         if let Ok(run) = self.at(&start) {
             start.digest = run.digest();
         }
         vec![start]
     }
 
-    fn next(&self, moment: &Moment, out: &mut Vec<Moment>) {
-        let Ok(mut run) = self.at(moment) else {
+    fn next(&self, current: &SearchState, out: &mut Vec<SearchState>) {
+        let Ok(mut run) = self.at(current) else {
             return;
         };
-        let steps = moment.actions().len();
+        let steps = current.actions().len();
         // A run ends at its first violation.
-        if steps >= self.deepest || moment.breach.is_some() {
+        if steps >= self.deepest || current.breach.is_some() {
             return;
         }
         // A request or a response takes a millisecond.
         let steps = steps as u64;
-        let beat = |n: u64| Micros(BEAT.0 * n);
-        let _ = run.advance(beat(steps + 1));
-        for (action, uses) in self.moves(run.as_ref(), moment.used) {
+        let tick = |n: u64| Micros(STEP_TIME.0 * n);
+        let _ = run.advance(tick(steps + 1));
+        for (action, uses) in self.moves(run.as_ref(), current.used) {
             let mut branch = run.fork();
-            if branch.apply(action.clone()).is_err() || branch.advance(beat(steps + 2)).is_err() {
+            if branch.apply(action.clone()).is_err() || branch.advance(tick(steps + 2)).is_err() {
                 continue;
             }
-            let mut used = moment.used;
+            let mut used = current.used;
             if let Some(which) = uses {
                 used[which] += 1;
             }
-            let before = moment.way.clone();
-            out.push(Moment {
-                way: Some(Arc::new(Way { before, action })),
+            let before = current.path.clone();
+            out.push(SearchState {
+                path: Some(Arc::new(Path { before, action })),
                 digest: branch.digest(),
                 breach: branch.breach(),
                 used,
@@ -283,13 +290,13 @@ impl Space for Runs {
         }
     }
 
-    fn digest(&self, moment: &Moment) -> u64 {
+    fn digest(&self, current: &SearchState) -> u64 {
         // Include the used bounds, which decide the successors. Include the violation, which may depend on the path.
-        crate::base::Digest::of(&(moment.digest, moment.used, moment.breach))
+        crate::base::Digest::of(&(current.digest, current.used, current.breach))
     }
 
-    fn wrong(&self, moment: &Moment) -> Option<String> {
-        let breach = moment.breach.map(str::to_owned)?;
+    fn wrong(&self, current: &SearchState) -> Option<String> {
+        let breach = current.breach.map(str::to_owned)?;
         let sought = |property: &String| *property == breach;
         self.property.as_ref().is_none_or(sought).then_some(breach)
     }
@@ -297,17 +304,17 @@ impl Space for Runs {
 
 /// An exhaustive search of a target within one set of bounds.
 #[derive(Debug)]
-pub(super) struct Orders {
+pub(super) struct ExhaustiveSearch {
     runs: Runs,
-    search: Search<Moment>,
+    search: Search<SearchState>,
 }
 
 /// The most states that a search holds within one of its bounds.
 const STATES_MAX: usize = 150_000;
 
-impl Orders {
-    pub(super) fn new(quarry: &Quarry, seed: u64, bounds: Bounds) -> Orders {
-        Orders { runs: Runs::new(quarry, seed, bounds), search: Search::default() }
+impl ExhaustiveSearch {
+    pub(super) fn new(target: &Target, seed: u64, bounds: Bounds) -> ExhaustiveSearch {
+        ExhaustiveSearch { runs: Runs::new(target, seed, bounds), search: Search::default() }
     }
 
     /// Continues until `go_on`, which receives the number of distinct states, returns false.
@@ -380,8 +387,8 @@ mod tests {
 
     /// The moves in the first states of a search.
     fn moves(budget: Budget, bounds: Bounds) -> Vec<Action> {
-        let quarry = Quarry::new("raft", None, budget).expect("it is there");
-        let runs = Runs::new(&quarry, 1, bounds);
+        let target = Target::new("raft", None, budget).expect("it is there");
+        let runs = Runs::new(&target, 1, bounds);
         let mut states = runs.starts();
         for n in 0..200 {
             let Some(state) = states.get(n).cloned() else {
@@ -389,11 +396,11 @@ mod tests {
             };
             runs.next(&state, &mut states);
         }
-        states.iter().flat_map(Moment::actions).collect()
+        states.iter().flat_map(SearchState::actions).collect()
     }
 
     #[test]
-    fn nothing_befalls_a_run_that_is_not_allowed() {
+    fn only_allowed_faults_occur() {
         let kind = |action: &Action| match action {
             Action::Crash { .. } => "crashes",
             Action::Duplicate(_) => "network",
@@ -402,15 +409,15 @@ mod tests {
         };
         let widest = |budget: &Budget| *Bounds::of(budget).last().expect("there are some");
         let all = Budget::default();
-        let befalls = |name: &str, budget: &Budget| {
+        let occurs = |name: &str, budget: &Budget| {
             let moves = moves(budget.clone(), widest(budget));
             moves.iter().any(|action| kind(action) == name)
         };
         for name in ["crashes", "network", "timers"] {
-            assert!(befalls(name, &all), "{name}");
+            assert!(occurs(name, &all), "{name}");
             let less = serde_json::json!({ name: false });
             let less: Budget = serde_json::from_value(less).expect("a budget");
-            assert!(!befalls(name, &less), "{name}");
+            assert!(!occurs(name, &less), "{name}");
         }
     }
 
@@ -460,7 +467,7 @@ mod tests {
             actions.extend([Action::Crash { node }, Action::Restart { node }]);
         }
         actions.truncate(LONGEST);
-        let long = by_hand(&found.scenario, actions);
+        let long = manual_scenario(&found.scenario, actions);
         let short = shorter(&long, property, &mut |_| true).expect("there is a shorter one");
         assert_eq!(short.script.len(), shortest);
         assert_eq!(shorter(&short, property, &mut |_| true), None);

@@ -1,7 +1,7 @@
 //! A swarm of random faults (Groce, Zhang, Eide, Chen and Regehr, *Swarm testing*, ISSTA 2012): each
 //! run leaves out some kinds of faults altogether, so that those that are left come close together.
 
-use super::budget::{Budget, Quarry};
+use super::budget::{Budget, Target};
 use crate::base::{Chance, Draws, Hardships, Micros, NodeId, Pace, Ratio, TestSetup};
 use crate::scenario::{FORMAT_VERSION, Network, Scenario, ScriptEntry, sample_op};
 use crate::sim::{Action, Clients, Entry};
@@ -28,7 +28,7 @@ enum Kind {
     Isolate,
     Partition,
     Storm,
-    Usurp,
+    Takeover,
     Pause,
     PauseClient,
     Skew,
@@ -40,8 +40,8 @@ enum Kind {
 }
 
 /// Generates one scenario.
-struct Maker<'a> {
-    quarry: &'a Quarry,
+struct Generator<'a> {
+    target: &'a Target,
     setup: TestSetup,
     rng: Draws,
     kinds: Vec<Kind>,
@@ -50,34 +50,34 @@ struct Maker<'a> {
     nodes: u64,
     clients: u64,
     /// The time after which no new fault starts, in milliseconds.
-    calm: u64,
+    faults_end: u64,
     asked: u64,
     /// Which nodes are to misbehave.
     liars: Vec<u64>,
 }
 
 /// The `n`-th draft of a swarm.
-pub(super) fn draft(quarry: &Quarry, seed: u64, n: u64) -> Draft {
+pub(super) fn draft(target: &Target, seed: u64, n: u64) -> Draft {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x7377_6172).of(n));
-    let setup = quarry.setup(Pace::Natural, &mut rng);
+    let setup = target.setup(Pace::Natural, &mut rng);
     let nodes = u64::from(setup.nodes);
     let first = rng.between(0, nodes - 1);
-    let liars = quarry.liars(&setup, &mut rng);
-    let mut maker = Maker {
-        quarry,
+    let liars = target.liars(&setup, &mut rng);
+    let mut generator = Generator {
+        target,
         kinds: Vec::new(),
         script: Vec::new(),
         nodes,
         clients: rng.one(&[0, 1, 2, 3, 5]),
-        calm: rng.one(&[400, 900, 1_500, 2_500]),
+        faults_end: rng.one(&[400, 900, 1_500, 2_500]),
         asked: 0,
         liars: (0..liars).map(|k| (first + k) % nodes).collect(),
         setup,
         rng,
     };
-    maker.pick_kinds();
-    maker.fill();
-    maker.finish()
+    generator.pick_kinds();
+    generator.fill();
+    generator.finish()
 }
 
 fn kinds(budget: &Budget, hardships: &Hardships) -> Vec<Kind> {
@@ -94,15 +94,15 @@ fn kinds(budget: &Budget, hardships: &Hardships) -> Vec<Kind> {
     allow(budget.pauses, &[Kind::Pause]);
     allow(budget.pauses && hardships.clients, &[Kind::PauseClient]);
     allow(budget.clocks, &[Kind::Skew]);
-    allow(budget.timers && hardships.timers, &[Kind::Timeout, Kind::Usurp]);
+    allow(budget.timers && hardships.timers, &[Kind::Timeout, Kind::Takeover]);
     allow(budget.disks && hardships.disk_loss, &[Kind::DiskLoss]);
     allow(budget.members && hardships.membership, &[Kind::Members]);
     kinds
 }
 
-impl Maker<'_> {
+impl Generator<'_> {
     fn pick_kinds(&mut self) {
-        let all = kinds(&self.quarry.budget, &self.setup.hardships);
+        let all = kinds(&self.target.budget, &self.setup.hardships);
         self.kinds = all.iter().copied().filter(|_| self.rng.coin()).collect();
         if self.kinds.is_empty() {
             self.kinds = all.clone();
@@ -126,7 +126,7 @@ impl Maker<'_> {
     }
 
     fn at(&mut self) -> u64 {
-        self.rng.between(1, self.calm - 1)
+        self.rng.between(1, self.faults_end - 1)
     }
 
     fn put(&mut self, at_ms: u64, action: Action) {
@@ -138,7 +138,7 @@ impl Maker<'_> {
         let client = self.clients + self.rng.between(0, 2);
         self.asked += 1;
         let (workload, n) = (self.setup.workload, self.asked);
-        let name = &self.quarry.protocol;
+        let name = &self.target.protocol;
         let op = sample_op(name, workload, client as u32, n, &mut self.rng).unwrap_or_default();
         // A busy client cannot send a request, so sometimes let any idle client send it.
         let client = self.rng.coin().then_some(client as u32);
@@ -151,10 +151,10 @@ impl Maker<'_> {
                 self.lie(liar);
             }
         }
-        let most = u64::from(self.quarry.budget.faults);
+        let most = u64::from(self.target.budget.faults);
         for _ in 0..self.rng.between(most.min(1), most) {
             let kind = self.rng.one(&self.kinds);
-            self.trouble(kind);
+            self.add_fault(kind);
         }
         let least = if self.setup.of_time { 4 } else { 0 };
         for _ in 0..self.rng.between(least, least + 8) {
@@ -166,7 +166,7 @@ impl Maker<'_> {
 
     fn lie(&mut self, liar: u64) {
         let node = NodeId(liar as u16);
-        let ways = self.quarry.ways(self.setup.conducts, &mut self.rng);
+        let ways = self.target.ways(self.setup.conducts, &mut self.rng);
         if ways.is_empty() {
             return;
         }
@@ -174,7 +174,7 @@ impl Maker<'_> {
         self.put(at, Action::Conduct { node, ways });
     }
 
-    fn trouble(&mut self, kind: Kind) {
+    fn add_fault(&mut self, kind: Kind) {
         let at = self.at();
         let (node, other) = self.two();
         let span = self.rng.one(&[5, 60, 200, 700]);
@@ -213,7 +213,7 @@ impl Maker<'_> {
             Kind::Cut | Kind::Isolate | Kind::Partition | Kind::Storm => {
                 self.cut(kind, at, later, (node, other));
             }
-            Kind::Usurp => self.usurp(at, node, other),
+            Kind::Takeover => self.takeover(at, node, other),
         }
     }
 
@@ -284,8 +284,8 @@ impl Maker<'_> {
 
     /// Tests leaders, leases and views. Cuts a node off in one or both directions, lets another node take over, and
     /// sends requests to both.
-    fn usurp(&mut self, at: u64, node: NodeId, other: NodeId) {
-        let Budget { cuts, network, crashes, .. } = self.quarry.budget;
+    fn takeover(&mut self, at: u64, node: NodeId, other: NodeId) {
+        let Budget { cuts, network, crashes, .. } = self.target.budget;
         let slow = self.rng.between(2, 140);
         let one_way = self.rng.coin();
         // Usually make the node the leader first.
@@ -294,7 +294,7 @@ impl Maker<'_> {
             self.put(before, Action::Timeout { node, timer: None });
             self.ask(before + 50, Some(node));
         }
-        if self.quarry.budget.clocks && self.rng.coin() {
+        if self.target.budget.clocks && self.rng.coin() {
             self.skew(1, node);
         }
         let all_slow = self.rng.coin();
@@ -331,7 +331,7 @@ impl Maker<'_> {
     fn network(&mut self) -> Network {
         let mixed = [[1, 3], [5, 15], [1, 60], [10, 10]];
         let latency = self.setup.latency.unwrap_or_else(|| self.rng.one(&mixed));
-        let may = self.quarry.budget.network && self.quarry.budget.any();
+        let may = self.target.budget.network && self.target.budget.any();
         let bad = match may {
             true => self.rng.one(&[0, 0, 20_000, 150_000]),
             false => 0,
@@ -351,10 +351,10 @@ impl Maker<'_> {
 
     /// Repairs all faults and sets the latency of all links. Returns the time of the repair.
     fn mend(&mut self, latency: [Micros; 2]) -> u64 {
-        let calm = self.calm + 900;
-        self.put(calm, Action::Heal {});
+        let faults_end = self.faults_end + 900;
+        self.put(faults_end, Action::Heal {});
         self.put(
-            calm,
+            faults_end,
             Action::Link {
                 from: None,
                 to: None,
@@ -365,10 +365,10 @@ impl Maker<'_> {
             },
         );
         for node in NodeId::first(self.nodes as usize) {
-            self.put(calm, Action::Restart { node });
-            self.put(calm, Action::Resume { node });
+            self.put(faults_end, Action::Restart { node });
+            self.put(faults_end, Action::Resume { node });
         }
-        calm
+        faults_end
     }
 
     /// Repairs all faults, and adds a last request.
@@ -417,11 +417,11 @@ impl Maker<'_> {
     fn finish(mut self) -> Draft {
         let network = self.network();
         let mut answer_within = self.setup.patience;
-        let mut until = Micros::from_ms(self.calm) + self.setup.tail;
+        let mut until = Micros::from_ms(self.faults_end) + self.setup.tail;
         let mut attempts = 30;
         if answer_within > Micros::ZERO {
             self.mend_and_ask(&network);
-        } else if self.quarry.mutant.is_none() && self.rng.coin() {
+        } else if self.target.mutant.is_none() && self.rng.coin() {
             // Mutants skip this check, because a response may depend on the missing rule.
             self.heal(&network);
             (answer_within, attempts) = (HEALED, 200);
@@ -441,13 +441,13 @@ impl Maker<'_> {
             think: self.rng.one(&paces).map(Micros::from_ms),
             timeout: Micros::from_ms(250),
             attempts,
-            workload: workload_name(&self.quarry.protocol, workload),
+            workload: workload_name(&self.target.protocol, workload),
             ..Clients::default()
         };
         let TestSetup { nodes, options, .. } = self.setup;
         let scenario = Scenario {
             version: FORMAT_VERSION,
-            protocol: self.quarry.protocol.clone(),
+            protocol: self.target.protocol.clone(),
             title: None,
             about: None,
             watch: None,
@@ -489,10 +489,10 @@ mod tests {
     use super::*;
 
     /// The names of the actions in the first runs of a hunt, except for runs that check liveness.
-    fn befalls(budget: Budget) -> Vec<&'static str> {
-        let quarry = Quarry::new("raft", Some("no_log_check"), budget).expect("it is there");
+    fn action_names(budget: Budget) -> Vec<&'static str> {
+        let target = Target::new("raft", Some("no_log_check"), budget).expect("it is there");
         let mut names: Vec<&str> = (0..400)
-            .map(|n| draft(&quarry, 1, n))
+            .map(|n| draft(&target, 1, n))
             .filter(|draft| draft.answer_within == Micros::ZERO)
             .flat_map(|draft| draft.scenario.script)
             .map(|entry| entry.0.action.name())
@@ -503,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_taken_away_befalls_no_run() {
+    fn only_allowed_faults_occur() {
         let none = Budget {
             faults: 16,
             crashes: false,
@@ -516,14 +516,14 @@ mod tests {
             liars: false,
             members: false,
         };
-        assert_eq!(befalls(none.clone()), ["garbage", "request", "timeout"]);
+        assert_eq!(action_names(none.clone()), ["garbage", "request", "timeout"]);
         let crashes = Budget { crashes: true, ..none.clone() };
         let names = ["crash", "garbage", "request", "restart", "timeout"];
-        assert_eq!(befalls(crashes), names);
+        assert_eq!(action_names(crashes), names);
         let network = Budget { network: true, ..none.clone() };
-        assert_eq!(befalls(network), ["garbage", "link", "request", "timeout"]);
+        assert_eq!(action_names(network), ["garbage", "link", "request", "timeout"]);
         let cuts = Budget { cuts: true, ..none };
-        let names = befalls(cuts);
+        let names = action_names(cuts);
         assert!(names.contains(&"cut") && names.contains(&"heal"));
         assert!(!names.iter().any(|name| ["crash", "link", "skew"].contains(name)));
     }

@@ -1,7 +1,7 @@
 //! Running a scenario and judging it, without the cost of a report.
 
+use super::coverage::{SAMPLES, Seen};
 use super::liveness::LastRequest;
-use super::seen::{LOOKS, Seen};
 use crate::base::Micros;
 use crate::scenario::{Scenario, ScenarioError, build_walk, contradicts};
 use crate::sim::Walk;
@@ -26,7 +26,7 @@ pub enum Breach {
 
 impl Breach {
     /// Whether this is a liveness violation, which shows only at the end of a run.
-    pub(super) fn is_of_liveness(&self) -> bool {
+    pub(super) fn is_liveness(&self) -> bool {
         matches!(self, Breach::Silence | Breach::Storm)
     }
 }
@@ -55,14 +55,14 @@ pub fn try_out(
     mut seen: Option<&mut Seen>,
 ) -> Result<Trial, ScenarioError> {
     let mut run = build_walk(scenario, EVENTS_MAX)?;
-    let slice = Micros((scenario.until.0 / LOOKS).max(1_000));
+    let slice = Micros((scenario.until.0 / SAMPLES).max(1_000));
     let (mut new, mut looked) = (0, 0);
     let mut last = LastRequest::of(scenario, answer_within);
     let mut is_over = false;
     while run.now() < scenario.until && !is_over {
         let mut to = (run.now() + slice).min(scenario.until);
-        if let Some(look) = last.as_ref().and_then(|last| last.next_look(run.now())) {
-            to = to.min(look);
+        if let Some(observe) = last.as_ref().and_then(|last| last.next_sample(run.now())) {
+            to = to.min(observe);
         }
         let too_long = run.advance(to).is_err();
         if let Some(name) = run.breach() {
@@ -70,14 +70,14 @@ pub fn try_out(
             return Ok(Trial::of(run.as_ref(), Some(breach), new));
         }
         if let Some(seen) = seen.as_deref_mut() {
-            new += seen.look(run.as_ref(), looked);
+            new += seen.observe(run.as_ref(), looked);
             looked = run.position();
         }
         if too_long {
             let storm = last.and_then(|last| last.storm(run.as_ref(), scenario, answer_within));
             return Ok(Trial::of(run.as_ref(), storm, new));
         }
-        is_over = last.as_mut().is_some_and(|last| last.look(run.as_ref()));
+        is_over = last.as_mut().is_some_and(|last| last.observe(run.as_ref()));
     }
     let breach = match contradicts(run.as_ref()) {
         true => Some(Breach::History),

@@ -133,7 +133,7 @@ fn who_is_to_blame_is_said_in_a_sentence() {
     let judged = judge(&document("register", torn)).expect("a history");
     let blame = judged.keys[0].blame.as_ref().expect("it changes by itself");
     assert_eq!((blame.operation, &blame.against[..]), (3, &[2][..]));
-    assert!(blame.text.starts_with("The answers cannot all be right"), "{}", blame.text);
+    assert!(blame.text.starts_with("These responses cannot all be right"), "{}", blame.text);
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn of_two_winners_neither_is_blamed_alone() {
         let judged = judge(&history).expect("a history");
         let blame = judged.keys[0].blame.as_ref().expect("only one can win");
         assert_eq!((blame.operation, &blame.against[..]), (1, &[0][..]));
-        let said = "without any one of them there is one that gives the others";
+        let said = "Without any one of them, an order explains the rest";
         assert!(blame.text.contains(said), "{}", blame.text);
     }
     // It fits nothing, whatever the others were answered: the list may have been longer, too.
@@ -176,7 +176,7 @@ fn what_is_not_known_of_real_time_is_not_said_to_be_broken() {
     let text = document("register", json!(operations)).to_string();
     let little = Budget { linear: Limits::steps(3), ..Budget::default() };
     for (budget, linearizable, said) in [
-        (Budget::default(), Answer::Yes, "keeps real time keeps"),
+        (Budget::default(), Answer::Yes, "Every linearizable history"),
         (little, Answer::Unknown, "is not known"),
     ] {
         let judged = judge_text(&text, budget).expect("a history");
@@ -219,7 +219,8 @@ fn blamed_answers_that_read_the_same_are_told_apart() {
     };
     let (against, text) = blame(&back.to_string());
     assert_eq!(against, [2, 3]);
-    let said = "C’s read was answered 1 (at 15 ms); C’s read was answered 2; and C’s read was answered 1 (at 35 ms).";
+    let said =
+        "C’s read returned 1 (at 15 ms); C’s read returned 2; and C’s read returned 1 (at 35 ms).";
     assert!(text.contains(said), "{text}");
     // Beside one that nobody blames, too.
     let mut twice = back.clone();
@@ -227,10 +228,10 @@ fn blamed_answers_that_read_the_same_are_told_apart() {
     operations.push(read(40, 2));
     let (against, text) = blame(&twice.to_string());
     assert_eq!(against, [2, 3]);
-    assert!(text.contains("answered 2 (at 25 ms)"), "{text}");
+    assert!(text.contains("returned 2 (at 25 ms)"), "{text}");
     back["unit"] = json!("");
     let (_, text) = blame(&back.to_string());
-    assert!(text.contains("answered 1 (at 15)"), "{text}");
+    assert!(text.contains("returned 1 (at 15)"), "{text}");
 
     let line = |n: u32, what: &str| format!("INFO jepsen.util - {n} {what}\n");
     let log: String = [
@@ -247,7 +248,7 @@ fn blamed_answers_that_read_the_same_are_told_apart() {
     ]
     .concat();
     let (_, text) = blame(&log);
-    let said = "process 2’s read was answered 1 (line 4); process 2’s read was answered 2; and process 2’s read was answered 1 (line 8).";
+    let said = "process 2’s read returned 1 (line 4); process 2’s read returned 2; and process 2’s read returned 1 (line 8).";
     assert!(text.contains(said), "{text}");
 }
 
@@ -312,7 +313,7 @@ fn operations_that_do_not_go_together_are_told() {
     let silent =
         document("register", json!([{ "process": 1, "op": "read", "call": 5, "return": 6 }]));
     let said = judge(&silent).expect_err("no answer").to_string();
-    assert_eq!(said, "operations[0].result: found nothing, expected what was answered");
+    assert_eq!(said, "operations[0].result: found nothing, expected the response");
 }
 
 #[test]
@@ -335,7 +336,7 @@ fn reports_are_read_without_trust() {
     let said = judge(&report(json!({ "return_ms": 1 }))).expect_err("back in time").to_string();
     assert_eq!(
         said,
-        "history[0].return_ms: found 1, before its call, expected the call's moment or later"
+        "history[0].return_ms: found 1, before its call, expected the time of the call or later"
     );
     let said = judge(&report(json!({ "id": 2 }))).expect_err("twice").to_string();
     assert!(said.starts_with("history[1].id: found 2, which client 1 has used"), "{said}");

@@ -190,13 +190,13 @@ fn what_cannot_be_read_is_refused_by_name() {
         ),
         (
             "0\t:invoke\t:write\t1\n0\t:invoke\t:write\t2",
-            "line 2: found `:invoke :write`, expected a call by a client whose last one has ended".into(),
+            "line 2: found `:invoke :write`, expected the completion of this client’s previous operation".into(),
         ),
         (
             "process,op,call,return\n1,read,soon,4",
             "line 2: found \"soon\" in `call`, expected".into(),
         ),
-        ("{:process 0, :type :invoke, :f :jump}", "line 1: found the operation `jump`, expected those of one model".into()),
+        ("{:process 0, :type :invoke, :f :jump}", "line 1: found the operation `jump`, expected the operations of one model".into()),
         ("{\"version\": 1,\n \"model\" \"map\"}", "line 2: found text that is not valid JSON".into()),
     ] {
         let found = refused(text);
@@ -212,7 +212,7 @@ fn a_text_is_no_number() {
     let judged = judged(&document.to_string());
     let text = &judged.keys[0].blame.as_ref().expect("another value").text;
     assert!(text.starts_with("Nobody ever wrote the text 1"), "{text}");
-    assert!(text.contains("What was written is the number 1"), "{text}");
+    assert!(text.contains("The written value is the number 1"), "{text}");
 }
 
 /// Time ends all searches together, and linearizability can be asked for alone.

@@ -3,7 +3,7 @@
 use synod::base::{Draws, Micros};
 use synod::check::{
     Call, Consensus, Counter, CounterCall, Fenced, FencedCall, FencedResult, FifoLock, Growing,
-    KeyValue, KvCall, KvResult, ListCall, LockCall, LockDeed, Model, PermitCall, Permits, Queue,
+    KeyValue, KvCall, KvResult, ListCall, LockAction, LockCall, Model, PermitCall, Permits, Queue,
     QueueCall, TextCall, TextStore,
 };
 
@@ -90,8 +90,8 @@ impl Made for TextStore {
 
 impl Made for FifoLock {
     fn ask(rng: &mut Draws, client: u32) -> LockCall {
-        let deeds = [LockDeed::Join, LockDeed::Enter, LockDeed::Try, LockDeed::Leave];
-        LockCall { client, lock: key(rng), deed: deeds[rng.between(0, 3) as usize] }
+        let actions = [LockAction::Join, LockAction::Enter, LockAction::Try, LockAction::Leave];
+        LockCall { client, lock: key(rng), deed: actions[rng.between(0, 3) as usize] }
     }
 
     fn reply(&self, state: &Self::State, op: &LockCall) -> bool {

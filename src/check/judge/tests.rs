@@ -19,7 +19,7 @@ fn log(operations: &[&str]) -> String {
 }
 
 /// The verdict on a log, and its explanations.
-fn told(operations: &[&str], model: Option<Kind>) -> (Option<Answer>, String) {
+fn explained(operations: &[&str], model: Option<Kind>) -> (Option<Answer>, String) {
     let judged = judged(&log(operations), model).expect("a history");
     let blames = judged.keys.into_iter().filter_map(|key| key.blame);
     (judged.linearizable, blames.map(|blame| blame.text).collect())
@@ -59,7 +59,7 @@ fn a_drain_finds_what_is_in_the_queue() {
     for model in [Kind::Queue, Kind::FifoQueue] {
         for (taken, expected) in [("[1 2]", Answer::Yes), ("[1]", Answer::No), ("[]", Answer::No)] {
             let drain = format!("drain nil {taken}");
-            let (verdict, text) = told(&["enqueue 1 1", "enqueue 2 2", &drain], Some(model));
+            let (verdict, text) = explained(&["enqueue 1 1", "enqueue 2 2", &drain], Some(model));
             assert_eq!(verdict, Some(expected), "{model:?}, {taken}: {text}");
             let lost = text.contains("2 had been enqueued before, and nobody took it out");
             assert_eq!(lost, taken == "[1]", "{text}");
@@ -78,22 +78,23 @@ fn a_long_queue_that_lost_a_message_needs_no_search() {
     let drain = format!("drain nil [{}]", taken.join(" "));
     let all: Vec<&str> = puts.iter().map(String::as_str).chain([&*drain]).collect();
     for model in [Kind::Queue, Kind::FifoQueue] {
-        let (verdict, text) = told(&all, Some(model));
+        let (verdict, text) = explained(&all, Some(model));
         assert_eq!(verdict, Some(Answer::No));
         assert!(text.contains(": 17 had been enqueued before") && text.len() < 300, "{text}");
     }
     let all = (0..300).chain([17]).map(|n| n.to_string()).collect::<Vec<_>>();
     let drain = format!("drain nil [{}]", all.join(" "));
     let all: Vec<&str> = puts.iter().map(String::as_str).chain([&*drain]).collect();
-    let (_, text) = told(&all, None);
+    let (_, text) = explained(&all, None);
     assert!(text.contains("17 was taken out more often than it was enqueued"), "{text}");
 }
 
 #[test]
 fn a_queue_is_empty_once_all_was_taken() {
-    let (_, text) = told(&["enqueue 1 1", "dequeue nil 1", "dequeue nil 1"], None);
+    let (_, text) = explained(&["enqueue 1 1", "dequeue nil 1", "dequeue nil 1"], None);
     assert!(text.ends_with("the queue can only have been empty."), "{text}");
-    let (_, text) = told(&["enqueue 2 2", "enqueue 2 2", "dequeue nil 2", "dequeue nil 7"], None);
+    let (_, text) =
+        explained(&["enqueue 2 2", "enqueue 2 2", "dequeue nil 2", "dequeue nil 7"], None);
     assert!(text.contains("nobody had begun to enqueue 7 by then"), "{text}");
 }
 
@@ -105,7 +106,7 @@ fn what_a_long_set_lacks_is_named() {
         let read = all.chain([odd.to_owned()]).collect::<Vec<_>>().join(" ");
         let read = format!("read nil #{{{read}}}");
         let all: Vec<&str> = adds.iter().map(String::as_str).chain([&*read]).collect();
-        told(&all, None)
+        explained(&all, None)
     };
     let (verdict, text) = members("");
     assert_eq!(verdict, Some(Answer::No));
@@ -152,9 +153,15 @@ fn what_cannot_be_read_is_refused_with_its_line() {
     };
     let unread = line(2, 2).replace("write", "jump");
     let head = r#"{"version": 1, "model": "register"}"#;
-    for (text, said) in [
-        (cut, "line 3: found the operation `wri` beside write, expected those of one model"),
-        (rows, "line 4: found the operation `wriet` beside write, expected those of one model"),
+    for (text, message) in [
+        (
+            cut,
+            "line 3: found the operation `wri` beside write, expected the operations of one model",
+        ),
+        (
+            rows,
+            "line 4: found the operation `wriet` beside write, expected the operations of one model",
+        ),
         (late, "line 3: found 3 in `return`, before its call, expected 5 or later"),
         (
             &format!("{head}\n{}\n{unread}", line(1, 1)),
@@ -166,12 +173,13 @@ fn what_cannot_be_read_is_refused_with_its_line() {
         ),
     ] {
         let refused = judged(text, None).expect_err(text).to_string();
-        assert!(refused.starts_with(said), "{refused}\n{said}");
+        assert!(refused.starts_with(message), "{refused}\n{message}");
     }
 }
 
 #[test]
 fn a_value_that_was_overtaken_is_named() {
-    let (_, text) = told(&["enqueue 1 1", "enqueue 2 2", "dequeue nil 2"], Some(Kind::FifoQueue));
+    let (_, text) =
+        explained(&["enqueue 1 1", "enqueue 2 2", "dequeue nil 2"], Some(Kind::FifoQueue));
     assert!(text.ends_with("1 had been enqueued before 2, and is still in the queue."), "{text}");
 }

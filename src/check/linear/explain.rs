@@ -1,6 +1,6 @@
 //! Finds the responses to blame when a part of a history is not linearizable.
 
-use super::{Cut, Hunt, Search};
+use super::{Cut, Search, Searcher};
 use crate::check::model::Model;
 use crate::check::sets::set_of;
 use crate::check::walk::Walk;
@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const TRIES: u32 = 200;
 
 /// The steps for reducing the blamed responses of updates.
-const FACTS_STEPS: u64 = 200_000;
+const UPDATES_STEPS: u64 = 200_000;
 
 /// See [`Blame`](super::Blame).
 pub(super) struct Explained<S> {
@@ -19,11 +19,11 @@ pub(super) struct Explained<S> {
     pub(super) states: Vec<S>,
 }
 
-impl<M: Model> Hunt<'_, M> {
+impl<M: Model> Searcher<'_, M> {
     /// Finds a small set of responses that conflicts with the last one. It first reduces the read-only operations, with
     /// the responses of all updates fixed. Then it reduces all responses.
     pub(super) fn explain(&mut self, among: &[usize], cut: Cut) -> Explained<M::State> {
-        let says = |place: &usize| {
+        let has_response = |place: &usize| {
             let call = &self.history[*place];
             let answer = call.returned.as_ref();
             let answer = answer.filter(|(at, _)| (*at, *place) <= cut);
@@ -34,13 +34,14 @@ impl<M: Model> Hunt<'_, M> {
             let answer = call.returned.as_ref().map(|(_, outcome)| outcome);
             self.model.looks(&call.op, answer)
         };
-        let told: Vec<usize> = among.iter().copied().filter(says).collect();
-        let (seen, facts): (Vec<usize>, Vec<usize>) = told.iter().partition(|place| looks(place));
-        let reads_alone = facts.is_empty()
+        let responses: Vec<usize> = among.iter().copied().filter(has_response).collect();
+        let (seen, updates): (Vec<usize>, Vec<usize>) =
+            responses.iter().partition(|place| looks(place));
+        let reads_alone = updates.is_empty()
             && seen.iter().all(|place| self.model.is_read(&self.history[*place].op));
         let is_seen = set_of(seen.iter().copied());
         let mut tries = TRIES;
-        let (against, needed) = fewest(seen.clone(), |answers| {
+        let (against, needed) = minimise(seen.clone(), |answers| {
             let kept = set_of(answers.iter().copied());
             let kept = |place: &&usize| !is_seen.contains(place) || kept.contains(place);
             let kept: Vec<usize> = among.iter().filter(kept).copied().collect();
@@ -50,16 +51,16 @@ impl<M: Model> Hunt<'_, M> {
         if !reads_alone {
             let freeing = |answers: &[usize]| -> BTreeSet<usize> {
                 let kept = set_of(answers.iter().copied());
-                let free = told.iter().filter(|place| !kept.contains(place));
+                let free = responses.iter().filter(|place| !kept.contains(place));
                 set_of(free.copied())
             };
-            let kept = self.left.saturating_sub(FACTS_STEPS);
+            let kept = self.left.saturating_sub(UPDATES_STEPS);
             self.left -= kept;
-            let found = [against.as_slice(), &facts].concat();
+            let found = [against.as_slice(), &updates].concat();
             // Removing an operation allows more orders than ignoring its response, so check again.
             let enough = self.fails(among, cut, &freeing(&found)) == Some(true);
             let (fewer, all_needed) =
-                fewest(if enough { found } else { told.clone() }, |answers| {
+                minimise(if enough { found } else { responses.clone() }, |answers| {
                     tries = tries.checked_sub(1)?;
                     self.fails(among, cut, &freeing(answers))
                 });
@@ -117,7 +118,7 @@ impl<M: Model> Hunt<'_, M> {
 
 /// Delta debugging (Zeller and Hildebrandt 2002): reduces a failing set of responses. Also returns whether the result
 /// is minimal. It stops early when `fails` returns `None`.
-fn fewest(
+fn minimise(
     mut answers: Vec<usize>,
     mut fails: impl FnMut(&[usize]) -> Option<bool>,
 ) -> (Vec<usize>, bool) {

@@ -9,7 +9,7 @@ type KvHistory = Vec<Call<KvCall, KvResult>>;
 const KEY_VALUE: super::super::model::KeyValue = super::super::model::KeyValue { initial: None };
 
 /// Tries every order that respects real time.
-fn by_hand(history: &KvHistory, state: Option<i64>, done: u32) -> bool {
+fn brute_force(history: &KvHistory, state: Option<i64>, done: u32) -> bool {
     let left = |place: usize| done & (1 << place) == 0;
     let ended = |call: &Call<KvCall, KvResult>| call.returned.map_or(Micros::NEVER, |(at, _)| at);
     let first = (0..history.len()).filter(|p| left(*p)).map(|p| ended(&history[p])).min();
@@ -20,7 +20,7 @@ fn by_hand(history: &KvHistory, state: Option<i64>, done: u32) -> bool {
         let call = &history[place];
         let outcome = call.returned.as_ref().map(|(_, outcome)| outcome);
         let after = KEY_VALUE.step(&state, &call.op, outcome);
-        after.is_some_and(|after| by_hand(history, after, done | 1 << place))
+        after.is_some_and(|after| brute_force(history, after, done | 1 << place))
     })
 }
 
@@ -59,7 +59,7 @@ fn agrees_with_trying_every_order() {
     let mut verdicts = [0; 2];
     for _ in 0..20_000 {
         let history = random(&mut rng);
-        let expected = by_hand(&history, None, 0);
+        let expected = brute_force(&history, None, 0);
         verdicts[usize::from(expected)] += 1;
         match check(&KEY_VALUE, &history, Limits::steps(u64::MAX)) {
             Verdict::Linearizable(orders) => {
@@ -127,11 +127,11 @@ fn long_histories_take_little_memory() {
     for (clients, every) in [(2, u64::MAX), (8, u64::MAX), (3, 11)] {
         for count in [15_000, 120_000] {
             let history = long(count, clients, every);
-            let heard = |place: &usize| history[*place].returned.is_some();
+            let completed = |place: &usize| history[*place].returned.is_some();
             let is_read = |place: &usize| KEY_VALUE.is_read(&history[*place].op);
             let places = 0..history.len();
-            let places: Vec<usize> = places.filter(|p| heard(p) || !is_read(p)).collect();
-            let hunt = Hunt {
+            let places: Vec<usize> = places.filter(|p| completed(p) || !is_read(p)).collect();
+            let searcher = Searcher {
                 model: &KEY_VALUE,
                 history: &history,
                 left: 0,
@@ -141,7 +141,7 @@ fn long_histories_take_little_memory() {
                 full: false,
                 work: Work::default(),
             };
-            let (_, asked) = hunt.prefix(&places, WHOLE, &BTreeSet::new());
+            let (_, asked) = searcher.prefix(&places, WHOLE, &BTreeSet::new());
             let mut walk = Walk::new(&KEY_VALUE, &asked, false);
             let mut steps = 0u64;
             while walk.waiting > 0 {

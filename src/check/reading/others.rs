@@ -1,6 +1,6 @@
 //! Converts operations on mutexes, semaphores, lists, sets, counters, queues, banks and id generators.
 
-use super::{Reading, Spans, Words, answer, field, kind_of, truth};
+use super::{Descriptions, Reading, Timing, answer, boolean, field, kind_of};
 use crate::base::InvalidValue;
 use crate::check::collections::{ListCall, Queue, QueueCall};
 use crate::check::document::{Entry, Kind};
@@ -23,43 +23,53 @@ impl Reading {
         &mut self,
         entry: &Entry,
         key: &str,
-        spans: Spans,
-    ) -> Result<Words, InvalidValue> {
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
         match self.model {
-            Kind::AppendList | Kind::Set => self.growing(entry, key, spans),
-            Kind::Counter => self.counter(entry, key, spans),
-            Kind::Queue | Kind::FifoQueue => self.queue(entry, key, spans),
-            Kind::UniqueIds => self.id(entry, spans),
-            Kind::Bank => self.bank(entry, spans),
-            _ => self.permit(entry, key, spans),
+            Kind::AppendList | Kind::Set => self.growing(entry, key, timing),
+            Kind::Counter => self.counter(entry, key, timing),
+            Kind::Queue | Kind::FifoQueue => self.queue(entry, key, timing),
+            Kind::UniqueIds => self.id(entry, timing),
+            Kind::Bank => self.bank(entry, timing),
+            _ => self.permit(entry, key, timing),
         }
     }
 
-    fn permit(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
+    fn permit(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
         let acquires = match entry.op.as_str() {
             "acquire" => true,
             "release" => false,
-            _ => return self.other_verb(entry),
+            _ => return self.unknown_op(entry),
         };
         // Some systems return a token or the name of the lock. Only `false` means failure.
-        let done = match (&entry.result, spans.returned) {
+        let done = match (&entry.result, timing.returned) {
             (_, None) => None,
-            (Some(result @ Value::Bool(_)), Some(_)) => Some(truth(result)?),
+            (Some(result @ Value::Bool(_)), Some(_)) => Some(boolean(result)?),
             (_, Some(_)) => Some(true),
         };
-        let op = PermitCall { client: spans.client, lock: key.to_owned(), acquires };
-        if let (Calls::Permits(_, calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, done));
+        let op = PermitCall { client: timing.client, lock: key.to_owned(), acquires };
+        if let (Calls::Permits(_, calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, done));
         }
-        let told = done.map(|done| if done { "done" } else { "refused" }.to_owned());
-        Ok((entry.op.clone(), told))
+        let response = done.map(|done| if done { "done" } else { "refused" }.to_owned());
+        Ok((entry.op.clone(), response))
     }
 
-    fn growing(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
-        let heard = spans.returned.is_some();
+    fn growing(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
+        let completed = timing.returned.is_some();
         let is_set = self.model == Kind::Set;
         let key = key.to_owned();
-        let (op, words, told, read) = match (entry.op.as_str(), is_set) {
+        let (op, words, response, read) = match (entry.op.as_str(), is_set) {
             ("append", false) | ("add" | "broadcast", true) => {
                 let value = field("value", &entry.value)?;
                 let words = format!("{} {}", entry.op, self.words(value));
@@ -67,7 +77,7 @@ impl Reading {
                 (op, words, "ok".to_owned(), None)
             }
             ("read", _) => {
-                let items = match answer(entry, heard)? {
+                let items = match answer(entry, completed)? {
                     // A missing collection is empty.
                     None | Some(Value::Null) => &Vec::new(),
                     Some(Value::Array(items)) => items,
@@ -75,28 +85,33 @@ impl Reading {
                         return Err(InvalidValue::new("result", kind_of(other), "a list"));
                     }
                 };
-                let told: Vec<String> = items.iter().map(|item| self.words(item)).collect();
-                let told = told.join(" ");
-                let told = match is_set {
-                    true => format!("{{{told}}}"),
-                    false => format!("[{told}]"),
+                let response: Vec<String> = items.iter().map(|item| self.words(item)).collect();
+                let response = response.join(" ");
+                let response = match is_set {
+                    true => format!("{{{response}}}"),
+                    false => format!("[{response}]"),
                 };
                 let mut read: Vec<i64> = items.iter().map(|item| self.value(item)).collect();
                 if is_set {
                     read.sort_unstable();
                 }
-                (ListCall::Read(key), "read".to_owned(), told, Some(read))
+                (ListCall::Read(key), "read".to_owned(), response, Some(read))
             }
-            _ => return self.other_verb(entry),
+            _ => return self.unknown_op(entry),
         };
-        if let (Calls::Growing(_, calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, heard.then_some(read)));
+        if let (Calls::Growing(_, calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, completed.then_some(read)));
         }
-        Ok((words, heard.then_some(told)))
+        Ok((words, completed.then_some(response)))
     }
 
-    fn counter(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
-        let heard = spans.returned.is_some();
+    fn counter(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
+        let completed = timing.returned.is_some();
         let key = key.to_owned();
         let whole = |name: &str, value: &Value| {
             let wrong = || InvalidValue::new(name, kind_of(value), "a whole number");
@@ -108,73 +123,78 @@ impl Reading {
                 (CounterCall::Add(key, value), format!("add {value}"), None)
             }
             "read" => {
-                let read = answer(entry, heard)?.map(|read| whole("result", read));
+                let read = answer(entry, completed)?.map(|read| whole("result", read));
                 (CounterCall::Read(key), "read".to_owned(), read.transpose()?)
             }
-            _ => return self.other_verb(entry),
+            _ => return self.unknown_op(entry),
         };
-        if let (Calls::Counters(calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, heard.then_some(read)));
+        if let (Calls::Counters(calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, completed.then_some(read)));
         }
-        let told = read.map_or("ok".to_owned(), |read| read.to_string());
-        Ok((words, heard.then_some(told)))
+        let response = read.map_or("ok".to_owned(), |read| read.to_string());
+        Ok((words, completed.then_some(response)))
     }
 
-    fn queue(&mut self, entry: &Entry, key: &str, spans: Spans) -> Result<Words, InvalidValue> {
-        let heard = spans.returned.is_some();
+    fn queue(
+        &mut self,
+        entry: &Entry,
+        key: &str,
+        timing: Timing,
+    ) -> Result<Descriptions, InvalidValue> {
+        let completed = timing.returned.is_some();
         match entry.op.as_str() {
             "enqueue" => {
                 let value = field("value", &entry.value)?;
                 let words = format!("enqueue {}", self.words(value));
                 let number = self.value(value);
                 let op = QueueCall::Enqueue(key.to_owned(), number);
-                self.queued(spans, op, heard.then_some(None));
-                Ok((words, heard.then(|| "ok".to_owned())))
+                self.queued(timing, op, completed.then_some(None));
+                Ok((words, completed.then(|| "ok".to_owned())))
             }
             "dequeue" => {
-                let taken = answer(entry, heard)?;
-                let told = taken.map(|taken| self.words(taken));
-                let taken = taken.map(|taken| self.perhaps(taken));
-                self.queued(spans, QueueCall::Dequeue(key.to_owned()), taken);
-                Ok((entry.op.clone(), told))
+                let taken = answer(entry, completed)?;
+                let response = taken.map(|taken| self.words(taken));
+                let taken = taken.map(|taken| self.optional_value(taken));
+                self.queued(timing, QueueCall::Dequeue(key.to_owned()), taken);
+                Ok((entry.op.clone(), response))
             }
             // A drain becomes one concurrent dequeue for each value, and one that finds the queue empty.
             "drain" => {
-                let taken = match answer(entry, heard)? {
+                let taken = match answer(entry, completed)? {
                     None | Some(Value::Null) => &Vec::new(),
                     Some(Value::Array(taken)) => taken,
                     Some(other) => {
                         return Err(InvalidValue::new("result", kind_of(other), "a list"));
                     }
                 };
-                let told: Vec<String> = taken.iter().map(|value| self.words(value)).collect();
+                let response: Vec<String> = taken.iter().map(|value| self.words(value)).collect();
                 let taken: Vec<i64> = taken.iter().map(|value| self.value(value)).collect();
                 for value in taken {
                     let op = QueueCall::Dequeue(key.to_owned());
-                    self.queued(spans, op, Some(Some(value)));
+                    self.queued(timing, op, Some(Some(value)));
                 }
-                match heard {
-                    true => self.queued(spans, QueueCall::Dequeue(key.to_owned()), Some(None)),
-                    false => self.open_drains.push((spans, key.to_owned(), self.operations.len())),
+                match completed {
+                    true => self.queued(timing, QueueCall::Dequeue(key.to_owned()), Some(None)),
+                    false => self.open_drains.push((timing, key.to_owned(), self.operations.len())),
                 }
-                Ok((entry.op.clone(), heard.then(|| format!("[{}]", told.join(" ")))))
+                Ok((entry.op.clone(), completed.then(|| format!("[{}]", response.join(" ")))))
             }
-            _ => self.other_verb(entry),
+            _ => self.unknown_op(entry),
         }
     }
 
-    fn queued(&mut self, spans: Spans, op: QueueCall, answer: Option<Option<i64>>) {
-        if let (Calls::Queues(_, calls), true) = (&mut self.calls, spans.counts) {
-            calls.push(spans.call(op, answer));
+    fn queued(&mut self, timing: Timing, op: QueueCall, answer: Option<Option<i64>>) {
+        if let (Calls::Queues(_, calls), true) = (&mut self.calls, timing.counts) {
+            calls.push(timing.call(op, answer));
         }
     }
 
     /// A drain without a response may have removed every value that no other response contains.
-    pub(super) fn part_drains(&mut self) {
+    pub(super) fn expand_open_drains(&mut self) {
         let Calls::Queues(_, calls) = &mut self.calls else {
             return;
         };
-        for (spans, key, place) in std::mem::take(&mut self.open_drains) {
+        for (timing, key, place) in std::mem::take(&mut self.open_drains) {
             let count = |counts: fn(&Call<QueueCall, Option<i64>>) -> bool| {
                 calls
                     .iter()
@@ -183,30 +203,32 @@ impl Reading {
             };
             let put_in = count(|call| matches!(call.op, QueueCall::Enqueue(..)));
             let taken = count(|call| matches!(call.returned, Some((_, Some(_)))));
-            if spans.counts {
+            if timing.counts {
                 let left = put_in.saturating_sub(taken);
-                let dequeue = || spans.call(QueueCall::Dequeue(key.clone()), None);
+                let dequeue = || timing.call(QueueCall::Dequeue(key.clone()), None);
                 calls.extend(std::iter::repeat_with(dequeue).take(left));
                 self.places.resize(calls.len(), place);
             }
         }
     }
 
-    fn id(&mut self, entry: &Entry, spans: Spans) -> Result<Words, InvalidValue> {
+    fn id(&mut self, entry: &Entry, timing: Timing) -> Result<Descriptions, InvalidValue> {
         if entry.op != "generate" {
-            return self.other_verb(entry);
+            return self.unknown_op(entry);
         }
-        let given = answer(entry, spans.returned.is_some())?;
-        let told = given.map(|given| self.words(given));
-        if let (Calls::Ids(calls), Some(told), true) = (&mut self.calls, &told, spans.counts) {
-            let id = Issued { id: told.clone(), once: true };
-            calls.push(spans.call(id, Some(())));
+        let given = answer(entry, timing.returned.is_some())?;
+        let response = given.map(|given| self.words(given));
+        if let (Calls::Ids(calls), Some(response), true) =
+            (&mut self.calls, &response, timing.counts)
+        {
+            let id = Issued { id: response.clone(), once: true };
+            calls.push(timing.call(id, Some(())));
         }
-        Ok((entry.op.clone(), told))
+        Ok((entry.op.clone(), response))
     }
 
     /// Gives each duplicate id a key of its own.
-    pub(super) fn part_ids(&mut self) {
+    pub(super) fn split_duplicate_ids(&mut self) {
         let Calls::Ids(calls) = &mut self.calls else {
             return;
         };
@@ -224,8 +246,8 @@ impl Reading {
         }
     }
 
-    fn bank(&mut self, entry: &Entry, spans: Spans) -> Result<Words, InvalidValue> {
-        let heard = spans.returned.is_some();
+    fn bank(&mut self, entry: &Entry, timing: Timing) -> Result<Descriptions, InvalidValue> {
+        let completed = timing.returned.is_some();
         match entry.op.as_str() {
             "transfer" => {
                 let value = field("value", &entry.value)?;
@@ -235,14 +257,14 @@ impl Reading {
                 };
                 let [amount, from, to] = ["amount", "from", "to"].map(part);
                 let words = format!("transfer {amount} from {from} to {to}");
-                Ok((words, heard.then(|| "ok".to_owned())))
+                Ok((words, completed.then(|| "ok".to_owned())))
             }
             "read" => {
-                let read = match answer(entry, heard)? {
+                let read = match answer(entry, completed)? {
                     None => return Ok((entry.op.clone(), None)),
                     Some(Value::Object(accounts)) => accounts,
                     Some(other) => {
-                        let expected = "an object with what each account has";
+                        let expected = "an object with the balance of each account";
                         return Err(InvalidValue::new("result", kind_of(other), expected));
                     }
                 };
@@ -256,16 +278,19 @@ impl Reading {
                     balances.total += i128::from(balance);
                     balances.least = balances.least.min(balance);
                 }
-                let told = read.iter().map(|(account, has)| format!("{account}: {has}"));
-                let told =
-                    format!("{} (in all {})", told.collect::<Vec<_>>().join(", "), balances.total);
-                if let (Calls::Bank(total, calls), true) = (&mut self.calls, spans.counts) {
+                let response = read.iter().map(|(account, has)| format!("{account}: {has}"));
+                let response = format!(
+                    "{} (in all {})",
+                    response.collect::<Vec<_>>().join(", "),
+                    balances.total
+                );
+                if let (Calls::Bank(total, calls), true) = (&mut self.calls, timing.counts) {
                     total.get_or_insert(balances.total);
-                    calls.push(spans.call(BankCall, Some(balances)));
+                    calls.push(timing.call(BankCall, Some(balances)));
                 }
-                Ok((entry.op.clone(), Some(told)))
+                Ok((entry.op.clone(), Some(response)))
             }
-            _ => self.other_verb(entry),
+            _ => self.unknown_op(entry),
         }
     }
 }

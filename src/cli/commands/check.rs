@@ -1,9 +1,9 @@
 //! `synod check`: checks histories and explains violations.
 
-use super::console::{hint, say, tell};
+use super::console::{eprint, eprint_line, print};
 use super::verdict::{end, words};
 use super::{
-    End, flag, name_of, number, number_of, path, path_of, picture, read, spare_input, write,
+    Exit, flag, name_of, number, number_of, path, path_of, picture, protect_input, read, write,
 };
 use clap::{Arg, ArgMatches, Command, value_parser};
 use serde::Serialize;
@@ -29,7 +29,7 @@ pub fn command() -> Command {
                 .value_name("FILE")
                 .num_args(0..)
                 .value_parser(value_parser!(PathBuf))
-                .help("Histories, or the folder of a Jepsen or Maelstrom test; standard input where none is named"),
+                .help("Histories, or the folder of a Jepsen or Maelstrom test [default: standard input]"),
         )
         .arg(flag("json", "Prints the whole judgement, a line of JSON for each file"))
         .arg(path("html", "Writes a page with the drawing of the history"))
@@ -38,17 +38,17 @@ pub fn command() -> Command {
                 .long("model")
                 .value_name("NAME")
                 .value_parser(models)
-                .help("What the object is, where the history does not say it or looks like something else"),
+                .help("The type of the object [default: inferred from the history]"),
         )
         .arg(Arg::new("initial").long("initial").value_name("VALUE").allow_negative_numbers(true).help(
-            "What each register holds at first, or how many may hold a semaphore, as JSON",
+            "The initial value of each register, or the permits of a semaphore, as JSON",
         ))
-        .arg(number("timeout", "SECONDS", "How long all searches together may take [default: 60]"))
-        .arg(number("memory", "MB", "How much a search may remember [default: 1024]"))
+        .arg(number("timeout", "SECONDS", "The time limit for all searches on one file [default: 60]"))
+        .arg(number("memory", "MB", "The memory limit of a search [default: 1024]"))
         .arg(flag("linearizable", "Judges linearizability alone, and not sequential consistency"))
 }
 
-pub fn run(args: &ArgMatches) -> Result<End, String> {
+pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let files: Vec<PathBuf> = args.get_many("files").into_iter().flatten().cloned().collect();
     let files = match files.is_empty() {
         true => vec![PathBuf::from("-")],
@@ -59,22 +59,22 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     }
     if let Some(to) = path_of(args, "html") {
         for file in &files {
-            spare_input(to, &history_in(file).unwrap_or_default())?;
+            protect_input(to, &history_in(file).unwrap_or_default())?;
         }
-        spare_others(to)?;
+        protect_non_html(to)?;
     }
     let mut ends = Vec::new();
     for file in &files {
         ends.push(judge(args, file)?);
     }
     // The worst result decides the exit code.
-    let worst = [End::Violated, End::Unreadable, End::Undecided];
+    let worst = [Exit::Violated, Exit::Unreadable, Exit::Undecided];
     let worst = worst.into_iter().find(|end| ends.contains(end));
-    Ok(worst.unwrap_or(End::Good))
+    Ok(worst.unwrap_or(Exit::Good))
 }
 
 /// Refuses to overwrite a file that is not HTML.
-fn spare_others(to: &Path) -> Result<(), String> {
+fn protect_non_html(to: &Path) -> Result<(), String> {
     let mut begin = [0; 512];
     let read = match File::open(to) {
         Ok(mut file) if to.is_file() => file.read(&mut begin).unwrap_or_default(),
@@ -84,20 +84,22 @@ fn spare_others(to: &Path) -> Result<(), String> {
     let begin = begin.trim_start_matches('\u{feff}').trim_start();
     match begin.is_empty() || begin.starts_with("<!doctype html") || begin.starts_with("<html") {
         true => Ok(()),
-        false => Err(format!("{}: this file is no page, and is not written over", to.display())),
+        false => {
+            Err(format!("{}: this is not an HTML file, so it is not overwritten", to.display()))
+        }
     }
 }
 
 /// Checks a file and prints the result.
-fn judge(args: &ArgMatches, file: &Path) -> Result<End, String> {
+fn judge(args: &ArgMatches, file: &Path) -> Result<Exit, String> {
     let name = name_of(file);
     let is_json = args.get_flag("json");
     let judged = match history_in(file).and_then(|file| read(&file)) {
         Ok(bytes) => judged(args, &bytes),
         Err(why) if is_json => Err(InvalidValue::new("", why, "a history")),
         Err(why) => {
-            tell(&format!("synod: {why}"));
-            return Ok(End::Unreadable);
+            eprint_line(&format!("synod: {why}"));
+            return Ok(Exit::Unreadable);
         }
     };
     let judgement = match judged {
@@ -108,9 +110,9 @@ fn judge(args: &ArgMatches, file: &Path) -> Result<End, String> {
     if is_json {
         let line = Line { file: &name, judgement: &judgement };
         let line = serde_json::to_string(&line).map_err(|error| error.to_string())?;
-        say(&format!("{line}\n"))?;
+        print(&format!("{line}\n"))?;
     } else if html.is_none_or(|to| to.to_str() != Some("-")) {
-        say(&words(&name, &judgement))?;
+        print(&words(&name, &judgement))?;
     }
     if let Some(to) = html {
         write(to, &picture::page(&name, &judgement))?;
@@ -119,26 +121,26 @@ fn judge(args: &ArgMatches, file: &Path) -> Result<End, String> {
 }
 
 /// Prints why a file is not a valid history.
-fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<End, String> {
+fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<Exit, String> {
     let InvalidValue { path, found, expected } = invalid;
     if is_json {
         let error = json!({ "path": path, "found": found, "expected": expected });
-        say(&format!("{}\n", json!({ "file": name, "error": error })))?;
-        return Ok(End::Unreadable);
+        print(&format!("{}\n", json!({ "file": name, "error": error })))?;
+        return Ok(Exit::Unreadable);
     }
     let at = match path.as_str() {
         "" => String::new(),
         path => format!("{path}: "),
     };
     match expected == FORMS {
-        true => tell(&format!("{name}: {at}found {found}, which is no history.")),
-        false => tell(&format!("{name}: {at}found {found}, expected {expected}.")),
+        true => eprint_line(&format!("{name}: {at}found {found}, which is not a history.")),
+        false => eprint_line(&format!("{name}: {at}found {found}, expected {expected}.")),
     }
     match path.as_str() {
-        "initial" => tell("Set the initial value with --initial."),
-        _ => tell(&format!("What can be read: {FORMS}.")),
+        "initial" => eprint_line("Set the initial value with --initial."),
+        _ => eprint_line(&format!("Supported formats: {FORMS}.")),
     }
-    Ok(End::Unreadable)
+    Ok(Exit::Unreadable)
 }
 
 /// One line of `--json` output.
@@ -179,7 +181,7 @@ fn judged(args: &ArgMatches, bytes: &[u8]) -> Result<Judgement, InvalidValue> {
         initial: &initial,
         linearizable_only: args.get_flag("linearizable"),
         go_on: &|work| {
-            progress.tell(work);
+            progress.update(work);
             progress.begun.elapsed() < timeout
         },
         ..Terms::default()
@@ -195,7 +197,7 @@ fn judged(args: &ArgMatches, bytes: &[u8]) -> Result<Judgement, InvalidValue> {
 struct Progress {
     begun: Instant,
     /// The time of the last update, in seconds.
-    told: Cell<u64>,
+    last_update: Cell<u64>,
     is_terminal: bool,
 }
 
@@ -203,27 +205,27 @@ impl Progress {
     fn new() -> Progress {
         Progress {
             begun: Instant::now(),
-            told: Cell::new(0),
+            last_update: Cell::new(0),
             is_terminal: std::io::stderr().is_terminal(),
         }
     }
 
-    fn tell(&self, work: Work) {
+    fn update(&self, work: Work) {
         let seconds = self.begun.elapsed().as_secs();
         // A terminal has one line that changes every second. A log gets a new line every ten seconds.
         let (every, start, end) = if self.is_terminal { (1, "\r", " ") } else { (10, "", "\n") };
-        if seconds >= self.told.get() + every {
-            self.told.set(seconds);
+        if seconds >= self.last_update.get() + every {
+            self.last_update.set(seconds);
             let (steps, megabytes) = (work.steps / 1_000_000, work.bytes >> 20);
-            hint(&format!(
+            eprint(&format!(
                 "{start}{seconds} s: {steps} million steps, {megabytes} MB of memory{end}"
             ));
         }
     }
 
     fn clear(&self) {
-        if self.is_terminal && self.told.get() > 0 {
-            hint(&format!("\r{:60}\r", ""));
+        if self.is_terminal && self.last_update.get() > 0 {
+            eprint(&format!("\r{:60}\r", ""));
         }
     }
 }

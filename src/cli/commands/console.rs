@@ -6,7 +6,7 @@ use std::io::{ErrorKind, Write, stderr, stdout};
 ///
 /// # Errors
 /// Any write error except a closed pipe.
-pub fn say(text: &str) -> Result<(), String> {
+pub fn print(text: &str) -> Result<(), String> {
     let mut out = stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
@@ -17,11 +17,11 @@ pub fn say(text: &str) -> Result<(), String> {
 }
 
 /// Writes a line to standard error, and ignores write errors.
-pub fn tell(line: &str) {
-    hint(&format!("{line}\n"));
+pub fn eprint_line(line: &str) {
+    eprint(&format!("{line}\n"));
 }
 
 /// Writes to standard error without ending the line.
-pub fn hint(text: &str) {
+pub fn eprint(text: &str) {
     let _ = stderr().write_all(text.as_bytes());
 }

@@ -1,8 +1,8 @@
 //! `synod hunt`: looks for a violation on all cores, and keeps the smallest run that shows one; `synod merge`: keeps the
 //! smallest of several.
 
-use super::console::{say, tell};
-use super::{End, count, flag, number_of, path, path_of, read, write};
+use super::console::{eprint_line, print};
+use super::{Exit, count, flag, number_of, path, path_of, read, write};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
@@ -26,7 +26,7 @@ const OUT: &str = "counterexample.json";
 pub fn command() -> Command {
     Command::new("hunt")
         .about(
-            "Looks for runs that violate what a protocol promises: exit code 1 where there is one",
+            "Searches for a counterexample to a protocol's guarantees: exit code 1 if there is one",
         )
         .arg(
             Arg::new("protocol")
@@ -35,13 +35,13 @@ pub fn command() -> Command {
                 .value_parser(protocols().collect::<Vec<_>>()),
         )
         .arg(Arg::new("mutant").long("mutant").value_name("RULE").help("The rule that is left out"))
-        .arg(count("seeds", "How many seeds are hunted with [default: 16]"))
-        .arg(count("events", "How many events each seed may have [default: 2000000]"))
-        .arg(count("jobs", "How many seeds at one time [default: one for each core]"))
+        .arg(count("seeds", "The number of random seeds to try [default: 16]"))
+        .arg(count("events", "The event limit for each seed [default: 2000000]"))
+        .arg(count("jobs", "The number of threads [default: one for each core]"))
         .arg(Arg::new("shard").long("shard").value_name("N/COUNT").value_parser(shard).help(
             "Takes the N-th of COUNT parts of the seeds, so that several machines share them",
         ))
-        .arg(path("out", "Where the smallest run goes [default: counterexample.json]"))
+        .arg(path("out", "The file for the smallest counterexample [default: counterexample.json]"))
 }
 
 pub fn merge_command() -> Command {
@@ -54,11 +54,8 @@ pub fn merge_command() -> Command {
                 .num_args(1..)
                 .value_parser(value_parser!(PathBuf)),
         )
-        .arg(path("out", "Where it goes [default: counterexample.json]"))
-        .arg(flag(
-            "none-is-fine",
-            "Passes over files that are not there: exit code 0 where none is",
-        ))
+        .arg(path("out", "The output file [default: counterexample.json]"))
+        .arg(flag("none-is-fine", "Skips missing files: exit code 0 if all are missing"))
 }
 
 /// Reads `3/16`.
@@ -70,7 +67,7 @@ fn shard(text: &str) -> Result<(u64, u64), String> {
         .ok_or("a part and their count are expected, such as 3/16".to_owned())
 }
 
-pub fn run(args: &ArgMatches) -> Result<End, String> {
+pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let text = |name: &str| args.get_one::<String>(name).cloned();
     let order = Order {
         protocol: text("protocol").unwrap_or_default(),
@@ -80,9 +77,9 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
         seed: 0,
     };
     Hunt::new(&order).map_err(|error| error.to_string())?;
-    let to = place(args)?;
+    let to = output_path(args)?;
     let (part, parts) = args.get_one("shard").copied().unwrap_or((1, 1));
-    let share = Share {
+    let share = Shard {
         part,
         parts,
         seeds: number_of(args, "seeds").unwrap_or(SEEDS),
@@ -104,19 +101,19 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     found.sort_by_key(|(catch, order)| (size(&catch.scenario), order.seed));
     let Some((catch, order)) = found.first() else {
         let tried = counted(share.count(), "seed");
-        say(&format!("Nothing was found with {tried}.\n"))?;
-        return Ok(End::Good);
+        print(&format!("Nothing was found with {tried}.\n"))?;
+        return Ok(Exit::Good);
     };
     let again = Instant::now() + AGAIN;
     let shrunk =
         shrink(&catch.scenario, &catch.breach, catch.patience, Some(order), TRIES, &mut |_, _| {
             Instant::now() < again
         });
-    keep(to, &shrunk.scenario, &catch.breach, &words(&catch.breach))
+    save(to, &shrunk.scenario, &catch.breach, &words(&catch.breach))
 }
 
 /// The seeds that this process tries.
-struct Share {
+struct Shard {
     /// This is shard `part` of `parts`, counted from 1.
     part: u64,
     parts: u64,
@@ -125,7 +122,7 @@ struct Share {
     events: u64,
 }
 
-impl Share {
+impl Shard {
     fn count(&self) -> u64 {
         self.seeds.saturating_sub(self.part - 1).div_ceil(self.parts)
     }
@@ -148,10 +145,10 @@ impl Share {
                 }
                 let order = Order { seed, ..order.clone() };
                 let Some(catch) = first(&order, self.events)? else {
-                    tell(&format!("seed {seed}: nothing found"));
+                    eprint_line(&format!("seed {seed}: nothing found"));
                     continue;
                 };
-                tell(&format!("seed {seed}: {}", words(&catch.breach)));
+                eprint_line(&format!("seed {seed}: {}", words(&catch.breach)));
                 let mut found = found.lock().unwrap_or_else(|it| it.into_inner());
                 let own = size(&catch.scenario);
                 if found.iter().all(|(other, _)| own < size(&other.scenario)) {
@@ -186,9 +183,9 @@ fn first(order: &Order, events: u64) -> Result<Option<Catch>, String> {
 pub fn words(breach: &Breach) -> String {
     match breach {
         Breach::Invariant(name) => format!("the invariant `{name}` is violated"),
-        Breach::History => "no order explains what clients were answered".to_owned(),
-        Breach::Silence => "nobody answers once everything has healed".to_owned(),
-        Breach::Storm => "nodes send far too many messages once everything has healed".to_owned(),
+        Breach::History => "the clients' history is not linearizable".to_owned(),
+        Breach::Silence => "a request gets no response after all faults have ended".to_owned(),
+        Breach::Storm => "nodes send far too many messages after all faults have ended".to_owned(),
     }
 }
 
@@ -198,7 +195,7 @@ fn size(scenario: &Scenario) -> (usize, u16, u16) {
 }
 
 /// The output path. A missing folder is reported before the long search starts.
-fn place(args: &ArgMatches) -> Result<&Path, String> {
+fn output_path(args: &ArgMatches) -> Result<&Path, String> {
     let to = path_of(args, "out").map_or(Path::new(OUT), PathBuf::as_path);
     match to.parent() {
         Some(folder) if folder != Path::new("") && !folder.is_dir() => {
@@ -213,7 +210,7 @@ fn text_of(scenario: &Scenario) -> Result<String, String> {
     Ok(format!("{text}\n"))
 }
 
-fn keep(to: &Path, scenario: &Scenario, breach: &Breach, what: &str) -> Result<End, String> {
+fn save(to: &Path, scenario: &Scenario, breach: &Breach, what: &str) -> Result<Exit, String> {
     write(to, &text_of(scenario)?)?;
     if to.to_str() != Some("-") {
         let to = to.display();
@@ -224,14 +221,14 @@ fn keep(to: &Path, scenario: &Scenario, breach: &Breach, what: &str) -> Result<E
             1 => "has 1 entry in its script".to_owned(),
             count => format!("has {count} entries in its script"),
         };
-        say(&format!(
+        print(&format!(
             "{to}: {what}. The run {entries}.\nReplay it with `synod run{flag} {to}`, or open it in the page.\n"
         ))?;
     }
-    Ok(End::Violated)
+    Ok(Exit::Violated)
 }
 
-pub fn merge(args: &ArgMatches) -> Result<End, String> {
+pub fn merge(args: &ArgMatches) -> Result<Exit, String> {
     let mut all = Vec::new();
     for file in args.get_many::<PathBuf>("files").into_iter().flatten() {
         let is_there = file.exists() || file.to_str() == Some("-");
@@ -241,7 +238,7 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
         let text = read(file).map_err(|why| match is_there {
             true => why,
             false => format!(
-                "{why}; a part of a hunt that finds nothing writes none, and --none-is-fine allows that"
+                "{why}; a shard without a counterexample writes no file, and --none-is-fine allows that"
             ),
         });
         let bytes = text?;
@@ -261,11 +258,11 @@ pub fn merge(args: &ArgMatches) -> Result<End, String> {
                 1 => words(breach),
                 count => format!("the smallest of {count} runs: {}", words(breach)),
             };
-            keep(place(args)?, smallest, breach, &what)
+            save(output_path(args)?, smallest, breach, &what)
         }
         None => {
-            say("No part of the hunt has found anything.\n")?;
-            Ok(End::Good)
+            print("No part of the hunt has found anything.\n")?;
+            Ok(Exit::Good)
         }
     }
 }

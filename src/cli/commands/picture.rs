@@ -1,17 +1,17 @@
 //! A self-contained HTML page with the verdict, the explanation, and a drawing with a row for each process.
 
-use super::verdict::{noun, verdict, whereabouts};
+use super::verdict::{noun, position_text, verdict};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use synod::base::counted;
 use synod::check::{Judgement, KeyJudgement, Moment, Shown, Status};
 
 /// The drawing shows the first `DRAWN_MAX` operations, or the last `LAST_MAX` before a violation.
-const DRAWN_MOST: usize = 300;
-const LAST_MOST: usize = 60;
+const DRAWN_MAX: usize = 300;
+const LAST_MAX: usize = 60;
 
 /// The maximum number of further keys whose violations are listed.
-const KEYS_MOST: usize = 20;
+const KEYS_MAX: usize = 20;
 
 /// In pixels: the minimum distance between two times, the height of a row, and the width of a character.
 const STEP: usize = 16;
@@ -24,7 +24,7 @@ body { font: 16px/1.5 system-ui, sans-serif; margin: 2rem auto; padding: 0 1rem;
 .drawing { display: flex; }
 .names { flex: none; }
 .moments { overflow-x: auto; }
-/* It is first seen at its end, where the answer without a place stands. */
+/* Start scrolled to the end, where the violation is. */
 .ends { direction: rtl; }
 svg { font: 12px system-ui, sans-serif; direction: ltr; }
 svg text { fill: CanvasText; }
@@ -43,11 +43,11 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
     let drawing = key.map_or(String::new(), |key| drawing(judgement, key));
     let others: Vec<&KeyJudgement> = broken.collect();
     let mut rest = String::new();
-    for key in others.iter().take(KEYS_MOST) {
+    for key in others.iter().take(KEYS_MAX) {
         rest += &format!("<h2>{}</h2>\n{}", title(&key.key), why(judgement, key));
     }
-    if others.len() > KEYS_MOST {
-        let more = counted(others.len() - KEYS_MOST, "more key");
+    if others.len() > KEYS_MAX {
+        let more = counted(others.len() - KEYS_MAX, "more key");
         rest += &format!("<p>There is no order for {more} either.</p>\n");
     }
     let (name, verdict) = (escaped(name), capital(verdict(judgement)));
@@ -64,7 +64,7 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
 /// The explanation of a key's violation.
 fn why(judgement: &Judgement, key: &KeyJudgement) -> String {
     key.blame.as_ref().map_or(String::new(), |blame| {
-        let at = capital(&whereabouts(judgement, blame.operation));
+        let at = capital(&position_text(judgement, blame.operation));
         format!("<p>{at}: {}</p>\n", escaped(&blame.text))
     })
 }
@@ -94,7 +94,7 @@ fn drawing(judgement: &Judgement, key: &KeyJudgement) -> String {
         let (from, to) = columns.span(operation);
         let y = ROW * rows[&operation.process] + 4;
         let words = escaped(&words(operation));
-        let at = whereabouts(judgement, *place);
+        let at = position_text(judgement, *place);
         svg += &format!(
             "<g class=\"{class}\"><title>{words}, {at}</title>\
              <rect x=\"{from}\" y=\"{y}\" width=\"{}\" height=\"18\" rx=\"4\"/>\
@@ -141,16 +141,16 @@ fn legend(judgement: &Judgement, key: &KeyJudgement, places: &[usize]) -> String
         each.any(|place| role(key, *place, judgement.operations[*place].status).0 == class)
     };
     let meanings = [
-        ("blamed", "✗ no order has a place for this answer"),
-        ("against", "≠ not all of these answers can be right with it"),
-        ("unknown", "dashed: nobody heard the end, so it may take effect later or never"),
+        ("blamed", "✗ no order explains this response"),
+        ("against", "≠ these responses conflict with it"),
+        ("unknown", "dashed: no response, so it may take effect later or never"),
         ("fail", "empty: it failed, and had no effect"),
     ];
-    let told = meanings.iter().filter(|(class, _)| is_drawn(class));
-    let told: Vec<&str> = told.map(|(_, meaning)| *meaning).collect();
-    match told.is_empty() {
+    let used = meanings.iter().filter(|(class, _)| is_drawn(class));
+    let used: Vec<&str> = used.map(|(_, meaning)| *meaning).collect();
+    match used.is_empty() {
         true => String::new(),
-        false => format!("<p>{}.</p>\n", told.join("; ")),
+        false => format!("<p>{}.</p>\n", used.join("; ")),
     }
 }
 
@@ -201,9 +201,9 @@ impl Columns {
 /// The operations to draw. They always include the blamed ones.
 fn drawn(key: &KeyJudgement) -> Vec<usize> {
     let Some(blame) = &key.blame else {
-        return key.operations.iter().take(DRAWN_MOST).copied().collect();
+        return key.operations.iter().take(DRAWN_MAX).copied().collect();
     };
-    let from = blame.prefix.len().saturating_sub(LAST_MOST);
+    let from = blame.prefix.len().saturating_sub(LAST_MAX);
     let mut places = blame.prefix[from..].to_vec();
     places.extend_from_slice(&blame.against);
     places.push(blame.operation);

@@ -1,7 +1,7 @@
 //! `synod run`: a scenario's report.
 
-use super::console::{say, tell};
-use super::{End, flag, hunt, name_of, path, path_of, read, spare_input, trace, write};
+use super::console::{eprint_line, print};
+use super::{Exit, flag, hunt, name_of, path, path_of, protect_input, read, trace, write};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::path::PathBuf;
 use synod::check::text_of;
@@ -10,7 +10,7 @@ use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
 
 pub fn command() -> Command {
     Command::new("run")
-        .about("Runs a scenario: exit code 1 where something is violated or not as the scenario expects")
+        .about("Runs a scenario: exit code 1 on a violation or an unmet expectation")
         .arg(
             Arg::new("scenario")
                 .value_name("SCENARIO")
@@ -19,14 +19,17 @@ pub fn command() -> Command {
                 .help("The scenario as JSON; - for standard input"),
         )
         .arg(flag("json", "Prints the whole report"))
-        .arg(flag("liveness", "Also checks that the cluster recovers for the last request of the script"))
-        .arg(path("trace", "Writes all that happened, as JSON Lines; - for standard output"))
+        .arg(flag(
+            "liveness",
+            "Also checks that the cluster recovers for the last request of the script",
+        ))
+        .arg(path("trace", "Writes the trace as JSON Lines; - for standard output"))
         .arg(flag("shiviz", "Writes the trace in the form that ShiViz reads").requires("trace"))
 }
 
-pub fn run(args: &ArgMatches) -> Result<End, String> {
+pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let Some(file) = path_of(args, "scenario") else {
-        return Ok(End::Unreadable);
+        return Ok(Exit::Unreadable);
     };
     let bytes = read(file)?;
     let name = name_of(file);
@@ -35,10 +38,10 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     let scenario = Scenario::parse(text.trim_start_matches('\u{feff}'));
     let scenario = scenario.map_err(|error| match text.contains("\"protocol\"") {
         true => at(&error),
-        false => format!("{name}: this is no scenario. Histories are judged by `synod check`."),
+        false => format!("{name}: this is not a scenario. For a history, use `synod check`."),
     })?;
     if let Some(to) = path_of(args, "trace") {
-        spare_input(to, file)?;
+        protect_input(to, file)?;
     }
     let mut run = build(&scenario, BUDGET).map_err(|error| at(&error))?;
     let is_whole = run.advance(scenario.until).is_ok();
@@ -65,29 +68,29 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     let violated = report.verdict == Verdict::Violated || liveness.is_some();
     if args.get_flag("json") {
         let text = serde_json::to_string_pretty(&report).map_err(|error| error.to_string())?;
-        say(&format!("{text}\n"))?;
+        print(&format!("{text}\n"))?;
     } else if path_of(args, "trace").is_none_or(|to| to.to_str() != Some("-")) {
         let verdict = match violated {
             false => "nothing is violated",
             true if expects && unmet.is_empty() => "violated, as the scenario expects,",
             true => "violated",
         };
-        say(&words(&name, verdict, &report))?;
+        print(&words(&name, verdict, &report))?;
     }
     for unmet in &unmet {
-        tell(&format!("not as expected: {unmet}."));
+        eprint_line(&format!("not as expected: {unmet}."));
     }
     if let Some(breach) = liveness {
-        tell(&format!("liveness: {}.", hunt::words(&breach)));
-        return Ok(End::Violated);
+        eprint_line(&format!("liveness: {}.", hunt::words(&breach)));
+        return Ok(Exit::Violated);
     }
     if !is_whole {
-        tell(&format!("the run ended early: it has more than {BUDGET} events and messages"));
-        return Ok(if violated && !expects { End::Violated } else { End::Undecided });
+        eprint_line(&format!("the run ended early: it has more than {BUDGET} events and messages"));
+        return Ok(if violated && !expects { Exit::Violated } else { Exit::Undecided });
     }
     Ok(match violated && !expects || !unmet.is_empty() {
-        true => End::Violated,
-        false => End::Good,
+        true => Exit::Violated,
+        false => Exit::Good,
     })
 }
 

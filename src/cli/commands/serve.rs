@@ -1,7 +1,7 @@
 //! `synod serve`: the page, from this program.
 
-use super::End;
-use super::console::say;
+use super::Exit;
+use super::console::print;
 use super::page::stored;
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::borrow::Cow;
@@ -23,7 +23,7 @@ pub fn command() -> Command {
     )
 }
 
-pub fn run(args: &ArgMatches) -> Result<End, String> {
+pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if stored("index.html").is_none() {
         return Err("this program was built without the page: build it with `cargo install`, or run `./build.sh build` \
             in the checkout that it came from"
@@ -37,9 +37,9 @@ pub fn run(args: &ArgMatches) -> Result<End, String> {
     for port in ports {
         match Server::http((HOST, port)) {
             Ok(server) => {
-                say(&format!("Synod is at http://{}/\n", server.server_addr()))?;
+                print(&format!("Synod is at http://{}/\n", server.server_addr()))?;
                 answer(&server);
-                return Ok(End::Good);
+                return Ok(Exit::Good);
             }
             Err(error) => failed = format!("port {port}: {error}"),
         }

@@ -1,21 +1,21 @@
 //! Converts a judgement to text and to an exit code.
 
-use super::End;
+use super::Exit;
 use synod::base::counted;
 use synod::check::{Answer, Judgement};
 
 /// The exit code for a judgement.
-pub fn end(judgement: &Judgement) -> End {
+pub fn end(judgement: &Judgement) -> Exit {
     let mut sessions = judgement.sessions.iter().flatten();
     match judgement.linearizable {
         // An empty history proves nothing.
-        _ if judgement.operations.is_empty() => End::Undecided,
-        Some(Answer::No) => End::Violated,
-        Some(Answer::Unknown) => End::Undecided,
-        Some(Answer::Yes) => End::Good,
-        None if sessions.any(|each| each.broken > 0) => End::Violated,
-        None if judgement.sessions.is_some() => End::Good,
-        None => End::Undecided,
+        _ if judgement.operations.is_empty() => Exit::Undecided,
+        Some(Answer::No) => Exit::Violated,
+        Some(Answer::Unknown) => Exit::Undecided,
+        Some(Answer::Yes) => Exit::Good,
+        None if sessions.any(|each| each.broken > 0) => Exit::Violated,
+        None if judgement.sessions.is_some() => Exit::Good,
+        None => Exit::Undecided,
     }
 }
 
@@ -28,8 +28,8 @@ pub fn verdict(judgement: &Judgement) -> &'static str {
         (Some(Answer::Yes), _) => "linearizable",
         (Some(Answer::No), _) => "not linearizable",
         (Some(Answer::Unknown), _) => "undecided",
-        (None, End::Violated) => "session guarantees are broken",
-        (None, End::Good) => "all session guarantees held",
+        (None, Exit::Violated) => "session guarantees are broken",
+        (None, Exit::Good) => "all session guarantees held",
         (None, _) => "not judged: this system promises no single copy",
     }
 }
@@ -43,12 +43,12 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
     let mut text = format!("{name}: {verdict} ({model}, {operations}, {keys})\n");
     for key in &judgement.keys {
         if let Some(blame) = &key.blame {
-            let (key, at) = (noun("key", &key.key), whereabouts(judgement, blame.operation));
+            let (key, at) = (noun("key", &key.key), position_text(judgement, blame.operation));
             text += &format!("  {key}, {at}: {}\n", blame.text);
         }
     }
     if judgement.linearizable == Some(Answer::Unknown) {
-        text += "  The search came to its limits: --timeout and --memory allow more.\n";
+        text += "  The search reached a limit. Raise --timeout or --memory.\n";
     }
     if let Some(sequential) = &judgement.sequential
         && judgement.linearizable != Some(Answer::Yes)
@@ -67,7 +67,7 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
 }
 
 /// The position of an operation in the history: "line 7", "at 12 ms".
-pub fn whereabouts(judgement: &Judgement, place: usize) -> String {
+pub fn position_text(judgement: &Judgement, place: usize) -> String {
     let operation = &judgement.operations[place];
     let at = operation.end.unwrap_or(operation.call);
     match judgement.unit.as_str() {

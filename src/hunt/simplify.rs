@@ -1,13 +1,13 @@
 //! Shrinking passes that simplify nodes, network, options, operations and times.
 
-use super::changes::{less_misbehaved, with_less_said, without_node};
-use super::played::{BEAT, at_beat};
-use super::shrink::Work;
+use super::changes::{with_one_behaviour_less, without_last_argument, without_node};
+use super::manual::{STEP_TIME, at_step};
+use super::shrink::Shrinker;
 use crate::base::{Micros, Ratio};
 use crate::scenario::{Network, Scenario, least_nodes};
 use serde_json::Value;
 
-impl Work<'_> {
+impl Shrinker<'_> {
     /// Removes nodes, down to the smallest cluster for which the protocol claims safety.
     pub(super) fn fewer_nodes(&mut self, best: &mut Scenario) {
         'again: while usize::from(best.nodes) > least_nodes(best) && !self.is_over() {
@@ -22,7 +22,7 @@ impl Work<'_> {
         }
     }
 
-    pub(super) fn plain_network(&mut self, best: &mut Scenario) {
+    pub(super) fn simplify_network(&mut self, best: &mut Scenario) {
         let plain = Network { manual: best.network.manual, ..Network::default() };
         let mut changed = best.clone();
         changed.network = plain;
@@ -50,7 +50,7 @@ impl Work<'_> {
     }
 
     /// Resets each option that the violation does not need.
-    pub(super) fn plain_options(&mut self, best: &mut Scenario) {
+    pub(super) fn simplify_options(&mut self, best: &mut Scenario) {
         let Value::Object(options) = best.options.clone() else {
             return;
         };
@@ -67,7 +67,7 @@ impl Work<'_> {
             ..crate::sim::Clients::default()
         };
         // With default settings a client could give up, which would look like a liveness violation.
-        if !self.breach.is_of_liveness() {
+        if !self.breach.is_liveness() {
             let mut changed = best.clone();
             changed.clients = plain;
             self.take(best, changed);
@@ -80,10 +80,10 @@ impl Work<'_> {
     }
 
     /// Removes optional arguments that the violation does not need, last first.
-    pub(super) fn plain_operations(&mut self, best: &mut Scenario) {
+    pub(super) fn simplify_operations(&mut self, best: &mut Scenario) {
         for place in 0..best.script.len() {
             while !self.is_over()
-                && let Some(changed) = with_less_said(best, place)
+                && let Some(changed) = without_last_argument(best, place)
                 && self.take(best, changed)
             {}
         }
@@ -94,8 +94,8 @@ impl Work<'_> {
         if best.network.manual {
             let mut changed = best.clone();
             let actions = best.script.iter().map(|entry| entry.0.action.clone());
-            changed.script = actions.zip(1..).map(|(a, beat)| at_beat(a, beat)).collect();
-            changed.until = Micros(BEAT.0 * (changed.script.len() as u64 + 1));
+            changed.script = actions.zip(1..).map(|(a, tick)| at_step(a, tick)).collect();
+            changed.until = Micros(STEP_TIME.0 * (changed.script.len() as u64 + 1));
             self.take(best, changed);
             return;
         }
@@ -116,7 +116,7 @@ impl Work<'_> {
     pub(super) fn fewer_ways(&mut self, best: &mut Scenario) {
         let mut place = 0;
         while place < best.script.len() && !self.is_over() {
-            let less = less_misbehaved(best, place);
+            let less = with_one_behaviour_less(best, place);
             if !less.into_iter().any(|changed| self.take(best, changed)) {
                 place += 1;
             }

@@ -1,10 +1,10 @@
 //! A random walk among runs of the same size. When no entry can be removed, a neutral change may make one removable, as
 //! on a plateau in hill climbing.
 
-use super::budget::Quarry;
+use super::budget::Target;
 use super::changes::size;
-use super::guided::is_always_withstood;
-use super::shrink::{ASKS, Work};
+use super::guided::is_always_tolerated;
+use super::shrink::{REPORT_EVERY, Shrinker};
 use super::swarm;
 use crate::base::{Chance, Draws, Micros, NodeId};
 use crate::scenario::{Network, Scenario, ScriptEntry};
@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 
 /// The limits of a walk: events in total, events without improvement, and attempts per entry without improvement.
 const EVENTS: u64 = 8_000_000;
-const VAIN_EVENTS: u64 = 4_000_000;
-const VAIN_TRIES: usize = 1_000;
+const STALLED_EVENTS: u64 = 4_000_000;
+const STALLED_TRIES: usize = 1_000;
 
 /// The maximum script length for a walk.
 const LONGEST: usize = 40;
@@ -22,9 +22,9 @@ const LONGEST: usize = 40;
 /// How much a change may delay the violation.
 const LATER: Micros = Micros::from_ms(500);
 
-impl Work<'_> {
+impl Shrinker<'_> {
     /// Replaces `best` with smaller runs that the walk finds. Returns whether it found any.
-    pub(super) fn wander(&mut self, quarry: &Quarry, best: &mut Scenario) -> bool {
+    pub(super) fn random_walk(&mut self, target: &Target, best: &mut Scenario) -> bool {
         if best.script.is_empty() || best.script.len() > LONGEST {
             return false;
         }
@@ -33,19 +33,19 @@ impl Work<'_> {
         let mut here = best.clone();
         here.until += LATER;
         let known = Known::of(best);
-        let most = known.faults.max(usize::from(quarry.budget.faults));
+        let most = known.faults.max(usize::from(target.budget.faults));
         let start = self.events();
         let (mut smaller, mut n) = ((start, 0), 0_u32);
         while self.events() - start < EVENTS
-            && self.events() - smaller.0 < VAIN_EVENTS
-            && ((n - smaller.1) as usize) < VAIN_TRIES * size(best).0
+            && self.events() - smaller.0 < STALLED_EVENTS
+            && ((n - smaller.1) as usize) < STALLED_TRIES * size(best).0
             && !self.is_over()
         {
             n += 1;
-            if n.is_multiple_of(ASKS) && !self.goes_on_elsewhere() {
+            if n.is_multiple_of(REPORT_EVERY) && !self.continues_with_others() {
                 break;
             }
-            let mut fresh = swarm::draft(quarry, best.seed, u64::from(n)).scenario.script;
+            let mut fresh = swarm::draft(target, best.seed, u64::from(n)).scenario.script;
             fresh.retain(|entry| known.allows(&entry.0.action, best.nodes));
             let mut changed = here.clone();
             change(&mut changed, &fresh, &mut rng);
@@ -54,14 +54,14 @@ impl Work<'_> {
             }
             changed.script.sort_by_key(|entry| entry.0.at);
             let fits = size(&changed) <= size(&here) && Known::of(&changed).faults <= most;
-            if !fits || changed == here || !self.holds_elsewhere(&changed) {
+            if !fits || changed == here || !self.reproduces_uncounted(&changed) {
                 continue;
             }
             here = changed;
             if size(&here) < size(best) {
                 *best = here.clone();
                 smaller = (self.events(), n);
-                if quarry.budget.covers(best) {
+                if target.budget.covers(best) {
                     self.offer(best);
                 }
             }
@@ -98,7 +98,7 @@ impl Known {
         let mut there = |_: &str, node: NodeId| if node.0 < nodes { Ok(()) } else { Err(()) };
         let is_there = action.each_node(&mut there).is_ok();
         let known = !odd && self.kinds.contains(action.name());
-        is_there && (asks || known || is_always_withstood(action, nodes))
+        is_there && (asks || known || is_always_tolerated(action, nodes))
     }
 }
 
@@ -136,7 +136,7 @@ fn change(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
                 _ => scenario.network.latency = plain.latency,
             }
         }
-        11 => asked_instead(scenario, fresh, rng),
+        11 => replace_clients(scenario, fresh, rng),
         _ => {
             let (from, to) = (script[place].0.at, near(script[place].0.at, until, rng));
             for entry in &mut script[place..] {
@@ -147,7 +147,7 @@ fn change(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
 }
 
 /// Replaces built-in clients with scripted requests, without increasing the size.
-fn asked_instead(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
+fn replace_clients(scenario: &mut Scenario, fresh: &[ScriptEntry], rng: &mut Draws) {
     let clients = scenario.clients.count;
     let fewer = rng.between(0, u64::from(clients));
     let freed = u64::from(clients) - fewer;

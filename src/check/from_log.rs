@@ -1,10 +1,10 @@
 //! Converts a parsed log to a [`Record`].
 
 use super::document::{Ending, Entry, Kind, OPERATIONS_MAX};
-use super::forms::Said;
-use super::log::{Fate, Log, Logged};
+use super::formats::Overrides;
+use super::log::{Log, Logged, Outcome};
 use super::reading::Reading;
-use super::recognise::{Sign, Signs, first_odd, recognise};
+use super::recognise::{Features, Sample, first_mismatch, recognise};
 use super::record::{Form, Ranks, Record};
 use crate::base::InvalidValue;
 use serde_json::Value;
@@ -19,16 +19,20 @@ pub(super) enum Written {
 }
 
 /// Converts a log. Infers the model unless the user has chosen one.
-pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Record, InvalidValue> {
+pub(super) fn record(
+    log: &Log,
+    written: Written,
+    overrides: Overrides<'_>,
+) -> Result<Record, InvalidValue> {
     if log.operations.len() > OPERATIONS_MAX {
         let found = format!("{} operations", log.operations.len());
         return Err(InvalidValue::new("", found, format!("{OPERATIONS_MAX} at the most")));
     }
     let keyed = is_keyed(log)?;
-    let model = match said.model {
+    let model = match overrides.model {
         Some(model) => model,
-        None => recognise(&signs(log, keyed)).map_err(|invalid| {
-            let odd = first_odd(log.operations.iter().map(|logged| sign(log, logged, keyed)));
+        None => recognise(&features(log, keyed)).map_err(|invalid| {
+            let odd = first_mismatch(log.operations.iter().map(|logged| sign(log, logged, keyed)));
             odd.map_or(invalid, |(place, odd)| {
                 let line = log.lines[log.operations[place].call];
                 InvalidValue { path: format!("line {line}"), ..odd }
@@ -38,7 +42,7 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
     // If a line has several events, event numbers serve as times instead of line numbers.
     let in_lines = log.lines.is_sorted_by(|one, next| one < next);
     let moment = |at: usize| if in_lines { log.lines[at] } else { at + 1 };
-    let reading = Reading::all(model, said.initial, Ranks::Given, |reading| {
+    let reading = Reading::all(model, overrides.initial, Ranks::Given, |reading| {
         for (n, logged) in log.operations.iter().enumerate() {
             let mut entry = entry(log, logged, model, keyed);
             entry.call = moment(logged.call).into();
@@ -63,22 +67,22 @@ pub(super) fn record(log: &Log, written: Written, said: Said<'_>) -> Result<Reco
 /// `[7 [1 2]]` is a compare-and-swap. Results then have their key too.
 fn is_keyed(log: &Log) -> Result<bool, InvalidValue> {
     let is_pair = |value: &Value| value.as_array().is_some_and(|parts| parts.len() == 2);
-    let has_key = |Logged { given, verb, .. }: &Logged| {
-        is_pair(given) && (log.verbs[*verb] != "cas" || is_pair(&given[1]))
+    let has_key = |Logged { argument, verb, .. }: &Logged| {
+        is_pair(argument) && (log.verbs[*verb] != "cas" || is_pair(&argument[1]))
     };
     if log.operations.is_empty() || !log.operations.iter().all(has_key) {
         return Ok(false);
     }
-    let repeats_key = |Logged { given, answer, .. }: &Logged| {
-        answer.is_null() || is_pair(answer) && answer[0] == given[0]
+    let repeats_key = |Logged { argument, answer, .. }: &Logged| {
+        answer.is_null() || is_pair(answer) && answer[0] == argument[0]
     };
     match log.operations.iter().find(|logged| !repeats_key(logged)) {
         None => Ok(true),
         // Taking the pairs as values would report a violation that is not there.
-        Some(Logged { given, answer, end: Some(end), .. })
-            if given[1].is_null() && !answer.is_array() =>
+        Some(Logged { argument, answer, end: Some(end), .. })
+            if argument[1].is_null() && !answer.is_array() =>
         {
-            let expected = format!("a result with its key: [{} value]", given[0]);
+            let expected = format!("a result with its key: [{} value]", argument[0]);
             Err(InvalidValue::new(
                 format!("line {}", log.lines[*end]),
                 answer.to_string(),
@@ -89,31 +93,31 @@ fn is_keyed(log: &Log) -> Result<bool, InvalidValue> {
     }
 }
 
-fn signs(log: &Log, keyed: bool) -> Signs<'_> {
-    let mut signs = Signs::of(log.verbs.iter().map(String::as_str).collect());
+fn features(log: &Log, keyed: bool) -> Features<'_> {
+    let mut features = Features::of(log.verbs.iter().map(String::as_str).collect());
     for logged in &log.operations {
-        let (verb, given, answer) = sign(log, logged, keyed);
-        signs.see(verb, given, answer);
+        let (verb, argument, answer) = sign(log, logged, keyed);
+        features.see(verb, argument, answer);
     }
-    signs
+    features
 }
 
-fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sign<'a> {
-    let [given, answer] = [&logged.given, &logged.answer].map(|value| match keyed {
+fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sample<'a> {
+    let [argument, answer] = [&logged.argument, &logged.answer].map(|value| match keyed {
         true => value.get(1).unwrap_or(&Value::Null),
         false => value,
     });
-    (log.verbs[logged.verb].as_str(), given, answer)
+    (log.verbs[logged.verb].as_str(), argument, answer)
 }
 
 /// Converts an operation to an entry of a document. The caller sets its times.
 fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
     let second = |value: &Value| value.get(1).cloned().unwrap_or_default();
-    let (key, given, answer) = match keyed {
-        false => (logged.key.clone(), logged.given.clone(), logged.answer.clone()),
+    let (key, argument, answer) = match keyed {
+        false => (logged.key.clone(), logged.argument.clone(), logged.answer.clone()),
         true => {
-            let key = logged.given.get(0).cloned();
-            (key, second(&logged.given), second(&logged.answer))
+            let key = logged.argument.get(0).cloned();
+            (key, second(&logged.argument), second(&logged.answer))
         }
     };
     let verb = log.verbs[logged.verb].as_str();
@@ -128,13 +132,13 @@ fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
         call: 0.into(),
         end: None,
         result: Some(answer),
-        status: Some(match logged.fate {
-            Fate::Done => Ending::Ok,
-            Fate::Failed => Ending::Fail,
-            Fate::Open => Ending::Unknown,
+        status: Some(match logged.outcome {
+            Outcome::Done => Ending::Ok,
+            Outcome::Failed => Ending::Fail,
+            Outcome::Open => Ending::Unknown,
         }),
     };
-    match (verb, given) {
+    match (verb, argument) {
         ("cas", Value::Array(mut values)) if values.len() == 2 => {
             entry.to = values.pop();
             entry.from = values.pop();
@@ -144,7 +148,7 @@ fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
         ("get", _) if model == Kind::TextStore && entry.result == Some(Value::Null) => {
             entry.result = Some(Value::String(String::new()));
         }
-        (_, given) => entry.value = Some(given),
+        (_, argument) => entry.value = Some(argument),
     }
     entry
 }

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 /// The maximum nesting depth of lists and maps.
 const DEPTH_MAX: u32 = 100;
 
-const NOT_DEEPER: Expected = "at the most 100 lists and maps within each other";
+const NOT_DEEPER: Expected = "at most 100 levels of nesting";
 
 /// A cursor in the input.
 #[derive(Clone)]
@@ -187,7 +187,7 @@ impl<'a> Reader<'a> {
     pub(super) fn name(&mut self) -> Result<Cow<'a, str>, BadLine> {
         let name = self.keyword()?;
         if self.json && !self.take(':') {
-            return Err(self.wrong("a colon behind the name"));
+            return Err(self.wrong("a colon after the name"));
         }
         Ok(name)
     }
@@ -267,7 +267,7 @@ impl<'a> Reader<'a> {
                 other => other.to_string(),
             };
             if self.json && !self.take(':') {
-                return Err(self.wrong("a colon behind the name"));
+                return Err(self.wrong("a colon after the name"));
             }
             fields.insert(name, self.value(deeper)?);
             self.tags()?;
@@ -290,8 +290,8 @@ impl<'a> Reader<'a> {
             let Some(plain) = rest.find(['"', '\\']) else {
                 return Err(BadLine {
                     line: begun,
-                    found: "a text without an end".to_owned(),
-                    expected: "a quote behind it",
+                    found: "an unterminated string".to_owned(),
+                    expected: "a closing quote",
                 });
             };
             text += &rest[..plain];
@@ -404,11 +404,11 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_told_with_its_line() {
+    fn a_syntax_error_has_its_line() {
         for (text, line, found) in [
             ("[1\n2", 2, "the end of the text"),
             ("{:a\n1 :b}", 2, "`}`"),
-            ("[1 \"a\n\n", 1, "a text without an end"),
+            ("[1 \"a\n\n", 1, "an unterminated string"),
             ("", 1, "the end of the text"),
         ] {
             let bad = read(text).expect_err(text);

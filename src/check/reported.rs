@@ -3,14 +3,14 @@
 use super::fenced::{FencedCall, FencedResult};
 use super::linear::Call;
 use super::model::{KvCall, KvResult};
-use super::sessions::{Clock, Deed, Dot, Version, Visit};
+use super::sessions::{Access, AccessKind, Clock, Dot, Version};
 use crate::base::{ClientId, InvalidValue, Micros, plain_words};
 use serde::Deserialize;
 use serde_json::Value;
 
 /// An operation of a report.
 #[derive(Clone, Copy, Debug)]
-pub struct Told<'a> {
+pub struct ReportedCall<'a> {
     /// The client.
     pub client: ClientId,
     /// The operation, in the protocol's JSON format.
@@ -25,7 +25,7 @@ pub struct Told<'a> {
     pub refused: bool,
 }
 
-impl Told<'_> {
+impl ReportedCall<'_> {
     fn call<O, R>(&self, op: O, result: R) -> Call<O, R> {
         Call {
             client: self.client,
@@ -43,26 +43,26 @@ fn verb(op: &Value) -> Option<(&str, &Value)> {
 }
 
 /// A proposal to a consensus object. The value of any other operation than `propose` is its description.
-pub fn proposal(told: &Told<'_>) -> Option<Call<String, String>> {
-    if told.refused {
+pub fn proposal(reported: &ReportedCall<'_>) -> Option<Call<String, String>> {
+    if reported.refused {
         return None;
     }
-    let proposed = told.op.get("propose").unwrap_or(told.op);
-    Some(told.call(plain_words(proposed), plain_words(told.result)))
+    let proposed = reported.op.get("propose").unwrap_or(reported.op);
+    Some(reported.call(plain_words(proposed), plain_words(reported.result)))
 }
 
 /// An operation on a key-value store; `None` for one that concerns the cluster, or was refused.
-pub fn key_value(told: &Told<'_>) -> Option<Call<KvCall, KvResult>> {
-    if told.refused {
+pub fn key_value(reported: &ReportedCall<'_>) -> Option<Call<KvCall, KvResult>> {
+    if reported.refused {
         return None;
     }
-    let op = key_value_op(told.op)?;
-    let result = match (&op, told.result) {
+    let op = key_value_op(reported.op)?;
+    let result = match (&op, reported.result) {
         (KvCall::Get(_), value) => KvResult::Value(value.as_i64()),
         (KvCall::Cas(..), Value::Bool(swapped)) => KvResult::Swapped(*swapped),
         _ => KvResult::Ok,
     };
-    Some(told.call(op, result))
+    Some(reported.call(op, result))
 }
 
 /// Parses an operation on a key-value store. `None` for any other operation.
@@ -80,8 +80,8 @@ pub(super) fn key_value_op(op: &Value) -> Option<KvCall> {
 
 /// An operation on locks with fencing tokens and on the resources that they guard; `None` for one that
 /// has nothing to do with tokens.
-pub(super) fn fenced(told: &Told<'_>) -> Option<Call<FencedCall, FencedResult>> {
-    let (verb, of) = verb(told.op)?;
+pub(super) fn fenced(reported: &ReportedCall<'_>) -> Option<Call<FencedCall, FencedResult>> {
+    let (verb, of) = verb(reported.op)?;
     let name = of.as_str().or_else(|| of.get(0)?.as_str())?;
     let resource = || format!("resource {name}");
     let op = match verb {
@@ -92,24 +92,24 @@ pub(super) fn fenced(told: &Told<'_>) -> Option<Call<FencedCall, FencedResult>> 
     };
     let token = |of: &Value| of.get("token").and_then(Value::as_u64);
     let result = match &op {
-        _ if told.returned.is_none() => FencedResult::Written, // nobody heard it
+        _ if reported.returned.is_none() => FencedResult::Written, // unused without a response
         FencedCall::Acquire(_) => {
-            let grant = told.result.get("granted")?;
+            let grant = reported.result.get("granted")?;
             let again = grant.get("count").and_then(Value::as_u64) > Some(1);
             let token = token(grant)?;
             FencedResult::Granted { token, again }
         }
-        FencedCall::Write(..) if told.result.get("written").is_some() => FencedResult::Written,
+        FencedCall::Write(..) if reported.result.get("written").is_some() => FencedResult::Written,
         FencedCall::Write(..) => {
-            told.result.get("refused")?.get("old_token")?;
+            reported.result.get("refused")?.get("old_token")?;
             FencedResult::TooOld
         }
         FencedCall::Read(_) => {
-            let read = told.result.get("value")?;
+            let read = reported.result.get("value")?;
             FencedResult::Value(read.get("value").and_then(Value::as_i64), token(read)?)
         }
     };
-    Some(told.call(op, result))
+    Some(reported.call(op, result))
 }
 
 /// The causal context in a store's response.
@@ -140,28 +140,28 @@ struct FoundVersion {
 ///
 /// # Errors
 /// The response is malformed. The path in the error is relative to the response.
-pub(super) fn visit(told: &Told<'_>, id: u64) -> Result<Option<Visit>, InvalidValue> {
-    let Some(returned) = told.returned.filter(|_| !told.refused) else {
+pub(super) fn access(reported: &ReportedCall<'_>, id: u64) -> Result<Option<Access>, InvalidValue> {
+    let Some(returned) = reported.returned.filter(|_| !reported.refused) else {
         return Ok(None);
     };
-    let (key, deed) = if let Some(found) = told.result.get("found") {
+    let (key, kind) = if let Some(found) = reported.result.get("found") {
         let found: Found = InvalidValue::read(found.clone()).map_err(|it| it.under("found"))?;
         let versions = found.versions.iter().enumerate().map(|(n, shown)| {
             version(shown).map_err(|it| it.under(&format!("found.versions[{n}]")))
         });
         let versions = versions.collect::<Result<_, _>>()?;
         let Context { key, clock, .. } = found.context;
-        (key, Deed::Read(clock, versions))
-    } else if let Some(stored) = told.result.get("stored") {
+        (key, AccessKind::Read(clock, versions))
+    } else if let Some(stored) = reported.result.get("stored") {
         let context: Context =
             InvalidValue::read(stored.clone()).map_err(|it| it.under("stored"))?;
-        let name = format!("c{}#{id}", told.client);
-        let dot = own_dot(&name, told.client, &context);
-        (context.key, Deed::Write(name, dot))
+        let name = format!("c{}#{id}", reported.client);
+        let dot = own_dot(&name, reported.client, &context);
+        (context.key, AccessKind::Write(name, dot))
     } else {
         return Ok(None);
     };
-    Ok(Some(Visit { client: told.client, key, returned, deed }))
+    Ok(Some(Access { client: reported.client, key, returned, kind }))
 }
 
 /// The name of a write is the id of its request: `c1#4` for the version `c1#4@2/1200.500`.

@@ -4,10 +4,10 @@ use crate::sim::Walk;
 use std::collections::BTreeSet;
 
 /// How often coverage is sampled in each run.
-pub(super) const LOOKS: u64 = 48;
+pub(super) const SAMPLES: u64 = 48;
 
 /// The maximum number of stored states, which bounds memory.
-const MOST: usize = 400_000;
+const STATES_MAX: usize = 400_000;
 
 /// Distinct states and facts that came up in any run.
 #[derive(Clone, Debug, Default)]
@@ -29,9 +29,9 @@ impl Seen {
     }
 
     /// Adds the current state and the events from `from` on. Returns a score for the new coverage.
-    pub(super) fn look(&mut self, run: &dyn Walk, from: u32) -> usize {
+    pub(super) fn observe(&mut self, run: &dyn Walk, from: u32) -> usize {
         let mut new = 0;
-        if self.states.len() < MOST {
+        if self.states.len() < STATES_MAX {
             new += usize::from(self.states.insert(run.outline()));
         }
         self.buffer.clear();

@@ -1,6 +1,6 @@
 //! Explains a wrong response of a list, set or queue by naming the missing or extra values.
 
-use super::Bench;
+use super::Checker;
 use crate::check::collections::{Growing, ListCall, Queue, QueueCall};
 use crate::check::linear::{Blame, Call};
 use std::collections::BTreeMap;
@@ -16,9 +16,9 @@ struct Count {
     seen: usize,
 }
 
-impl Bench<'_> {
+impl Checker<'_> {
     /// The missing, unknown and duplicate values in a read of a list or a set.
-    pub(super) fn amiss_in_read<S>(
+    pub(super) fn mismatch_in_read<S>(
         &self,
         model: Growing,
         calls: &[Call<ListCall, Option<Vec<i64>>>],
@@ -45,18 +45,19 @@ impl Bench<'_> {
         }
         let missing = self.names(&counts, |count| count.seen < count.before);
         let unknown = self.names(&counts, |count| count.seen > 0 && count.by_then == 0);
-        let doubled = self.names(&counts, |count| count.seen > count.by_then && count.by_then > 0);
-        let told = [
+        let duplicated =
+            self.names(&counts, |count| count.seen > count.by_then && count.by_then > 0);
+        let reasons = [
             missing.map(|(names, is)| format!("{names} had been added before, and {is} missing")),
             unknown.map(|(names, _)| format!("nobody had begun to add {names} by then")),
-            doubled.map(|(names, is)| format!("{names} {is} in it too often")),
+            duplicated.map(|(names, is)| format!("{names} {is} in it too often")),
         ];
-        let told: Vec<String> = told.into_iter().flatten().collect();
-        (!told.is_empty()).then(|| told.join("; "))
+        let reasons: Vec<String> = reasons.into_iter().flatten().collect();
+        (!reasons.is_empty()).then(|| reasons.join("; "))
     }
 
     /// The values that a queue lost, invented or duplicated.
-    pub(super) fn amiss_in_queue<S>(
+    pub(super) fn mismatch_in_queue<S>(
         &self,
         calls: &[Call<QueueCall, Option<i64>>],
         blame: &Blame<S>,
@@ -64,7 +65,7 @@ impl Bench<'_> {
         let last = &calls[blame.operation];
         let (end, answer) = last.returned.as_ref()?;
         let mut counts: BTreeMap<i64, Count> = BTreeMap::new();
-        let mut untold = false;
+        let mut has_pending = false;
         for place in &blame.among {
             let Call { op, called, returned, .. } = &calls[*place];
             // A later response is not part of the prefix.
@@ -79,13 +80,13 @@ impl Bench<'_> {
                 (QueueCall::Dequeue(_), Some((_, Some(value)))) => {
                     counts.entry(*value).or_default().seen += 1;
                 }
-                (QueueCall::Dequeue(_), None) => untold = true,
+                (QueueCall::Dequeue(_), None) => has_pending = true,
                 (QueueCall::Dequeue(_), Some((_, None))) => {}
             }
         }
         let Some(taken) = answer else {
             let left = self.names(&counts, |count| count.seen < count.before);
-            let (names, is) = left.filter(|_| !untold)?;
+            let (names, is) = left.filter(|_| !has_pending)?;
             let them = if is == "is" { "it" } else { "them" };
             return Some(format!("{names} had been enqueued before, and nobody took {them} out"));
         };

@@ -1,14 +1,14 @@
 //! Detects the format of a history and converts it to a [`Record`].
 
-use super::data::Reader;
 use super::document::{self, Kind};
+use super::edn::Reader;
+use super::from_log::{self, Written};
 use super::jepsen::BadLine;
 use super::log::Log;
-use super::logged::{self, Written};
 use super::model::KeyValue;
 use super::record::{Calls, Form, Moment, Ranks, Record, Shown, Status};
+use super::reported::{ReportedCall, access, fenced, key_value, key_value_op, proposal};
 use super::table;
-use super::told::{Told, fenced, key_value, key_value_op, proposal, visit};
 use crate::base::{ClientId, InvalidValue, plain_words as words};
 use serde::Deserialize;
 use serde_json::{Number, Value};
@@ -33,15 +33,15 @@ pub(super) fn read(
 ) -> Result<Record, InvalidValue> {
     // Pasted text may begin with a byte-order mark.
     let text = text.trim_start_matches('\u{feff}');
-    let text = plain_lines(text);
+    let text = with_lf(text);
     let text = &*without_colours(&text);
-    told_apart(text, Said { model, initial })
+    detect_and_read(text, Overrides { model, initial })
         .map_err(|invalid| InvalidValue { found: shortened(&invalid.found), ..invalid })
 }
 
 /// Options of the user that take precedence over the file.
 #[derive(Clone, Copy)]
-pub(super) struct Said<'a> {
+pub(super) struct Overrides<'a> {
     /// The type of the object.
     pub model: Option<Kind>,
     /// The initial value, or null.
@@ -49,7 +49,7 @@ pub(super) struct Said<'a> {
 }
 
 /// Converts CRLF and CR to LF.
-fn plain_lines(text: &str) -> Cow<'_, str> {
+fn with_lf(text: &str) -> Cow<'_, str> {
     match text.contains('\r') {
         true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
         false => Cow::Borrowed(text),
@@ -83,7 +83,7 @@ fn shortened(found: &str) -> String {
     short
 }
 
-fn told_apart(text: &str, said: Said<'_>) -> Result<Record, InvalidValue> {
+fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
     if text.len() > TEXT_MAX {
         let found = format!("{} MB of text", text.len() >> 20);
         let expected = format!("{} MB at the most", TEXT_MAX >> 20);
@@ -103,36 +103,36 @@ fn told_apart(text: &str, said: Said<'_>) -> Result<Record, InvalidValue> {
         && let Ok(log) = Log::of_lines(text)
         && !log.operations.is_empty()
     {
-        return logged::record(&log, Written::Lines, said);
+        return from_log::record(&log, Written::Lines, overrides);
     }
     if !names.is_empty() && (!start.is_json() || has("type") && !has("client")) {
-        return logged::record(&Log::of_maps(text)?, Written::Maps, said);
+        return from_log::record(&Log::of_maps(text)?, Written::Maps, overrides);
     }
     if has("op") && has("process") || has("model") && !is_list && start.peek().is_some() {
-        return table::read_json(text, is_list, said);
+        return table::read_json(text, is_list, overrides);
     }
     if has("history") {
         let Run { model, history } = InvalidValue::read_text(text)?;
-        return report(history, Named::read(model.as_ref())?, "history");
+        return report(history, ModelField::read(model.as_ref())?, "history");
     }
     if has("protocol") {
         let expected = "a history: run the scenario, and give its report";
         return Err(InvalidValue::new("", "a scenario", expected));
     }
     if first == '{' {
-        return document::read(text, said);
+        return document::read(text, overrides);
     }
-    if let Some(record) = table::read_rows(text, said) {
+    if let Some(record) = table::read_rows(text, overrides) {
         return record;
     }
     let log = Log::of_lines(text)?;
     if !log.operations.is_empty() {
-        return logged::record(&log, Written::Lines, said);
+        return from_log::record(&log, Written::Lines, overrides);
     }
     if is_list {
         let history = InvalidValue::read_text(text)
             .map_err(|invalid| InvalidValue { expected: FORMS.to_owned(), ..invalid })?;
-        return report(history, Named::Unsaid, "operations");
+        return report(history, ModelField::Absent, "operations");
     }
     let lines = (1..).zip(text.lines().map(str::trim));
     let mut lines = lines.filter(|(_, line)| !line.is_empty());
@@ -170,22 +170,22 @@ struct Reported {
 
 /// The `model` field of a report.
 #[derive(Clone, Copy)]
-enum Named {
+enum ModelField {
     /// The field is absent.
-    Unsaid,
+    Absent,
     /// The run has no model.
     Nothing,
     KeyValue,
     Consensus,
 }
 
-impl Named {
-    fn read(model: Option<&Value>) -> Result<Named, InvalidValue> {
+impl ModelField {
+    fn read(model: Option<&Value>) -> Result<ModelField, InvalidValue> {
         match model {
-            None => Ok(Named::Unsaid),
-            Some(Value::Null) => Ok(Named::Nothing),
-            Some(Value::String(name)) if name == "key_value" => Ok(Named::KeyValue),
-            Some(Value::String(name)) if name == "consensus" => Ok(Named::Consensus),
+            None => Ok(ModelField::Absent),
+            Some(Value::Null) => Ok(ModelField::Nothing),
+            Some(Value::String(name)) if name == "key_value" => Ok(ModelField::KeyValue),
+            Some(Value::String(name)) if name == "consensus" => Ok(ModelField::Consensus),
             Some(other) => {
                 let expected = "key_value or consensus, or null for a run that has no model";
                 Err(InvalidValue::new("model", other.to_string(), expected))
@@ -196,36 +196,36 @@ impl Named {
 
 /// The model against which a report's operations are checked.
 #[derive(Clone, Copy)]
-enum Served {
+enum ReportModel {
     Registers,
     Proposals,
     Fenced,
-    Visits,
+    Accesses,
     /// The protocol guarantees nothing that this checker can check.
-    Apart,
+    NoModel,
 }
 
-impl Served {
+impl ReportModel {
     /// Uses the report's model if it has one, and infers the model from the operations otherwise.
-    fn of(named: Named, history: &[Reported]) -> Served {
-        let asks = |verbs: &[&str]| {
-            let asks = |reported: &Reported| verbs.iter().any(|v| reported.op.get(v).is_some());
-            history.iter().any(asks)
+    fn of(named: ModelField, history: &[Reported]) -> ReportModel {
+        let has_op = |verbs: &[&str]| {
+            let has_op = |reported: &Reported| verbs.iter().any(|v| reported.op.get(v).is_some());
+            history.iter().any(has_op)
         };
-        let told = |name: &str| history.iter().any(|each| each.result.get(name).is_some());
+        let has_result = |name: &str| history.iter().any(|each| each.result.get(name).is_some());
         match named {
-            Named::Consensus => Served::Proposals,
-            Named::KeyValue => Served::Registers,
+            ModelField::Consensus => ReportModel::Proposals,
+            ModelField::KeyValue => ReportModel::Registers,
             // Reports of locks and of stores with siblings name no model.
-            _ if asks(&["acquire", "try_acquire", "release"]) => Served::Fenced,
-            _ if told("found") || told("stored") => Served::Visits,
-            Named::Nothing => Served::Apart,
-            Named::Unsaid if asks(&["propose"]) => Served::Proposals,
-            Named::Unsaid => {
+            _ if has_op(&["acquire", "try_acquire", "release"]) => ReportModel::Fenced,
+            _ if has_result("found") || has_result("stored") => ReportModel::Accesses,
+            ModelField::Nothing => ReportModel::NoModel,
+            ModelField::Absent if has_op(&["propose"]) => ReportModel::Proposals,
+            ModelField::Absent => {
                 let mut ops = history.iter().map(|each| &each.op);
                 match ops.any(|op| key_value_op(op).is_some()) {
-                    true => Served::Registers,
-                    false => Served::Apart,
+                    true => ReportModel::Registers,
+                    false => ReportModel::NoModel,
                 }
             }
         }
@@ -233,57 +233,57 @@ impl Served {
 
     fn name(self) -> &'static str {
         match self {
-            Served::Registers => "map",
-            Served::Proposals => "consensus",
-            Served::Fenced => "fenced_locks",
-            Served::Visits => "siblings",
-            Served::Apart => "nothing_promised",
+            ReportModel::Registers => "map",
+            ReportModel::Proposals => "consensus",
+            ReportModel::Fenced => "fenced_locks",
+            ReportModel::Accesses => "siblings",
+            ReportModel::NoModel => "nothing_promised",
         }
     }
 
     fn calls(self) -> Calls {
         match self {
-            Served::Registers => Calls::Registers(KeyValue::default(), Vec::new()),
-            Served::Proposals => Calls::Proposals(Vec::new()),
-            Served::Fenced => Calls::Fenced(Vec::new()),
-            Served::Visits => Calls::Visits(Vec::new()),
-            Served::Apart => Calls::Apart,
+            ReportModel::Registers => Calls::Registers(KeyValue::default(), Vec::new()),
+            ReportModel::Proposals => Calls::Proposals(Vec::new()),
+            ReportModel::Fenced => Calls::Fenced(Vec::new()),
+            ReportModel::Accesses => Calls::Accesses(Vec::new()),
+            ReportModel::NoModel => Calls::NoModel,
         }
     }
 }
 
 /// Reads the history of a run.
-fn report(history: Value, named: Named, path: &str) -> Result<Record, InvalidValue> {
+fn report(history: Value, named: ModelField, path: &str) -> Result<Record, InvalidValue> {
     let history: Vec<Reported> =
         InvalidValue::read(history).map_err(|invalid| invalid.under(path))?;
     let mut known = BTreeSet::new();
     let mut moments = Vec::new();
-    for (n, told) in history.iter().enumerate() {
-        let call = Moment::of(&told.call_ms);
+    for (n, entry) in history.iter().enumerate() {
+        let call = Moment::of(&entry.call_ms);
         moments.push(call);
         let wrong = |field: &str, found: String, expected: &str| {
             Err(InvalidValue::new(format!("{path}[{n}].{field}"), found, expected))
         };
-        if !known.insert((told.client, told.id)) {
-            let found = format!("{}, which client {} has used", told.id, told.client);
+        if !known.insert((entry.client, entry.id)) {
+            let found = format!("{}, which client {} has used", entry.id, entry.client);
             return wrong("id", found, "a number for each of a client's operations");
         }
-        if let Some(end) = told.return_ms.as_ref().map(Moment::of) {
+        if let Some(end) = entry.return_ms.as_ref().map(Moment::of) {
             moments.push(end);
             if end < call {
                 let found = format!("{end}, before its call");
-                return wrong("return_ms", found, "the call's moment or later");
+                return wrong("return_ms", found, "the time of the call or later");
             }
         }
     }
-    let served = Served::of(named, &history);
+    let kind = ReportModel::of(named, &history);
     let ranks = Ranks::of(moments);
-    reported(&history, served, &ranks, path)
+    reported(&history, kind, &ranks, path)
 }
 
 fn reported(
     history: &[Reported],
-    served: Served,
+    kind: ReportModel,
     ranks: &Ranks,
     path: &str,
 ) -> Result<Record, InvalidValue> {
@@ -291,13 +291,13 @@ fn reported(
     let clients: Vec<ClientId> = clients.into_iter().collect();
     let mut record = Record {
         form: Form::Report,
-        model: served.name(),
+        model: kind.name(),
         title: None,
         about: None,
         unit: "ms".to_owned(),
         processes: clients.iter().map(ClientId::to_string).collect(),
         operations: Vec::new(),
-        calls: served.calls(),
+        calls: kind.calls(),
         places: Vec::new(),
         values: None,
     };
@@ -305,7 +305,7 @@ fn reported(
         let end = each.return_ms.as_ref().map(Moment::of);
         let call = Moment::of(&each.call_ms);
         let answered = end.filter(|_| each.error.is_none() || was_refused(each));
-        let told = Told {
+        let entry = ReportedCall {
             client: each.client,
             op: &each.op,
             called: ranks.rank(call),
@@ -314,12 +314,12 @@ fn reported(
             refused: end.is_some() && was_refused(each),
         };
         let counts = match &mut record.calls {
-            Calls::Registers(_, calls) => push(calls, key_value(&told)),
-            Calls::Proposals(calls) => push(calls, proposal(&told)),
-            Calls::Fenced(calls) => push(calls, fenced(&told)),
-            Calls::Visits(visits) => {
+            Calls::Registers(_, calls) => push(calls, key_value(&entry)),
+            Calls::Proposals(calls) => push(calls, proposal(&entry)),
+            Calls::Fenced(calls) => push(calls, fenced(&entry)),
+            Calls::Accesses(accesses) => {
                 let under = format!("{path}[{n}].result");
-                push(visits, visit(&told, each.id).map_err(|it| it.under(&under))?)
+                push(accesses, access(&entry, each.id).map_err(|it| it.under(&under))?)
             }
             _ => false,
         };
@@ -329,15 +329,15 @@ fn reported(
         record.operations.push(Shown {
             id: Some(format!("{}", each.id)),
             process: clients.partition_point(|client| *client < each.client),
-            key: key_of(served, &each.op),
-            op: words_of(&each.op),
+            key: key_of(kind, &each.op),
+            op: describe_op(&each.op),
             result: match &each.error {
                 Some(error) => Some(error.clone()),
-                None => end.map(|_| result_of(&each.result)),
+                None => end.map(|_| describe_result(&each.result)),
             },
             call,
             end,
-            status: match (told.refused, answered) {
+            status: match (entry.refused, answered) {
                 (true, _) => Status::Fail,
                 (_, Some(_)) => Status::Ok,
                 (_, None) => Status::Unknown,
@@ -361,22 +361,22 @@ fn push<T>(list: &mut Vec<T>, item: Option<T>) -> bool {
 }
 
 /// The key of an operation.
-fn key_of(served: Served, op: &Value) -> String {
+fn key_of(kind: ReportModel, op: &Value) -> String {
     let Some((verb, of)) = op.as_object().and_then(|fields| fields.iter().next()) else {
         return "the cluster".to_owned();
     };
     let name = of.as_str().or_else(|| of.get(0)?.as_str());
-    match (served, verb.as_str(), name) {
-        (Served::Proposals, ..) => "the value".to_owned(),
-        (Served::Fenced, "write" | "read", Some(name)) => format!("resource {name}"),
-        (Served::Fenced, _, Some(name)) => format!("lock {name}"),
+    match (kind, verb.as_str(), name) {
+        (ReportModel::Proposals, ..) => "the value".to_owned(),
+        (ReportModel::Fenced, "write" | "read", Some(name)) => format!("resource {name}"),
+        (ReportModel::Fenced, _, Some(name)) => format!("lock {name}"),
         (_, _, Some(name)) => name.to_owned(),
         _ => "the cluster".to_owned(),
     }
 }
 
 /// A short description of an operation, without lock options and causal contexts.
-fn words_of(op: &Value) -> String {
+fn describe_op(op: &Value) -> String {
     let Some((verb, of)) = op.as_object().and_then(|fields| fields.iter().next()) else {
         return words(op);
     };
@@ -394,7 +394,7 @@ fn words_of(op: &Value) -> String {
 }
 
 /// A short description of a response.
-fn result_of(result: &Value) -> String {
+fn describe_result(result: &Value) -> String {
     if let Some(found) = result.get("found") {
         let values = found.get("values").and_then(Value::as_array);
         return match values.map(Vec::as_slice) {
@@ -406,11 +406,11 @@ fn result_of(result: &Value) -> String {
         return "stored".to_owned();
     }
     let token = |of: &Value| of.get("token").map(|token| format!("token {token}"));
-    let mut told = ["granted", "written"].into_iter();
-    let told = told.find_map(|name| Some(format!("{name}, {}", token(result.get(name)?)?)));
+    let mut names = ["granted", "written"].into_iter();
+    let with_token = names.find_map(|name| Some(format!("{name}, {}", token(result.get(name)?)?)));
     let value = || {
         let of = result.get("value")?;
         Some(format!("{}, {}", words(of.get("value")?), token(of)?))
     };
-    told.or_else(value).unwrap_or_else(|| words(result))
+    with_token.or_else(value).unwrap_or_else(|| words(result))
 }

@@ -1,15 +1,15 @@
 //! The sentences that explain a violation.
 
-use super::Bench;
+use super::Checker;
 use crate::base::counted;
 use crate::check::record::{Form, Shown, Status};
 
-impl Bench<'_> {
+impl Checker<'_> {
     /// Explains a response with a value that no client had written.
     pub(super) fn unwritten(&self, operation: usize, value: &str, later: bool) -> String {
         let operations = &self.record.operations;
         let Shown { key, .. } = &operations[operation];
-        let said = match (value, later) {
+        let reason = match (value, later) {
             ("nothing", false) => format!("{} was never empty", noun(key)),
             (_, false) => format!("Nobody ever wrote {value}"),
             (_, true) => format!("Nobody had begun to write {value} by then"),
@@ -20,7 +20,7 @@ impl Bench<'_> {
         });
         let failed = failed.map_or(String::new(), |place| {
             let Shown { op, .. } = &operations[place];
-            format!(" {}’s {op} failed, so that it had no effect.", self.who(place))
+            format!(" Note that {}’s {op} failed, so it had no effect.", self.who(place))
         });
         // The string "1" and the number 1 look the same.
         let twin = match value.split_once(' ') {
@@ -33,9 +33,9 @@ impl Bench<'_> {
         };
         let known = |twin: &String| self.record.values.iter().flatten().any(|it| it == twin);
         let twin = twin.filter(known).map_or(String::new(), |twin| {
-            format!(" What was written is {twin}, and a text is never equal to a number.")
+            format!(" The written value is {twin}, and a text is never equal to a number.")
         });
-        format!("{said}, and yet {}.{failed}{twin}", self.told(operation))
+        format!("{reason}, but {}.{failed}{twin}", self.describe(operation))
     }
 
     /// Explains why an operation cannot be ordered.
@@ -51,24 +51,24 @@ impl Bench<'_> {
         if !against.is_empty() {
             let named = against.iter().take(NAMED);
             let places: Vec<usize> = named.copied().chain([operation]).collect();
-            let mut others = self.told_apart(&places);
-            let told = others.pop().unwrap_or_default();
+            let mut others = self.describe_each(&places);
+            let described = others.pop().unwrap_or_default();
             if against.len() > NAMED {
                 others.push(counted(against.len() - NAMED, "other"));
             }
             let without = match needed {
                 true => {
-                    ", whatever else was answered; without any one of them there is one that gives the others"
+                    ", even if all other responses are ignored. Without any one of them, an order explains the rest"
                 }
                 false => "",
             };
             return format!(
-                "The answers cannot all be right: {}; and {told}. No order of what was done to {key} gives all of them{without}.",
+                "These responses cannot all be right: {}; and {described}. No order of the operations on {key} explains all of them{without}.",
                 others.join("; ")
             );
         }
         let states: Vec<String> = states.iter().map(|state| brief(state)).collect();
-        let told = self.told(operation);
+        let described = self.describe(operation);
         let Shown { call, end, .. } = &self.record.operations[operation];
         let span = match (end, self.record.unit.as_str()) {
             // A log has line numbers instead of times.
@@ -81,10 +81,10 @@ impl Bench<'_> {
         };
         match &states[..] {
             [] => format!(
-                "No order of what was done to {key}, as it was answered, explains that {told}."
+                "Given the other responses, no order of the operations on {key} explains that {described}."
             ),
             [only] => format!(
-                "No order explains that {told}: {}, {key} can only have been {only}.",
+                "No order explains that {described}: {}, {key} can only have been {only}.",
                 span.trim_end()
             ),
             [most @ .., last] => {
@@ -96,7 +96,7 @@ impl Bench<'_> {
                     _ => format!("{} or {last}", most.join(", ")),
                 };
                 format!(
-                    "No order explains that {told}: {}, {key} can only have been {named}.",
+                    "No order explains that {described}: {}, {key} can only have been {named}.",
                     span.trim_end(),
                 )
             }
@@ -105,25 +105,25 @@ impl Bench<'_> {
 
     /// Like [`Checker::describe`], but adds the time if a description is ambiguous: "process 3’s read returned 1 (line
     /// 12)".
-    pub(super) fn told_apart(&self, places: &[usize]) -> Vec<String> {
+    pub(super) fn describe_each(&self, places: &[usize]) -> Vec<String> {
         let operations = &self.record.operations;
         let each = places.iter().map(|place| {
-            let (text, one) = (self.told(*place), &operations[*place]);
+            let (text, one) = (self.describe(*place), &operations[*place]);
             match operations.iter().filter(|it| it.reads_as(one)).count() {
                 1 => text,
-                _ => format!("{text} ({})", one.whereabouts(&self.record.unit)),
+                _ => format!("{text} ({})", one.position_text(&self.record.unit)),
             }
         });
         each.collect()
     }
 
     /// "process 3’s read returned 1".
-    pub(super) fn told(&self, place: usize) -> String {
+    pub(super) fn describe(&self, place: usize) -> String {
         let Shown { op, result, .. } = &self.record.operations[place];
         let who = self.who(place);
         match result {
-            Some(result) => format!("{who}’s {op} was answered {}", brief(result)),
-            None => format!("{who}’s {op} was not answered"),
+            Some(result) => format!("{who}’s {op} returned {}", brief(result)),
+            None => format!("{who}’s {op} got no response"),
         }
     }
 
