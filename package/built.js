@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
 
 /**
- * The address of a folder that the build makes. npm builds nothing where it runs no scripts, and then has installed the
- * sources alone: that is said here, before a module is missed.
+ * The address of a folder that the build makes. If npm ran no scripts, the folder is missing, and this explains why.
  * @param {string} path
  */
 export function built(path) {

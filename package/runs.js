@@ -2,7 +2,7 @@
 
 /** @typedef {typeof import("../www/pkg/raft.js")} Runs */
 
-/** @type {Record<string, () => Promise<any>>} */
+/** @type {Record<string, () => Promise<unknown>>} */
 const PROTOCOLS = {
   raft: () => import("../www/pkg/raft.js"),
   paxos: () => import("../www/pkg/paxos.js"),
@@ -11,17 +11,18 @@ const PROTOCOLS = {
   locks: () => import("../www/pkg/locks.js"),
   sequence: () => import("../www/pkg/sequence.js"),
   commit: () => import("../www/pkg/commit.js"),
+  crdt: () => import("../www/pkg/crdt.js"),
 };
 
 /**
- * What runs scenarios, where `begin` starts a module.
+ * Creates the `run` function. `begin` initialises a wasm module.
  * @param {(module: Runs, name: string) => unknown} begin
  */
 export function runner(begin) {
   /** @type {Map<string, Promise<Runs>>} */
   const begun = new Map();
   const start = async (/** @type {string} */ name) => {
-    const module = await PROTOCOLS[name]();
+    const module = /** @type {Runs} */ (await PROTOCOLS[name]());
     await begin(module, name);
     return module;
   };

@@ -37,7 +37,7 @@ fn verdicts_of_others_are_ours() {
     assert_eq!(judged, 13);
 }
 
-/// Whether a history has an order; nothing where the search came to its limits.
+/// Whether a history has an order; nothing where the search reached a limit.
 fn holds<S>(verdict: &Verdict<S>) -> Option<bool> {
     match verdict {
         Verdict::Linearizable(_) => Some(true),

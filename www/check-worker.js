@@ -1,5 +1,4 @@
-// Judges histories beside the page, so that the page never waits: one question, one answer. Whoever does not
-// want to wait ends the worker.
+// Checks one history in a worker, so that the page stays responsive. The page cancels by terminating the worker.
 
 import { judge, started } from "./wasm-check.js";
 import { NOT_LOADED } from "./checker-missing.js";
@@ -8,9 +7,8 @@ import { TITLES } from "./lib/titles.js";
 import { simulate, startRuns } from "./wasm.js";
 
 /**
- * A history as text, with the bytes of the file that it was read from, if it was; or a run of which it is to be taken.
- * `model` is what it is held against, where that is chosen.
- * @typedef {{ text: string, bytes?: Uint8Array, model?: string }} Text
+ * A history as text, with the bytes of its file if it has one; or a scenario whose history to check.
+ * @typedef {{ text: string, bytes?: Uint8Array, options?: import("./pkg/check").CheckOptions }} Text
  * @typedef {Text | { scenario: Scenario, until_ms?: number }} Question
  */
 
@@ -24,11 +22,12 @@ addEventListener("message", async (/** @type {MessageEvent<Question>} */ { data 
     const text = "text" in data ? await textOf(data.text) : await historyOf(data.scenario, data.until_ms);
     // The judge itself reads a file's bytes, since they may be in an encoding that has to be named.
     const bytes = "text" in data && text === data.text ? data.bytes : undefined;
-    const judgement = judge(bytes ?? text, "text" in data && data.model ? { model: data.model } : {});
-    // What was asked as a text is known to who asked.
+    const judgement = judge(bytes ?? text, "text" in data ? data.options : {});
+    // The page already has a text that it sent.
     postMessage({ judgement, text: "text" in data ? undefined : text });
   } catch (error) {
-    const { message, path, found, expected } = /** @type {any} */ (error ?? {});
+    const { message, path, found, expected } =
+      /** @type {Partial<import("./histories/judge.js").CheckError>} */ (error ?? {});
     postMessage({ error: { message: String(message ?? error), path, found, expected } });
   }
 });

@@ -1,28 +1,27 @@
-// A worker of the hunt: it has a wasm module of its own, and does what it is told, one thing at a time.
-// It works in slices, and looks at what it is told in between.
+// A worker of the hunt, with its own wasm module. It works in time slices, and handles messages between them.
 
 import { Hunt, noReturn, shrink, startHunt } from "./wasm-hunt.js";
 
-/** @typedef {import("./hunt/crew.js").Task} Task */
-/** @typedef {import("./hunt/crew.js").News} News */
+/** @typedef {import("./hunt/workers.js").Task} Task */
+/** @typedef {import("./hunt/workers.js").WorkerMessage} WorkerMessage */
 
 /** How long a slice lasts, in milliseconds. */
 const SLICE_MS = 120;
 
-/** How long other runs with the same violation are looked for when one is made small, in milliseconds. */
+/** How long shrinking searches for other runs with the same violation, in milliseconds. */
 const AGAIN_MS = 10_000;
 
 /** @type {Hunt | null} */
 let hunt = null;
 let paused = false;
-/** Whether a slice is on its way. */
+/** Whether the next slice is scheduled. */
 let running = false;
 let spent = 0;
 
-const post = (/** @type {News} */ news) => postMessage(news);
+const post = (/** @type {WorkerMessage} */ message) => postMessage(message);
 
 function report() {
-  if (hunt) post({ news: "figures", figures: hunt.figures(), spent_ms: spent });
+  if (hunt) post({ kind: "figures", figures: hunt.figures(), spent_ms: spent });
 }
 
 function slice() {
@@ -32,10 +31,10 @@ function slice() {
   const found = hunt.run(() => performance.now() - began < SLICE_MS);
   spent += performance.now() - began;
   report();
-  // Whoever wants more finds says so.
+  // The page sends "resume" if it wants more counterexamples.
   if (found) paused = true;
-  if (found) post({ news: "catch", found });
-  if (hunt.figures().over) post({ news: "over" });
+  if (found) post({ kind: "catch", found });
+  if (hunt.figures().over) post({ kind: "over" });
   else next();
 }
 
@@ -46,8 +45,7 @@ function next() {
   setTimeout(slice);
 }
 
-/** @type {Record<string, (task: any) => void>} */
-const doing = {
+const handlers = {
   hunt(/** @type {Extract<Task, { task: "hunt" }>} */ { order }) {
     hunt?.free();
     hunt = new Hunt(order);
@@ -67,25 +65,26 @@ const doing = {
     let until = Infinity;
     const shrunk = shrink(scenario, breach, patience_ms, order, most, (entries, tried, again, best) => {
       if (again && until === Infinity) until = performance.now() + AGAIN_MS;
-      post({ news: "shrinking", entries, tried, again, best });
+      post({ kind: "shrinking", entries, tried, again, best });
       return performance.now() < until;
     });
-    post({ news: "shrunk", shrunk });
+    post({ kind: "shrunk", shrunk });
   },
   fates(/** @type {Extract<Task, { task: "fates" }>} */ { scenario, breach, events, tries, seed }) {
     for (const event of events) {
-      post({ news: "fate", fate: noReturn(scenario, breach, event, tries, seed) });
+      post({ kind: "fate", fate: noReturn(scenario, breach, event, tries, seed) });
     }
-    post({ news: "fates" });
+    post({ kind: "fates" });
   },
 };
 
 const started = startHunt();
-onmessage = async ({ data }) => {
+onmessage = async (/** @type {MessageEvent<Task>} */ { data }) => {
   try {
     await started;
-    doing[data.task](data);
+    const handle = /** @type {(task: Task) => void} */ (handlers[data.task]);
+    handle(data);
   } catch (error) {
-    post({ news: "failed", words: String(/** @type {any} */ (error)?.message ?? error) });
+    post({ kind: "failed", words: error instanceof Error ? error.message : String(error) });
   }
 };

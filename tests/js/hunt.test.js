@@ -6,15 +6,15 @@ import { test } from "node:test";
 import { between, pointOf, spread } from "../../www/hunt/fates.js";
 import {
   BOUNDS,
-  OF_ORDERS,
+  EXHAUSTIVE_FAULTS,
   boundsWords,
   endOfOrders,
   ordersOf,
   proven,
   reachedWords,
-} from "../../www/hunt/orders.js";
+} from "../../www/hunt/exhaustive.js";
 import { watchOf } from "../../www/hunt/stored.js";
-import { takes } from "../../www/hunt/takes.js";
+import { differences } from "../../www/hunt/differences.js";
 import {
   FAULTS,
   STRATEGIES,
@@ -23,7 +23,7 @@ import {
   nothingFound,
   paragraph,
   healedWords,
-  takenInstead,
+  invalidNumberWords,
 } from "../../www/hunt/words.js";
 import { viewFor } from "./modules.js";
 
@@ -63,7 +63,7 @@ test("what differs from the defaults is told with a find, in the words of the op
   const views = {};
   for (const protocol of ["raft", "locks", "paxos", "pbft"]) views[protocol] = await viewFor(protocol);
   const told = (/** @type {any} */ changed, protocol = "raft", base = plain) =>
-    takes({ ...base, ...changed }, /** @type {any} */ (base), views[protocol]);
+    differences({ ...base, ...changed }, /** @type {any} */ (base), views[protocol]);
   assert.deepEqual(told({}), []);
   assert.deepEqual(told({ options: { ...plain.options, mutant: "half_quorum" } }), []);
   assert.deepEqual(told({ nodes: 5, network: { ...plain.network, loss: 0.15, latency_ms: [3000, 3000] } }), [
@@ -117,10 +117,10 @@ test("of what a stored run shows as many sentences are told as are seen", () => 
 
 test("what is taken in place of what was typed names both", () => {
   assert.equal(
-    takenInstead("-5", "at most 0 faults in a run", 100),
-    "“−5” is not a whole number from 0 to 100. Taken: at most 0 faults in a run.",
+    invalidNumberWords("-5", "at most 0 faults in a run", 100),
+    "“−5” is not a whole number from 0 to 100. The hunt uses at most 0 faults in a run.",
   );
-  assert.match(takenInstead("", "seed 0", 2 ** 31), /^What was typed is not .+ Taken: seed 0\.$/);
+  assert.match(invalidNumberWords("", "seed 0", 2 ** 31), /^The input is not .+ The hunt uses seed 0\.$/);
 });
 
 /** @typedef {"all" | "most" | "found" | null} End */
@@ -155,7 +155,7 @@ test("a search of every order says within which bounds it saw all there is", () 
   const narrow = (/** @type {number} */ states, /** @type {End} */ end) => reach([2, 0, 0, 0], states, end);
   const wider = (/** @type {number} */ states, /** @type {End} */ end) => reach([2, 1, 0, 0], states, end);
   assert.deepEqual(said(worker([narrow(5, "all"), wider(12_345, null)], false)), [
-    `${calm}: 5 states, all there are on one cluster; none broken.`,
+    `${calm}: 5 states, complete on one cluster; none broken.`,
     `${timed}: 12,345 states so far; none broken.`,
   ]);
   // Another worker has another cluster, and may have come less far.
@@ -165,14 +165,14 @@ test("a search of every order says within which bounds it saw all there is", () 
       worker([narrow(7, "all"), wider(9, null)], false),
     ),
     [
-      `${calm}: 12 states, all there are on 2 clusters; none broken.`,
-      `${timed}: 49 states so far, all there are on 1 of 2 clusters; none broken.`,
+      `${calm}: 12 states, complete on 2 clusters; none broken.`,
+      `${timed}: 49 states so far, complete on 1 of 2 clusters; none broken.`,
     ],
   );
   const behind = said(worker([narrow(5, "all"), wider(40, "all")], false), worker([narrow(7, "all")], false));
-  assert.equal(behind[1], `${timed}: 40 states so far, all there are on 1 of 2 clusters; none broken.`);
+  assert.equal(behind[1], `${timed}: 40 states so far, complete on 1 of 2 clusters; none broken.`);
   assert.deepEqual(said(worker([narrow(150_000, "most")]), worker([narrow(6, "found")])), [
-    `${calm}: 150,006 states; broken on one cluster; not all there are.`,
+    `${calm}: 150,006 states; broken on one cluster; incomplete.`,
   ]);
   assert.deepEqual(said(null), []);
 });
@@ -194,7 +194,7 @@ test("a search of every order claims what it came to the end of, and no more", (
   assert.equal(ended, "ended");
   assert.ok(
     told.startsWith(
-      `Every order of ${timed} was looked at for invariants, on the 2 clusters drawn. Within wider`,
+      `Every order of ${timed} was checked for invariants, on the 2 clusters drawn. Within wider`,
     ),
     told,
   );
@@ -218,13 +218,13 @@ test("a search of every order claims what it came to the end of, and no more", (
 
 test("the kinds of faults that are in the orders are some of those that there are", () => {
   const known = FAULTS.map(([key]) => key);
-  assert.ok(OF_ORDERS.every((key) => known.includes(key)));
+  assert.ok(EXHAUSTIVE_FAULTS.every((key) => known.includes(key)));
   // They are those that the bounds of the search ask for, and liars, which are drawn as every hunt draws them.
   const space = readFileSync("src/hunt/space.rs", "utf8");
   const asked = [...space.matchAll(/\(budget\.(\w+)(?:\(\))?, self/g)].map(([, key]) =>
     key === "early" ? "timers" : key,
   );
-  assert.deepEqual([...asked, "liars"].sort(), [...OF_ORDERS].sort());
+  assert.deepEqual([...asked, "liars"].sort(), [...EXHAUSTIVE_FAULTS].sort());
 });
 
 test("the bounds that are told are those of the search", () => {

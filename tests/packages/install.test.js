@@ -116,6 +116,7 @@ const USE = `
 import { TextReplica, check, run } from "synod";
 const { linearizable } = check(${JSON.stringify(STALE)});
 const { verdict } = await run({ protocol: "raft", until_ms: 2000 });
+for (const protocol of ["paxos", "pbft", "kv", "locks", "sequence", "commit", "crdt"]) await run({ protocol, until_ms: 10 });
 const replica = new TextReplica("0000000000000001");
 console.log(linearizable, verdict, replica.text() === "");
 `;

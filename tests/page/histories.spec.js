@@ -102,7 +102,7 @@ test("a read of what nobody wrote is told beside any number of unanswered writes
     .fill(JSON.stringify({ version: 1, model: "register", operations }));
   await page.getByRole("button", { name: "Judge it" }).click();
   await expect(title(page)).toHaveText("Not linearizable", { timeout: 20_000 });
-  await expect(page.locator("#histories .story p")).toContainText("read was answered 99");
+  await expect(page.locator("#histories .story p")).toContainText("read returned 99");
   await expect(page.locator(".history-verdicts")).toContainText("Not sequentially consistent");
 });
 
@@ -136,6 +136,24 @@ test("the history.edn of a Jepsen test is judged, also in UTF-16 and as another 
   await page.getByLabel("Model", { exact: true }).selectOption("reentrant_mutex");
   await page.getByRole("button", { name: "Judge it" }).click();
   await expect(title(page)).toHaveText("Linearizable");
+  // The options also apply to a file that is too long for the text field.
+  await page.getByLabel("Model", { exact: true }).selectOption("semaphore");
+  await page.getByLabel("Initial value or permits").fill("1");
+  await page.getByLabel("Linearizability only").check();
+  await page
+    .locator("#histories input[type=file]")
+    .setInputFiles({
+      name: "long.edn",
+      mimeType: "application/edn",
+      buffer: Buffer.from(text.padEnd(300_000)),
+    });
+  await expect(title(page)).toHaveText("Not linearizable");
+  await page.getByLabel("Initial value or permits").fill("2");
+  await page.getByRole("button", { name: "Judge it" }).click();
+  await expect(title(page)).toHaveText("Linearizable");
+  await expect(page.locator(".history-verdicts")).toHaveText(
+    "long.edn: 2 operations by 1 process on a semaphore.",
+  );
 });
 
 test("what is no history is told, shows no other one, and can be opened again when it is mended", async ({
@@ -157,7 +175,7 @@ test("what is no history is told, shows no other one, and can be opened again wh
     /^protocol: found "chubby", expected paxos, raft, .* or custom\.$/,
   );
   await give(JSON.stringify({ version: 1, model: "register", operations: [] }));
-  await expect(title(page)).toHaveText("Nothing was asked");
+  await expect(title(page)).toHaveText("No operations");
   await expect(page.locator(".history-verdicts")).not.toContainText("consistent");
   await page.getByRole("link", { name: "A stale read" }).click();
   await expect(page.locator(".history-view")).toBeVisible();
@@ -251,7 +269,7 @@ test("the text below is that of the history above, wherever it comes from", asyn
   await page
     .locator("#histories input[type=file]")
     .setInputFiles({ name: "mine.json", mimeType: "application/json", buffer: Buffer.from(file) });
-  await expect(title(page)).toHaveText("Nothing was asked");
+  await expect(title(page)).toHaveText("No operations");
   await expect(field).toHaveValue(file);
   await openLesson(page, "raft", undefined, 1500);
   const { history, model } = await page.evaluate(() => window.synod.simulation.report());
@@ -260,7 +278,7 @@ test("the text below is that of the history above, wherever it comes from", asyn
   await expect(verdicts).toContainText(`${history.length} operations`);
   expect(JSON.parse(await field.inputValue())).toEqual({ history, model });
   await page.locator(".history-form summary").click();
-  // What was typed and not judged does not stay behind either.
+  // The input and not judged does not stay behind either.
   await field.fill("nothing of the kind");
   await page.getByRole("link", { name: "A stale read" }).click();
   await expect(page.locator("#histories .story p")).toContainText("the register can only have been 2");
@@ -381,7 +399,7 @@ test("no number of the order is painted over by the next operation", async ({ pa
     buffer: Buffer.from(JSON.stringify({ version: 1, model: "register", operations })),
   });
   await expect(page.locator(".history-verdicts")).toContainText("250 operations");
-  await page.getByRole("button", { name: "All in sight" }).click();
+  await page.getByRole("button", { name: "Show all" }).click();
   const count = () =>
     page.evaluate(() => {
       /** @type {["number" | "tick", number, number, number][]} */

@@ -16,10 +16,10 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   await expect(page.locator("#hunt-headline")).toContainText("Raft: ", { timeout: 120_000 });
   const play = page.locator("#hunt-play");
   await expect(play).toBeVisible({ timeout: 120_000 });
-  const prize = page.locator(".prize").first();
-  await expect(prize.locator(".paragraph")).toContainText("Leave out any one of the steps");
+  const counterexample = page.locator(".counterexample").first();
+  await expect(counterexample.locator(".paragraph")).toContainText("Leave out any one of the steps");
   // It is figure 8: what was committed in a term is not with the leader of a higher one.
-  const said = (await prize.locator(".paragraph").textContent()) ?? "";
+  const said = (await counterexample.locator(".paragraph").textContent()) ?? "";
   const terms =
     /leads term (\d+)(?: without|, but its) entry \d+(?:, which| is not the one that) was committed in term (\d+)/.exec(
       said,
@@ -27,14 +27,14 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   if (terms) expect(Number(terms[1])).toBeGreaterThan(Number(terms[2]));
   else expect(said).toMatch(/apply different logs|was told that its operation|has applied a different entry/);
   const download = page.waitForEvent("download");
-  await prize.getByRole("button", { name: "Save as a file" }).click();
+  await counterexample.getByRole("button", { name: "Save as a file" }).click();
   const saved = JSON.parse(readFileSync(await (await download).path(), "utf8"));
   expect(saved.options.mutant).toBe("old_term_commit");
   // It is a test as it is.
   expect(saved.title).toMatch(/^Found by the hunt: /);
   expect(saved.expect.violated).toContain(saved.title.replace("Found by the hunt: ", ""));
-  await prize.getByRole("button", { name: "When was it unavoidable?" }).click();
-  await expect(prize.locator(".doom figcaption")).toContainText(
+  await counterexample.getByRole("button", { name: "When was it unavoidable?" }).click();
+  await expect(counterexample.locator(".no-return-chart figcaption")).toContainText(
     /point of no return|from the beginning|random continuation avoided it/,
     {
       timeout: 120_000,
@@ -42,7 +42,7 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   );
   // A point is played from just after its event, wherever that stands among what happens at once.
   const links = await page.evaluate(async () => {
-    const { story } = window.synod.hunt.prizes[0];
+    const { explanation: story } = window.synod.hunt.counterexamples[0];
     return Promise.all([1, story.last >> 1].map((event) => story.linkTo(event)));
   });
   const hunted = page.url();
@@ -82,8 +82,8 @@ test("a hunt that is stopped keeps what was made small by then", async ({ page }
   await page.waitForFunction(
     () => {
       const { hunt } = window.synod;
-      const [prize] = hunt.prizes;
-      if (prize?.state !== "shrinking" || prize.reached === null) return false;
+      const [counterexample] = hunt.counterexamples;
+      if (counterexample?.state !== "shrinking" || counterexample.reached === null) return false;
       hunt.stop();
       return true;
     },
@@ -91,7 +91,7 @@ test("a hunt that is stopped keeps what was made small by then", async ({ page }
     { timeout: 120_000 },
   );
   await expect(page.locator("#hunt-play")).toBeVisible();
-  await expect(page.locator(".prize").first()).toContainText("it may not be the shortest");
+  await expect(page.locator(".counterexample").first()).toContainText("it may not be the shortest");
 });
 
 /**
@@ -178,7 +178,7 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   await page.goto("./#/hunt?protocol=kv&mutant=overwrite_on_merge");
   await page.getByText("Go on after a find").click();
   await page.locator("#hunt-start").click();
-  await expect(page.locator(".prize")).toHaveCount(12, { timeout: 120_000 });
+  await expect(page.locator(".counterexample")).toHaveCount(12, { timeout: 120_000 });
   await page.locator("#hunt-stop").click();
   const found = await page.locator("#hunt-headline").textContent();
   expect(found).toMatch(/^Key-value: [a-z]/);
@@ -187,13 +187,15 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   // Two at once: the second waits until the first is done, which is not begun anew for it.
   const asked = await page.evaluate(() => {
     const { hunt } = window.synod;
-    const waiting = hunt.prizes.filter((/** @type {any} */ prize) => prize.state === "waiting");
+    const waiting = hunt.counterexamples.filter(
+      (/** @type {any} */ counterexample) => counterexample.state === "waiting",
+    );
     hunt.shrink(waiting[0]);
     hunt.shrink(waiting[1]);
-    const states = waiting.slice(0, 2).map((/** @type {any} */ prize) => prize.state);
+    const states = waiting.slice(0, 2).map((/** @type {any} */ counterexample) => counterexample.state);
     return {
       states,
-      places: waiting.slice(0, 2).map((/** @type {any} */ each) => hunt.prizes.indexOf(each)),
+      places: waiting.slice(0, 2).map((/** @type {any} */ each) => hunt.counterexamples.indexOf(each)),
     };
   });
   expect(asked.states).toEqual(["shrinking", "next"]);
@@ -201,7 +203,9 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   const working = page.getByRole("status").filter({ hasText: /Making it shorter|Looking for a shorter one/ });
   expect(await working.count()).toBeLessThanOrEqual(1);
   for (const place of asked.places)
-    await expect(page.locator(".prize").nth(place).locator(".paragraph")).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator(".counterexample").nth(place).locator(".paragraph")).toBeVisible({
+      timeout: 60_000,
+    });
   await expect(page.getByRole("status").filter({ hasText: "Waits to be made shorter" })).toHaveCount(0);
   await page.locator("#hunt-protocol").selectOption("paxos");
   await expect(page).toHaveURL(/protocol=paxos$/);
@@ -221,7 +225,7 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   await faults.blur();
   await expect(faults).toHaveValue("0");
   await expect(page.locator("#notices")).toContainText(
-    "“−5” is not a whole number from 0 to 100. Taken: at most 0 faults in a run.",
+    "“−5” is not a whole number from 0 to 100. The hunt uses at most 0 faults in a run.",
   );
 });
 
@@ -232,10 +236,10 @@ test("an answer that does not come is told in the find and on the stage", async 
   await page.locator("#hunt-start").click();
   await expect(page.locator("#hunt-play")).toBeVisible({ timeout: 120_000 });
   await expect(page.locator("#hunt-headline")).toHaveText("Raft: a request is not answered in time");
-  await expect(page.locator(".prize .paragraph")).toContainText("was not answered for 5.0 s");
+  await expect(page.locator(".counterexample .paragraph")).toContainText("was not answered for 5.0 s");
   await page.getByRole("button", { name: "When was it unavoidable?" }).click();
   // Two nodes that always stand together: once somebody asks, nothing decides it later.
-  await expect(page.locator(".doom figcaption")).toContainText(
+  await expect(page.locator(".no-return-chart figcaption")).toContainText(
     /The point of no return is event \d+ at [\d.]+ ms: Client \d+ (?:asks|requests)/,
     { timeout: 120_000 },
   );
@@ -324,8 +328,8 @@ test("the example in which nobody has to lie is hunted without liars", async ({ 
   await page.locator("#hunt-start").click();
   await expect(page.locator("#hunt-headline")).toContainText("PBFT: ", { timeout: 120_000 });
   const { order, script } = await page.evaluate(() => {
-    const { hunted, prizes } = window.synod.hunt;
-    return { order: hunted.order, script: prizes[0].found.scenario.script };
+    const { hunted, counterexamples } = window.synod.hunt;
+    return { order: hunted.order, script: counterexamples[0].found.scenario.script };
   });
   expect(order.budget.liars).toBe(false);
   expect(script.filter((/** @type {{ do: string }} */ entry) => entry.do === "conduct")).toEqual([]);
@@ -403,8 +407,8 @@ test("a search of every order heeds what is ticked, and counts states and not ru
   ]);
   // Bounds that come to the same without crashes, copies and timeouts are searched once.
   await expect(figures.locator("li")).toHaveText([
-    /^Up to 2 requests, without .+: \d+ states, all there are on .+; none broken\.$/,
-    /^Up to 3 requests, without .+: \d+ states, all there are on .+; none broken\.$/,
+    /^Up to 2 requests, without .+: \d+ states, complete on .+; none broken\.$/,
+    /^Up to 3 requests, without .+: \d+ states, complete on .+; none broken\.$/,
   ]);
 });
 
@@ -424,17 +428,19 @@ test("on a telephone a find is scrolled to, and all its steps are seen", async (
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./#/hunt?protocol=raft&mutant=no_log_check");
   await page.locator("#hunt-start").click();
-  const prize = page.locator(".prize").first();
-  await expect(prize).toBeInViewport({ timeout: 60_000 });
-  const steps = prize.locator(".hunt-steps");
+  const counterexample = page.locator(".counterexample").first();
+  await expect(counterexample).toBeInViewport({ timeout: 60_000 });
+  const steps = counterexample.locator(".hunt-steps");
   await expect(steps).toBeVisible({ timeout: 60_000 });
   // Its beginning, once there is more of it.
-  await expect(prize.getByRole("heading")).toBeInViewport();
+  await expect(counterexample.getByRole("heading")).toBeInViewport();
   await expect(page.locator("#hunt-play")).toBeInViewport();
   expect(await steps.evaluate((list) => list.scrollHeight - list.clientHeight)).toBeLessThanOrEqual(1);
   // What differs from the defaults is told as it is in the scenario.
-  const { scenario, takes } = await page.evaluate(() => window.synod.hunt.prizes[0].story);
-  const told = prize.locator(".takes");
+  const { scenario, differences: takes } = await page.evaluate(
+    () => window.synod.hunt.counterexamples[0].explanation,
+  );
+  const told = counterexample.locator(".differences");
   await expect(told).toHaveCount(takes.length > 0 ? 1 : 0);
   if (scenario.nodes !== 5) await expect(told).toContainText(`defaults: ${scenario.nodes} node`);
 });

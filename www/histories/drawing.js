@@ -1,5 +1,4 @@
-// A history as intervals on the lines of those who asked, on a canvas that shows what is in sight: ten thousand
-// operations are as quick to draw as ten.
+// Draws a history as intervals, with a row for each process. It draws only the visible part, so long histories stay fast.
 
 import { Canvas, cross, pointOn, setFont, setPen, stroke } from "../lib/canvas.js";
 import { currentPalette } from "../lib/color.js";
@@ -14,11 +13,11 @@ import { moment } from "./words.js";
  * What is drawn.
  * @typedef {object} Picture
  * @property {Judgement} judgement
- * @property {string | null} key the key that is looked at; null for all
+ * @property {string | null} key the selected key; null for all
  * @property {number[]} order in which the operations take effect, as far as there is one
  * @property {number[]} bad the operations that cannot be ordered
- * @property {number} worst the one whose return completes what has no order; or -1
- * @property {number[]} beside what was under way at the same time as that one
+ * @property {number} worst the operation whose return completes the invalid prefix; or -1
+ * @property {number[]} beside the operations that overlap it
  * @property {number | null} cut the moment at which the shortest prefix without an order ends
  */
 
@@ -28,11 +27,11 @@ const ROW = 46;
 const TOP = 26;
 const LABEL = 76;
 /** Browsers do not scroll further than some millions of pixels. */
-const WIDTH_MOST = 8_000_000;
-const NUMBER_LEAST = 15;
-/** So many operations before and after one that is looked at are in sight too. */
+const WIDTH_MAX = 8_000_000;
+const NUMBER_WIDTH_MIN = 15;
+/** How many operations stay visible before and after the selected one. */
 const NEIGHBOURS = 6;
-/** What is nearer to the pointer than this is meant. */
+/** The pointer selects an operation within this many pixels. */
 const NEAR = 14;
 
 export class Drawing {
@@ -40,7 +39,7 @@ export class Drawing {
   picture = null;
   /** @type {Interval[]} */
   intervals = [];
-  /** Those of each process in order of their calls. @type {Interval[][]} */
+  /** The intervals of each process in order of their calls. @type {Interval[][]} */
   rows = [];
   zoom = 1;
   chosen = -1;
@@ -73,7 +72,7 @@ export class Drawing {
     const first = operations.reduce((least, { call }) => Math.min(least, call), Infinity);
     const last = operations.reduce((most, { call, return: end }) => Math.max(most, end ?? call), -Infinity);
     this.from = operations.length > 0 ? first : 0;
-    // So that what was never answered is seen to go on.
+    // Leave room for pending operations to extend past the last response.
     this.to = this.from + 1.04 * (last > first ? last - first : 1);
     this.intervals = intervalsOf(picture, last, this.to);
     this.rows = processes.map(() => []);
@@ -95,7 +94,7 @@ export class Drawing {
 
   get width() {
     const { clientWidth } = this.host;
-    return Math.min(WIDTH_MOST, Math.max(100, clientWidth - LABEL - 12) * this.zoom);
+    return Math.min(WIDTH_MAX, Math.max(100, clientWidth - LABEL - 12) * this.zoom);
   }
 
   layOut() {
@@ -173,14 +172,14 @@ export class Drawing {
     return { first, last };
   }
 
-  /** The intervals of a row that are in sight. @param {number} row */
+  /** The intervals of a row that are visible. @param {number} row */
   inSight(row) {
     const left = this.from + (this.host.scrollLeft - LABEL) * this.unit;
     const right = left + (LABEL + this.host.clientWidth) * this.unit;
     return this.rows[row].filter(({ call, end }) => call <= right && end >= left);
   }
 
-  /** From where to where it is drawn. @param {Interval} interval */
+  /** The left and right edge of an interval. @param {Interval} interval */
   extent({ call, end }) {
     const x = this.x(call);
     return { x, end: Math.max(this.x(end), x + 2) };
@@ -192,7 +191,7 @@ export class Drawing {
       intervals.map((interval) => {
         const { x, end } = this.extent(interval);
         const { isOpen, point, number } = interval;
-        const fits = point !== undefined && end - x >= NUMBER_LEAST + 4 * String(number).length;
+        const fits = point !== undefined && end - x >= NUMBER_WIDTH_MIN + 4 * String(number).length;
         const span = { from: x, to: end, goesOn: isOpen };
         return fits ? { ...span, number: { at: this.x(point), half: halfOf(number) } } : span;
       }),
@@ -224,7 +223,7 @@ export class Drawing {
   }
 
   /**
-   * Where an operation takes effect, with its number in the order where there is room; or that it cannot.
+   * Draws the linearization point of an operation, with its number if that fits, or a cross for the blamed one.
    * @param {Interval} interval
    * @param {boolean} roomy
    */
@@ -250,7 +249,7 @@ export class Drawing {
     context.fillText(String(number), x, y + 0.5);
   }
 
-  // What is looked at.
+  // Selection and zoom.
 
   /** @param {MouseEvent} event @returns {number} -1 for none */
   placeAt(event) {
@@ -258,7 +257,7 @@ export class Drawing {
     const row = Math.round((y + this.host.scrollTop - TOP - 26) / ROW);
     if (!this.rows[row] || x < LABEL) return -1;
     const far = (/** @type {Interval} */ { call, end }) => Math.max(this.x(call) - x, x - this.x(end), 0);
-    // Of intervals one on the other, the one that was called last.
+    // Among overlapping intervals, the latest call wins.
     const [nearest] = this.inSight(row)
       .reverse()
       .sort((a, b) => far(a) - far(b));
@@ -300,13 +299,13 @@ export class Drawing {
     this.scale(Math.exp(-event.deltaY / 300), pointOn(this.canvas.element, event).x);
   }
 
-  /** Scrolls to an operation, and near enough to read it. @param {number} place */
+  /** Scrolls to an operation, and zooms in until it is readable. @param {number} place */
   bringIn(place) {
     const { call, end, process, isOpen } = this.intervals[place];
     const span = Math.max(end - call, this.unit);
     const { clientWidth, clientHeight } = this.host;
     if (span / this.unit < 40 && !isOpen) {
-      // Not so near that nothing of its neighbours is in sight, unless it were a dot then.
+      // Keep its neighbours visible, unless that makes it too small.
       const near = (clientWidth - LABEL) / this.around(this.intervals[place]);
       this.zoomTo(this.zoom * this.unit * Math.max(12 / span, Math.min(90 / span, near)));
     }
@@ -317,7 +316,7 @@ export class Drawing {
     if (y < TOP + 20 || y > clientHeight - 20) this.host.scrollTop += y - clientHeight / 2;
   }
 
-  /** The time from the calls before its own to those after it, a few of each. @param {Interval} interval */
+  /** The time span of an interval and its neighbours. @param {Interval} interval */
   around({ call, end }) {
     const shown = this.intervals.filter(({ isShown }) => isShown);
     const calls = shown.map(({ call }) => call).sort((a, b) => a - b);
@@ -342,7 +341,7 @@ export class Drawing {
     event.preventDefault();
   }
 
-  /** The interval that a key leads to, if it is one that leads somewhere. @param {string} key */
+  /** The interval that a navigation key selects, if any. @param {string} key */
   towards(key) {
     if (!["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End"].includes(key)) return undefined;
     const rows = this.rows.map((row) => row.filter(({ isShown }) => isShown));
@@ -394,7 +393,7 @@ function intervalsOf({ judgement, key, order, bad, worst, beside, cut }, last, t
 }
 
 /**
- * As much of a text as there is room for.
+ * Truncates a text to a width.
  * @param {CanvasRenderingContext2D} context
  * @param {string} text
  * @param {number} room

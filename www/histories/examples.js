@@ -1,4 +1,4 @@
-// Small histories to begin with: what holds, what does not, and what one sees.
+// Small example histories, with and without violations.
 
 /** @typedef {[process: string, op: string, call: number, end: number | null, more?: Record<string, unknown>]} Row */
 
@@ -73,7 +73,8 @@ export const EXAMPLES = [
   {
     name: "swap",
     title: "Two winners of one swap",
-    about: "Ada was told that she swapped 0 for 1, Bo that he swapped 0 for 2. Only one swap can succeed.",
+    about:
+      "The register confirmed both Ada’s swap of 0 for 1 and Bo’s swap of 0 for 2. Only one swap can succeed.",
     document: history(
       "cas_register",
       [

@@ -1,4 +1,4 @@
-// Asks a worker for a judgement, and gives up on it when told to.
+// Runs the checker in a worker that can be cancelled.
 
 import { NOT_LOADED } from "../checker-missing.js";
 
@@ -6,28 +6,28 @@ import { NOT_LOADED } from "../checker-missing.js";
 /** @typedef {import("../check-worker.js").Question} Question */
 
 /**
- * Why a text is no history.
- * @typedef {{ message: string, path?: string, found?: string, expected?: string, missing?: boolean }} Wrong `missing`: the
+ * Why a history could not be checked.
+ * @typedef {{ message: string, path?: string, found?: string, expected?: string, missing?: boolean }} CheckError `missing`: the
  *   checker itself could not be fetched
  */
 
 export class Judge {
   busy = false;
 
-  /** Gives up on what was asked. */
+  /** Cancels the running check. */
   stop = () => {};
 
   /**
-   * Answers null when it was stopped, or asked something else meanwhile; of a run also its history as text.
+   * Resolves to null if the check is cancelled or replaced. For a scenario, the result includes its history as text.
    * @param {Question} question
-   * @returns {Promise<{ judgement?: Judgement, text?: string, error?: Wrong } | null>}
+   * @returns {Promise<{ judgement?: Judgement, text?: string, error?: CheckError } | null>}
    */
   ask(question) {
     this.stop();
     const worker = new Worker(new URL("./check-worker.js", import.meta.url), { type: "module" });
     this.busy = true;
     return new Promise((resolve) => {
-      const end = (/** @type {any} */ answer) => {
+      const end = (/** @type {Parameters<typeof resolve>[0]} */ answer) => {
         worker.terminate();
         this.busy = false;
         resolve(answer);

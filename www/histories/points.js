@@ -1,10 +1,9 @@
-// Where in its interval each operation takes effect, so that the order is read from left to right, and which of
-// them have room for their numbers. Pure.
+// Places the linearization points from left to right, and decides which have room for their numbers. Pure.
 
 /**
  * @param {{ call: number, return: number | null, status: string }[]} operations
- * @param {number[]} order places of operations, each of whose intervals allows it
- * @param {number} last the moment at which what was never answered ends
+ * @param {number[]} order a valid order, as indices of operations
+ * @param {number} last the end time for pending operations
  * @returns {Map<number, number>} by operation, its moment
  */
 export function pointsOf(operations, order, last) {
@@ -25,13 +24,13 @@ export function pointsOf(operations, order, last) {
   return points;
 }
 
-/** Between a number and what stands beside it. */
+/** The minimum space around a number, in pixels. */
 const GAP = 1.5;
 
 /**
  * Which numbers have room: each is clear of the intervals before and after its own, and of the number before it.
  * @param {{ from: number, to: number, goesOn?: boolean, number?: { at: number, half: number } }[]} spans
- *   the intervals in one row from left to right; one that goes on lies beneath the others
+ *   the intervals in one row from left to right; a pending one lies beneath the others
  * @returns {boolean[]}
  */
 export function withRoom(spans) {

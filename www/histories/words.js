@@ -1,35 +1,36 @@
-// What a judgement comes to, in words. Pure.
+// The texts that describe a judgement. Pure.
 
 import { counted } from "../lib/format.js";
 
 /** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {Judgement["keys"][number]} KeyJudgement */
 
-/** What stands for the model of a run that promises nothing that can be judged. */
+/** The model name of a run that has no guarantee to check. */
 const NOTHING_PROMISED = "nothing_promised";
 
-/** What a history can be held to that does not always name it, and needs nothing else said. */
-export const CHOICES = {
+/** The models that the user can choose. */
+export const MODEL_CHOICES = {
   register: "a register",
   cas_register: "a register with compare-and-swap",
   map: "a key-value map",
   text_store: "a store of texts",
   append_list: "a list that only grows",
   mutex: "a lock",
-  reentrant_mutex: "a lock that its holder may take again",
+  reentrant_mutex: "a reentrant lock",
+  fifo_lock: "a lock with a queue",
+  semaphore: "a semaphore",
   set: "a set",
   counter: "a counter",
-  queue: "a queue in any order",
-  fifo_queue: "a queue in order",
-  unique_ids: "ids that are given out once",
-  bank: "a bank whose total stays",
+  queue: "an unordered queue",
+  fifo_queue: "a FIFO queue",
+  unique_ids: "unique ids",
+  bank: "a bank with a constant total",
 };
 
 /** @type {Record<string, string>} */
 export const MODELS = {
-  ...CHOICES,
-  fifo_lock: "a lock with a queue",
-  semaphore: "a semaphore",
+  ...MODEL_CHOICES,
+
   consensus: "a single decision",
   fenced_locks: "locks, their tokens and what they guard",
   siblings: "a store that keeps siblings",
@@ -38,8 +39,10 @@ export const MODELS = {
 
 /** @param {Judgement} judgement */
 export function headline({ linearizable, sessions, operations, model }) {
-  if (operations.length === 0) return "Nothing was asked";
+  if (operations.length === 0) return "No operations";
   if (model === NOTHING_PROMISED) return "No single copy is promised";
+  // The bank model accepts stale reads, so it proves less than linearizability.
+  if (linearizable === "yes" && model === "bank") return "Balances are consistent";
   if (linearizable === "yes") return "Linearizable";
   if (linearizable === "no") return "Not linearizable";
   if (linearizable === "unknown") return "Undecided";
@@ -52,10 +55,10 @@ export function headline({ linearizable, sessions, operations, model }) {
   return "All session guarantees held";
 }
 
-/** So many characters of a value stand in a verdict; the whole value is told with its operation. */
+/** How many characters of a value a verdict shows. The operation's description has the whole value. */
 const VALUE_SHOWN = 60;
 
-/** With what is very long cut, and seen to be. @param {string} text */
+/** Truncates very long words with an ellipsis. @param {string} text */
 export function shortened(text) {
   return text.replaceAll(/(\S+?)([,:;.]?)(?=\s|$)/gu, (whole, word, end) => {
     const letters = [...word];
@@ -69,6 +72,8 @@ export function summary({ linearizable, keys, model, work, operations }) {
   const what = MODELS[model] ?? model;
   const most = work.steps === 0 ? "No search was needed" : `${counted(work.steps, "step")} of search`;
   const broken = keys.filter((key) => key.linearizable === "no");
+  if (linearizable === "yes" && model === "bank")
+    return "Every read has the same total and no negative balance. Stale reads are allowed.";
   if (linearizable === "yes")
     return keys.length > 1
       ? `Each of the ${keys.length.toLocaleString("en")} keys has an order in which ${what} would have answered the same. ${most}.`
@@ -80,14 +85,14 @@ export function summary({ linearizable, keys, model, work, operations }) {
     return blame + more;
   }
   if (linearizable === "unknown")
-    return `The search came to its limits after ${counted(work.steps, "step")} and remembered ${counted(work.configurations, "configuration")} at the most: there may be an order or not.`;
+    return `The search reached a limit after ${counted(work.steps, "step")} and remembered ${counted(work.configurations, "configuration")} at the most: there may be an order or not.`;
   if (model === NOTHING_PROMISED)
     return "The protocol does not promise its clients a single copy, so there is no order to look for. The history is drawn, not judged.";
   return "The store promises no single copy, so there is no order to look for. What it may promise each client are the session guarantees.";
 }
 
 /**
- * A moment of a history: `12 ms`, and where only the order is written down `line 12`.
+ * Formats a time: `12 ms`, or `line 12` for a log.
  * @param {number | string} at
  * @param {string} unit
  */
@@ -96,7 +101,7 @@ export function moment(at, unit) {
 }
 
 /**
- * An operation as one says it.
+ * Describes an operation.
  * @param {Judgement} judgement
  * @param {number} place
  * @param {number} rank its place in the order; -1 where it has none
@@ -109,13 +114,15 @@ export function operationWords({ operations, processes, unit, form }, place, ran
     end === null
       ? `called at ${moment(call, unit)}, never answered`
       : `${status === "unknown" ? "given up" : "answered"} from ${unit === "line" ? moment(call, unit) : call} to ${moment(end, unit)}`;
-  const said = { ok: `→ ${result ?? "ok"}`, fail: "→ refused, no effect", unknown: "→ nobody knows" }[status];
+  const said = { ok: `→ ${result ?? "ok"}`, fail: "→ refused, no effect", unknown: "→ outcome unknown" }[
+    status
+  ];
   const nth = rank < 0 ? "" : ` Number ${rank + 1} in the order.`;
   return `${who}: ${op}${op.includes(key) ? "" : ` (${key})`} ${said}; ${span}.${nth}`;
 }
 
-/** Why an operation is lit. @param {KeyJudgement | undefined} key @param {number} place */
-export function litWords(key, place) {
+/** Why an operation is highlighted. @param {KeyJudgement | undefined} key @param {number} place */
+export function highlightWords(key, place) {
   const { blame } = key ?? {};
   if (!blame) return "";
   if (place === blame.operation) return "It cannot be placed.";

@@ -1,23 +1,23 @@
-// The faults that a hunt may try, to choose from.
+// The fields that choose which faults a hunt may try.
 
 import { html, nothing, valueOf } from "../lib/dom.js";
 import { tick } from "../lib/fields.js";
 import { notice } from "../panels/notices.js";
-import { OF_ORDERS } from "./orders.js";
-import { FAULTS, number, takenInstead } from "./words.js";
+import { EXHAUSTIVE_FAULTS } from "./exhaustive.js";
+import { FAULTS, number, invalidNumberWords } from "./words.js";
 
-/** Every kind of fault, and whether it may be. @param {string[]} [without] those that may not */
+/** Whether each kind of fault is allowed. @param {string[]} [without] the forbidden kinds */
 export const kindsWithout = (without = []) =>
   Object.fromEntries(FAULTS.map(([key]) => [key, !without.includes(key)]));
 
-/** The kinds that may not be, as an address names them. @param {Record<string, boolean>} kinds */
+/** The forbidden kinds, as named in a URL. @param {Record<string, boolean>} kinds */
 export const leftOutOf = (kinds) => FAULTS.map(([key]) => key).filter((key) => !kinds[key]);
 
 /** @param {import("../pages/hunt.js").HuntPage} page */
 export function drawAllowedFaults(page) {
   const { kinds, strategy, isBusy } = page;
   const orders = strategy === "exhaustive";
-  const applies = (/** @type {string} */ key) => !orders || OF_ORDERS.includes(key);
+  const applies = (/** @type {string} */ key) => !orders || EXHAUSTIVE_FAULTS.includes(key);
   const off = FAULTS.filter(([key]) => applies(key) && !kinds[key]);
   const but = off.length > 1 ? `${off.length} kinds of faults` : off[0]?.[1].toLowerCase();
   const early = kinds.timers && page.faults > 0;
@@ -68,7 +68,9 @@ function drawNumber(page, key, label, unit, most) {
     const typed = Number(valueOf(event) || NaN);
     const taken = Number.isNaN(typed) ? page[key] : Math.min(most, Math.max(0, Math.round(typed)));
     if (taken !== typed)
-      notice(takenInstead(valueOf(event), `${label} ${number(taken)} ${unit}`.trim().toLowerCase(), most));
+      notice(
+        invalidNumberWords(valueOf(event), `${label} ${number(taken)} ${unit}`.trim().toLowerCase(), most),
+      );
     /** @type {HTMLInputElement} */ (event.currentTarget).value = String(taken);
     page[key] = taken;
     page.changed();

@@ -1,30 +1,31 @@
-// From when on a violation could not be avoided: how often it comes where the run is left at an event
-// and goes on at random.
+// Finds the point of no return: the event after which every random continuation ends in the violation.
 
-import { makeWorker } from "./crew.js";
+import { makeWorker } from "./workers.js";
 
 /** @typedef {import("../pkg/hunt").Fate} Fate */
 /** @typedef {import("../pkg/hunt").Breach} Breach */
 
-/** How many places of the run are looked at first. */
+/** The number of events that each pass samples. */
 const PLACES = 40;
-/** Continuations at each place. */
+/** The number of continuations from each event. */
 const TRIES = 40;
 
 /**
- * @typedef {object} Doom
+ * @typedef {object} NoReturn
  * @property {Fate[]} fates in order of their events
- * @property {Fate | null} point the first from which on every continuation comes to the violation
+ * @property {Fate | null} point the first event after which every continuation ends in the violation
  * @property {boolean} done
  */
 
-/** The last that could still come out well. @param {Fate[]} fates in order of their events */
+/** @typedef {NoReturn} Doom another name for the same type */
+
+/** The index of the last sample that could still avoid the violation. @param {Fate[]} fates in order of their events */
 const lastOpen = (fates) => fates.findLastIndex(({ violated, tried }) => violated < tried);
 
-/** The first of those fates after which none came out well. @param {Fate[]} fates in order of their events */
+/** The first sample after which the violation always occurred. @param {Fate[]} fates in order of their events */
 export const pointOf = (fates) => fates[lastOpen(fates) + 1] ?? null;
 
-/** The events to look at next: those between the last that could still come out well and the point. @param {Fate[]} fates */
+/** The events for the next pass: those in the gap before the point. @param {Fate[]} fates */
 export function between(fates) {
   const from = (fates[lastOpen(fates)]?.event ?? -1) + 1;
   const to = pointOf(fates)?.event ?? 0;
@@ -42,36 +43,36 @@ export function spread(last) {
 }
 
 /**
- * Finds the point of no return, and tells what is known as it becomes so.
+ * Finds the point of no return, and reports each intermediate result.
  * @param {Scenario} scenario
  * @param {Breach} breach
  * @param {number} last the event of the violation
- * @param {(doom: Doom, trouble?: string) => void} tell
- * @returns {() => void} ends it
+ * @param {(noReturn: NoReturn, errorText?: string) => void} onUpdate
+ * @returns {() => void} cancels the search
  */
-export function findNoReturn(scenario, breach, last, tell) {
+export function findNoReturn(scenario, breach, last, onUpdate) {
   /** @type {Map<number, Fate>} */
   const known = new Map();
   const fates = () => [...known.values()].sort((a, b) => a.event - b.event);
-  const doom = (done = false) => ({ fates: fates(), point: pointOf(fates()), done });
-  const end = (/** @type {string} */ trouble) => {
-    tell(doom(true), trouble);
+  const noReturn = (done = false) => ({ fates: fates(), point: pointOf(fates()), done });
+  const end = (/** @type {string} */ errorText) => {
+    onUpdate(noReturn(true), errorText);
     worker.end();
   };
-  const worker = makeWorker((news) => {
-    if (news.news === "fate") {
-      known.set(news.fate.event, news.fate);
-      tell(doom());
+  const worker = makeWorker((message) => {
+    if (message.kind === "fate") {
+      known.set(message.fate.event, message.fate);
+      onUpdate(noReturn());
     }
-    if (news.news === "fates") {
+    if (message.kind === "fates") {
       const more = between(fates()).filter((event) => !known.has(event));
       if (more.length > 0) ask(more);
       else end("");
     }
-    if (news.news === "failed") end(news.words);
+    if (message.kind === "failed") end(message.words);
   });
   /** @param {number[]} events */
-  const ask = (events) => worker.tell({ task: "fates", scenario, breach, events, tries: TRIES, seed: 1 });
+  const ask = (events) => worker.send({ task: "fates", scenario, breach, events, tries: TRIES, seed: 1 });
   ask(spread(last));
   return () => worker.end();
 }

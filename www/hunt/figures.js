@@ -1,4 +1,4 @@
-// What a hunt has done so far, in figures; before it, hunts to begin with.
+// The statistics of a hunt, and the suggested hunts that the page shows at first.
 
 import { html, nothing } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
@@ -6,20 +6,20 @@ import { table } from "../lib/table.js";
 import { routeHash } from "../route.js";
 import { TITLES } from "../lib/titles.js";
 import { leftOutOf } from "./allowed-faults.js";
-import { reachedWords } from "./orders.js";
+import { reachedWords } from "./exhaustive.js";
 import { FIRST_HUNTS, STRATEGIES, number } from "./words.js";
 
 /**
  * The address of a hunt.
  * @param {string} protocol
  * @param {string} [mutant] the rule that is left out
- * @param {string} [without] the kinds of faults that are
+ * @param {string} [without] the forbidden kinds of faults
  */
 export function huntHash(protocol, mutant, without) {
   return routeHash("hunt", { protocol, ...(mutant ? { mutant } : {}), ...(without ? { without } : {}) });
 }
 
-/** What one may begin with. @param {import("../pages/hunt.js").HuntPage} chosen */
+/** The suggested hunts. @param {import("../pages/hunt.js").HuntPage} chosen */
 export function drawFirst({ protocol, mutant, kinds }) {
   const off = leftOutOf(kinds).join();
   return html`<section class="hunt-first">
@@ -43,12 +43,12 @@ export function drawFirst({ protocol, mutant, kinds }) {
   </section>`;
 }
 
-/** @param {import("./crew.js").Crew["total"]} total */
+/** @param {import("./workers.js").WorkerPool["total"]} total */
 export function drawFigures(total) {
   const { strategies, runs, events, states, facts, spent, orders } = total;
   const seconds = Math.max(spent / 1000, 0.001);
   const tried = strategies.filter((figure) => figure.runs > 0);
-  // A search of every order has no runs, but states and the steps between them; it goes with nothing else.
+  // The exhaustive search counts states and steps instead of runs. It never runs with other strategies.
   const searches = tried.length > 0 && tried.every(({ strategy }) => strategy === "exhaustive");
   const more = [
     ["Distinct states", number(states)],

@@ -1,7 +1,7 @@
-// The stored counterexamples: one for each rule that can be left out, read when somebody asks for it.
+// The stored counterexamples: one for each rule that can be left out, loaded on demand.
 
 /**
- * What shows that a rule is needed; null where nothing is stored of it.
+ * The stored counterexample of a mutant, or null.
  * @param {string} protocol
  * @param {string} mutant
  * @returns {Promise<Scenario | null>}
@@ -11,14 +11,14 @@ export async function readStored(protocol, mutant) {
   return answer.ok ? answer.json() : null;
 }
 
-/** So much is seen below the headline of a run, on a telephone too. */
+/** The number of characters that fit below the headline of a run, even on a phone. */
 const WATCH_LONG = 200;
 
-/** The first sentences of what a run shows, as many as are seen while it plays. @param {string} about */
+/** The first sentences of a description, as many as fit there. @param {string} about */
 export function watchOf(about) {
   const [first, ...others] = about.split(/(?<=\.) (?=[A-Z])/);
-  return others.reduce((told, next) => {
-    const longer = `${told} ${next}`;
-    return about.startsWith(longer) && longer.length <= WATCH_LONG ? longer : told;
+  return others.reduce((text, next) => {
+    const longer = `${text} ${next}`;
+    return about.startsWith(longer) && longer.length <= WATCH_LONG ? longer : text;
   }, first);
 }

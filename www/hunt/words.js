@@ -1,8 +1,8 @@
-// What the hunt says: of its strategies, of what it found, and of what it did not.
+// The texts of the hunt page: strategies, faults and results.
 
 import { brokenWords } from "../lib/broken.js";
 import { capital, counted, duration, listed } from "../lib/format.js";
-import { BOUNDS, boundsWords } from "./orders.js";
+import { BOUNDS, boundsWords } from "./exhaustive.js";
 
 /** @typedef {import("../pkg/hunt").Breach} Breach */
 /** @typedef {import("../pkg/hunt").Strategy} Strategy */
@@ -48,7 +48,7 @@ export const FAULTS = [
   ["members", "Joins and leaves"],
 ];
 
-/** What is wrong, as a name. @param {Breach} breach */
+/** The name of the violated property. @param {Breach} breach */
 export function breachName(breach) {
   if (breach === "history") return "linearizability";
   if (breach === "silence") return "an answer after everything healed";
@@ -56,7 +56,7 @@ export function breachName(breach) {
   return breach.invariant;
 }
 
-/** What is wrong, as a headline. @param {string} title of the protocol @param {Breach} breach */
+/** The headline for a violation. @param {string} title of the protocol @param {Breach} breach */
 export function breachHeadline(title, breach) {
   if (breach === "silence") return `${title}: a request is not answered in time`;
   if (breach === "storm") return `${title}: nodes flood each other with messages`;
@@ -65,13 +65,13 @@ export function breachHeadline(title, breach) {
 }
 
 /**
- * What is wrong once everything has healed; empty for any other violation.
+ * Describes a liveness violation; empty for any other violation.
  * @param {Breach} breach
- * @param {number} patience_ms the span within which the last request has to be answered
+ * @param {number} timeout_ms the timeout for the last request
  */
-export function healedWords(breach, patience_ms) {
+export function healedWords(breach, timeout_ms) {
   if (breach === "silence")
-    return `After everything healed, the last request was not answered for ${duration(patience_ms)}`;
+    return `After everything healed, the last request was not answered for ${duration(timeout_ms)}`;
   if (breach === "storm")
     return "After everything healed, nodes sent many times as many messages as a new cluster does";
   return "";
@@ -105,14 +105,14 @@ export function number(n) {
 }
 
 /**
- * What is taken where something else was typed than a number can be.
- * @param {string} typed empty where it is no number at all
+ * The notice for an invalid number, with the value that replaces it.
+ * @param {string} typed empty if the input is not a number
  * @param {string} taken
  * @param {number} most
  */
-export function takenInstead(typed, taken, most) {
-  const what = typed ? `“${typed.replace(/^-/, "−")}”` : "What was typed";
-  return `${what} is not a whole number from 0 to ${number(most)}. Taken: ${taken}.`;
+export function invalidNumberWords(typed, taken, most) {
+  const what = typed ? `“${typed.replace(/^-/, "−")}”` : "The input";
+  return `${what} is not a whole number from 0 to ${number(most)}. The hunt uses ${taken}.`;
 }
 
 /**
@@ -137,7 +137,7 @@ export function paragraph({ said, left, nodes, steps, minimal, strategy, run }) 
 }
 
 /**
- * What is to be said where nothing was found: what was tried, and no more.
+ * The headline for a hunt without a violation. It claims only what was tried.
  * @param {{ runs: number, strategies: { strategy: string, runs: number }[], end?: "exhausted" | "ended" | "" }} total
  */
 export function nothingFound({ runs, strategies, end = "" }) {

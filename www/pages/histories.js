@@ -1,4 +1,4 @@
-// Histories: what clients asked and were answered, judged and drawn.
+// The histories page: checks a history of client operations and draws it.
 
 import { html, nothing, render, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
@@ -7,7 +7,8 @@ import { drawNow, drawSoon } from "../lib/frames.js";
 import { Drawing } from "../histories/drawing.js";
 import { EXAMPLES } from "../histories/examples.js";
 import { Judge } from "../histories/judge.js";
-import { CHOICES, MODELS, headline, litWords, operationWords, summary } from "../histories/words.js";
+import { drawOptions, readOptions } from "../histories/options.js";
+import { MODELS, headline, highlightWords, operationWords, summary } from "../histories/words.js";
 import { notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { unpackRun } from "../share.js";
@@ -15,12 +16,12 @@ import { unpackRun } from "../share.js";
 /** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
 
-/** What says that all keys are looked at. */
+/** The value of `key` that selects all keys. */
 const ALL = "";
-/** A text longer than this is not put into the field for it. */
-const SHOWN_MOST = 200_000;
+/** A text longer than this is not shown in the text field. */
+const SHOWN_MAX = 200_000;
 
-/** Whether there is an order that keeps each process's own. */
+/** The style and the label of each verdict on sequential consistency. */
 const SEQUENTIAL = {
   yes: ["good", "● Sequentially consistent"],
   no: ["bad", "✕ Not sequentially consistent"],
@@ -31,24 +32,24 @@ export class HistoriesPage {
   judge = new Judge();
   /** @type {Judgement | null} */
   judgement = null;
-  /** @type {import("../histories/judge.js").Wrong | null} */
+  /** @type {import("../histories/judge.js").CheckError | null} */
   wrong = null;
   stopped = false;
-  /** What the history is called, and what there is to see. */
+  /** The title and the description of the history. */
   title = "";
   about = "";
   /** The example that is shown. @type {string | undefined} */
   example = undefined;
-  /** The key that is looked at. */
+  /** The selected key. */
   key = ALL;
   chosen = -1;
-  /** The breach of a guarantee that is lit. @type {Breach | null} */
+  /** The highlighted violation of a session guarantee. @type {Breach | null} */
   breach = null;
-  /** The text of what is shown, as far as it is not too long, or what was made of it since. */
+  /** The content of the text field. */
   pasted = "";
   tooLong = false;
-  /** The model that was chosen for it; none where the history says or shows what it is. */
-  model = "";
+  /** The open file, until the user edits its text. @type {{ name: string, text: string, bytes: Uint8Array } | null} */
+  file = null;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -59,7 +60,7 @@ export class HistoriesPage {
       this.chosen = place;
       this.redraw();
     });
-    // Anywhere: a file that falls beside the page's own part would take the browser away from it.
+    // Listen on the whole window. Otherwise the browser would open a file that is dropped outside the host.
     addEventListener("dragover", (event) => {
       if (!host.hidden) event.preventDefault();
     });
@@ -78,7 +79,7 @@ export class HistoriesPage {
         const title = scenario.title ? `The clients of “${scenario.title}”` : "The clients of a run";
         await this.ask({ scenario, until_ms: now_ms }, { title, about: "" });
       } catch (error) {
-        this.fail(/** @type {any} */ (error));
+        this.fail(/** @type {Error} */ (error));
       }
       return;
     }
@@ -102,25 +103,33 @@ export class HistoriesPage {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const text = textOf(bytes);
     this.hold(text);
-    this.leaveExample();
-    await this.ask({ text, bytes }, { title: file.name, about: "" });
+    this.file = { name: file.name, text, bytes };
+    await this.judgeInput();
   }
 
-  /** Puts a text into the field for it. @param {string} text */
+  /** Puts a text into the text field. @param {string} text */
   hold(text) {
-    this.tooLong = text.length > SHOWN_MOST;
+    this.file = null;
+    this.tooLong = text.length > SHOWN_MAX;
     this.pasted = this.tooLong ? "" : text;
   }
 
-  /** The address names an example no more, so that its link leads back to it. */
+  /** Removes the example from the URL, so that its link works again. */
   leaveExample() {
     history.replaceState(null, "", routeHash("histories"));
   }
 
-  judgePasted() {
+  /** Checks the open file, or else the text in the field, with the user's options. */
+  judgeInput() {
     this.leaveExample();
-    void this.ask({ text: this.pasted, model: this.model }, { title: "Your history", about: "" });
-    // What is said of it stands above.
+    const options = readOptions(/** @type {HTMLFormElement} */ (this.host.querySelector("form")));
+    const { name = "Your history", text = this.pasted, bytes } = this.file ?? {};
+    return this.ask({ text, bytes, options }, { title: name, about: "" });
+  }
+
+  judgePasted() {
+    void this.judgeInput();
+    // The verdict is at the top of the page.
     this.host.querySelector("h1")?.scrollIntoView({ block: "center" });
   }
 
@@ -135,7 +144,7 @@ export class HistoriesPage {
     this.redraw();
     const answer = await asking;
     if (!answer) return;
-    // What a run comes to is known by now.
+    // The worker has run the scenario and returned its history.
     if ("scenario" in question) this.hold(answer.text ?? "");
     const { judgement, error } = answer;
     if (!judgement) return this.fail(error);
@@ -151,8 +160,8 @@ export class HistoriesPage {
     this.picture(true);
   }
 
-  /** @param {any} wrong */
-  fail(wrong) {
+  /** @param {import("../histories/judge.js").CheckError | null} [wrong] */
+  fail(wrong = null) {
     this.wrong = wrong;
     this.example = undefined;
     this.redraw();
@@ -164,7 +173,7 @@ export class HistoriesPage {
     this.redraw();
   }
 
-  /** The key that is looked at, where it is one. */
+  /** The result for the selected key, if one is selected. */
   get keyed() {
     return this.judgement?.keys.find(({ key }) => key === this.key);
   }
@@ -183,7 +192,7 @@ export class HistoriesPage {
     return [...new Set(of)];
   }
 
-  /** @param {number} step from the blamed operation that is told, if it is one */
+  /** @param {number} step 1 for the next blamed operation, -1 for the previous one */
   showBlamed(step) {
     const { blamed } = this;
     const at = blamed.indexOf(this.chosen);
@@ -255,7 +264,7 @@ export class HistoriesPage {
     if (this.judge.busy)
       return [
         "Judging …",
-        "The page searches for an order that explains every answer. It stops by itself, with or without a verdict. A hard history takes about half a minute.",
+        "The page searches for an order that explains every answer. It stops at its limit, by default after about half a minute.",
       ];
     if (wrong) {
       const where = `${wrong.path || "The text"}: found ${wrong.found}, expected ${wrong.expected}.`;
@@ -308,7 +317,7 @@ export class HistoriesPage {
         on ${MODELS[model] ?? model}. ${this.about}
       </p>
       ${
-        sequential && operations.length > 0
+        sequential && operations.length > 0 && model !== "bank"
           ? html`<p><span class=${tone}>${verdict}</span>. ${sequential.text}</p>`
           : nothing
       }
@@ -371,7 +380,7 @@ export class HistoriesPage {
       <span class="push"></span>
       <button aria-label="Narrower" @click=${() => this.drawing.scale(1 / 1.7)}>−</button
       ><button aria-label="Wider" @click=${() => this.drawing.scale(1.7)}>+</button
-      ><button @click=${() => this.drawing.zoomTo(1)}>All in sight</button>
+      ><button @click=${() => this.drawing.zoomTo(1)}>Show all</button>
     </div>`;
   }
 
@@ -379,9 +388,9 @@ export class HistoriesPage {
     const { judgement, chosen, breach } = this;
     if (!judgement || chosen < 0)
       return "Point at an operation or use the arrow keys, and this line describes it.";
-    const told = operationWords(judgement, chosen, this.order.indexOf(chosen));
+    const description = operationWords(judgement, chosen, this.order.indexOf(chosen));
     const why = breach?.operation === chosen ? breach.text : "";
-    return [told, litWords(this.keyed, chosen), why].filter(Boolean).join(" ");
+    return [description, highlightWords(this.keyed, chosen), why].filter(Boolean).join(" ");
   }
 
   drawLegend() {
@@ -395,7 +404,7 @@ export class HistoriesPage {
         blame,
         html`<i class="cut"></i> here ${blame?.shortest ? "the shortest" : "a"} part without an order ends`,
       ],
-      [true, html`<i class="bar open"></i> nobody heard its end`],
+      [true, html`<i class="bar open"></i> no response`],
     ];
     return html`<ul class="history-legend">
       ${marks.map(([isThere, words]) => (isThere ? html`<li>${words}</li>` : nothing))}
@@ -403,10 +412,12 @@ export class HistoriesPage {
   }
 
   drawForm() {
-    /** @type {[string, string][]} */
-    const models = [["", "what it looks like"], ...Object.entries(CHOICES)];
+    const submit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      this.judgePasted();
+    };
     return html`<details class="history-form">
-      <summary>The history as text: change it, or paste another</summary>
+      <summary>Edit or paste a history, and set options</summary>
       <textarea
         spellcheck="false"
         rows="10"
@@ -415,24 +426,25 @@ export class HistoriesPage {
         .value=${this.pasted}
         @input=${(/** @type {Event} */ event) => {
           this.pasted = valueOf(event);
-          // So that what is put there next is seen to differ.
+          this.file = null;
+          // The template must know the current value, or it would skip the next update.
           this.redraw();
         }}
       ></textarea>
-      <div class="history-bar">
-        <button class="primary" @click=${() => this.judgePasted()}>Judge it</button>
-        <label>as ${choice("Model", this.model, models, (model) => (this.model = model))}</label>
+      <form class="history-bar" @submit=${submit}>
+        <button class="primary">Judge it</button>
+        ${drawOptions()}
         <span class="soft"
-          >JSON, JSON Lines or CSV as docs/HISTORY.md has them; the history.edn, history.txt or jepsen.log of
-          a Jepsen or Maelstrom test; a run’s report, or a scenario. A file can be dropped anywhere on this
+          >JSON, JSON Lines or CSV as described in docs/HISTORY.md; the history.edn, history.txt or jepsen.log
+          of a Jepsen or Maelstrom test; a run’s report, or a scenario. A file can be dropped anywhere on this
           page.</span
         >
-      </div>
+      </form>
     </details>`;
   }
 }
 
-/** What a file says, for people: UTF-16 is told by its mark. @param {Uint8Array} bytes */
+/** Decodes a file for display. A byte-order mark selects UTF-16. @param {Uint8Array} bytes */
 function textOf(bytes) {
   const mark = `${bytes[0]} ${bytes[1]}`;
   const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[mark] ?? "utf-8";

@@ -1,4 +1,4 @@
-// The hunt: one says what to look for, workers look for it, and what they find is made small and explained.
+// The hunt page. The user chooses a target, and workers search for counterexamples and shrink them.
 
 import { html, nothing, render } from "../lib/dom.js";
 import { choice, tick } from "../lib/fields.js";
@@ -7,29 +7,29 @@ import { drawSoon, drawWithin } from "../lib/frames.js";
 import { TITLES } from "../lib/titles.js";
 import { drawAllowedFaults, kindsWithout, leftOutOf } from "../hunt/allowed-faults.js";
 import { drawFigures, drawFirst, huntHash } from "../hunt/figures.js";
-import { Crew, crewSize, makeWorker } from "../hunt/crew.js";
+import { WorkerPool, poolSize, makeWorker } from "../hunt/workers.js";
 import { findNoReturn } from "../hunt/fates.js";
-import { proven } from "../hunt/orders.js";
-import { Prize, drawPrize } from "../hunt/prize.js";
+import { proven } from "../hunt/exhaustive.js";
+import { Counterexample, drawCounterexample } from "../hunt/counterexample.js";
 import { readStored } from "../hunt/stored.js";
-import { storyOf } from "../hunt/story.js";
+import { explanationOf } from "../hunt/explanation.js";
 import { STRATEGIES, breachHeadline, nothingFound } from "../hunt/words.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { leftOut, rulesOf, viewOf } from "../views/index.js";
 import { protocolInfo, startRuns } from "../wasm.js";
 
-/** @typedef {import("../hunt/crew.js").Catch} Catch */
+/** @typedef {import("../hunt/workers.js").Catch} Catch */
 
-/** How many scenarios are tried to make one smaller. */
-const SHRINK_MOST = 30_000;
-/** Below this width what is found stands below what is hunted: as in css/hunt.css. */
+/** The maximum number of attempts when shrinking. */
+const SHRINK_MAX = 30_000;
+/** Below this width the results are below the form, as in css/hunt.css. */
 const NARROW = "(max-width: 800px)";
-const LISTED_MOST = 12;
-/** Figures are drawn so often while workers tell new ones, in milliseconds. */
+const LISTED_MAX = 12;
+/** The time between two redraws of the statistics, in milliseconds. */
 const FIGURES_MS = 250;
 
-/** How much there is in a scenario. @param {Scenario} scenario */
+/** The size by which scenarios are compared. @param {Scenario} scenario */
 function weight({ script, clients }) {
   return (script?.length ?? 0) + 3 * (clients?.count ?? 0);
 }
@@ -37,9 +37,9 @@ function weight({ script, clients }) {
 export class HuntPage {
   protocol = "raft";
   mutant = "old_term_commit";
-  /** The protocol's options; none while it has not told them. @type {Pick<View, "options">} */
+  /** The protocol's options; empty until its module is loaded. @type {Pick<View, "options">} */
   view = { options: [] };
-  /** Counts what was turned to, so that nothing is chosen that came too late. */
+  /** Counts the loads of protocols, so that an outdated one is ignored. */
   turns = 0;
   /** @type {import("../pkg/hunt").Strategy} */
   strategy = "mixed";
@@ -48,27 +48,27 @@ export class HuntPage {
   kinds = kindsWithout();
   seed = 0;
   goesOn = false;
-  /** What the stored run of the chosen rule shows. */
+  /** The description of the chosen rule's stored counterexample. */
   stored = { of: "", about: "" };
-  /** What the figures and finds are about: the choice may be another one by now. */
+  /** The target of the last hunt. The form may have changed since. */
   hunted = {
     protocol: this.protocol,
     title: "",
     left: /** @type {string | null} */ (null),
-    order: /** @type {import("../hunt/crew.js").HuntOrder} */ ({ protocol: this.protocol }),
+    order: /** @type {import("../hunt/workers.js").HuntOrder} */ ({ protocol: this.protocol }),
   };
-  /** @type {Crew | null} */
-  crew = null;
+  /** @type {WorkerPool | null} */
+  pool = null;
   /** @type {"ready" | "running" | "paused" | "over" | "failed"} */
   state = "ready";
-  trouble = "";
-  /** @type {Prize[]} */
-  prizes = [];
+  errorText = "";
+  /** @type {Counterexample[]} */
+  counterexamples = [];
   caught = 0;
   /** @type {ReturnType<typeof makeWorker> | null} */
   shrinker = null;
-  /** What ends the search for the point of no return. */
-  endDoom = () => {};
+  /** Cancels the search for the point of no return. */
+  cancelNoReturn = () => {};
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -81,7 +81,7 @@ export class HuntPage {
   async go(route) {
     const { protocol, mutant, without } = route;
     const isKnown = protocol !== null && Object.hasOwn(TITLES, protocol);
-    if (!(await this.ask(isKnown ? protocol : this.protocol))) return;
+    if (!(await this.loadProtocol(isKnown ? protocol : this.protocol))) return;
     if (isKnown) {
       const off = without?.split(",") ?? [];
       const kinds = kindsWithout(off);
@@ -89,7 +89,7 @@ export class HuntPage {
       if (unknown !== undefined)
         notice(`There is no kind of fault “${unknown}” here.`, { bad: true, stays: true });
       const same = leftOutOf(kinds).join() === leftOutOf(this.kinds).join();
-      // Whoever comes back to what is hunted finds it as it is.
+      // Returning to the same URL keeps the running hunt.
       if (protocol !== this.protocol || (mutant ?? "") !== this.mutant || !same) {
         if (this.isBusy) this.stop();
         this.choose(protocol, mutant ?? "");
@@ -106,10 +106,10 @@ export class HuntPage {
   }
 
   /**
-   * Has a protocol tell its rules, which takes its own module. Answers whether it is still what is wanted then.
+   * Loads a protocol's module and rules. Returns false if the user has chosen something else meanwhile.
    * @param {string} protocol
    */
-  async ask(protocol) {
+  async loadProtocol(protocol) {
     const turn = ++this.turns;
     /** @type {typeof this.view} */
     let view = { options: [] };
@@ -124,11 +124,16 @@ export class HuntPage {
     return true;
   }
 
+  /** @deprecated The former name of `counterexamples`, for scripts that use `window.synod.hunt`. */
+  get prizes() {
+    return this.counterexamples;
+  }
+
   get isBusy() {
     return this.state === "running" || this.state === "paused";
   }
 
-  /** Something else was chosen: the address says what. */
+  /** Updates the URL and the page after a change in the form. */
   changed() {
     const { protocol, mutant, kinds } = this;
     history.replaceState(null, "", huntHash(protocol, mutant, leftOutOf(kinds).join()));
@@ -141,7 +146,7 @@ export class HuntPage {
     this.mutant = rulesOf(this.view).some(([key]) => key === mutant) ? mutant : "";
   }
 
-  /** Reads what the stored run of the chosen rule shows, once. */
+  /** Loads the description of the stored counterexample, once for each choice. */
   async read() {
     const { protocol, mutant } = this;
     const of = mutant && `${protocol} ${mutant}`;
@@ -154,13 +159,13 @@ export class HuntPage {
     this.redraw();
   }
 
-  // What one does.
+  // User actions.
 
   start() {
     this.end();
-    this.prizes = [];
+    this.counterexamples = [];
     this.caught = 0;
-    this.trouble = "";
+    this.errorText = "";
     this.state = "running";
     const order = {
       protocol: this.protocol,
@@ -171,55 +176,60 @@ export class HuntPage {
     };
     const left = leftOut(this.view, this.mutant);
     this.hunted = { protocol: this.protocol, title: TITLES[this.protocol], left, order };
-    this.crew = new Crew(order, crewSize(), (news, place) => this.hear(news, place));
+    this.pool = new WorkerPool(order, poolSize(), (message, place) => this.onMessage(message, place));
     this.redraw();
   }
 
   /** @param {"running" | "paused"} state */
   turn(state) {
-    this.crew?.tell(state === "paused" ? "pause" : "resume");
+    this.pool?.send(state === "paused" ? "pause" : "resume");
     this.state = state;
     this.redraw();
   }
 
   stop() {
-    const prize = this.prizes.find(({ state }) => state === "shrinking");
+    const counterexample = this.counterexamples.find(({ state }) => state === "shrinking");
     this.end();
-    // What it has become by now is worth something too.
-    if (prize?.reached) {
-      prize.shrunk = { scenario: prize.reached, tried: prize.progress.tried, minimal: false };
-      prize.state = "done";
-      void this.tell(prize);
+    // Show the smallest scenario so far.
+    if (counterexample?.reached) {
+      counterexample.shrunk = {
+        scenario: counterexample.reached,
+        tried: counterexample.progress.tried,
+        minimal: false,
+      };
+      counterexample.state = "done";
+      void this.explain(counterexample);
     }
     this.state = "over";
     this.redraw();
   }
 
-  /** Sends everybody home; the figures stay, and what is not small yet waits until it is asked for again. */
+  /** Terminates all workers. The statistics stay, and the user can restart unfinished shrinking. */
   end() {
-    this.crew?.end();
-    this.endDoom();
+    this.pool?.end();
+    this.cancelNoReturn();
     this.shrinker?.end();
     this.shrinker = null;
-    for (const prize of this.prizes)
-      if (prize.state === "shrinking" || prize.state === "next") prize.state = "waiting";
+    for (const counterexample of this.counterexamples)
+      if (counterexample.state === "shrinking" || counterexample.state === "next")
+        counterexample.state = "waiting";
   }
 
-  // What the workers tell.
+  // Messages from the workers.
 
-  /** @param {import("../hunt/crew.js").News} news @param {number} place the worker's */
-  hear(news, place) {
-    // Each worker tells its figures many times a second.
-    if (news.news === "figures") return drawWithin(this.draw, FIGURES_MS);
-    if (news.news === "catch") {
-      this.take(news.found);
-      if (this.state === "running") this.crew?.workers[place].tell({ task: "resume" });
+  /** @param {import("../hunt/workers.js").WorkerMessage} message @param {number} place the worker's */
+  onMessage(message, place) {
+    // Each worker sends its statistics many times a second.
+    if (message.kind === "figures") return drawWithin(this.draw, FIGURES_MS);
+    if (message.kind === "catch") {
+      this.take(message.found);
+      if (this.state === "running") this.pool?.workers[place].send({ task: "resume" });
     }
-    if (news.news === "over" && this.crew?.over.every(Boolean)) this.state = "over";
-    if (news.news === "failed") {
+    if (message.kind === "over" && this.pool?.over.every(Boolean)) this.state = "over";
+    if (message.kind === "failed") {
       this.state = "failed";
-      this.trouble = news.words;
-      this.crew?.end();
+      this.errorText = message.words;
+      this.pool?.end();
     }
     this.redraw();
   }
@@ -227,82 +237,95 @@ export class HuntPage {
   /** @param {Catch} found */
   take(found) {
     this.caught += 1;
-    if (this.prizes.length >= LISTED_MOST) return;
-    const prize = new Prize(found);
-    this.prizes.push(prize);
+    if (this.counterexamples.length >= LISTED_MAX) return;
+    const counterexample = new Counterexample(found);
+    this.counterexamples.push(counterexample);
     if (!this.goesOn) this.turn("paused");
-    if (this.prizes.length > 1) return;
-    this.shrink(prize);
-    // Once it is drawn.
+    if (this.counterexamples.length > 1) return;
+    this.shrink(counterexample);
+    // Scroll after the next redraw.
     drawSoon(this.goToFirst);
   }
 
-  /** Brings the first find into sight, where it stands below the form. */
+  /** Scrolls to the first counterexample on a narrow screen. */
   goToFirst = () => {
-    if (matchMedia(NARROW).matches) this.host.querySelector(".prize")?.scrollIntoView();
+    if (matchMedia(NARROW).matches) this.host.querySelector(".counterexample")?.scrollIntoView();
   };
 
-  /** One at a time: what was begun is finished first. @param {Prize} prize */
-  shrink(prize) {
+  /** Shrinks a counterexample, or queues it if another one is being shrunk. @param {Counterexample} counterexample */
+  shrink(counterexample) {
     if (this.shrinker) {
-      prize.state = "next";
+      counterexample.state = "next";
       return this.redraw();
     }
-    prize.state = "shrinking";
-    const worker = makeWorker((news) => {
-      if (news.news === "shrinking") {
-        prize.progress = news;
-        if (news.best && (!prize.reached || weight(news.best) < weight(prize.reached)))
-          prize.reached = news.best;
+    counterexample.state = "shrinking";
+    const worker = makeWorker((message) => {
+      if (message.kind === "shrinking") {
+        counterexample.progress = message;
+        if (
+          message.best &&
+          (!counterexample.reached || weight(message.best) < weight(counterexample.reached))
+        )
+          counterexample.reached = message.best;
         return drawWithin(this.draw, FIGURES_MS);
       }
-      if (news.news === "shrunk") prize.shrunk = news.shrunk;
-      if (news.news === "failed") prize.trouble = news.words;
-      prize.state = prize.shrunk ? "done" : "failed";
+      if (message.kind === "shrunk") counterexample.shrunk = message.shrunk;
+      if (message.kind === "failed") counterexample.errorText = message.words;
+      counterexample.state = counterexample.shrunk ? "done" : "failed";
       worker.end();
       this.shrinker = null;
-      const next = this.prizes.find((other) => other.state === "next");
+      const next = this.counterexamples.find((other) => other.state === "next");
       if (next) this.shrink(next);
-      void this.tell(prize);
+      void this.explain(counterexample);
       this.redraw();
     });
     this.shrinker = worker;
-    const { scenario, breach, patience_ms } = prize.found;
+    const { scenario, breach, patience_ms } = counterexample.found;
     const { order } = this.hunted;
-    worker.tell({ task: "shrink", found: { scenario, breach, patience_ms }, order, most: SHRINK_MOST });
+    worker.send({ task: "shrink", found: { scenario, breach, patience_ms }, order, most: SHRINK_MAX });
     this.redraw();
   }
 
-  /** Puts a run into words, which takes the protocol's own module. @param {Prize} prize */
-  async tell(prize) {
-    if (!prize.shrunk) return;
+  /** Loads the protocol's module and explains a counterexample. @param {Counterexample} counterexample */
+  async explain(counterexample) {
+    if (!counterexample.shrunk) return;
     try {
       const { protocol, left } = this.hunted;
-      await startRuns(prize.shrunk.scenario.protocol ?? protocol);
-      prize.story = await storyOf(prize.found, prize.shrunk, left, viewOf(protocolInfo(protocol)));
+      await startRuns(counterexample.shrunk.scenario.protocol ?? protocol);
+      counterexample.explanation = await explanationOf(
+        counterexample.found,
+        counterexample.shrunk,
+        left,
+        viewOf(protocolInfo(protocol)),
+      );
     } catch (error) {
-      prize.trouble = errorWords(error);
+      counterexample.errorText = errorWords(error);
     }
     this.redraw();
-    if (prize === this.prizes[0]) drawSoon(this.goToFirst);
+    if (counterexample === this.counterexamples[0]) drawSoon(this.goToFirst);
   }
 
-  /** @param {Prize} prize */
-  findDoom(prize) {
-    const { shrunk, story, found } = prize;
-    if (!shrunk || !story) return;
-    this.endDoom();
-    prize.doom = { fates: [], point: null, done: false };
-    this.endDoom = findNoReturn(shrunk.scenario, found.breach, story.last, (doom, trouble = "") => {
-      prize.doom = doom;
-      prize.trouble = trouble;
-      if (doom.done && doom.point)
-        void story.linkTo(doom.point.event).then((link) => {
-          prize.pointLink = link;
-          this.redraw();
-        });
-      this.redraw();
-    });
+  /** @param {Counterexample} counterexample */
+  showNoReturn(counterexample) {
+    const { shrunk, explanation, found } = counterexample;
+    if (!shrunk || !explanation) return;
+    this.cancelNoReturn();
+    counterexample.noReturn = { fates: [], point: null, done: false };
+    this.cancelNoReturn = findNoReturn(
+      shrunk.scenario,
+      found.breach,
+      explanation.last,
+      (noReturn, errorText = "") => {
+        counterexample.noReturn = noReturn;
+        counterexample.errorText = errorText;
+        if (noReturn.done && noReturn.point)
+          void explanation.linkTo(noReturn.point.event).then((link) => {
+            counterexample.pointLink = link;
+            this.redraw();
+          });
+        this.redraw();
+      },
+    );
     this.redraw();
   }
 
@@ -321,31 +344,31 @@ export class HuntPage {
         <div class="hunt-columns">
           ${this.drawOrder()}
           <div class="hunt-results">
-            ${this.crew ? drawFigures(this.crew.total) : drawFirst(this)}
-            ${this.prizes.map((prize, k) => drawPrize(prize, k, this.hunted.left, this))}
+            ${this.pool ? drawFigures(this.pool.total) : drawFirst(this)}
+            ${this.counterexamples.map((counterexample, k) => drawCounterexample(counterexample, k, this.hunted.left, this))}
           </div>
         </div>
       </main>`,
       this.host,
     );
-    // A button that has become another one hands its focus on.
+    // If the focused button was replaced, focus its replacement.
     if (held && !held.isConnected)
       /** @type {HTMLElement | null} */ (this.host.querySelector(".hunt-order .hunt-bar button"))?.focus();
   };
 
   /** @returns {[headline: string, watch: string]} */
   get story() {
-    const { state, crew } = this;
+    const { state, pool } = this;
     const { title, left } = this.hunted;
-    const [prize] = this.prizes;
+    const [counterexample] = this.counterexamples;
     const rules = left ? `with one rule broken: ${left}.` : "with all its rules in force.";
-    if (state === "failed") return ["The hunt could not go on", this.trouble];
-    if (prize) {
+    if (state === "failed") return ["The hunt could not go on", this.errorText];
+    if (counterexample) {
       /** @type {Partial<Record<typeof state, string>>} */
       const next = { running: "the hunt goes on", paused: "the hunt waits: go on for more, or stop" };
-      const told = this.caught > LISTED_MOST ? `The first ${LISTED_MOST} finds are` : "What was found is";
-      const watch = `${capital(rules)} ${told} told below; ${next[state] ?? "the hunt is over"}.`;
-      return [breachHeadline(title, prize.found.breach), watch];
+      const subject = this.caught > LISTED_MAX ? `The first ${LISTED_MAX} finds are` : "What was found is";
+      const watch = `${capital(rules)} ${subject} shown below; ${next[state] ?? "the hunt is over"}.`;
+      return [breachHeadline(title, counterexample.found.breach), watch];
     }
     if (this.isBusy) {
       const hope = left
@@ -353,26 +376,26 @@ export class HuntPage {
         : "A violation here would be a bug.";
       return [`Hunting ${title}${state === "paused" ? ": paused" : ""}`, `${capital(rules)} ${hope}`];
     }
-    if (!crew)
+    if (!pool)
       return [
         "What would break it?",
         "Pick a protocol, and a rule to break or none. The hunt tries random runs until one goes wrong.",
       ];
-    const { runs, end, orders } = crew.total;
+    const { runs, end, orders } = pool.total;
     const known = runs > 0 ? proven(end, orders) : "Give the hunt a second to begin.";
-    return [nothingFound(crew.total), `${title} ${rules} ${known}`];
+    return [nothingFound(pool.total), `${title} ${rules} ${known}`];
   }
 
   drawOrder() {
     const busy = this.isBusy;
-    // The nodes of one's own have no code here.
+    // The hunt cannot run a user's own node code.
     const protocols = Object.entries(TITLES).filter(([protocol]) => protocol !== "custom");
     const choose = (/** @type {string} */ protocol, /** @type {string} */ mutant) => {
       this.choose(protocol, mutant);
       this.changed();
     };
     const turnTo = async (/** @type {string} */ protocol) => {
-      if (await this.ask(protocol)) choose(protocol, "");
+      if (await this.loadProtocol(protocol)) choose(protocol, "");
     };
     return html`<form
       class="hunt-order"
@@ -423,19 +446,19 @@ export class HuntPage {
       ${drawAllowedFaults(this)}
       ${tick("Go on after a find", this.goesOn, (on) => (this.goesOn = on), { kind: "choice" })}
       <div class="hunt-bar">
-        ${this.drawButtons()} <span class="soft">${counted(crewSize(), "worker")}</span>
+        ${this.drawButtons()} <span class="soft">${counted(poolSize(), "worker")}</span>
       </div>
     </form>`;
   }
 
   drawButtons() {
-    // The second click of two was for the button that stood here before.
-    const once = (/** @type {() => void} */ deed) => (/** @type {MouseEvent} */ event) => {
-      if (event.detail < 2) deed();
+    // Ignore the second click of a double click, which would hit the replacement button.
+    const once = (/** @type {() => void} */ action) => (/** @type {MouseEvent} */ event) => {
+      if (event.detail < 2) action();
     };
     if (!this.isBusy)
       return html`<button id="hunt-start" class="primary" type="button" @click=${once(() => this.start())}>
-        ${this.crew ? "Hunt again" : "Hunt"}
+        ${this.pool ? "Hunt again" : "Hunt"}
       </button>`;
     const turn =
       this.state === "running"

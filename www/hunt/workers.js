@@ -1,6 +1,6 @@
 // The workers of a hunt: one for each core but one, each with its own seed and its own wasm module.
 
-import { endOfOrders, ordersOf } from "./orders.js";
+import { endOfOrders, ordersOf } from "./exhaustive.js";
 
 /** @typedef {import("../pkg/hunt").Catch} Catch */
 /** @typedef {import("../pkg/hunt").Fate} Fate */
@@ -10,66 +10,66 @@ import { endOfOrders, ordersOf } from "./orders.js";
 /** @typedef {import("../pkg/hunt").Shrunk} Shrunk */
 
 /**
- * What a worker is told.
+ * A message to a worker.
  * @typedef {{ task: "hunt", order: HuntOrder } | { task: "pause" } | { task: "resume" }
  *   | { task: "shrink", found: Pick<Catch, "scenario" | "breach" | "patience_ms">, order: HuntOrder, most: number }
  *   | { task: "fates", scenario: Scenario, breach: Breach, events: number[], tries: number, seed: number }} Task
  */
 /**
- * What a worker tells.
- * @typedef {{ news: "figures", figures: HuntFigures, spent_ms: number } | { news: "catch", found: Catch }
- *   | { news: "over" } | { news: "shrinking", entries: number, tried: number, again: boolean, best?: Scenario }
- *   | { news: "shrunk", shrunk: Shrunk } | { news: "fate", fate: Fate } | { news: "fates" }
- *   | { news: "failed", words: string }} News
+ * A message from a worker.
+ * @typedef {{ kind: "figures", figures: HuntFigures, spent_ms: number } | { kind: "catch", found: Catch }
+ *   | { kind: "over" } | { kind: "shrinking", entries: number, tried: number, again: boolean, best?: Scenario }
+ *   | { kind: "shrunk", shrunk: Shrunk } | { kind: "fate", fate: Fate } | { kind: "fates" }
+ *   | { kind: "failed", words: string }} WorkerMessage
  */
 
-/** The most workers, however many cores there are: each has memory of its own. */
-const CREW_MOST = 16;
-/** Seeds of two workers are so far apart. */
-const APART = 1_000_003;
+/** The maximum number of workers. Each needs its own memory. */
+const WORKERS_MAX = 16;
+/** The distance between the random seeds of two workers. */
+const SEED_DISTANCE = 1_000_003;
 
-export function crewSize() {
-  return Math.max(1, Math.min(CREW_MOST, (navigator.hardwareConcurrency || 2) - 1));
+export function poolSize() {
+  return Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
 }
 
-/** @param {(news: News) => void} hear */
-export function makeWorker(hear) {
+/** @param {(message: WorkerMessage) => void} onMessage */
+export function makeWorker(onMessage) {
   const worker = new Worker(new URL("./hunt-worker.js", import.meta.url), { type: "module" });
-  worker.onmessage = ({ data }) => hear(data);
+  worker.onmessage = ({ data }) => onMessage(data);
   worker.onerror = (event) =>
-    hear({ news: "failed", words: event.message || "the worker could not be started" });
+    onMessage({ kind: "failed", words: event.message || "the worker could not be started" });
   return {
     /** @param {Task} task */
-    tell: (task) => worker.postMessage(task),
+    send: (task) => worker.postMessage(task),
     end: () => worker.terminate(),
   };
 }
 
-export class Crew {
-  /** @param {HuntOrder} order @param {number} size @param {(news: News, worker: number) => void} hear */
-  constructor(order, size, hear) {
-    /** What each has done. @type {(HuntFigures | null)[]} */
+export class WorkerPool {
+  /** @param {HuntOrder} order @param {number} size @param {(message: WorkerMessage, worker: number) => void} onMessage */
+  constructor(order, size, onMessage) {
+    /** The statistics of each worker. @type {(HuntFigures | null)[]} */
     this.figures = Array(size).fill(null);
-    /** The longest that one has worked, in milliseconds. */
+    /** The longest running time of a worker, in milliseconds. */
     this.spent = 0;
     this.over = Array(size).fill(false);
     this.workers = Array.from({ length: size }, (_, place) => {
-      const worker = makeWorker((news) => {
-        if (news.news === "figures") {
-          this.figures[place] = news.figures;
-          this.spent = Math.max(this.spent, news.spent_ms);
+      const worker = makeWorker((message) => {
+        if (message.kind === "figures") {
+          this.figures[place] = message.figures;
+          this.spent = Math.max(this.spent, message.spent_ms);
         }
-        if (news.news === "over") this.over[place] = true;
-        hear(news, place);
+        if (message.kind === "over") this.over[place] = true;
+        onMessage(message, place);
       });
-      worker.tell({ task: "hunt", order: { ...order, seed: (order.seed ?? 0) + place * APART } });
+      worker.send({ task: "hunt", order: { ...order, seed: (order.seed ?? 0) + place * SEED_DISTANCE } });
       return worker;
     });
   }
 
   /** @param {"pause" | "resume"} task */
-  tell(task) {
-    for (const worker of this.workers) worker.tell({ task });
+  send(task) {
+    for (const worker of this.workers) worker.send({ task });
   }
 
   end() {
@@ -92,7 +92,7 @@ export class Crew {
       strategies: all,
       runs: all.reduce((sum, { runs }) => sum + runs, 0),
       events: all.reduce((sum, { events }) => sum + events, 0),
-      // What two have seen may be the same: the one that has seen most is the least there is.
+      // Workers may see the same states, so the largest count is a lower bound.
       states: Math.max(0, ...each.map(({ states }) => states)),
       facts: Math.max(0, ...each.map(({ facts }) => facts)),
       spent: this.spent,

@@ -1,15 +1,15 @@
-// How far a search of every order has come, in words: within which bounds it saw all there is, and no more than that.
+// Describes the progress of the exhaustive search, and what it has proved.
 
 import { capital, counted, listed } from "../lib/format.js";
 
 /** @typedef {import("../pkg/hunt").HuntReach} HuntReach */
 /** @typedef {Pick<HuntReach, "requests" | "timers" | "crashes" | "copies">} Bounds */
 
-/** The widest bounds, and how many states are looked at within each: as src/hunt/space.rs has it. */
+/** The widest bounds and the state limit. They must match src/hunt/space.rs. */
 export const BOUNDS = { steps: 7, states: 150_000, requests: 3, timers: 3, crashes: 1, copies: 1 };
 
-/** The kinds of faults that are in the orders where they are ticked. */
-export const OF_ORDERS = ["crashes", "network", "timers", "liars"];
+/** The kinds of faults that the exhaustive search supports. */
+export const EXHAUSTIVE_FAULTS = ["crashes", "network", "timers", "liars"];
 
 /** @typedef {ReturnType<typeof ordersOf>[number]} Reached */
 
@@ -29,7 +29,7 @@ export function boundsWords(bounds) {
   return `up to ${most}${none.length ? `, without ${listed(none, "or")}` : ""}`;
 }
 
-/** How far all workers have come within each bounds. @param {({ reaches: HuntReach[] } | null)[]} workers */
+/** The combined progress of all workers, for each set of bounds. @param {({ reaches: HuntReach[] } | null)[]} workers */
 export function ordersOf(workers) {
   const most = Math.max(0, ...workers.map((figures) => figures?.reaches.length ?? 0));
   return Array.from({ length: most }, (_, k) => {
@@ -39,7 +39,7 @@ export function ordersOf(workers) {
       /** @type {Bounds} */
       bounds: each[0],
       states: each.reduce((sum, { states }) => sum + states, 0),
-      // Each worker has a cluster of its own. On some all states were seen, or a wrong one; on others it goes on, or would.
+      // Each worker searches a different cluster, so their searches can end differently.
       clusters: workers.length,
       begun: each.length,
       all: ended("all"),
@@ -53,21 +53,21 @@ export function ordersOf(workers) {
 const onClusters = (clusters) => (clusters === 1 ? "one cluster" : `${clusters} clusters`);
 
 /**
- * One line of figures: what was looked at within some bounds, and what came of it.
+ * One line with the progress and the result for one set of bounds.
  * @param {Reached} reached
  */
 export function reachedWords({ bounds, states, clusters, begun, all, found, open }) {
   const broken = found > 0 ? `broken on ${onClusters(found)}` : "none broken";
   const how = capital(boundsWords(bounds));
   const number = counted(states, "state");
-  if (all === clusters) return `${how}: ${number}, all there are on ${onClusters(clusters)}; none broken.`;
-  const part = all > 0 ? `, all there are on ${all} of ${clusters} clusters` : "";
+  if (all === clusters) return `${how}: ${number}, complete on ${onClusters(clusters)}; none broken.`;
+  const part = all > 0 ? `, complete on ${all} of ${clusters} clusters` : "";
   if (open > 0 || begun < clusters) return `${how}: ${number} so far${part}; ${broken}.`;
-  const left = all + found < clusters ? "; not all there are" : "";
+  const left = all + found < clusters ? "; incomplete" : "";
   return `${how}: ${number}${part}; ${broken}${left}.`;
 }
 
-/** @param {Reached[]} orders those within others are left out */
+/** @param {Reached[]} orders bounds that lie within others are removed */
 function widest(orders) {
   const within = (/** @type {Reached} */ a, /** @type {Reached} */ b) =>
     a !== b && KINDS.every(([key]) => a.bounds[key] <= b.bounds[key]);
@@ -75,9 +75,9 @@ function widest(orders) {
 }
 
 /**
- * How a search of every order ended.
+ * How the exhaustive search ended.
  * @param {({ over: boolean, reaches: HuntReach[] } | null)[]} workers
- * @returns {"exhausted" | "ended" | ""} nothing where it did not end by itself
+ * @returns {"exhausted" | "ended" | ""} empty if it is still running or was stopped
  */
 export function endOfOrders(workers) {
   if (!workers.every((figures) => figures?.over)) return "";
@@ -86,8 +86,7 @@ export function endOfOrders(workers) {
 }
 
 /**
- * What a search that found nothing proves: every order within those bounds in which all states were seen on each of the
- * clusters that were drawn, and nothing beyond.
+ * Says what a search without a violation proves. Only bounds that every worker searched completely count.
  * @param {"exhausted" | "ended" | ""} end
  * @param {Reached[]} orders
  */
@@ -99,12 +98,12 @@ export function proven(end, orders) {
       : "it was stopped";
   if (seen.length > 0) {
     const each = seen.map(({ bounds }) => boundsWords(bounds));
-    // Each has commas of its own.
+    // The items contain commas, so semicolons separate them.
     const within = each.join("; of ").replace(/; of (?!.*; of )/, "; and of ");
     const where = `on the ${onClusters(seen[0].clusters)} drawn`.replace("the one cluster", "the cluster");
     if (end === "exhausted")
       return `That is every order of ${within}, ${where}, and no invariant was violated; it proves nothing beyond.`;
-    return `Every order of ${within} was looked at for invariants, ${where}. Within wider bounds there may be more: ${rest}.`;
+    return `Every order of ${within} was checked for invariants, ${where}. Within wider bounds there may be more: ${rest}.`;
   }
   if (end === "ended")
     return `The search has ended, but ${rest}, so that it may not have come to every order within them.`;

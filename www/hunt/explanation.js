@@ -1,22 +1,22 @@
-// What a run that was found does, in words, and the addresses at which it is played.
+// Explains a counterexample, and builds the links that play it.
 
 import { capital } from "../lib/format.js";
 import { routeHash } from "../route.js";
 import { packRun } from "../share.js";
 import { lookAt } from "../wasm.js";
-import { takes } from "./takes.js";
+import { differences } from "./differences.js";
 import { breachName, healedWords } from "./words.js";
 
-/** @typedef {Awaited<ReturnType<typeof storyOf>>} Story */
+/** @typedef {Awaited<ReturnType<typeof explanationOf>>} Explanation */
 
 /**
- * What a run does, in words. The protocol's own module has been fetched.
- * @param {import("./crew.js").Catch} found
- * @param {import("./crew.js").Shrunk} shrunk
+ * Describes a run. The protocol's wasm module must be loaded.
+ * @param {import("./workers.js").Catch} found
+ * @param {import("./workers.js").Shrunk} shrunk
  * @param {string | null} left the rule that is broken
  * @param {Pick<View, "options" | "settings">} view the protocol's options, with their words
  */
-export async function storyOf(found, shrunk, left, view) {
+export async function explanationOf(found, shrunk, left, view) {
   const { scenario } = shrunk;
   const protocol = String(scenario.protocol);
   const silent = healedWords(found.breach, found.patience_ms);
@@ -43,29 +43,30 @@ export async function storyOf(found, shrunk, left, view) {
     ? violation.text + (found.breach === "history" ? `; and ${unordered}` : "")
     : silent || blame || capital(unordered);
   /** @type {Scenario} */
-  const told = { ...titled, about: `${rules} ${said.replace(/[.\s]*$/, "")}.` };
-  if (violated.length > 0) told.expect = { violated };
-  else if (found.breach === "history") told.expect = { linearizable: false };
+  const saved = { ...titled, about: `${rules} ${said.replace(/[.\s]*$/, "")}.` };
+  if (violated.length > 0) saved.expect = { violated };
+  else if (found.breach === "history") saved.expect = { linearizable: false };
   else if (found.breach === "silence" && (scenario.clients?.count ?? 0) === 0) {
     const asked = (scenario.script ?? []).filter((entry) => entry.do === "request");
-    told.expect = { results: [{ request: asked.length - 1, is: /** @type {any} */ (null) }] };
+    // The generated type of `is` lacks null, which means "no response".
+    saved.expect = { results: [{ request: asked.length - 1, is: /** @type {never} */ (null) }] };
   }
-  const deeds = events.filter((event) => event.kind === "action");
+  const actions = events.filter((event) => event.kind === "action");
   const plain = lookAt(protocol, { protocol }, (sim) => sim.scenario());
   return {
-    scenario: told,
-    steps: deeds.map((event) => ({ at: event.at_ms, text: event.text })),
-    /** What else it needs. */
-    takes: takes(whole, plain, view),
+    scenario: saved,
+    steps: actions.map((event) => ({ at: event.at_ms, text: event.text })),
+    /** The settings that differ from the defaults. */
+    differences: differences(whole, plain, view),
     said,
     last: violation?.event ?? events.length - 1,
     /** Whether the script delivers each message. */
-    byHand: scenario.network?.manual === true,
+    isManual: scenario.network?.manual === true,
     wordsOf,
     link: await link(0, 0),
-    /** Where it is played from just after an event. */
+    /** The link that opens the run just after an event. */
     linkTo: (/** @type {number} */ event) => {
-      // What happens in the same step has happened too.
+      // This includes the other events of the same step.
       const { position, now_ms } = lookAt(protocol, titled, (sim) => {
         sim.advance_ms(ahead_ms);
         sim.seek_event(event);

@@ -1,14 +1,17 @@
-// What else a find is made of, beside its steps: whatever differs from the defaults, in the words of the options.
+// Describes the settings of a counterexample that differ from the defaults.
 
 import { counted } from "../lib/format.js";
 
-/** @param {number} share */
-const percent = (share) => `${Number((100 * share).toFixed(2))} %`;
+/** @param {unknown} share */
+const percent = (share) => `${Number((100 * Number(share)).toFixed(2))} %`;
 
-/** @param {[number, number]} range */
-const span = ([low, high]) => (low === high ? `${low} ms` : `${low} to ${high} ms`);
+/** @param {unknown} range two numbers */
+function span(range) {
+  const [low, high] = /** @type {number[]} */ (range);
+  return low === high ? `${low} ms` : `${low} to ${high} ms`;
+}
 
-/** @type {[key: string, words: (value: any) => string][]} */
+/** @type {[key: string, words: (value: unknown) => string][]} */
 const NETWORK = [
   ["latency_ms", (range) => `a latency of ${span(range)}`],
   ["loss", (share) => `${percent(share)} of messages lost`],
@@ -17,56 +20,57 @@ const NETWORK = [
   ["manual", (on) => `messages that ${on ? "wait until they are delivered" : "are delivered automatically"}`],
 ];
 
-/** @type {[key: string, words: (value: any) => string][]} */
+/** @type {[key: string, words: (value: unknown) => string][]} */
 const CLIENTS = [
   ["think_ms", (range) => `pauses of ${span(range)} between their requests`],
   ["timeout_ms", (ms) => `a client timeout of ${ms} ms`],
 ];
 
-/** Options as one table, with dots for what stands further in. @param {any} options @param {string} [before] @returns {[string, any][]} */
+/** Flattens nested options into dotted names. @param {unknown} options @param {string} [before] @returns {[string, unknown][]} */
 function flat(options, before = "") {
   return Object.entries(options ?? {}).flatMap(([key, value]) =>
     value !== null && typeof value === "object" && !Array.isArray(value)
       ? flat(value, `${before}${key}.`)
-      : /** @type {[string, any][]} */ ([[before + key, value]]),
+      : /** @type {[string, unknown][]} */ ([[before + key, value]]),
   );
 }
 
-/** @param {OptionInfo[]} options @param {string} key @param {any} value */
+/** @param {OptionInfo[]} options @param {string} key @param {unknown} value */
 function optionWords(options, key, value) {
   const option = options.find(({ name }) => name === key);
   const name = `“${option?.label ?? key}”`;
   if (typeof value === "boolean") return `${name} ${value ? "on" : "off"}`;
-  if (Array.isArray(value))
-    return `${name} ${option?.kind === "range" ? span(/** @type {any} */ (value)) : value.join(", ")}`;
+  if (Array.isArray(value)) return `${name} ${option?.kind === "range" ? span(value) : value.join(", ")}`;
   const choice = option?.choices.find(({ name }) => name === value);
   if (choice) return `${name} ${choice.label}`;
   return `${name} ${value ?? "none"}${option?.unit ? ` ${option.unit}` : ""}`;
 }
 
 /**
- * What differs in a scenario from another one, in words. Both have all their options written out.
+ * Describes how a scenario differs from another one. Both have all their options written out.
  * @param {Scenario} scenario
  * @param {Scenario} plain the protocol's defaults
  * @param {Pick<View, "options" | "settings">} view the protocol's options
  * @returns {string[]}
  */
-export function takes(scenario, plain, { options, settings = {} }) {
-  const differs = (/** @type {any} */ a, /** @type {any} */ b) => JSON.stringify(a) !== JSON.stringify(b);
-  const some = (/** @type {any} */ is, /** @type {any} */ was, /** @type {typeof NETWORK} */ table) =>
-    table.filter(([key]) => differs(is?.[key], was?.[key])).map(([key, words]) => words(is?.[key]));
+export function differences(scenario, plain, { options, settings = {} }) {
+  const differs = (/** @type {unknown} */ a, /** @type {unknown} */ b) =>
+    JSON.stringify(a) !== JSON.stringify(b);
+  /** @type {(is: Record<string, unknown>, was: typeof is, table: typeof NETWORK) => string[]} */
+  const some = (is, was, table) =>
+    table.filter(([key]) => differs(is[key], was[key])).map(([key, words]) => words(is[key]));
   const clients = scenario.clients?.count ?? 0;
   const usual = new Map(flat(plain.options));
   return [
     ...(differs(scenario.nodes, plain.nodes) ? [counted(scenario.nodes ?? 0, "node")] : []),
-    ...some(scenario.network, plain.network, NETWORK),
-    // Where nobody asks by himself, it does not matter how they would.
+    ...some({ ...scenario.network }, { ...plain.network }, NETWORK),
+    // Client settings matter only if there are built-in clients.
     ...(clients > 0
       ? [
           clients === 1
             ? "1 client that sends requests on its own"
             : `${counted(clients, "client")} that send requests on their own`,
-          ...some(scenario.clients, plain.clients, CLIENTS),
+          ...some({ ...scenario.clients }, { ...plain.clients }, CLIENTS),
         ]
       : []),
     ...flat(scenario.options)

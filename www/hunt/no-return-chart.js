@@ -3,9 +3,9 @@
 import { html, nothing, svg } from "../lib/dom.js";
 import { inMs } from "../lib/format.js";
 
-/** @typedef {import("./fates.js").Doom} Doom */
+/** @typedef {import("./fates.js").NoReturn} NoReturn */
 
-/** Its width where there is room, and on a telephone, so that its words can be read there. */
+/** The width on a large screen, and on a phone, where the labels must stay readable. */
 const WIDTHS = [640, 320];
 const NARROW = "(max-width: 800px)";
 const HEIGHT = 120;
@@ -13,20 +13,20 @@ const LEFT = 40;
 const BOTTOM = 22;
 
 /**
- * @param {Doom} doom
+ * @param {NoReturn} noReturn
  * @param {number} last the event of the violation
- * @param {(event: number) => string} wordsOf what an event says
+ * @param {(event: number) => string} wordsOf describes an event
  * @param {string} link the address of the run at the point, once it is known
- * @param {boolean} byHand whether the script delivers each message
+ * @param {boolean} isManual whether the script delivers each message
  */
-export function drawDoom({ fates, point, done }, last, wordsOf, link, byHand) {
+export function drawNoReturn({ fates, point, done }, last, wordsOf, link, isManual) {
   const width = WIDTHS[matchMedia(NARROW).matches ? 1 : 0];
   const x = (/** @type {number} */ event) => LEFT + ((width - LEFT - 8) * event) / Math.max(1, last);
   const y = (/** @type {number} */ share) => 6 + (HEIGHT - BOTTOM - 6) * (1 - share);
   const share = (/** @type {{ violated: number, tried: number }} */ fate) =>
     fate.tried ? fate.violated / fate.tried : 0;
   const line = fates.map((fate) => `${x(fate.event).toFixed(1)},${y(share(fate)).toFixed(1)}`).join(" ");
-  return html`<figure class="doom">
+  return html`<figure class="no-return-chart">
     <svg viewBox=${`0 0 ${width} ${HEIGHT}`} role="img" aria-label=${spoken({ fates, point, done })}>
       ${[0, 0.5, 1].map(
         (part) => svg`<line class="grid" x1=${LEFT} x2=${width - 8} y1=${y(part)} y2=${y(part)} />
@@ -56,7 +56,7 @@ export function drawDoom({ fates, point, done }, last, wordsOf, link, byHand) {
             : "Trying random continuations from one event after the other…"
       }
       ${
-        byHand && done
+        isManual && done
           ? html`<span class="soft"
               >In this run the script delivers each message. In the random continuations messages travel by
               themselves, so the share can fall as well as rise.</span
@@ -83,9 +83,9 @@ function pointWords(fates, point, wordsOf) {
         random continuations ended in it.`;
 }
 
-/** @param {Doom} doom */
+/** @param {NoReturn} noReturn */
 function spoken({ fates, point }) {
   const shares = fates.map((fate) => `event ${fate.event}: ${fate.violated} of ${fate.tried}`);
   const end = point ? ` From event ${point.event} on, every random continuation ended in it.` : "";
-  return `How often the violation comes when the run is left at an event. ${shares.join(", ")}.${end}`;
+  return `How often the violation comes when the run continues at random from an event. ${shares.join(", ")}.${end}`;
 }

@@ -1,44 +1,49 @@
-// What a hunt has found: while it is made small, and once it is told.
+// The card of one counterexample: the progress of shrinking, and then the explanation.
 
 import { html, nothing, saveFile } from "../lib/dom.js";
 import { capital, counted, inMs } from "../lib/format.js";
-import { drawDoom } from "./doom-chart.js";
+import { drawNoReturn } from "./no-return-chart.js";
 import { STRATEGIES, breachName, number, paragraph } from "./words.js";
 
 /** More steps than this are scrolled. */
 const STEPS_LONG = 40;
 
-/** A catch, and what has become of it. */
-export class Prize {
+/** A counterexample and the state of its analysis. */
+export class Counterexample {
   /** @type {"waiting" | "next" | "shrinking" | "done" | "failed"} */
   state = "waiting";
-  /** The smallest by now. @type {Scenario | null} */
+  /** The smallest scenario so far. @type {Scenario | null} */
   reached = null;
-  /** @type {import("./crew.js").Shrunk | null} */
+  /** @type {import("./workers.js").Shrunk | null} */
   shrunk = null;
-  /** @type {import("./story.js").Story | null} */
-  story = null;
-  /** @type {import("./fates.js").Doom | null} */
-  doom = null;
-  /** Where the point of no return is played. */
+  /** @type {import("./explanation.js").Explanation | null} */
+  explanation = null;
+  /** @type {import("./fates.js").NoReturn | null} */
+  noReturn = null;
+  /** The link that opens the run at the point of no return. */
   pointLink = "";
-  trouble = "";
+  errorText = "";
 
-  /** @param {import("./crew.js").Catch} found */
+  /** @param {import("./workers.js").Catch} found */
   constructor(found) {
     this.found = found;
     this.progress = { entries: found.scenario.script?.length ?? 0, tried: 0, again: false };
   }
+
+  /** @deprecated The former name of `explanation`, for scripts that use `window.synod.hunt`. */
+  get story() {
+    return this.explanation;
+  }
 }
 
 /**
- * @param {Prize} prize
- * @param {number} k which of the finds it is
+ * @param {Counterexample} counterexample
+ * @param {number} k its index in the list
  * @param {string | null} left the rule that is broken
- * @param {{ shrink: (prize: Prize) => void, findDoom: (prize: Prize) => void }} hands
+ * @param {{ shrink: (counterexample: Counterexample) => void, showNoReturn: (counterexample: Counterexample) => void }} callbacks
  */
-export function drawPrize(prize, k, left, hands) {
-  const { found, state, progress, trouble } = prize;
+export function drawCounterexample(counterexample, k, left, callbacks) {
+  const { found, state, progress, errorText } = counterexample;
   const { strategy, run, scenario } = found;
   const entries = (/** @type {number} */ count) => counted(count, "entry", "entries");
   const doing = progress.again ? "Looking for a shorter one" : "Making it shorter";
@@ -46,7 +51,7 @@ export function drawPrize(prize, k, left, hands) {
     waiting: html`<p>
       ${STRATEGIES[strategy].name}, ${strategy === "exhaustive" ? "state" : "run"} ${number(run)}:
       ${entries(scenario.script?.length ?? 0)} in its script.
-      <button type="button" @click=${() => hands.shrink(prize)}>Make it shorter</button>
+      <button type="button" @click=${() => callbacks.shrink(counterexample)}>Make it shorter</button>
     </p>`,
     next: html`<p role="status">Waits to be made shorter…</p>`,
     shrinking: html`<p role="status">
@@ -55,38 +60,38 @@ export function drawPrize(prize, k, left, hands) {
     done: nothing,
     failed: nothing,
   }[state];
-  return html`<section class="prize" aria-label=${`Find ${k + 1}`}>
+  return html`<section class="counterexample" aria-label=${`Find ${k + 1}`}>
     <h2><span class="broken">✕</span> ${capital(breachName(found.breach))}</h2>
-    ${status} ${trouble ? html`<p class="broken">${trouble}</p>` : nothing}
-    ${drawStory(prize, k === 0 ? "hunt-play" : nothing, left, () => hands.findDoom(prize))}
+    ${status} ${errorText ? html`<p class="broken">${errorText}</p>` : nothing}
+    ${drawExplanation(counterexample, k === 0 ? "hunt-play" : nothing, left, () => callbacks.showNoReturn(counterexample))}
   </section>`;
 }
 
 /**
- * The find as a paragraph and its steps, once it is small.
- * @param {Prize} prize
+ * The summary and the steps of a shrunk counterexample.
+ * @param {Counterexample} counterexample
  * @param {unknown} id of the link that plays it
  * @param {string | null} left
- * @param {() => void} findDoom
+ * @param {() => void} showNoReturn
  */
-function drawStory({ found, shrunk, story, doom, pointLink }, id, left, findDoom) {
-  if (!shrunk || !story) return nothing;
+function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, id, left, showNoReturn) {
+  if (!shrunk || !explanation) return nothing;
   const { scenario, minimal, tried } = shrunk;
   const { breach, strategy, run } = found;
-  const { steps, takes, said, link } = story;
+  const { steps, differences, said, link } = explanation;
   const of = { breach, said, left, minimal, strategy, run, nodes: scenario.nodes ?? 0 };
   const save = () =>
-    saveFile(`${scenario.protocol}-counterexample.json`, JSON.stringify(story.scenario, null, 2));
+    saveFile(`${scenario.protocol}-counterexample.json`, JSON.stringify(explanation.scenario, null, 2));
   return html`<p class="paragraph">${paragraph({ ...of, steps: scenario.script?.length ?? 0 })}</p>
-    ${takes.length > 0 ? html`<p class="takes">Where it differs from the defaults: ${takes.join("; ")}.</p>` : nothing}
+    ${differences.length > 0 ? html`<p class="differences">Where it differs from the defaults: ${differences.join("; ")}.</p>` : nothing}
     <div class="hunt-bar">
       <a class="button primary" id=${id} href=${link}>Play it on the stage</a>
       <button type="button" @click=${save}>Save as a file</button>
-      <button type="button" ?disabled=${doom !== null && !doom.done} @click=${findDoom}>
+      <button type="button" ?disabled=${noReturn !== null && !noReturn.done} @click=${showNoReturn}>
         When was it unavoidable?
       </button>
     </div>
-    ${doom ? drawDoom(doom, story.last, story.wordsOf, pointLink, story.byHand) : nothing}
+    ${noReturn ? drawNoReturn(noReturn, explanation.last, explanation.wordsOf, pointLink, explanation.isManual) : nothing}
     <ol class=${steps.length > STEPS_LONG ? "hunt-steps long" : "hunt-steps"}>
       ${steps.map(({ at, text }) => html`<li><time>${inMs(at)}</time> ${text}</li>`)}
     </ol>

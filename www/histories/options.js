@@ -1,0 +1,51 @@
+// The options of the checker, for a history that the user pastes or opens.
+
+import { html } from "../lib/dom.js";
+import { MODEL_CHOICES } from "./words.js";
+
+/** The time limits to choose from, in seconds. */
+const TIME_LIMITS = [5, 30, 120, 600];
+const DEFAULT_TIME_LIMIT = 30;
+
+/** The fields hold their own values, so a redraw cannot change them. */
+export const drawOptions = () =>
+  html`<label
+      >Model
+      <select name="model" aria-label="Model">
+        <option value="">detect it</option>
+        ${Object.entries(MODEL_CHOICES).map(([name, words]) => html`<option value=${name}>${words}</option>`)}
+      </select></label
+    >
+    <label>Initial value or permits <input name="initial" size="6" /></label>
+    <label
+      >Time limit
+      <select name="seconds">
+        ${TIME_LIMITS.map((s) => html`<option value=${s} ?selected=${s === DEFAULT_TIME_LIMIT}>${s} s</option>`)}
+      </select></label
+    >
+    <label><input name="linearizable" type="checkbox" /> Linearizability only</label>`;
+
+/**
+ * @param {HTMLFormElement} form the form that contains the fields
+ * @returns {import("../pkg/check").CheckOptions}
+ */
+export function readOptions(form) {
+  const fields = new FormData(form);
+  return {
+    model: String(fields.get("model")) || null,
+    initial: parseValue(String(fields.get("initial")).trim()),
+    milliseconds: 1000 * Number(fields.get("seconds")),
+    // The time limit replaces the limit on steps.
+    steps: 2 ** 32 - 1,
+    linearizable_only: fields.has("linearizable"),
+  };
+}
+
+/** A value that is not JSON is a string. @param {string} text @returns {unknown} */
+function parseValue(text) {
+  try {
+    return JSON.parse(text || "null");
+  } catch {
+    return text;
+  }
+}
