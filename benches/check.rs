@@ -17,14 +17,17 @@ mod whole;
 use made::{History, Load, folder, made_up};
 use peer::Peer;
 use std::time::{Duration, Instant};
-use synod::check::{Limits, Verdict, Work, check, check_parts};
+use synod::check::{Limits, Work, check_parts, is_linearizable};
 
 /// How often each is measured; the best counts.
 const ROUNDS: usize = 5;
 
 /// What one history took.
 struct Taken {
+    /// For the verdict alone, which is what porcupine's time covers.
     time: Duration,
+    /// For the verdict and the explanation of every key.
+    explained: Duration,
     work: Work,
     linearizable: Option<bool>,
 }
@@ -36,28 +39,21 @@ fn measure(history: &History) -> Taken {
     for _ in 0..ROUNDS {
         let start = Instant::now();
         linearizable = match history {
-            History::Kv(model, calls) => verdict(&check(model, calls, limits)),
-            History::Text(model, calls) => verdict(&check(model, calls, limits)),
+            History::Kv(model, calls) => is_linearizable(model, calls, limits),
+            History::Text(model, calls) => is_linearizable(model, calls, limits),
         };
         best = best.min(start.elapsed());
     }
+    let start = Instant::now();
     let (_, work) = match history {
         History::Kv(model, calls) => drop_states(check_parts(model, calls, limits)),
         History::Text(model, calls) => drop_states(check_parts(model, calls, limits)),
     };
-    Taken { time: best, work, linearizable }
+    Taken { time: best, explained: start.elapsed(), work, linearizable }
 }
 
 fn drop_states<S>((_, work): (Vec<S>, Work)) -> ((), Work) {
     ((), work)
-}
-
-fn verdict<S>(verdict: &Verdict<S>) -> Option<bool> {
-    match verdict {
-        Verdict::Linearizable(_) => Some(true),
-        Verdict::Violated(..) => Some(false),
-        Verdict::Unknown => None,
-    }
 }
 
 fn word(linearizable: Option<bool>) -> &'static str {
@@ -133,9 +129,10 @@ fn compare(name: &str, history: &History, peer: Option<&Peer>) -> Option<f64> {
     let mut speed_up = None;
     let taken = measure(history);
     let mut line = format!(
-        "{name:30} {:>16} {:>9.3} ms, {:>9} steps, {:>8} configurations, {:>7} KiB",
+        "{name:30} {:>16} {:>9.3} ms; explained {:>9.3} ms, {:>9} steps, {:>8} configurations, {:>7} KiB",
         word(taken.linearizable),
         taken.time.as_secs_f64() * 1e3,
+        taken.explained.as_secs_f64() * 1e3,
         taken.work.steps,
         taken.work.configurations,
         taken.work.bytes / 1024,

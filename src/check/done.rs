@@ -14,17 +14,25 @@ pub(super) type SetId = u32;
 pub(super) type Key = (u32, Box<[u32]>);
 
 /// The operations that are ordered so far.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Done {
     /// The rank of the first completed operation that is not in the set.
     low: u32,
     /// The ranks above `low` that are in the set, sorted.
     ahead: Vec<u32>,
     open: SetId,
+    /// The height of the trees above their leaves.
+    levels: u8,
     sets: Sets,
 }
 
 impl Done {
+    /// An empty set, for a history with this many pending operations.
+    pub(super) fn new(pending: u32) -> Done {
+        let levels = (u32::BITS - (pending / 64).leading_zeros()) as u8;
+        Done { low: 0, ahead: Vec::new(), open: 0, levels, sets: Sets::default() }
+    }
+
     /// The cache key of the completed operations.
     pub(super) fn key(&self) -> Key {
         (self.low, self.ahead.as_slice().into())
@@ -42,7 +50,7 @@ impl Done {
 
     /// Whether `small` is a subset of `large`.
     pub(super) fn is_within(&self, small: SetId, large: SetId) -> bool {
-        self.sets.is_within(LEVELS, small, large)
+        self.sets.is_within(self.levels, small, large)
     }
 
     /// Adds the completed operation with this rank.
@@ -72,7 +80,7 @@ impl Done {
     /// Adds the `n`-th pending operation. Returns the previous set, for [`Done::reopen`].
     pub(super) fn add_open(&mut self, n: u32) -> SetId {
         let before = self.open;
-        self.open = self.sets.with(before, n);
+        self.open = self.sets.with_at(self.levels, before, n);
         before
     }
 
@@ -101,9 +109,6 @@ struct Sets {
     parts: Vec<(u64, u64)>,
 }
 
-/// Levels above the leaves: enough for 2^32 numbers.
-const LEVELS: u8 = 26;
-
 impl Default for Sets {
     /// Node 0 is the empty set on every level.
     fn default() -> Sets {
@@ -112,10 +117,6 @@ impl Default for Sets {
 }
 
 impl Sets {
-    fn with(&mut self, set: SetId, n: u32) -> SetId {
-        self.with_at(LEVELS, set, n)
-    }
-
     fn is_within(&self, level: u8, small: u32, large: u32) -> bool {
         if small == 0 || small == large {
             return true;
@@ -157,7 +158,7 @@ mod tests {
         let mut rng = Draws::new(Chance::from_seed(8));
         let mut by_key: BTreeMap<(Key, SetId), (BTreeSet<u32>, BTreeSet<u32>)> = BTreeMap::new();
         let mut by_set = BTreeMap::new();
-        let mut done = Done::default();
+        let mut done = Done::new(u32::MAX);
         let mut stack: Vec<(u32, Option<SetId>)> = Vec::new();
         let (mut returned, mut open) = (BTreeSet::new(), BTreeSet::new());
         let mut last = (done.open(), (BTreeSet::new(), BTreeSet::new()));

@@ -132,9 +132,22 @@ pub enum Brief {
     Unknown,
 }
 
+/// The verdict alone, without the search for the shortest invalid prefix. `None` if the search reached a limit.
+pub fn is_linearizable<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Option<bool> {
+    let name: Blaming<M> = |searcher, places, _| searcher.name(places, usize::MAX);
+    match brief(model, history, limits, name) {
+        Brief::Linearizable => Some(true),
+        Brief::Violated(..) => Some(false),
+        Brief::Unknown => None,
+    }
+}
+
 /// Like [`check`], but without an explanation.
 pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Brief {
-    let name: Blaming<M> = |searcher, places, furthest| searcher.name(places, furthest);
+    brief(model, history, limits, |searcher, places, furthest| searcher.name(places, furthest))
+}
+
+fn brief<M: Model>(model: &M, history: &History<M>, limits: Limits, name: Blaming<M>) -> Brief {
     let (parts, _) = judge(model, history, (limits, &|_| true), true, name);
     let broken = parts.iter().find_map(|part| match &part.finding {
         Finding::Broken(blame) => Some((&part.part, blame.operation)),

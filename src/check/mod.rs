@@ -54,7 +54,7 @@ pub use judge::{
 };
 pub use linear::{
     Blame, Brief, Call, Finding, GoOn, History, Limits, PartVerdict, Unwritten, Verdict, Work,
-    check, check_briefly, check_parts, check_parts_while,
+    check, check_briefly, check_parts, check_parts_while, is_linearizable,
 };
 pub use model::{KeyValue, KvCall, KvResult, Layers, Model};
 pub use objects::{FifoLock, LockAction, LockCall, LockState, TextCall, TextStore};

@@ -157,7 +157,7 @@ impl<'a, M: Model> Walk<'a, M> {
             kinds: asked.iter().map(kind).collect(),
             waiting: asked.len() - opens.len(),
             state: model.init(),
-            done: Done::default(),
+            done: Done::new(opens.len() as u32),
             seen: BTreeMap::new(),
             twin,
             witness: best.filter(|number| tells(number) > 0),

@@ -60,6 +60,11 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64) {
             }
         }
         assert_eq!(found, expected, "{calls:?}");
+        assert_eq!(
+            synod::check::is_linearizable(model, &calls, PLENTY),
+            Some(expected),
+            "{calls:?}"
+        );
         let orders = found.then_some(orders);
         for order in orders.iter().flatten() {
             let part: Vec<_> = order.iter().map(|place| calls[*place].clone()).collect();

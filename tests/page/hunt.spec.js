@@ -355,8 +355,8 @@ test("a search of every order says its bounds, and whether it came to its end wi
     const wide = { requests: 3, timers: 3, crashes: 1, copies: 1, states: runs - 1000, end };
     const figures = { strategies, states: 0, facts: 0, over: true, reaches: [narrow, wide] };
     const body = `onmessage = () => {
-      postMessage({ news: "figures", figures: ${JSON.stringify(figures)}, spent_ms: 9 });
-      postMessage({ news: "over" });
+      postMessage({ kind: "figures", figures: ${JSON.stringify(figures)}, spent_ms: 9 });
+      postMessage({ kind: "over" });
     };`;
     return route.fulfill({ contentType: "text/javascript", body });
   });
@@ -372,7 +372,7 @@ test("a search of every order says its bounds, and whether it came to its end wi
   await page.locator("#hunt-start").click();
   await expect(headline).toHaveText(/^No violation in [\d,]+ states$/);
   await expect(proven).toContainText(
-    "Every order of up to 2 requests, without timeouts, crashes or copied messages was looked at",
+    "Every order of up to 2 requests, without timeouts, crashes or copied messages was checked",
   );
   await expect(proven).toContainText("it looks at 150,000 states within each of its bounds at the most");
 });

@@ -52,7 +52,9 @@ impl Reading {
             (Some(result @ Value::Bool(_)), Some(_)) => Some(boolean(result)?),
             (_, Some(_)) => Some(true),
         };
-        let op = PermitCall { client: timing.client, lock: key.to_owned(), acquires };
+        // Only a reentrant lock needs the client. Without it, the search treats pending calls as equal and tries fewer orders.
+        let client = if self.model == Kind::ReentrantMutex { timing.client } else { 0 };
+        let op = PermitCall { client, lock: key.to_owned(), acquires };
         if let (Calls::Permits(_, calls), true) = (&mut self.calls, timing.counts) {
             calls.push(timing.call(op, done));
         }
