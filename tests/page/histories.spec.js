@@ -140,13 +140,11 @@ test("the history.edn of a Jepsen test is judged, also in UTF-16 and as another 
   await page.getByLabel("Model", { exact: true }).selectOption("semaphore");
   await page.getByLabel("Initial value or permits").fill("1");
   await page.getByLabel("Linearizability only").check();
-  await page
-    .locator("#histories input[type=file]")
-    .setInputFiles({
-      name: "long.edn",
-      mimeType: "application/edn",
-      buffer: Buffer.from(text.padEnd(300_000)),
-    });
+  await page.locator("#histories input[type=file]").setInputFiles({
+    name: "long.edn",
+    mimeType: "application/edn",
+    buffer: Buffer.from(text.padEnd(300_000)),
+  });
   await expect(title(page)).toHaveText("Not linearizable");
   await page.getByLabel("Initial value or permits").fill("2");
   await page.getByRole("button", { name: "Judge it" }).click();
