@@ -1,6 +1,7 @@
 //! All counters and sets of one copy, and what clients can ask of them.
 
-use super::{OrSet, PnCounter};
+use super::or_set::OrSet;
+use super::pn_counter::PnCounter;
 use crate::base::{Draws, NodeId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
