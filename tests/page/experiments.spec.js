@@ -53,6 +53,9 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
     return simulation.report().history.filter((/** @type {any} */ { result }) => result === "done").length;
   });
   expect(done).toBe(granted);
+  await expect(page.getByRole("region", { name: "The copy of each node" })).toContainText(
+    `and ${granted - 3} more`,
+  );
   // A reader who comes back finds the chart as it was.
   await page.goBack();
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);

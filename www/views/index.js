@@ -2,6 +2,7 @@
 // default view.
 
 import { NONE, choiceWords } from "../lib/options.js";
+import { crdtView } from "./crdt.js";
 import { defaultView } from "./default.js";
 import { kv } from "./kv.js";
 import { locks } from "./locks.js";
@@ -32,7 +33,7 @@ const RINGS = {
 /** @param {ProtocolInfo} info @returns {View} */
 export function viewOf(info) {
   const { details, common } = info;
-  const view = own[info.name] ?? defaultView(info);
+  const view = own[info.name] ?? (info.name === "crdt" ? crdtView(info) : defaultView(info));
   const { glyphs = {}, rings = {}, signs = [] } = view;
   /** @type {Map<string, MessageLook>} */
   const looks = new Map(
