@@ -58,6 +58,9 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Open as a full page" }).click();
   await expect(page.locator("#diagram").getByRole("columnheader", { name: "majority" })).toBeAttached();
+  await page.evaluate(() => window.synod.player.seek(window.synod.player.scenario.until_ms));
+  await page.getByText("History as intervals").click();
+  await page.waitForFunction(() => window.synod.histories?.judgement?.keys[0].linearizable === "no");
 });
 
 test("an endless loop is stopped with its line, and the code is safe", async ({ page }) => {

@@ -12,6 +12,7 @@ import { MODELS, headline, highlightWords, operationWords, summary } from "../hi
 import { notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { unpackRun } from "../share.js";
+import { lookAt, prepareRun, startRuns } from "../wasm.js";
 
 /** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
@@ -77,6 +78,11 @@ export class HistoriesPage {
       try {
         const { scenario, now_ms } = await unpackRun(route.run);
         const title = scenario.title ? `The clients of “${scenario.title}”` : "The clients of a run";
+        if (scenario.protocol === "custom") {
+          const text = await customHistory(scenario, now_ms);
+          this.hold(text);
+          return await this.ask({ text }, { title, about: "" });
+        }
         await this.ask({ scenario, until_ms: now_ms }, { title, about: "" });
       } catch (error) {
         this.fail(/** @type {Error} */ (error));
@@ -449,4 +455,16 @@ function textOf(bytes) {
   const mark = `${bytes[0]} ${bytes[1]}`;
   const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[mark] ?? "utf-8";
   return new TextDecoder(encoding).decode(bytes);
+}
+
+/** The history of a run with a learner's code, which the judge's worker may not run. @param {Scenario} scenario @param {number} until_ms */
+async function customHistory(scenario, until_ms) {
+  const shown = { ...scenario, until_ms };
+  await startRuns("custom");
+  await prepareRun(shown);
+  return lookAt("custom", shown, (simulation) => {
+    simulation.seek_ms(until_ms);
+    const { history, model } = simulation.report();
+    return JSON.stringify({ history, model });
+  });
 }

@@ -60,6 +60,7 @@ const heldWords = (held) =>
 
 /** When the violation became unavoidable, where that was asked for. @param {RunPage} run */
 function drawFate(run) {
+  if (run.info.name === "custom") return nothing; // the worker of the search may not run a learner's code
   const { doom, trouble, isSilent } = run.doom;
   if (trouble) return html`<span class="soft">That could not be tried: ${trouble}</span>`;
   if (!doom)
