@@ -1,10 +1,10 @@
 //! Nodes whose code is given from outside: here by a program in Rust that counts.
 #![cfg(not(target_arch = "wasm32"))]
 
-use synod::protocol::custom::{Program, Start, Told, set_program};
+use synod::protocol::custom::{HandlerInput, Program, Start, set_program};
 use synod::scenario::{BUDGET, Scenario, Verdict, build, protocols, run};
 
-/// A node's state is its count: a timer adds one, is told to all, and is saved. A node that counts to 100 fails.
+/// A node's state is its count: a timer adds one, is input to all, and is saved. A node that counts to 100 fails.
 struct Counting;
 
 fn commands(count: u32) -> (u32, String) {
@@ -20,11 +20,13 @@ impl Program for Counting {
         commands(start.saved.parse().unwrap_or(0) + 1)
     }
 
-    fn tell(&mut self, state: u32, _: f64, told: Told<'_>) -> (u32, String) {
-        match told {
-            Told::Timer(_) => commands(state + 1),
-            Told::Message { text, .. } => (state.max(text.parse().unwrap_or(0)), String::new()),
-            Told::Request { client, .. } => (state, format!("reply {client} {state}")),
+    fn handle(&mut self, state: u32, _: f64, input: HandlerInput<'_>) -> (u32, String) {
+        match input {
+            HandlerInput::Timer(_) => commands(state + 1),
+            HandlerInput::Message { text, .. } => {
+                (state.max(text.parse().unwrap_or(0)), String::new())
+            }
+            HandlerInput::Request { client, .. } => (state, format!("reply {client} {state}")),
         }
     }
 
@@ -91,7 +93,7 @@ impl Program for Pinging {
         (0, r#"broadcast {"of":{"type":"vote"},"type":"ping"}"#.to_owned())
     }
 
-    fn tell(&mut self, state: u32, _: f64, _: Told<'_>) -> (u32, String) {
+    fn handle(&mut self, state: u32, _: f64, _: HandlerInput<'_>) -> (u32, String) {
         (state, String::new())
     }
 

@@ -1,6 +1,6 @@
 //! Nodes whose code JavaScript runs.
 
-use crate::protocol::custom::{Program, Start, Told, set_program};
+use crate::protocol::custom::{HandlerInput, Program, Start, set_program};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -78,11 +78,11 @@ impl Program for FromJs {
         (self.0.state(), commands)
     }
 
-    fn tell(&mut self, state: u32, now_ms: f64, told: Told<'_>) -> (u32, String) {
-        let commands = match told {
-            Told::Message { from, text } => self.0.message(state, now_ms, from, text),
-            Told::Timer(name) => self.0.timer(state, now_ms, name),
-            Told::Request { client, op } => self.0.request(state, now_ms, client, op),
+    fn handle(&mut self, state: u32, now_ms: f64, input: HandlerInput<'_>) -> (u32, String) {
+        let commands = match input {
+            HandlerInput::Message { from, text } => self.0.message(state, now_ms, from, text),
+            HandlerInput::Timer(name) => self.0.timer(state, now_ms, name),
+            HandlerInput::Request { client, op } => self.0.request(state, now_ms, client, op),
         };
         (self.0.state(), commands)
     }

@@ -28,7 +28,11 @@ impl base::Properties<Fact> for Properties {
                 // AC1: all that decide, decide the same. AC2: a decision is final.
                 let first = *self.decided.entry(trip).or_insert((decision, node));
                 if first.0 != decision {
-                    let text = format!("{}, but node {} did not", fact.sentence(node), first.1);
+                    let sentence = fact.sentence(node);
+                    let text = match first.1 {
+                        other if other == node => format!("{sentence}, against its own decision"),
+                        other => format!("{sentence}, but node {other} did not"),
+                    };
                     return Err(Violation::new(AGREEMENT, [first.1, node], text));
                 }
                 // AC3: they commit only if all participants have voted Yes.

@@ -7,7 +7,7 @@ use super::milestone::Milestone;
 use super::node::{Custom, Disk, Timer};
 use super::op::{self, Op, Reply};
 use super::options::{Model, Options};
-use super::program::{self, Start, Told, ask};
+use super::program::{self, HandlerInput, Start, ask};
 use super::view::{self, View};
 use super::words::{self, named};
 use crate::base::{
@@ -74,14 +74,15 @@ impl Core for Custom {
 
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         let now = ctx.now.as_ms();
-        let tell = |told: Told<'_>| ask(|program| program.tell(self.state, now, told));
+        let handle =
+            |input: HandlerInput<'_>| ask(|program| program.handle(self.state, now, input));
         let (state, commands) = match &input {
             Input::Message { from, message } => {
-                tell(Told::Message { from: from.0, text: message.0.text() })
+                handle(HandlerInput::Message { from: from.0, text: message.0.text() })
             }
-            Input::Timer(timer) => tell(Told::Timer(timer.name())),
+            Input::Timer(timer) => handle(HandlerInput::Timer(timer.name())),
             Input::Request { id, op, .. } => {
-                tell(Told::Request { client: &id.to_string(), op: op.0.text() })
+                handle(HandlerInput::Request { client: &id.to_string(), op: op.0.text() })
             }
             Input::Conduct(_) => return,
         };

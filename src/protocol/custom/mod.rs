@@ -27,5 +27,5 @@ pub use milestone::Milestone;
 pub use node::{Custom, Disk, Timer};
 pub use op::{Op, Reply};
 pub use options::{Language, Model, Options, Part};
-pub use program::{Program, Start, Told, set_program};
+pub use program::{HandlerInput, Program, Start, set_program};
 pub use view::View;

@@ -23,7 +23,7 @@ pub struct Start<'a> {
 
 /// What happens to a node that runs.
 #[derive(Clone, Copy, Debug)]
-pub enum Told<'a> {
+pub enum HandlerInput<'a> {
     /// A message arrived.
     Message {
         /// The sender's number.
@@ -50,7 +50,7 @@ pub trait Program {
     /// Starts a node.
     fn start(&mut self, start: Start<'_>) -> (u32, String);
     /// Passes an input to a node in `state`.
-    fn tell(&mut self, state: u32, now_ms: f64, told: Told<'_>) -> (u32, String);
+    fn handle(&mut self, state: u32, now_ms: f64, input: HandlerInput<'_>) -> (u32, String);
     /// The memory of a node in `state`, as a JSON object.
     fn memory(&mut self, state: u32) -> String;
     /// The cluster in which a hunt looks for violations, as JSON: `nodes`, `options` and `workload`, all as in a scenario.

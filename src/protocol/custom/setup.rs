@@ -33,7 +33,7 @@ pub(super) fn setup() -> TestSetup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::custom::{Program, Start, Told, set_program};
+    use crate::protocol::custom::{HandlerInput, Program, Start, set_program};
 
     struct Named;
 
@@ -41,7 +41,7 @@ mod tests {
         fn start(&mut self, _: Start<'_>) -> (u32, String) {
             (0, String::new())
         }
-        fn tell(&mut self, _: u32, _: f64, _: Told<'_>) -> (u32, String) {
+        fn handle(&mut self, _: u32, _: f64, _: HandlerInput<'_>) -> (u32, String) {
             (0, String::new())
         }
         fn memory(&mut self, _: u32) -> String {
