@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { openIn, openTab, put, select, textOf, turnTo, watchErrors } from "./tabs.js";
+import { openTab, opened, put, reload, select, stored, textOf, turnTo, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -24,10 +24,6 @@ const openFile = (page, name, content) =>
     .locator("#editor-side input[type=file]")
     .setInputFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
 
-/** @param {Page} page @param {string} doc */
-const opened = (page, doc) =>
-  page.waitForFunction((name) => window.synod.editor.doc === name && window.synod.editor.view, doc);
-
 test("a text goes to another device as a file, is edited on both, and merged back", async ({
   browser,
   baseURL,
@@ -43,6 +39,7 @@ test("a text goes to another device as a file, is edited on both, and merged bac
 
   const bob = await openTab(there, "notes");
   await put(bob, 0, "Something else.");
+  await stored(bob);
   await openFile(bob, name, bytes);
   await opened(bob, "minutes");
   await expect.poll(() => textOf(bob)).toBe("We met on Monday.");
@@ -158,11 +155,11 @@ test("an address opens by a click with the control key", async ({ context }) => 
   const page = await openTab(context);
   await context.route("https://example.org/**", (route) => route.fulfill({ body: "there" }));
   await put(page, 0, "See https://example.org/a.");
-  const [opened] = await Promise.all([
+  const [target] = await Promise.all([
     context.waitForEvent("page"),
     page.locator(".address").click({ modifiers: ["ControlOrMeta"] }),
   ]);
-  expect(opened.url()).toBe("https://example.org/a");
+  await expect(target).toHaveURL("https://example.org/a");
 });
 
 test("texts are renamed, duplicated, and found again", async ({ context }) => {
@@ -187,8 +184,8 @@ test("texts are renamed, duplicated, and found again", async ({ context }) => {
   await page.getByRole("link", { name: "Minutes", exact: true }).click();
   await opened(page, "draft");
   await expect.poll(() => textOf(page)).toBe("the text");
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await expect(page.locator(".docs a").first()).toHaveText("Minutes");
+  await reload(page);
   await expect(page.locator(".docs a").first()).toHaveText("Minutes");
 });
 
@@ -222,7 +219,8 @@ test("a comment stays with its passage", async ({ context }) => {
   await put(bob, 26, "!!", 1);
   const marked = (/** @type {Page} */ page) => page.locator("#editor-text .commented").allTextContents();
   await expect.poll(async () => (await marked(ann)).join("")).toBe("udget");
-  await openIn(ann, "notes");
+  await stored(ann);
+  await reload(ann);
   await expect.poll(async () => (await marked(ann)).join("")).toBe("udget");
   await ann.getByRole("button", { name: "Delete the comment" }).click();
   await expect(bob.locator(".comments")).toHaveCount(0);

@@ -1,6 +1,6 @@
 // What people are used to from other editors.
 import { expect, test } from "@playwright/test";
-import { converge, openTab, put, textOf, watchErrors } from "./tabs.js";
+import { converge, drawn, openTab, put, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -71,6 +71,7 @@ test("a click on a person leads to their cursor", async ({ context }) => {
   await callOneself(bob, "Bob");
   await put(ann, 0, "a line\n".repeat(300));
   await converge([ann, bob], "a line");
+  await expect(ann.locator(".caret")).toHaveCount(1);
   await bob.evaluate(() => window.synod.editor.view.dispatch({ selection: { anchor: 1500 } }));
   await expect(ann.locator(".caret")).toHaveCount(0);
   await ann.getByRole("button", { name: "Bob" }).click();
@@ -107,6 +108,7 @@ test("a tab in the background stays where its reader was", async ({ context }) =
     }, hidden);
   await ann.locator(".cm-scroller").evaluate((scroller) => (scroller.scrollTop = 3000));
   await expect.poll(first).not.toBe("Line 1.");
+  await drawn(ann);
   const line = await first();
   await hide(true);
   await put(bob, 0, "Something new.\n".repeat(60));

@@ -1,6 +1,18 @@
 // What the editor keeps on the device, and what it does where it cannot.
 import { expect, test } from "@playwright/test";
-import { converge, openIn, openTab, put, textOf, toggle, turnTo, watchErrors } from "./tabs.js";
+import {
+  converge,
+  openIn,
+  openTab,
+  opened,
+  put,
+  reload,
+  stored,
+  textOf,
+  toggle,
+  turnTo,
+  watchErrors,
+} from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -11,8 +23,7 @@ test("a tab is killed while it types, and opened again", async ({ context }) => 
   await toggle(ann, "Offline"); // so that nobody else has what it wrote
   await ann.locator(".cm-content").focus();
   await ann.keyboard.type("written before the end");
-  const typed = await ann.evaluate(() => performance.now());
-  await ann.waitForFunction((then) => performance.now() - then > 200, typed);
+  await stored(ann);
   const session = await context.newCDPSession(ann);
   session.send("Page.crash").catch(() => {});
   await ann.waitForEvent("crash");
@@ -24,7 +35,7 @@ test("a tab is killed while it types, and opened again", async ({ context }) => 
 test("what was typed just before the tab closes is there when the text opens again", async ({ context }) => {
   const page = await openTab(context, "hasty");
   await put(page, 0, "stored ");
-  await expect(page.locator("#editor-status")).toContainText("Kept in this browser");
+  await stored(page);
   // Another writing takes the database's time until the page is gone.
   await page.evaluate(async () => {
     const { shelf } = window.synod.editor.text;
@@ -73,9 +84,8 @@ test("full storage is said, and what waited is kept once there is room", async (
   await expect(page.locator("#editor-status")).toContainText("Not kept: this browser's storage is full");
   await page.evaluate(() => /** @type {any} */ (window).makeRoom());
   await put(page, 6, "second");
-  await expect(page.locator("#editor-status")).toContainText("Kept in this browser");
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await stored(page);
+  await reload(page);
   expect(await textOf(page)).toBe("first second");
 });
 
@@ -93,8 +103,7 @@ test("many pieces on the shelf are put together, and none is lost", async ({ con
   });
   expect(most).toBe(400);
   expect(await page.evaluate(() => window.synod.editor.text.shelf.pieces)).toBeLessThan(100);
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await reload(page);
   expect(await textOf(page)).toBe("x".repeat(450));
 });
 
@@ -105,21 +114,15 @@ test("what one tab cannot keep, another does", async ({ context }) => {
     IDBObjectStore.prototype.add = () => {
       throw new DOMException("full", "QuotaExceededError");
     };
-    // It says so only until the other tab has kept it, which may be very soon.
-    const status = /** @type {HTMLElement} */ (document.getElementById("editor-status"));
-    const said = [""];
-    Object.assign(window, { said });
-    const look = () => said.push(status.textContent ?? "");
-    new MutationObserver(look).observe(status, { childList: true, characterData: true, subtree: true });
   });
+  // Bob starts to store only after Ann has seen her failure.
+  await bob.evaluate(() => void (window.synod.editor.text.keep = () => {}));
   await put(ann, 0, "by Ann, ");
   await converge([ann, bob], "by Ann, ");
+  await expect(ann.locator("#editor-status")).toContainText("Not kept");
+  await bob.evaluate(() => delete window.synod.editor.text.keep);
   await put(bob, 8, "by Bob");
-  const said = () => ann.evaluate(() => /** @type {any} */ (window).said.join());
-  await expect.poll(said).toContain("Not kept");
-  await expect
-    .poll(() => bob.evaluate(() => window.synod.editor.text.shelf.writing || window.synod.editor.text.check))
-    .toBeFalsy();
+  await stored(bob);
   await ann.close();
   await bob.close();
   const again = await openTab(context);
@@ -145,11 +148,11 @@ test("what was typed just before a text is left is there on coming back", async 
     window.synod.editor.view.dispatch({ changes: { from: 0, insert: "Just in time. " } });
     location.hash = "#/editor?doc=two";
   });
-  await page.waitForFunction(() => window.synod.editor.doc === "two" && window.synod.editor.view);
+  await opened(page, "two");
   await turnTo(page, "one");
   const length = 14 + 17 * 60_000;
   expect((await textOf(page)).length).toBe(length);
-  await expect(page.locator("#editor-status")).toContainText("Kept in this browser");
+  await stored(page);
   await page.close();
   const again = await openTab(context, "one");
   expect((await textOf(again)).length).toBe(length);
@@ -167,7 +170,7 @@ test("what cannot be kept stays in the page while other texts are read", async (
   await turnTo(page, "two");
   await turnTo(page, "one");
   expect(await textOf(page)).toBe("precious");
-  // Whoever closes the page is asked first.
+  // The page asks before it closes.
   await page.locator(".cm-content").click();
   const asked = page.waitForEvent("dialog");
   void page.close({ runBeforeUnload: true });
@@ -177,7 +180,7 @@ test("what cannot be kept stays in the page while other texts are read", async (
 test("what was kept is read once storage answers, and only then is anything kept", async ({ context }) => {
   const page = await openTab(context);
   await put(page, 0, "old words");
-  await expect(page.locator("#editor-status")).toContainText("Kept in this browser");
+  await stored(page);
   await page.close();
   const later = await context.newPage();
   await later.addInitScript(() => {
@@ -193,7 +196,7 @@ test("what was kept is read once storage answers, and only then is anything kept
   await expect(later.locator("#editor-status")).toContainText("Not kept");
   expect(await textOf(later)).toBe("new");
   await later.evaluate(() => Object.assign(window, { storage: true }));
-  await expect(later.locator("#editor-status")).toContainText("Kept in this browser", { timeout: 15_000 });
+  await expect(later.locator("#editor-status")).toContainText("Kept in this browser");
   expect(await textOf(later)).toContain("old words");
 });
 
@@ -204,9 +207,8 @@ test("what was written offline still waits after the page was loaded anew", asyn
   await toggle(ann, "Offline");
   await put(ann, 0, "0123456789");
   await expect(ann.locator("#editor-status")).toContainText("Offline, 10 operations ahead");
-  await expect(ann.locator("#editor-status")).toContainText("Kept in this browser");
-  await ann.reload();
-  await ann.waitForFunction(() => window.synod?.editor?.view);
+  await stored(ann);
+  await reload(ann);
   await expect(ann.locator("#editor-status")).toContainText("Offline, 10 operations ahead");
   await put(ann, 0, "+");
   await expect(ann.locator("#editor-status")).toContainText("Offline, 11 operations ahead");
@@ -214,17 +216,15 @@ test("what was written offline still waits after the page was loaded anew", asyn
 
 test("a text outlives the clearing of the site's data while it is open", async ({ context, baseURL }) => {
   const page = await openTab(context);
-  const state = () => page.evaluate(() => window.synod.editor.text.keeping.state);
   await put(page, 0, "before ");
-  await expect.poll(state).toBe("kept");
+  await stored(page);
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", {
     origin: new URL(baseURL ?? "").origin,
     storageTypes: "all",
   });
   await put(page, 7, "after ");
-  await expect.poll(state, { timeout: 15_000 }).toBe("kept");
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await stored(page);
+  await reload(page);
   expect(await textOf(page)).toBe("before after ");
 });

@@ -1,13 +1,21 @@
 // Coming back: of tabs that were away, and of past versions.
 import { chromium, expect, test } from "@playwright/test";
-import { converge, openIn, openTab, put, replicaText, textOf, toggle, watchErrors } from "./tabs.js";
+import {
+  converge,
+  openIn,
+  openTab,
+  put,
+  reload,
+  replicaText,
+  stored,
+  textOf,
+  toggle,
+  watchErrors,
+} from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
 watchErrors();
-
-/** @param {Page} page until all that it holds is stored */
-const stored = (page) => expect(page.locator("#editor-status")).toContainText("Kept");
 
 /** @param {Page} page brings back the first version */
 async function restoreFirst(page) {
@@ -96,8 +104,7 @@ test("two who restore the same version have it once", async ({ context }) => {
   for (const tab of [ann, bob]) await expect(tab.locator("#notices")).toContainText("has brought back");
   // And it is read back like that.
   await stored(ann);
-  await ann.reload();
-  await ann.waitForFunction(() => window.synod?.editor?.view);
+  await reload(ann);
   expect(await textOf(ann)).toBe("The first draft.");
 });
 

@@ -1,6 +1,6 @@
 // Typing in the editor: in every script, and with the keys of a text field.
 import { expect, test } from "@playwright/test";
-import { converge, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
+import { converge, drawn, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -19,10 +19,6 @@ async function compose(session, ...texts) {
       selectionEnd: text.length,
     });
 }
-
-/** @param {Page} page until the page has been drawn, and what the editor puts off to then is done */
-const drawn = (page) =>
-  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 // Where one composes, and where the other's cursor or selection is.
 for (const [name, text, at, ...other] of /** @type {[string, string, number, number, number?][]} */ ([

@@ -1,7 +1,7 @@
 // The editor, in several tabs of one real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { converge, errors, openTab, put, replicaText, textOf, toggle, watchErrors } from "./tabs.js";
+import { converge, errors, openTab, opened, put, replicaText, textOf, toggle, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -60,7 +60,16 @@ test("among four tabs no message bounces", async ({ context }) => {
     /** @type {any} */ (window).channel.onmessage = (/** @type {any} */ e) => kinds.push(e.data.kind);
   });
   const edits = 20;
-  for (let k = 0; k < edits; k++) await put(tabs[k % 4], 0, `${k} `);
+  for (let k = 0; k < edits; k++) {
+    const tab = tabs[k % 4];
+    // The order is certain only if each tab has received the previous edit.
+    if (k > 0)
+      await tab.waitForFunction(
+        (start) => window.synod.editor.view.state.sliceDoc().startsWith(start),
+        `${k - 1} `,
+      );
+    await put(tab, 0, `${k} `);
+  }
   await converge(tabs, "19 18 17 16 15 14");
   // Two more beats of everybody: time enough for an echo to show.
   const beats = () =>
@@ -73,7 +82,7 @@ test("among four tabs no message bounces", async ({ context }) => {
   const count = (/** @type {string} */ kind) => kinds.filter((/** @type {string} */ k) => k === kind).length;
   expect(count("changes")).toBe(edits);
   expect(count("missing")).toBe(0);
-  // Whoever typed tells where its cursor is; the others' cursors hold on to their letters by themselves.
+  // Only the tab that typed sends its cursor; the others' cursors hold on to their letters by themselves.
   expect(count("cursors")).toBeLessThanOrEqual(edits);
 });
 
@@ -173,11 +182,12 @@ test("nine tabs find names without a storm of messages", async ({ context }) => 
   for (let k = 0; k < 9; k++) tabs.push(await openTab(context));
   const last = tabs[8];
   await expect(last.locator("#editor-status")).toContainText("In sync with 8 other tabs");
-  const names = await last.evaluate(() => {
-    const { room, person } = window.synod.editor.text;
-    return [person.name, ...[...room.peers.values()].map((/** @type {any} */ peer) => peer.person.name)];
-  });
-  expect(new Set(names).size).toBe(9);
+  const names = () =>
+    last.evaluate(() => {
+      const { room, person } = window.synod.editor.text;
+      return [person.name, ...[...room.peers.values()].map((/** @type {any} */ peer) => peer.person.name)];
+    });
+  await expect.poll(async () => new Set(await names()).size).toBe(9);
   expect(await last.evaluate(() => window.synod.editor.text.room.counts.sent)).toBeLessThan(40);
 });
 
@@ -189,7 +199,7 @@ test("texts that are opened in quick succession leave nothing behind", async ({ 
       await new Promise((done) => setTimeout(done, k % 3));
     }
   });
-  await page.waitForFunction(() => window.synod.editor.doc === "n15" && window.synod.editor.view);
+  await opened(page, "n15");
   const other = await openTab(context, "n7");
   await put(other, 0, "who hears this?");
   await put(page, 0, "still here");

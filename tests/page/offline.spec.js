@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { textOf as textOfExercise } from "../../www/exercises/format.js";
 import { writeServiceWorker } from "../../tools/offline.js";
 import { serveFolder } from "../../tools/serve.js";
-import { errors, openIn, put, textOf, watchErrors } from "./tabs.js";
+import { errors, openIn, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -91,11 +91,10 @@ test("exercises run without a network, in both languages and out of reach of the
 test("a text that was written before the network went is there after a reload", async ({ context, page }) => {
   await openIn(page, "train");
   await put(page, 0, "written before the tunnel");
-  await expect(page.locator("#editor-status")).toContainText("Kept");
+  await stored(page);
   await controlled(page); // It need not wait for what other pages need.
   await context.setOffline(true);
-  await page.reload();
-  await expect.poll(() => page.evaluate(() => !!window.synod?.editor?.view)).toBe(true);
+  await reload(page);
   expect(await textOf(page)).toBe("written before the tunnel");
 });
 
@@ -106,18 +105,18 @@ test("a new version is offered, and pages that are open go on with theirs", asyn
   process.env.PORT = "0";
   const end = new AbortController();
   const address = `${await serveFolder(folder, { signal: end.signal })}#/raft`;
-  const opened = (/** @type {Page} */ tab) => tab.waitForFunction(() => window.synod?.player?.sim);
+  const running = (/** @type {Page} */ tab) => tab.waitForFunction(() => window.synod?.player?.sim);
   await page.goto(address);
-  await opened(page);
+  await running(page);
   await installed(page);
   const other = await context.newPage();
   await other.goto(address);
-  await opened(other);
+  await running(other);
   await publishNext(folder);
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await expect(page.locator("#notices")).toContainText("There is a new version of Synod.");
   await page.reload(); // It waits, whatever is loaded again.
-  await opened(page);
+  await running(page);
   expect(await version(page)).toBe("");
   await page.getByRole("button", { name: "Load the new version" }).click();
   await expect.poll(() => version(page).catch(() => "loading")).toBe("2");

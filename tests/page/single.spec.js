@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeSingle } from "../../tools/single.js";
-import { errors, put, textOf, watchErrors } from "./tabs.js";
+import { errors, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
 
@@ -39,9 +39,8 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
   await page.waitForFunction(() => window.synod.editor?.view);
   await expect(page.locator("#editor-story")).toContainText("files cannot join tabs");
   await put(page, 0, "kept");
-  await expect(page.locator("#editor-status")).toContainText("Kept");
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await stored(page);
+  await reload(page);
   expect(await textOf(page)).toBe("kept");
   expect(asked.filter((url) => !/^(file|blob|data):/.test(url))).toEqual([]);
   rmSync(folder, { recursive: true });

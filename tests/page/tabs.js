@@ -34,8 +34,39 @@ export async function openTab(context, doc = "notes") {
 export async function openIn(page, doc = "notes") {
   page.on("pageerror", (error) => errors.push(String(error)));
   await page.goto(`./#/editor?doc=${doc}`);
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await opened(page, decodeURIComponent(doc));
 }
+
+/**
+ * Waits for the editor of this text. Just after the address has changed, the page still shows the previous one.
+ * @param {Page} page
+ * @param {string} doc
+ */
+export const opened = (page, doc) =>
+  page.waitForFunction((name) => window.synod?.editor?.doc === name && !!window.synod.editor.view, doc);
+
+/** Reloads the page and waits for its editor. @param {Page} page */
+export async function reload(page) {
+  const doc = await page.evaluate(() => window.synod.editor.doc);
+  await page.reload();
+  await opened(page, doc);
+}
+
+/** Waits until the tab has stored its edits. The status line cannot show that: it is one frame late. @param {Page} page */
+export const stored = (page) =>
+  expect
+    .poll(() =>
+      page.evaluate(async () => {
+        const { text } = window.synod.editor;
+        await Promise.all([text.shelf.work, text.annotations.work]);
+        return text.keeping.state;
+      }),
+    )
+    .toBe("kept");
+
+/** Waits until the page is drawn and the editor has measured it. @param {Page} page */
+export const drawn = (page) =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 /** @param {Page} page */
 export const textOf = (page) => page.evaluate(() => window.synod.editor.view.state.sliceDoc());
@@ -101,8 +132,5 @@ export const toggle = (page, which) => page.locator("#editor-side").getByLabel(w
 /** @param {Page} page @param {string} doc goes to another text in the same page */
 export async function turnTo(page, doc) {
   await page.evaluate((name) => (location.hash = `#/editor?doc=${name}`), doc);
-  await page.waitForFunction((name) => {
-    const { editor } = window.synod;
-    return editor.doc === name && editor.view && editor.text.doc === name;
-  }, doc);
+  await opened(page, doc);
 }

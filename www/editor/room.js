@@ -40,6 +40,7 @@ const TELLINGS_MOST = 8;
  * @property {Uint8Array} ours what we knew a while before it told its version last, and when that was
  * @property {number} oursAt
  * @property {number} lacks how much of that it lacks
+ * @property {boolean} wasFirst whether it was in the room before this tab
  * @property {number} heard
  * @property {number} pinged when it was asked whether it is there; 0 if it need not be asked
  * @property {number} told how often it was told all annotations since ours or its own changed
@@ -303,13 +304,23 @@ export class Room {
   }
 
   /** Notes what a message says of who sent it. False if we do not know who that is. @param {Message} message */
-  note({ from, person, cursors, version, reverted }) {
+  note({ kind, from, person, cursors, version, reverted }) {
     const now = this.clock.now();
     let peer = this.peers.get(from);
     if (!peer && person && version) {
       if (this.peers.size >= PEERS_MOST) throw new Error("too many people");
       const ours = { ours: this.text.version(), oursAt: now, lacks: 0 };
-      peer = { person, cursors: [], version, ...ours, heard: now, pinged: 0, told: 0, toldOf: "" };
+      peer = {
+        person,
+        cursors: [],
+        version,
+        ...ours,
+        wasFirst: kind === "here",
+        heard: now,
+        pinged: 0,
+        told: 0,
+        toldOf: "",
+      };
       this.peers.set(from, peer);
     }
     if (!peer) return false;

@@ -369,7 +369,12 @@ export class SharedText {
     for (const [name, { person }] of this.room.peers) this.authors.set(name, person);
     const free = freePerson(this.person, others);
     const differs = free.name !== this.person.name || free.tone !== this.person.tone;
-    if (differs && this.picks < PICKS_MOST && performance.now() - this.openedAt < SETTLE_MS) {
+    const isNewcomer =
+      performance.now() - this.openedAt < SETTLE_MS ||
+      [...this.room.peers.values()].some(
+        ({ wasFirst, person }) => wasFirst && person.name === this.person.name,
+      );
+    if (differs && isNewcomer && this.picks < PICKS_MOST) {
       this.picks++;
       this.be(free);
     }
