@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 
-/** What is only for who develops the page. */
+/** Files that only developers need. */
 const ASIDE = /\.map$|\.LEGAL\.txt$|(^|\/)sw\.js$/;
 
 /**

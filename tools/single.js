@@ -61,7 +61,7 @@ const packed = (content) => gzipSync(content, { level: 9 }).toString("base64");
  * A module whose imports and own address are under PLACE.
  * @param {string} path
  * @param {string} code
- * @param {string[]} modules all files of the page; what looks like an address but is none of them stays as it is
+ * @param {string[]} modules all files of the page; other strings that look like addresses stay unchanged
  */
 async function placed(path, code, modules) {
   const own = await transform(code, {

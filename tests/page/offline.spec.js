@@ -1,6 +1,14 @@
 // After one visit every page opens without a network. A new version is offered, and takes over when somebody says so.
 import { expect, test } from "@playwright/test";
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { textOf as textOfExercise } from "../../www/exercises/format.js";
@@ -45,7 +53,8 @@ test("each page opens without a network after one visit", async ({ page, context
     .locator("#nav [aria-label=Protocols] a")
     .evaluateAll((links) => links.map((each) => String(each.getAttribute("href")).slice(2)));
   expect(protocols.length).toBeGreaterThan(5);
-  const others = ["home", "learn", "editor", "lab", "histories", "hunt", "experiments", "exercises"];
+  protocols.push("custom", "crdt"); // The menu does not list them.
+  const others = ["home", "learn", "editor", "lab", "histories", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
   await context.setOffline(true);
   for (const name of [...protocols, ...others]) {
     await page.goto("about:blank");
@@ -128,6 +137,25 @@ test("a new version is offered, and pages that are open go on with theirs", asyn
   await other.waitForFunction(() => window.synod.editor?.view);
   end.abort();
   rmSync(folder, { recursive: true });
+});
+
+test("under ./build.sh serve the network comes first, and the stored files stand in for it", async ({
+  page,
+}) => {
+  const folder = mkdtempSync(join(tmpdir(), "synod-"));
+  cpSync("dist", folder, { recursive: true });
+  await writeServiceWorker(folder, true);
+  process.env.PORT = "0";
+  const end = new AbortController();
+  await page.goto(`${await serveFolder(folder, { signal: end.signal })}#/editor`);
+  await installed(page);
+  appendFileSync(join(folder, "style.css"), ":root { --test-version: 2 }");
+  await reload(page);
+  expect(await version(page)).toBe("2");
+  end.abort();
+  rmSync(folder, { recursive: true });
+  await page.context().setOffline(true);
+  await reload(page);
 });
 
 /** @param {Page} page */

@@ -35,7 +35,7 @@
     return blob ? fetch(blob) : Promise.resolve(new Response(null, { status: 404 }));
   };
 
-  // A worker has no import map, so that it is told where everything is.
+  // A worker has no import map, so it gets the addresses in a prelude.
   const prelude = `const blobs = ${JSON.stringify(blobs)}, plain = self.fetch;
     self.fetch = (address) => plain(blobs[String(address)]);
     self.importHeld = (address) => import(blobs[String(address).split("?")[0]]);`;

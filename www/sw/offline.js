@@ -13,7 +13,7 @@ export async function keepOffline(link) {
   if (!serviceWorker || location.protocol === "file:" || window.parent !== window) return;
   const registration = await serviceWorker.register("sw.js", { updateViaCache: "none" });
   void serviceWorker.ready.then(({ active }) => active?.postMessage("fetch the rest"));
-  // ./build.sh serve tells of new builds itself.
+  // ./build.sh serve announces new builds itself.
   if (document.querySelector('meta[name="synod-builds"]')) return;
   const follow = (/** @type {ServiceWorker | null} */ next) =>
     next?.addEventListener("statechange", () => next.state === "installed" && announce(next, link));

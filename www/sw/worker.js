@@ -14,11 +14,11 @@
 // @ts-expect-error It is put in when the page is made.
 const { build, files, fresh } = SITE;
 
-/** The types of a page know nothing of what only a worker has. */
-const worker = /** @type {any} */ (self);
+const worker = /** @type {import("./scope.js").WorkerScope} */ (/** @type {unknown} */ (self));
 
-const FILES = "synod-files";
-const BUILDS = "synod-builds";
+// Several copies of Synod on one origin must not delete each other's files.
+const FILES = `synod-files ${worker.registration.scope}`;
+const BUILDS = `synod-builds ${worker.registration.scope}`;
 /** So many files are fetched at the same time. */
 const LANES = 6;
 /** On a first visit these can wait: all pages' code and the editor are on the device within a second or so, and work from then on. */
@@ -30,9 +30,9 @@ const SANDBOX = "sandbox.html";
 const urlOf = (/** @type {string} */ path) => new URL(path, worker.registration.scope).href;
 const urlOfHash = (/** @type {string} */ hash) => urlOf(`kept/${encodeURIComponent(hash)}`);
 
-worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(install()));
-worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(activate()));
-worker.addEventListener("message", (/** @type {any} */ event) => {
+worker.addEventListener("install", (event) => event.waitUntil(install()));
+worker.addEventListener("activate", (event) => event.waitUntil(activate()));
+worker.addEventListener("message", (event) => {
   if (event.data === "take over") worker.skipWaiting();
   if (event.data === "fetch the rest")
     event.waitUntil(
@@ -42,7 +42,7 @@ worker.addEventListener("message", (/** @type {any} */ event) => {
       ),
     );
 });
-worker.addEventListener("fetch", (/** @type {any} */ event) => {
+worker.addEventListener("fetch", (event) => {
   const path = pathOf(event.request);
   if (path !== null) event.respondWith(answer(event, path));
 });
@@ -53,7 +53,7 @@ function pathOf({ method, url }) {
   const plain = url.split(/[?#]/)[0];
   if (method !== "GET" || !plain.startsWith(scope)) return null;
   const path = plain.slice(scope.length) || "index.html";
-  // The server of ./build.sh serve tells of new builds at such an address.
+  // The server of ./build.sh serve announces new builds at such an address.
   return path.startsWith(".") ? null : path;
 }
 
@@ -90,7 +90,12 @@ const fetchRest = () => (fetching ??= fetchFiles(Object.keys(files)).finally(() 
 const write = async (name, value) =>
   (await caches.open(BUILDS)).put(urlOf(`builds/${name}`), new Response(JSON.stringify(value)));
 
-/** @param {string} name @returns {Promise<any>} */
+/**
+ * "active" holds the name of a build, "pages" the build of each page, and a build's name its files.
+ * @template {string} Name
+ * @param {Name} name
+ * @returns {Promise<(Name extends "active" ? string : Record<string, string>) | undefined>}
+ */
 const read = async (name) => (await (await caches.open(BUILDS)).match(urlOf(`builds/${name}`)))?.json();
 
 /** The builds of the pages that were loaded from earlier ones, by the page. @type {Promise<Record<string, string>> | null} */
@@ -125,7 +130,7 @@ async function tidy(builds) {
   for (const { url } of await lists.keys()) if (!stay.has(url)) await lists.delete(url);
 }
 
-/** @param {any} event @param {string} path */
+/** @param {import("./scope.js").FetchEvent} event @param {string} path */
 async function answer({ request, clientId }, path) {
   // Whatever is opened or loaded again is of this build.
   const page = request.mode === "navigate" ? "" : clientId;
