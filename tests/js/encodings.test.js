@@ -1,7 +1,7 @@
 // Files in older encodings: the likeliest one is offered first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodingsFor, telling } from "../../www/editor/encodings.js";
+import { encodingsFor, sampleOf } from "../../www/editor/encodings.js";
 
 test("what Windows saved in Western Europe is recognised", () => {
   for (const text of [
@@ -21,7 +21,7 @@ test("so is Russian and Japanese", () => {
   assert.equal(encodingsFor(japanese)[0][0], "shift_jis");
 });
 
-test("the sample begins near the first letter that tells", () => {
-  const sample = telling(`${"plain ".repeat(200)}é${"x".repeat(2000)}`);
+test("the sample begins near the first letter outside ASCII", () => {
+  const sample = sampleOf(`${"plain ".repeat(200)}é${"x".repeat(2000)}`);
   assert.ok(sample.startsWith("…") && sample.includes("é") && sample.length < 700);
 });

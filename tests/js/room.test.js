@@ -173,7 +173,7 @@ test("tabs converge whatever the channel loses, doubles and reorders", () => {
   }
 });
 
-test("on a sound channel an edit is told once, and nobody answers who need not", () => {
+test("on a sound channel an edit is sent once, and nobody answers who need not", () => {
   const world = new World(7);
   for (let k = 1; k <= 4; k++) new Tab(world, k).enter();
   world.pass(100);
@@ -226,7 +226,7 @@ test("what nobody can give is asked for less and less often", () => {
   for (const tab of world.tabs) tab.enter();
   world.pass(100);
   const liar = new TextReplica("00000000000000ff");
-  liar.insert(0, "never told");
+  liar.insert(0, "never sent");
   world.posted = {};
   for (let second = 0; second < 60; second++) {
     a.room.receive({
@@ -265,7 +265,7 @@ test("a tab knows when others lack what it wrote", () => {
   assert.equal(texts(world).size, 1);
 });
 
-test("more people than can be are not believed, and are told once who is here", () => {
+test("tabs beyond the limit are ignored, and all get one common response", () => {
   const world = new World(13);
   const a = new Tab(world, 1);
   a.enter();

@@ -28,7 +28,7 @@ test("no damage goes unnoticed", async () => {
   await assert.rejects(unpackText(whole.slice(0, -9)), /damaged/);
 });
 
-test("a file of something else, or of a later version, is told apart", async () => {
+test("a file of something else, or of a later version, is recognised", async () => {
   const pack = async (/** @type {unknown} */ value) =>
     bytesOf(
       await new Response(
@@ -38,6 +38,7 @@ test("a file of something else, or of a later version, is told apart", async () 
   await assert.rejects(unpackText(await pack({ a: 1 })), /not saved by Synod/);
   await assert.rejects(unpackText(await pack({ synod: 2 })), /newer version/);
   await assert.rejects(unpackText(await pack({ synod: 1, title: "x" })), /missing/);
+  await assert.rejects(unpackText(await pack({ ...file, synod: 1, document: "A=?A" })), /missing or invalid/);
   const forged = { ...file, synod: 1, document: "AA==", authors: [{ replica: "x", name: "y", tone: 1 }] };
   await assert.rejects(unpackText(await pack(forged)), /missing/);
 });
@@ -46,7 +47,7 @@ test("another file under such a name is refused, and not imported as a text", as
   const read = await readFile(new File(["<p>Not found</p>"], "notes.synod"));
   assert.deepEqual(read, {
     kind: "refused",
-    why: "notes.synod was not opened, because it is no text of Synod.",
+    why: "notes.synod was not opened. It is damaged, or was not saved by Synod.",
     bad: true,
   });
 });

@@ -2,7 +2,19 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { openTab, opened, put, reload, select, stored, textOf, turnTo, watchErrors } from "./tabs.js";
+import {
+  comment,
+  converge,
+  openTab,
+  opened,
+  put,
+  reload,
+  select,
+  stored,
+  textOf,
+  turnTo,
+  watchErrors,
+} from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -51,10 +63,28 @@ test("a text goes to another device as a file, is edited on both, and merged bac
   await expect(ann.locator("#notices")).toContainText("which is the same text");
   // What Ann wrote has her name there.
   await bob.getByRole("button", { name: "Versions" }).click();
-  await expect(bob.locator("#editor-versions")).toContainText("Ann");
+  await expect(bob.locator("#editor-versions")).toContainText(/\d:\d\d\s+Ann/);
+  // Ann wrote last, but without Bob's sentence before her eyes.
+  await ann.getByRole("button", { name: "Versions" }).click();
+  await ann.locator("#editor-versions button").first().click();
+  await expect(ann.locator("#editor-past")).toHaveText("Minutes. We met on Monday.");
   await turnTo(bob, "notes");
   expect(await textOf(bob)).toBe("Something else.");
   await Promise.all([here.close(), there.close()]);
+});
+
+test("a text that left empty is recognised when it comes back", async ({ context, browser, baseURL }) => {
+  const there = await browser.newContext({ baseURL });
+  const [ann, bob] = [await openTab(context), await openTab(there)];
+  await openFile(bob, "notes.synod", (await save(ann, ".synod")).bytes);
+  await expect(bob.locator("#notices")).toContainText("was opened");
+  await put(bob, 0, "Bob. ");
+  await put(ann, 0, "Ann. ");
+  const { name, bytes } = await save(bob, ".synod");
+  expect(name).toBe("notes.synod");
+  await openFile(ann, name, bytes);
+  await converge([ann], "Ann. ", "Bob. ");
+  await there.close();
 });
 
 test("a file is merged into its own text, not into a copy of that", async ({ context }) => {
@@ -151,7 +181,7 @@ test("the preview shows Markdown, and markup in it does no harm", async ({ conte
   expect(html).not.toMatch(/onerror|<script|javascript:/);
 });
 
-test("an address opens by a click with the control key", async ({ context }) => {
+test("an address opens by Ctrl+click, or from the box at the cursor", async ({ context }) => {
   const page = await openTab(context);
   await context.route("https://example.org/**", (route) => route.fulfill({ body: "there" }));
   await put(page, 0, "See https://example.org/a.");
@@ -160,6 +190,13 @@ test("an address opens by a click with the control key", async ({ context }) => 
     page.locator(".address").click({ modifiers: ["ControlOrMeta"] }),
   ]);
   await expect(target).toHaveURL("https://example.org/a");
+  await page.bringToFront();
+  await put(page, 0, "[Raft](https://example.org/Raft_(algorithm)), ");
+  await select(page, 12);
+  await expect(page.getByRole("link", { name: "Open link" })).toHaveAttribute(
+    "href",
+    "https://example.org/Raft_(algorithm)",
+  );
 });
 
 test("texts are renamed, duplicated, and found again", async ({ context }) => {
@@ -210,10 +247,9 @@ test("a comment stays with its passage", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await put(ann, 0, "We agreed on the budget.");
   await expect.poll(() => textOf(bob)).toContain("budget");
-  await select(ann, 17, 23);
-  await ann.getByRole("button", { name: "Comment", exact: true }).click();
-  await ann.getByLabel("Your comment").fill("Which <b>one</b>?");
-  await ann.getByRole("button", { name: "Save the comment" }).click();
+  await comment(ann, 17, 23, "Which <b>one</b>?");
+  await select(ann, 19);
+  await expect(ann.locator(".at-cursor")).toContainText("Which <b>one</b>?");
   await expect(bob.locator(".comments")).toContainText("Which <b>one</b>?");
   await put(bob, 0, "Minutes: ");
   await put(bob, 26, "!!", 1);
@@ -224,4 +260,12 @@ test("a comment stays with its passage", async ({ context }) => {
   await expect.poll(async () => (await marked(ann)).join("")).toBe("udget");
   await ann.getByRole("button", { name: "Delete the comment" }).click();
   await expect(bob.locator(".comments")).toHaveCount(0);
+  // A comment is not lost if its passage is deleted while it is typed.
+  await select(ann, 0, 7);
+  await ann.getByRole("button", { name: "Comment", exact: true }).click();
+  await ann.getByLabel("Your comment").fill("Of which day?");
+  await put(bob, 0, "", 9);
+  await converge([ann, bob]);
+  await ann.getByRole("button", { name: "Save the comment" }).click();
+  await expect(bob.locator(".comments")).toContainText(/no longer in the text.*Of which day/s);
 });

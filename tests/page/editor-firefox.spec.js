@@ -1,7 +1,20 @@
-// The editor in Firefox, where there is one that Playwright can drive. $FIREFOX says where it is.
+// The editor in Firefox, if it is installed. $FIREFOX says where it is. Playwright cannot compose letters there.
 import { expect, firefox, test } from "@playwright/test";
 import { existsSync } from "node:fs";
-import { converge, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
+import {
+  annAndBob,
+  converge,
+  inSync,
+  openTab,
+  put,
+  restoreFirst,
+  select,
+  selectionOf,
+  stored,
+  textOf,
+  toggle,
+  watchErrors,
+} from "./tabs.js";
 
 const places = [process.env.FIREFOX, "/usr/bin/firefox", "/usr/bin/firefox-esr"];
 const executablePath = places.find((place) => place && existsSync(place));
@@ -10,22 +23,23 @@ const executablePath = places.find((place) => place && existsSync(place));
 let browser;
 /** @type {import("@playwright/test").BrowserContext} */
 let context;
-let reason = "there is no Firefox here";
 
 watchErrors();
 
+// Firefox is optional. The other files test the same in Chromium.
+test.skip(!executablePath, "there is no Firefox here");
+// One worker runs all of them, so Firefox starts once.
+test.describe.configure({ mode: "default" });
+
 test.beforeAll(async ({ baseURL }) => {
-  if (!executablePath) return;
-  try {
-    browser = await firefox.launch({ channel: "moz-firefox", executablePath, args: [], timeout: 20_000 });
-    context = await browser.newContext({ baseURL });
-    reason = "";
-  } catch (error) {
-    reason = `Playwright cannot drive this Firefox: ${/** @type {Error} */ (error).message.split("\n")[0]}`;
-  }
+  browser = await firefox.launch({ channel: "moz-firefox", executablePath, args: [] });
+  context = await browser.newContext({ baseURL }).catch((error) => {
+    // Playwright 1.64 drives Firefox ESR 153. From 1.65 on it sends a command that Firefox 157 does not have yet.
+    test.skip(/unknown command/.test(error.message), "this Firefox is too old for this Playwright");
+    throw error;
+  });
 });
-// Firefox is optional, and Playwright drives only some of its versions. The other files test the same in Chromium.
-test.beforeEach(() => test.skip(reason !== "", reason));
+test.afterEach(() => Promise.all(context.pages().map((page) => page.close())));
 test.afterAll(() => browser?.close());
 
 test("Firefox: Enter takes no space, and Backspace takes a whole emoji", async () => {
@@ -36,6 +50,13 @@ test("Firefox: Enter takes no space, and Backspace takes a whole emoji", async (
   await page.keyboard.press("Control+End");
   await page.keyboard.press("Backspace");
   expect(await textOf(page)).toBe("one\n two ");
+  for (const sign of ["🏄🏼‍♂️", "1️⃣", "🏴󠁧󠁢󠁳󠁣󠁴󠁿"]) {
+    await put(page, 0, sign + sign);
+    await select(page, sign.length);
+    await page.keyboard.press("Backspace");
+    await page.keyboard.press("Delete");
+    expect(await textOf(page)).toBe("one\n two ");
+  }
 });
 
 test("Firefox: a line in Hebrew runs from right to left, and so does the cursor", async () => {
@@ -51,8 +72,29 @@ test("Firefox: a line in Hebrew runs from right to left, and so does the cursor"
   expect(await selectionOf(page)).toEqual([7, 7]);
 });
 
-test("Firefox: two tabs write at once", async () => {
-  const [ann, bob] = [await openTab(context, "two"), await openTab(context, "two")];
+test("Firefox: two tabs write at once, and one that returns shows what a closed one wrote", async () => {
+  const [ann, bob] = await annAndBob(context, "return");
   await Promise.all([put(ann, 0, "Ann. "), put(bob, 0, "Bob. ")]);
   await converge([ann, bob], "Ann. ", "Bob. ");
+  await ann.bringToFront();
+  await toggle(ann, "Offline");
+  await put(bob, 0, "Later. ");
+  await stored(bob);
+  await bob.close();
+  expect(await textOf(ann)).not.toContain("Later. ");
+  await toggle(ann, "Offline");
+  await converge([ann], "Later. ");
+});
+
+test("Firefox: two who restore the same version have it once", async () => {
+  const [ann, bob] = await annAndBob(context, "restore");
+  await put(ann, 0, "draft");
+  await put(ann, 0, "nonsense", 5);
+  await converge([ann, bob], "nonsense");
+  await toggle(bob, "Offline");
+  await restoreFirst(ann);
+  await restoreFirst(bob, "remove");
+  await toggle(bob, "Offline");
+  await inSync([ann, bob]);
+  expect([await textOf(ann), await textOf(bob)]).toEqual(["draft", "draft"]);
 });

@@ -1,16 +1,8 @@
 // What people are used to from other editors.
 import { expect, test } from "@playwright/test";
-import { converge, drawn, openTab, put, textOf, watchErrors } from "./tabs.js";
-
-/** @typedef {import("@playwright/test").Page} Page */
+import { callOneself, converge, drawn, openTab, put, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
-
-/** @param {Page} page @param {string} name */
-async function callOneself(page, name) {
-  await page.getByLabel("Your name").fill(name);
-  await page.getByLabel("Your name").press("Enter");
-}
 
 test("one undo takes back a sentence", async ({ context }) => {
   const page = await openTab(context);
@@ -32,7 +24,7 @@ test("one undo takes back a sentence", async ({ context }) => {
   expect(await textOf(page)).toBe("We met on Monday. ");
 });
 
-test("the history tells who wrote, shows one step for one deletion, and marks what changed", async ({
+test("the history says who wrote, shows one step for one deletion, and marks what changed", async ({
   context,
 }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
@@ -54,6 +46,10 @@ test("the history tells who wrote, shows one step for one deletion, and marks wh
   await ann.keyboard.press("ArrowLeft");
   await expect(ann.locator("#editor-past .was-added")).toHaveText("The last sentence.");
   await expect(ann.locator("#editor-past .was-added")).toBeInViewport();
+  await ann.getByRole("button", { name: "Preview" }).click();
+  await expect(ann.locator("#editor-preview")).toContainText("The last sentence.");
+  await ann.getByRole("button", { name: "Preview" }).click();
+  await slider.focus();
   await expect(slider).toHaveAttribute("aria-valuetext", /Bob/);
   await ann.keyboard.press("ArrowRight");
   await expect(ann.locator("#editor-past .was-deleted")).toHaveText("The last sentence.");
@@ -74,6 +70,9 @@ test("a click on a person leads to their cursor", async ({ context }) => {
   await expect(ann.locator(".caret")).toHaveCount(1);
   await bob.evaluate(() => window.synod.editor.view.dispatch({ selection: { anchor: 1500 } }));
   await expect(ann.locator(".caret")).toHaveCount(0);
+  // On a phone the people stand below the text, and the preview takes its place.
+  await ann.setViewportSize({ width: 390, height: 844 });
+  await ann.getByRole("button", { name: "Preview" }).click();
   await ann.getByRole("button", { name: "Bob" }).click();
   await expect(ann.locator(".caret")).toBeInViewport();
 });

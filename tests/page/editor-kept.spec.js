@@ -1,6 +1,7 @@
 // What the editor keeps on the device, and what it does where it cannot.
 import { expect, test } from "@playwright/test";
 import {
+  comment,
   converge,
   openIn,
   openTab,
@@ -52,6 +53,8 @@ test("what was typed just before the tab closes is there when the text opens aga
   if (!page.isClosed()) await page.waitForEvent("close");
   const again = await openTab(context, "hasty");
   await expect.poll(() => textOf(again)).toBe("stored and typed");
+  const moments = await again.evaluate(() => window.synod.editor.text.annotations.under("moments/")[0][1]);
+  expect(moments, "each edit has its time").toHaveLength(2);
   // Once it is stored with the text, the rest is removed.
   const left = () => Object.keys(localStorage).filter((key) => key.startsWith("synod-unstored"));
   await expect.poll(() => again.evaluate(left)).toEqual([]);
@@ -87,6 +90,14 @@ test("full storage is said, and what waited is kept once there is room", async (
   await stored(page);
   await reload(page);
   expect(await textOf(page)).toBe("first second");
+  await stored(page);
+  await page.evaluate(() => {
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await comment(page, 0, 5, "A comment needs room too.");
+  await expect(page.locator("#editor-status")).toContainText("Not kept: this browser's storage is full");
 });
 
 test("many pieces on the shelf are put together, and none is lost", async ({ context }) => {
@@ -95,7 +106,7 @@ test("many pieces on the shelf are put together, and none is lost", async ({ con
     const { view, text } = window.synod.editor;
     let pieces = 0;
     for (let k = 0; k < 450; k++) {
-      view.dispatch({ changes: { from: 0, insert: "x" } });
+      view.dispatch({ changes: { from: 0, insert: "x" }, userEvent: "input.type" });
       await text.shelf.work;
       pieces = Math.max(pieces, text.shelf.pieces);
     }

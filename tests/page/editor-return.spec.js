@@ -1,12 +1,16 @@
 // Coming back: of tabs that were away, and of past versions.
 import { chromium, expect, test } from "@playwright/test";
 import {
+  annAndBob,
+  comment,
   converge,
+  inSync,
   openIn,
   openTab,
   put,
   reload,
   replicaText,
+  restoreFirst,
   stored,
   textOf,
   toggle,
@@ -17,25 +21,20 @@ import {
 
 watchErrors();
 
-/** @param {Page} page brings back the first version */
-async function restoreFirst(page) {
-  await page.bringToFront();
-  await page.getByLabel("Version of the text").fill("1");
-  await page.getByRole("button", { name: "Restore this version" }).click();
-}
-
 test("a tab that goes online again shows what was written by one who has left", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
+  const [ann, bob] = await annAndBob(context);
   await put(ann, 0, "one. ");
   await converge([ann, bob], "one. ");
   await toggle(ann, "Offline");
   await put(bob, 5, "Bob was here. ");
+  await comment(bob, 0, 3, "Only one?");
   await stored(bob);
   await bob.close();
   expect(await textOf(ann)).toBe("one. ");
   await toggle(ann, "Offline");
   await expect.poll(() => textOf(ann)).toBe("one. Bob was here. ");
   expect(await replicaText(ann)).toBe(await textOf(ann));
+  await expect(ann.locator(".comments")).toContainText("Only one?");
 });
 
 test("a tab that comes back by the browser's button shows what was written meanwhile", async ({
@@ -49,16 +48,21 @@ test("a tab that comes back by the browser's button shows what was written meanw
     ignoreDefaultArgs: ["--disable-back-forward-cache"],
   });
   const context = await browser.newContext({ baseURL });
-  const [ann, bob] = [await openTab(context), await openTab(context)];
-  await put(ann, 0, "one ");
-  await converge([ann, bob], "one ");
+  // The browser caches only a page that is not using its database, so Ann must have nothing left to store or list.
+  const bob = await openTab(context);
+  await put(bob, 0, "one ");
+  await bob.evaluate(() => window.synod.editor.text.noteMoment());
+  await stored(bob);
+  const ann = await openTab(context);
+  await expect(ann.locator(".docs a")).toHaveCount(1);
+  await stored(ann);
   await ann.evaluate(() => Object.assign(window, { kept: true }));
   await ann.goto("./icon.svg");
   await put(bob, 4, "two ");
   await stored(bob);
   await bob.close();
   await ann.goBack({ waitUntil: "commit" });
-  await expect.poll(() => textOf(ann)).toBe("one two ");
+  await expect.poll(() => textOf(ann).catch(() => "not back yet")).toBe("one two ");
   expect(await ann.evaluate(() => /** @type {any} */ (window).kept), "it is the same page").toBe(true);
   await browser.close();
 });
@@ -90,16 +94,16 @@ test("a tab that comes into sight again reads what was stored meanwhile", async 
 });
 
 test("two who restore the same version have it once", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
+  const [ann, bob] = await annAndBob(context);
   await put(ann, 0, "The first draft.");
   await converge([ann, bob], "The first draft.");
   await put(bob, 0, "nonsense", 16);
   await converge([ann, bob], "nonsense");
   await toggle(ann, "Offline");
-  await restoreFirst(ann);
+  await restoreFirst(ann, "remove");
   await restoreFirst(bob);
   await toggle(ann, "Offline");
-  await converge([ann, bob], "The first draft.");
+  await inSync([ann, bob]);
   expect(await textOf(ann)).toBe("The first draft.");
   for (const tab of [ann, bob]) await expect(tab.locator("#notices")).toContainText("has brought back");
   // And it is read back like that.
@@ -108,8 +112,22 @@ test("two who restore the same version have it once", async ({ context }) => {
   expect(await textOf(ann)).toBe("The first draft.");
 });
 
-test("restoring keeps what others wrote meanwhile, and everybody is told", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
+test("a restore stands when an offline tab has restored too and undone it", async ({ context }) => {
+  const [ann, bob] = await annAndBob(context);
+  await put(ann, 0, "draft");
+  await put(ann, 0, "nonsense", 5);
+  await converge([ann, bob], "nonsense");
+  await toggle(ann, "Offline");
+  await restoreFirst(ann);
+  await ann.getByRole("button", { name: "Undo" }).click();
+  await restoreFirst(bob, "remove");
+  await toggle(ann, "Offline");
+  await converge([ann, bob], "draft");
+  expect(await textOf(ann)).toBe("draft");
+});
+
+test("restoring keeps what others wrote meanwhile, and everybody is notified", async ({ context }) => {
+  const [ann, bob] = await annAndBob(context);
   await put(ann, 0, "Minutes.");
   await put(ann, 8, " Nonsense.");
   await converge([ann, bob], "Minutes. Nonsense.");
@@ -122,12 +140,18 @@ test("restoring keeps what others wrote meanwhile, and everybody is told", async
   const nameOf = (/** @type {Page} */ page) => page.getByLabel("Your name").inputValue();
   await expect(ann.locator("#notices")).toContainText(`What ${await nameOf(bob)} wrote in the meantime`);
   await expect(bob.locator("#notices")).toContainText(`${await nameOf(ann)} has brought back`);
-  // Who comes later has never seen the text before that.
+  // A tab that joins later gets no notice.
   const eve = await openTab(context);
   await expect(eve.locator("#editor-status")).toContainText("In sync with 2 other tabs");
   await expect(eve.locator("#notices")).toHaveText("");
   await ann.locator(".cm-content").press("Control+z");
   await converge([ann, bob, eve], "Minutes. Nonsense. A whole paragraph.");
+  // Now Bob's text was there before Ann opened the history, so the page asks.
+  await restoreFirst(ann);
+  await expect(ann.getByRole("dialog")).toContainText("Keep what Bob wrote?");
+  await expect(ann.getByRole("button", { name: "Cancel" })).toBeFocused();
+  await ann.getByRole("button", { name: "keep their text" }).click();
+  await converge([ann, bob], "Minutes. A whole paragraph.");
 });
 
 test("without an editor the page says why", async ({ context }) => {

@@ -170,7 +170,9 @@ test("keys take a whole emoji, and letters as a text field does", async ({ conte
   await expectSame(page, "one\ntwo t|hree", "Control+Shift+Backspace");
 });
 
-test("each line runs in the direction of its script, whoever is on it", async ({ context }) => {
+test("each line runs in the direction of its script, also with another's cursor on it", async ({
+  context,
+}) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   const text = "Hello, world!\nשלום, עולם!\nمرحبا بالعالم\n- עברית\n123 abc";
   await put(ann, 0, text);
@@ -200,7 +202,7 @@ test("each line runs in the direction of its script, whoever is on it", async ({
   expect(await selectionOf(ann)).toEqual([12, 12]);
 });
 
-test("Enter takes no space, whoever typed it", async ({ context }) => {
+test("Enter takes no space, not even a colleague's", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await put(ann, 0, "one");
   await converge([ann, bob], "one");

@@ -1,7 +1,18 @@
 // The editor, in several tabs of one real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { converge, errors, openTab, opened, put, replicaText, textOf, toggle, watchErrors } from "./tabs.js";
+import {
+  annAndBob,
+  converge,
+  errors,
+  openTab,
+  opened,
+  put,
+  replicaText,
+  textOf,
+  toggle,
+  watchErrors,
+} from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -224,6 +235,11 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await page.waitForFunction(() => window.synod.editor?.view);
   await expect(page.locator("#editor-status")).toContainText("No other tab");
   await expect(page.locator(".cm-editor")).toHaveCount(1);
+  // A hidden editor leaves the title to the page that is shown.
+  await nav.getByText("Text lab", { exact: true }).click();
+  await expect(page.locator("#editor")).toBeHidden();
+  await page.evaluate(() => window.synod.editor.draw());
+  expect(await page.title()).not.toContain("notes");
 });
 
 test("who has left keeps the name under which it wrote", async ({ context }) => {
@@ -336,7 +352,7 @@ test("undo waits for the end of a composition, and then takes it back as one ste
 });
 
 test("the past is shown with its authors, and brought back as one more edit", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
+  const [ann, bob] = await annAndBob(context);
   await put(ann, 0, "first draft");
   await converge([ann, bob], "first draft");
   await put(bob, 0, "second", 5);
@@ -347,6 +363,7 @@ test("the past is shown with its authors, and brought back as one more edit", as
   await expect(ann.locator("#editor-past .written-by")).toHaveCount(1);
   await put(bob, 12, "!"); // the text goes on meanwhile
   await ann.getByRole("button", { name: "Restore this version" }).click();
+  await ann.getByRole("button", { name: "remove their text" }).click();
   await converge([ann, bob], "first draft");
   await ann.locator(".cm-content").focus();
   await ann.keyboard.press("Control+z");

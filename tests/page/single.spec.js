@@ -37,7 +37,7 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
   await expect(page.locator(".exercise-scene .scene-now")).toBeVisible();
   await page.evaluate(() => (location.hash = "#/editor"));
   await page.waitForFunction(() => window.synod.editor?.view);
-  await expect(page.locator("#editor-story")).toContainText("files cannot join tabs");
+  await expect(page.locator("#editor-story")).toContainText("its tabs cannot sync");
   await put(page, 0, "kept");
   await stored(page);
   await reload(page);

@@ -134,3 +134,44 @@ export async function turnTo(page, doc) {
   await page.evaluate((name) => (location.hash = `#/editor?doc=${name}`), doc);
   await opened(page, doc);
 }
+
+/** @param {Page} page @param {string} name */
+export async function callOneself(page, name) {
+  await page.getByLabel("Your name").fill(name);
+  await page.getByLabel("Your name").press("Enter");
+}
+
+/** Restores the first version. @param {Page} page @param {"keep" | "remove"} [answer] to the question about others' text */
+export async function restoreFirst(page, answer) {
+  await page.bringToFront();
+  await expect(page.getByLabel("Version of the text")).toBeEnabled();
+  await page.getByLabel("Version of the text").press("Home");
+  await page.getByLabel("Version of the text").press("ArrowRight");
+  await page.getByRole("button", { name: "Restore this version" }).click();
+  if (answer) await page.getByRole("button", { name: `${answer} their text` }).click();
+}
+
+/** Two tabs with different names that know of each other. @param {import("@playwright/test").BrowserContext} context @param {string} [doc] */
+export async function annAndBob(context, doc) {
+  const [ann, bob] = [await openTab(context, doc), await openTab(context, doc)];
+  await ann.evaluate(() => window.synod.editor.text.rename("Ann"));
+  await bob.evaluate(() => window.synod.editor.text.rename("Bob"));
+  const others = (/** @type {Page} */ tab) => tab.evaluate(() => window.synod.editor.text.others);
+  await expect.poll(() => Promise.all([ann, bob].map(others))).toEqual([["Bob"], ["Ann"]]);
+  return [ann, bob];
+}
+
+/** Comments on a passage. @param {Page} page @param {number} from @param {number} to @param {string} words */
+export async function comment(page, from, to, words) {
+  await select(page, from, to);
+  await page.getByRole("button", { name: "Comment", exact: true }).click();
+  await page.getByLabel("Your comment").fill(words);
+  await page.getByRole("button", { name: "Save the comment" }).click();
+}
+
+/** Waits until all tabs have the same operations. Equal texts do not prove that. @param {Page[]} tabs */
+export async function inSync(tabs) {
+  const versionOf = (/** @type {Page} */ tab) =>
+    tab.evaluate(() => window.synod.editor.text.replica.version().join());
+  await expect.poll(async () => new Set(await Promise.all(tabs.map(versionOf))).size).toBe(1);
+}

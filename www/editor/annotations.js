@@ -3,24 +3,26 @@
 
 import { openDB } from "idb";
 import { isReplicaName } from "./people.js";
+import { reader, transaction } from "./transaction.js";
+import { fieldsOf, isInteger } from "./unchecked.js";
 
 /**
  * @typedef {object} Entry
  * @property {string} key
  * @property {number} rev counts the changes of this entry
  * @property {string} by the replica that made the last one
- * @property {any} value null where it was deleted
+ * @property {unknown} value null where it was deleted
  */
 
 const KEY_MOST = 200;
 /** An entry is shorter than that when it is written as JSON. */
-const VALUE_MOST = 50_000;
+export const VALUE_MOST = 50_000;
 const ENTRIES_MOST = 100_000;
 
 /**
  * A database of its own, so that tabs of earlier versions go on with theirs.
  * @param {() => void} [onLost] the browser has cleared the storage
- * @returns {Promise<import("idb").IDBPDatabase<any>>}
+ * @returns {Promise<import("idb").IDBPDatabase>}
  */
 export const openAnnotations = (onLost) =>
   openDB("synod-annotations", 1, {
@@ -39,9 +41,13 @@ export class Annotations {
   entries = new Map();
   /** The same wherever the entries are the same. */
   digest = 0;
-  /** @type {Promise<import("idb").IDBPDatabase<any>> | null} */
+  /** @type {Promise<import("idb").IDBPDatabase> | null} */
   database = null;
-  /** What is to be written next. @type {Map<string, Entry>} */
+  /** Why the last write failed; null if it succeeded. @type {unknown} */
+  failure = null;
+  /** Set while the user is on another site: a write would keep the page out of the back/forward cache. */
+  paused = false;
+  /** Entries that are not stored yet. @type {Map<string, Entry>} */
   waiting = new Map();
   /** The writing that goes on. */
   work = Promise.resolve();
@@ -57,19 +63,19 @@ export class Annotations {
     this.onChange = onChange;
   }
 
-  /** @param {string} key @returns {any} */
+  /** @param {string} key @returns {unknown} */
   get(key) {
     return this.entries.get(key)?.value ?? undefined;
   }
 
-  /** @param {string} prefix @returns {[string, any][]} what follows the prefix in each key, and the value */
+  /** @param {string} prefix @returns {[string, unknown][]} what follows the prefix in each key, and the value */
   under(prefix) {
     return [...this.entries.values()]
       .filter(({ key, value }) => key.startsWith(prefix) && value !== null)
       .map(({ key, value }) => [key.slice(prefix.length), value]);
   }
 
-  /** @param {string} key @param {any} value null deletes it */
+  /** @param {string} key @param {unknown} value null deletes it */
   set(key, value) {
     const entry = { key, rev: (this.entries.get(key)?.rev ?? 0) + 1, by: this.by, value };
     if (!isEntry(entry)) throw new RangeError("This is too long to be stored.");
@@ -79,18 +85,23 @@ export class Annotations {
   }
 
   /**
-   * Takes in entries from another tab, a file or the storage. Throws, with nothing done, where one of them is none.
-   * @param {any} entries
-   * @returns {Entry[]} those that were news
+   * Takes in entries from another tab, a file or the storage. Throws and changes nothing if one of them is invalid.
+   * @param {unknown} entries
+   * @returns {Entry[]} the new ones
    */
   take(entries) {
-    if (!Array.isArray(entries) || !entries.every(isEntry)) throw new TypeError("these are no annotations");
+    if (!Array.isArray(entries) || !entries.every(isEntry)) throw new TypeError("invalid annotations");
     const news = entries.filter((entry) => wins(entry, this.entries.get(entry.key)));
     if (this.entries.size + news.length > ENTRIES_MOST)
       throw new RangeError("there are too many annotations");
     for (const { key, rev, by, value } of news) this.put({ key, rev, by, value });
     if (news.length > 0) this.onChange();
     return news;
+  }
+
+  /** Takes in entries and stores them, in case their sender could not. @param {unknown} entries */
+  merge(entries) {
+    return this.store(this.take(entries));
   }
 
   /** @param {Entry} entry */
@@ -105,7 +116,7 @@ export class Annotations {
     return [...this.entries.values()];
   }
 
-  // Storage. A text without annotations is still whole, so that nothing is said where it fails.
+  // Storage.
 
   get db() {
     return (this.database ??= openAnnotations(() => {
@@ -116,7 +127,11 @@ export class Annotations {
 
   async read() {
     try {
-      this.take(await (await this.db).getAllFromIndex("entries", "doc", this.doc));
+      this.take(
+        await reader(await this.db, "entries")
+          .index("doc")
+          .getAll(this.doc),
+      );
     } catch {
       this.database = null;
     }
@@ -130,20 +145,22 @@ export class Annotations {
 
   async write() {
     const entries = [...this.waiting.values()];
-    this.waiting.clear();
-    if (entries.length === 0) return;
+    if (entries.length === 0 || this.paused) return;
+    const hadFailed = this.failure !== null;
     try {
-      const tx = (await this.db).transaction("entries", "readwrite");
-      tx.done.catch(() => {}); // What follows fails as well.
+      const tx = transaction(await this.db, ["entries"], "readwrite");
+      const store = tx.objectStore("entries");
       // Another tab may have stored newer ones.
-      const there = await Promise.all(entries.map(({ key }) => tx.store.get([this.doc, key])));
+      const there = await Promise.all(entries.map(({ key }) => store.get([this.doc, key])));
       const news = entries.filter((entry, k) => wins(entry, there[k]));
-      await Promise.all([...news.map((entry) => tx.store.put({ doc: this.doc, ...entry })), tx.done]);
-    } catch {
+      await Promise.all([...news.map((entry) => store.put({ ...entry, doc: this.doc })), tx.done]);
+      for (const entry of entries) if (this.waiting.get(entry.key) === entry) this.waiting.delete(entry.key);
+      this.failure = null;
+    } catch (error) {
       this.database = null;
-      // They are written with the next ones, or when the text is left.
-      for (const entry of entries) if (!this.waiting.has(entry.key)) this.waiting.set(entry.key, entry);
+      this.failure = error;
     }
+    if (hadFailed !== (this.failure !== null)) this.onChange();
   }
 
   async close() {
@@ -160,16 +177,16 @@ function wins(entry, other) {
   return !other || entry.rev > other.rev || (entry.rev === other.rev && entry.by > other.by);
 }
 
-/** @param {any} entry @returns {entry is Entry} */
+/** @param {unknown} entry @returns {entry is Entry} */
 export function isEntry(entry) {
+  const { key, rev, by, value } = fieldsOf(entry);
   return (
-    typeof entry?.key === "string" &&
-    entry.key.length <= KEY_MOST &&
-    Number.isSafeInteger(entry.rev) &&
-    entry.rev > 0 &&
-    isReplicaName(entry.by) &&
-    entry.value !== undefined &&
-    (JSON.stringify(entry.value)?.length ?? Infinity) <= VALUE_MOST
+    typeof key === "string" &&
+    key.length <= KEY_MOST &&
+    isInteger(rev) &&
+    rev > 0 &&
+    isReplicaName(by) &&
+    (JSON.stringify(value)?.length ?? Infinity) <= VALUE_MOST
   );
 }
 

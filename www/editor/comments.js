@@ -5,6 +5,7 @@ import { Decoration } from "@codemirror/view";
 import { marksSet } from "./marks.js";
 import { cleanPerson } from "./people.js";
 import { fromBase64, toBase64 } from "./synod-file.js";
+import { fieldsOf, isInteger } from "./unchecked.js";
 
 /** @typedef {import("./shared-text.js").SharedText} SharedText */
 
@@ -49,24 +50,25 @@ export function commentsOf({ replica, annotations }) {
   return annotations
     .under(KEY)
     .flatMap(([id, value]) => {
-      const { text, quote, name, tone, at } = value;
-      if (![text, quote, name].every((each) => typeof each === "string")) return [];
-      const [from, to] = [placeOf(replica, value.from), placeOf(replica, value.to)];
+      const { text, quote, name, tone, at, ...ends } = fieldsOf(value);
+      if (typeof text !== "string" || typeof quote !== "string" || typeof name !== "string") return [];
+      const [from, to] = [placeOf(replica, ends.from), placeOf(replica, ends.to)];
       if (from === undefined || to === undefined) return [];
-      const person = cleanPerson({ name, tone: Number(tone) || 1 });
-      return [{ id, text, quote, at: Number(at) || 0, ...person, from, to: Math.max(from, to) }];
+      const person = cleanPerson({ name, tone: isInteger(tone) ? tone : 1 });
+      return [{ id, text, quote, at: isInteger(at) ? at : 0, ...person, from, to: Math.max(from, to) }];
     })
     .sort((a, b) => a.from - b.from || a.at - b.at);
 }
 
 /**
- * Where an anchor holds on to now; undefined where that has not come here, or where it is none: somebody else's mistake.
+ * The position of an anchor; undefined if it is invalid or its letter has not arrived yet.
  * @param {import("../types.js").TextReplica} replica
- * @param {any} anchor as bytes, or in base64
+ * @param {unknown} anchor as bytes, or in base64
  */
 export function placeOf(replica, anchor) {
   try {
-    return replica.resolve(typeof anchor === "string" ? fromBase64(anchor) : anchor);
+    const bytes = typeof anchor === "string" ? fromBase64(anchor) : anchor;
+    return bytes instanceof Uint8Array ? replica.resolve(bytes) : undefined;
   } catch {
     return undefined;
   }

@@ -3,7 +3,8 @@
 
 import { search } from "@codemirror/search";
 import { EditorState, Transaction } from "@codemirror/state";
-import { EditorView, drawSelection, dropCursor, keymap, placeholder } from "@codemirror/view";
+import { EditorView, drawSelection, dropCursor, keymap, placeholder, tooltips } from "@codemirror/view";
+import { atCursor } from "./at-cursor.js";
 import { authorMarks } from "./authors.js";
 import { wholeClusters } from "./clusters.js";
 import { commentMarks, placeOf } from "./comments.js";
@@ -20,7 +21,7 @@ import { specialCharacters } from "./specials.js";
 
 /** So long after the end of a composition the editor has read the letters from the page. */
 const COMPOSED_MS = 80;
-/** Cursors of one tab that others are told of, at most. */
+/** A tab sends at most this many cursors. */
 const CURSORS_MOST = 20;
 
 /** What is the same for an editor and for a text that is only looked at. */
@@ -37,10 +38,10 @@ const common = [
 /**
  * @param {HTMLElement} parent
  * @param {import("./shared-text.js").SharedText} text
- * @param {{ onRefused: (error: unknown) => void, onFile: (file: File, at: number) => void }} on what the
- *   replica would not do, and a file that was dropped before the letter `at`
+ * @param {{ onRefused: (error: unknown) => void, onFiles: (files: FileList, at: number) => void }} on what the
+ *   replica would not do, and files that were dropped before the letter `at`
  */
-export function createEditor(parent, text, { onRefused, onFile }) {
+export function createEditor(parent, text, { onRefused, onFiles }) {
   const goBack = (/** @type {"undo" | "redo"} */ which) => () => {
     // In a composition the browser, not the replica, holds the letters.
     if (!view.composing) patchIn(view, text.goBack(which), true);
@@ -67,11 +68,11 @@ export function createEditor(parent, text, { onRefused, onFile }) {
           compositionend: (_, target) => releaseSoon(target, text),
           blur: () => text.release(),
           drop(event, target) {
-            const file = event.dataTransfer?.files[0];
-            if (!file) return false;
+            const files = event.dataTransfer?.files;
+            if (!files?.length) return false;
             event.preventDefault();
-            onFile(
-              file,
+            onFiles(
+              files,
               target.posAtCoords({ x: event.clientX, y: event.clientY }) ?? target.state.doc.length,
             );
             return true;
@@ -89,11 +90,13 @@ export function createEditor(parent, text, { onRefused, onFile }) {
         }),
         drawSelection(),
         dropCursor(),
-        placeholder("Type here. Everybody who has this text open types along."),
+        placeholder("Type here. Other tabs with this text see it at once."),
         search({ top: true }),
         cursorMarks.field,
         authorMarks.field,
         commentMarks.field,
+        atCursor,
+        tooltips({ tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
         wholeClusters,
         readingPlace,
         keymap.of([
@@ -180,7 +183,7 @@ export function patchIn(view, patches, undoes = false) {
 }
 
 /**
- * Tells the others where our cursors are.
+ * Sends our cursors to the other tabs.
  * @param {EditorView} view
  * @param {import("./shared-text.js").SharedText} text
  */
@@ -242,7 +245,7 @@ export function showIn(view, text, before, written) {
     changes: { from: 0, to: view.state.doc.length, insert: text },
     effects: [authorMarks.set.of(added), differenceMarks.set.of({ before, differences })],
   });
-  // Where a place is can be told only once the new text has been measured.
+  // A position is known only once the new text has been measured.
   view.requestMeasure({
     read: () => {},
     write: () =>
@@ -254,7 +257,7 @@ export function showIn(view, text, before, written) {
 }
 
 /**
- * A replica holds whole Unicode scalars: no change cuts a surrogate pair, and half a pair is none.
+ * A replica holds whole Unicode scalars: no change cuts a surrogate pair, and half a pair is replaced.
  * @param {Transaction} transaction
  * @returns {Transaction | import("@codemirror/state").TransactionSpec}
  */

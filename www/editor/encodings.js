@@ -57,7 +57,7 @@ export function decode(bytes, label) {
 const [PREVIEW, BEFORE] = [600, 120];
 
 /** The part of a text that shows whether the encoding is right. @param {string} text */
-export function telling(text) {
+export function sampleOf(text) {
   const start = Math.max(0, text.search(/[^\0-\x7f]/) - BEFORE);
   return `${start > 0 ? "…" : ""}${text.slice(start, start + PREVIEW)}`;
 }

@@ -32,7 +32,8 @@ export async function readFile(file) {
       }
     }
     // A web page may have been saved under such a name instead of the text.
-    if (/\.synod$/i.test(file.name)) return refused("was not opened, because it is no text of Synod.");
+    if (/\.synod$/i.test(file.name))
+      return refused("was not opened. It is damaged, or was not saved by Synod.");
     if (file.size > FILE_MOST) return tooLarge(FILE_MOST);
     const bytes = new Uint8Array(await file.arrayBuffer());
     const text = unicodeOf(bytes);
@@ -58,8 +59,12 @@ function unicodeOf(bytes) {
   }
 }
 
-/** In the editor a line ends with one character. @param {string} text */
+export const LINE_ENDS = ["\n", "\r\n", "\r"];
+
+/** The text with the editor's line ends, and the line end that the file used most. @param {string} text */
 export function withLineEnd(text) {
-  const [lineEnd] = /\r\n?|\n/.exec(text) ?? ["\n"];
+  const found = text.match(/\r\n?|\n/g) ?? [];
+  const counts = LINE_ENDS.map((end) => found.filter((each) => each === end).length);
+  const lineEnd = LINE_ENDS[counts.indexOf(Math.max(...counts))];
   return { text: text.replace(/\r\n?/g, "\n"), lineEnd };
 }

@@ -6,8 +6,9 @@ import { drawSoon } from "../lib/frames.js";
 import { firstWhere } from "../lib/search.js";
 import { createViewer, showIn } from "./editor-view.js";
 import { writtenBy } from "./authors.js";
-import { momentsOf } from "./moments.js";
-import { countsAt, momentWords, stopAt, stopsOf, versionsOf, writtenAt } from "./timeline.js";
+import { momentsOf, seenBy } from "./moments.js";
+import { countsAt, countsBefore, momentWords, stopAt, stopsOf, versionsOf, writtenAt } from "./timeline.js";
+import { fieldsOf, isInteger } from "./unchecked.js";
 import { countOf, readVersion, writeVersion } from "./version.js";
 
 /** All of the history is played in so many milliseconds. */
@@ -22,6 +23,8 @@ const seconds = () => Math.round(Date.now() / 1000);
 export class History {
   /** After how many stops the text is shown; null is now. @type {number | null} */
   at = null;
+  /** The version that is shown. @type {Map<string, number>} */
+  shown = new Map();
   /** Whether the versions are listed though the text is shown as it is now. */
   open = false;
   playing = false;
@@ -57,11 +60,19 @@ export class History {
   refresh(ordered) {
     const { replica, annotations } = this.text;
     const known = readVersion(replica.version());
+    const current = this.at && this.stops[this.at - 1];
     this.stops = stopsOf(
       ordered ? this.ordered(known) : known,
       (name) => momentsOf(annotations, name),
       (name) => this.text.wroteAt(name),
     );
+    // Stops that arrive late are sorted in before the one that is shown.
+    if (current) this.at = this.stopOf(current.replica, current.count);
+  }
+
+  /** The stop, counted from 1, at which a replica had made so many operations. @param {unknown} replica @param {number} count */
+  stopOf(replica, count) {
+    return this.stops.findIndex((stop) => stop.replica === replica && stop.count >= count) + 1;
   }
 
   /** In the order in which the last operation of each replica came here. @param {Map<string, number>} counts */
@@ -83,10 +94,18 @@ export class History {
    * @param {number} [since]
    */
   show(at, since = at - 1) {
-    this.refresh(true);
-    if (this.at === null) this.seen = readVersion(this.text.replica.version());
+    if (this.at === null) {
+      this.text.noteMoment();
+      this.refresh(true);
+      this.seen = readVersion(this.text.replica.version());
+    }
     this.at = Math.max(0, Math.min(Math.round(at), this.stops.length));
-    const [counts, before] = [countsAt(this.stops, this.at), countsAt(this.stops, Math.max(0, since))];
+    const stop = this.stops[this.at - 1];
+    const counts = stop?.isExact
+      ? seenBy(this.text.annotations, stop.replica, stop.count)
+      : countsAt(this.stops, this.at);
+    const before = countsBefore(counts, this.stops, Math.max(0, since), this.at);
+    this.shown = counts;
     for (const [name, count] of counts) this.seen.set(name, Math.max(count, this.seen.get(name) ?? 0));
     const { replica } = this.text;
     const then = this.text.guard(() => replica.at(writeVersion(counts)));
@@ -146,11 +165,7 @@ export class History {
       this.playing = false;
       this.show(stopAt(written, Number(valueOf(event)), at));
     };
-    const restore = () => {
-      const [version, seen] = [countsAt(this.stops, at), this.seen];
-      this.close();
-      this.revert(writeVersion(version), writeVersion(seen));
-    };
+    const restore = () => this.revert(writeVersion(this.shown), writeVersion(this.seen));
     const list = () => {
       this.open = !this.open;
       this.draw();
@@ -176,7 +191,7 @@ export class History {
                 ><button @click=${() => this.name(at)} ?disabled=${at === 0}>Name this version</button
                 ><button
                   class="primary"
-                  title="Makes the text what it was then, as one more edit. What others write while you look at the past stays. Undo returns to the text before."
+                  title="Restores this version as one edit that you can undo. Asks first if that would remove text by others."
                   @click=${restore}
                 >
                   Restore this version
@@ -235,26 +250,22 @@ export class History {
     return named ? `${named.name}: ${when}` : when;
   }
 
-  /** The versions that have a name, each with the first stop at which all of it was there. */
+  /** The versions that have a name, each with its stop. */
   names() {
     return this.text.annotations.under(NAMED).flatMap(([id, named]) => {
-      if (typeof named?.name !== "string" || typeof named.counts !== "object") return [];
-      const left = new Map(Object.entries(named.counts ?? {}));
-      const stop = this.stops.findIndex(({ replica, count }) => {
-        if (count >= Number(left.get(replica) ?? Infinity)) left.delete(replica);
-        return left.size === 0;
-      });
-      return stop < 0 ? [] : [{ id, name: named.name, stop: stop + 1 }];
+      const { name, replica, count } = fieldsOf(named);
+      const stop = isInteger(count) ? this.stopOf(replica, count) : 0;
+      return stop > 0 && typeof name === "string" ? [{ id, name, stop }] : [];
     });
   }
 
-  /** @param {number} at asks how the version is to be called; without a name it has none any more */
+  /** @param {number} at asks for the version's name; an empty name removes it */
   name(at) {
-    const counts = countsAt(this.stops, at);
+    const { replica, count } = this.stops[at - 1];
     const before = this.names().find(({ stop }) => stop === at);
     this.askName(before?.name ?? "", (name) => {
       const id = before?.id ?? `${this.text.name}-${Date.now().toString(36)}`;
-      this.text.annotations.set(`${NAMED}${id}`, name ? { name, counts: Object.fromEntries(counts) } : null);
+      this.text.annotations.set(`${NAMED}${id}`, name ? { name, replica, count } : null);
       this.draw();
     });
   }

@@ -19,8 +19,14 @@ const looks = tagHighlighter([
   { tag: [tags.processingInstruction, tags.contentSeparator], class: "md-mark" },
 ]);
 
-/** An address in a text. What stands behind it belongs to the sentence: a full stop, a bracket. */
-const ADDRESS = /\bhttps?:\/\/[^\s<>"]*[^\s<>".,;:!?'*_)\]]/g;
+/** An address in a text. It may hold pairs of brackets. Punctuation after it belongs to the sentence. */
+const ADDRESS = /\bhttps?:\/\/(?:[^\s<>"`()[\]]|\([^\s()]*\)|\[[^\s[\]]*\])+(?<![.,;:!?'*_])/g;
+
+/** The address at a position, if there is one. @param {string} line @param {number} at */
+export const addressAt = (line, at) =>
+  [...line.matchAll(new RegExp(ADDRESS))].find(
+    ({ 0: address, index }) => index <= at && at <= index + address.length,
+  )?.[0];
 
 const addresses = new MatchDecorator({
   regexp: ADDRESS,

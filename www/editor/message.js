@@ -1,7 +1,8 @@
-// What tabs say to each other about a text. A message is a plain object; what is none of ours, or is
-// of another version, is told apart before anything is done with it.
+// What tabs say to each other about a text. A message is a plain object; invalid messages and those
+// of another version are sorted out before use.
 
 import { cleanPerson, isReplicaName } from "./people.js";
+import { fieldsOf } from "./unchecked.js";
 
 /** The version of the messages. Tabs that run another one are noticed, and left alone. */
 const PROTOCOL = 1;
@@ -25,7 +26,7 @@ const CURSORS_MOST = 100;
  * - `here`: I am still there, and know this much
  * - `ping`: are you still there?
  * - `changes`: what I just typed
- * - `missing`: what `to` lacks, up to `version`; good for whoever else lacks it
+ * - `missing`: what `to` lacks, up to `version`; other tabs may use it too
  * - `cursors`: where my cursors are
  * - `bye`: I am leaving
  * @typedef {object} Message
@@ -58,23 +59,28 @@ export const packMessage = (message) => ({ mark: MARK, protocol: PROTOCOL, ...me
 
 /**
  * Reads what came over the channel.
- * @param {any} data
+ * @param {unknown} received
  * @returns {Message | "foreign" | "garbage"} `foreign`: a Synod that speaks another version
  */
-export function readMessage(data) {
-  if (data?.mark !== MARK) return "garbage";
+export function readMessage(received) {
+  const data = fieldsOf(received);
+  if (data.mark !== MARK) return "garbage";
   if (data.protocol !== PROTOCOL) return Number.isInteger(data.protocol) ? "foreign" : "garbage";
-  const needs = Object.hasOwn(NEEDS, data.kind) ? NEEDS[/** @type {Message["kind"]} */ (data.kind)] : null;
+  const needs =
+    typeof data.kind === "string" && Object.hasOwn(NEEDS, data.kind)
+      ? NEEDS[/** @type {Message["kind"]} */ (data.kind)]
+      : null;
   // What a kind can do without must be sound as well, where it is there.
   const isSound = Object.entries(CHECKS).every(
     ([part, check]) => data[part] === undefined || check(data[part]),
   );
   if (!isSound || !isReplicaName(data.from) || !needs?.every((part) => data[part] !== undefined))
     return "garbage";
-  return data.person ? { ...data, person: cleanPerson(data.person) } : data;
+  const message = /** @type {Message} */ (data);
+  return message.person ? { ...message, person: cleanPerson(message.person) } : message;
 }
 
-/** @type {Partial<Record<keyof Message, (value: any) => boolean>>} */
+/** @type {Partial<Record<keyof Message, (value: unknown) => boolean>>} */
 const CHECKS = {
   to: isReplicaName,
   version: isBytes,
@@ -82,15 +88,17 @@ const CHECKS = {
   reverted: Number.isSafeInteger,
   digest: Number.isSafeInteger,
   entries: Array.isArray,
-  person: (value) =>
-    typeof value?.name === "string" && value.name.length <= NAME_MOST && Number.isSafeInteger(value.tone),
+  person: (value) => {
+    const { name, tone } = fieldsOf(value);
+    return typeof name === "string" && name.length <= NAME_MOST && Number.isSafeInteger(tone);
+  },
   cursors: (value) =>
     Array.isArray(value) &&
     value.length <= CURSORS_MOST &&
     value.every((cursor) => isBytes(cursor?.anchor) && isBytes(cursor?.head)),
 };
 
-/** @param {any} value */
+/** @param {unknown} value */
 function isBytes(value) {
   return value instanceof Uint8Array;
 }

@@ -1,25 +1,75 @@
-// When somebody had written how much: the end of each step of undo, with its time. These are the versions that the history
-// shows. Each replica notes its own, so that nothing has to be merged.
+// The end of each undo step: its time, and the text that its writer saw. The history shows these moments.
+// Each replica records only its own, so nothing has to be merged.
+
+import { VALUE_MOST } from "./annotations.js";
+import { isCounts } from "./version.js";
 
 /** @typedef {import("./annotations.js").Annotations} Annotations */
-/** How many operations a replica had made, and when, in seconds since 1970. @typedef {[number, number]} Moment */
+/**
+ * How many operations a replica had made, when (in seconds since 1970), and how many it had received from others.
+ * `received` leaves out what follows from other moments, or it would grow with every page load.
+ * @typedef {[count: number, at: number, received?: Record<string, number>]} Moment
+ */
 
-/** So many moments are one annotation, so that a new one is soon told. */
-const TOGETHER = 50;
+/** Moments per annotation. A new moment sends its whole annotation again. */
+const CHUNK = 50;
 const KEY = "moments/";
 
 /**
- * Notes a moment of our own.
+ * Records a moment of our own.
  * @param {Annotations} annotations
- * @param {number} count how many operations we have made
- * @param {number} ms when, since 1970
+ * @param {Map<string, number>} counts the version just after our last edit
+ * @param {number} ms the time of that edit, since 1970
  */
-export function noteMoment(annotations, count, ms) {
+export function noteMoment(annotations, counts, ms) {
   const known = momentsOf(annotations, annotations.by);
+  const count = counts.get(annotations.by) ?? 0;
   if (count <= (known.at(-1)?.[0] ?? 0)) return;
-  const chunk = Math.floor(known.length / TOGETHER);
-  const moments = [...known.slice(chunk * TOGETHER), [count, Math.round(ms / 1000)]];
+  const chunk = Math.floor(known.length / CHUNK);
+  const earlier = known.slice(chunk * CHUNK);
+  const moments = [...earlier, [count, ms / 1000, newlyReceived(annotations, counts)]];
+  // Leave room for the rest of the chunk. The history places a moment without `received` by its time.
+  if (JSON.stringify(moments).length > VALUE_MOST / 2) moments.at(-1)?.pop();
   annotations.set(`${KEY}${annotations.by}/${chunk}`, moments);
+}
+
+/** The counts that no recorded moment implies. @param {Annotations} annotations @param {Map<string, number>} counts */
+function newlyReceived(annotations, counts) {
+  const implied = seenBy(annotations, annotations.by, counts.get(annotations.by) ?? 0);
+  const isNew = (/** @type {string} */ replica) => (counts.get(replica) ?? 0) > (implied.get(replica) ?? 0);
+  // The last writer has usually seen all the others.
+  const writers = [...counts]
+    .filter(([replica]) => isNew(replica))
+    .map(([replica, count]) => ({ replica, count, at: momentsOf(annotations, replica).at(-1)?.[1] ?? 0 }))
+    .sort((a, b) => b.at - a.at);
+  /** @type {Record<string, number>} */
+  const received = {};
+  for (const { replica, count } of writers) {
+    if (!isNew(replica)) continue;
+    received[replica] = count;
+    seenBy(annotations, replica, count, implied);
+  }
+  return received;
+}
+
+/**
+ * The version that a writer saw after `made` operations of its own.
+ * @param {Annotations} annotations
+ * @param {string} writer
+ * @param {number} made
+ * @param {Map<string, number>} [counts] an earlier result to extend
+ */
+export function seenBy(annotations, writer, made, counts = new Map()) {
+  const pending = Object.entries({ [writer]: made });
+  for (let next; (next = pending.pop());) {
+    const [replica, count] = next;
+    const before = counts.get(replica) ?? 0;
+    if (count <= before) continue;
+    counts.set(replica, count);
+    for (const [then, , received = {}] of momentsOf(annotations, replica))
+      if (then > before && then <= count) pending.push(...Object.entries(received));
+  }
+  return counts;
 }
 
 /** @param {Annotations} annotations @param {string} replica */
@@ -28,16 +78,15 @@ export function momentsOf(annotations, replica) {
   const moments = [];
   for (let chunk = 0; ; chunk++) {
     const some = annotations.get(`${KEY}${replica}/${chunk}`);
-    if (!isMoments(some)) return moments;
+    if (!Array.isArray(some) || !some.every(isMoment)) return moments;
     moments.push(...some);
-    if (some.length < TOGETHER) return moments;
+    if (some.length < CHUNK) return moments;
   }
 }
 
-/** @param {any} value @returns {value is Moment[]} */
-function isMoments(value) {
-  return (
-    Array.isArray(value) &&
-    value.every((each) => Array.isArray(each) && each.length === 2 && each.every(Number.isSafeInteger))
-  );
+/** @param {unknown} value @returns {value is Moment} */
+function isMoment(value) {
+  if (!Array.isArray(value)) return false;
+  const [count, at, received = {}] = value;
+  return Number.isSafeInteger(count) && count > 0 && Number.isFinite(at) && isCounts(received);
 }

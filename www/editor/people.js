@@ -10,18 +10,21 @@ const TONES = 6;
 const NAME_MOST = 24;
 
 /**
- * A name as it can be shown in a line among others: short, and without characters that steer.
+ * A name as it can be shown in a line among others: short, and without control characters.
  * @param {string} name
  */
 export function cleanName(name) {
-  const plain = name.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu, "").trim();
+  // Persian spelling and many emoji need a joiner between two characters.
+  const plain = name
+    .replace(/(?!(?<=[\p{L}\p{M}\p{S}])[\u200c\u200d])[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu, "")
+    .trim();
   return [...plain].slice(0, NAME_MOST).join("");
 }
 
 /** @param {number} tone one of the palette stays as it is */
 const cleanTone = (tone) => ((((tone - 1) % TONES) + TONES) % TONES) + 1;
 
-/** A person as somebody else tells of it. @param {{ name: string, tone: number }} person */
+/** A person as received from another tab or a file. @param {{ name: string, tone: number }} person */
 export const cleanPerson = ({ name, tone }) => ({
   name: cleanName(name) || "Somebody",
   tone: cleanTone(tone),
@@ -38,7 +41,7 @@ export function personOf(replica) {
 }
 
 /**
- * Somebody whom nobody here can be taken for, as far as names and tones suffice. Who has chosen a name keeps it.
+ * Somebody whom nobody here can be taken for, as far as names and tones suffice. A name that the user typed stays.
  * @param {import("./message.js").Person} wish
  * @param {import("./message.js").Person[]} others
  * @returns {import("./message.js").Person}

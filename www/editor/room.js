@@ -1,4 +1,4 @@
-// Keeps the tabs that edit one text in step. Whoever notices that it lacks something asks; who can
+// Keeps the tabs that edit one text in step. A tab that lacks something asks. A tab that can
 // help answers, once, after a short wait in which somebody else may have done so. What came from
 // the channel is applied and never sent on. Nobody is special: there is no first tab.
 
@@ -16,43 +16,43 @@ const BEAT_MS = 2000;
 /** After so long a silence a tab is asked whether it is there, and after so long more it is not. */
 const SILENCE_MS = 4500;
 const GRACE_MS = 2500;
-/** An answer waits so long at most, lest everybody answers. */
+/** An answer waits so long at most, so that not every tab answers. */
 const ANSWER_MS = 40;
 /** What others have and we lack may be on its way; after so long we ask, and less and less often. */
-const PATIENCE_MS = 300;
-const PATIENCE_MOST_MS = 2400;
+const ASK_MS = 300;
+const ASK_MOST_MS = 2400;
 const CURSOR_MS = 40;
 const FOREIGN_MS = 8000;
 /** What was made within this time before may be on its way. */
 const TRAVEL_MS = 1000;
-/** More people than that in one text are not believed. */
+/** Further tabs in one text are ignored. */
 const PEERS_MOST = 64;
-/** Those who enter at once are told together who is here. */
+/** Tabs that enter within this time get one common response. */
 const HERE_MS = 5;
-/** Annotations that somebody cannot take, since its version is another one, are told no more often than that. */
-const TELLINGS_MOST = 8;
+/** How often the same annotations are sent to a tab. One that runs another version may never accept them. */
+const RESENDS_MOST = 8;
 
 /**
  * @typedef {object} Peer
  * @property {Person} person
  * @property {Cursors} cursors
  * @property {Uint8Array} version
- * @property {Uint8Array} ours what we knew a while before it told its version last, and when that was
+ * @property {Uint8Array} ours what we knew a while before it sent its version last, and when that was
  * @property {number} oursAt
  * @property {number} lacks how much of that it lacks
  * @property {boolean} wasFirst whether it was in the room before this tab
  * @property {number} heard
  * @property {number} pinged when it was asked whether it is there; 0 if it need not be asked
- * @property {number} told how often it was told all annotations since ours or its own changed
- * @property {string} toldOf the two digests at that time
+ * @property {number} resends how often we sent it all annotations since ours or its own changed
+ * @property {string} digests the two digests at that time
  */
 
 /**
  * Time, so that tests can pass it as they like.
  * @typedef {object} Clock
  * @property {() => number} now
- * @property {(run: () => void, ms: number) => any} after
- * @property {(handle: any) => void} cancel
+ * @property {(run: () => void, ms: number) => unknown} after
+ * @property {(handle: unknown) => void} cancel
  * @property {() => number} random
  */
 
@@ -60,7 +60,7 @@ const TELLINGS_MOST = 8;
 const REAL = {
   now: () => performance.now(),
   after: (run, ms) => setTimeout(run, ms),
-  cancel: (handle) => clearTimeout(handle),
+  cancel: (handle) => clearTimeout(/** @type {number} */ (handle)),
   random: () => Math.random(),
 };
 
@@ -74,9 +74,9 @@ export class Room {
   counts = { sent: 0, received: 0, garbage: 0, foreign: 0 };
   /** When a tab of another version was heard last. */
   foreignAt = -Infinity;
-  /** What is to be done later. @type {Map<string, any>} */
+  /** What is to be done later. @type {Map<string, unknown>} */
   timers = new Map();
-  patience = PATIENCE_MS;
+  askMs = ASK_MS;
   /** How many operations we had made when we last brought back a past version. */
   reverted = 0;
   /** The same of others, as far as it is known here. @type {Map<string, number>} */
@@ -162,7 +162,7 @@ export class Room {
     this.say("here");
   }
 
-  tellOfRevert() {
+  announceRevert() {
     this.reverted = countOf(this.text.version(), this.name);
     this.say("here");
   }
@@ -180,7 +180,7 @@ export class Room {
   // Sending.
 
   /**
-   * Tells everybody what we know. `hello` also asks who is here and what we lack: on entering, or after a sleep.
+   * Broadcasts our version. `hello` also asks who is here and what we lack: on entering, or after a sleep.
    * @param {"hello" | "here"} kind
    * @param {Entry[]} [entries] annotations that others may lack
    */
@@ -227,9 +227,9 @@ export class Room {
 
   /** Asks for what we lack, unless it comes by itself before, or somebody else asks for the same. */
   ask() {
-    this.later("ask", this.patience * (1 + this.clock.random()), () => {
+    this.later("ask", this.askMs * (1 + this.clock.random()), () => {
       if (!this.lacking) return;
-      this.patience = Math.min(2 * this.patience, PATIENCE_MOST_MS);
+      this.askMs = Math.min(2 * this.askMs, ASK_MOST_MS);
       this.say("hello");
     });
   }
@@ -246,7 +246,7 @@ export class Room {
 
   // Hearing.
 
-  /** @param {any} data */
+  /** @param {unknown} data */
   receive(data) {
     const message = readMessage(data);
     if (message === "garbage" || message === "foreign") {
@@ -259,7 +259,7 @@ export class Room {
     try {
       this.hear(message);
     } catch {
-      // Of the right shape, yet its bytes are no version, no changes: the text is as it was.
+      // The shape is right but the bytes are invalid. The text has not changed.
       this.counts.garbage++;
     }
     this.onChange();
@@ -273,15 +273,15 @@ export class Room {
       this.cancel(`answer ${from}`);
       return;
     }
-    if (version) this.text.behind(version); // throws where it is none
+    if (version) this.text.behind(version); // throws if the version is invalid
     const known = this.note(message);
     if (kind === "hello" || (kind === "ping" && to === this.name))
       this.later("here", HERE_MS, () => this.say("here"));
     if (kind === "hello" && version && this.text.ahead(version) > 0) this.answer(from);
     if (changes) this.apply(changes, from);
-    if (entries) this.annotations.take(entries);
+    if (entries) void this.annotations.merge(entries);
     if (digest !== undefined) this.compare(from, digest);
-    if (!this.lacking) this.patience = PATIENCE_MS;
+    if (!this.lacking) this.askMs = ASK_MS;
     // Somebody has answered `to` with all up to `version`: we need not, unless we know more.
     if (kind === "missing" && version && this.text.ahead(version) === 0) this.cancel(`answer ${to}`);
     // Its arrival was lost, or it slept so long that it was forgotten.
@@ -290,7 +290,7 @@ export class Room {
   }
 
   /**
-   * Tells somebody all annotations whose own ones are others. It does the same, and then both have all.
+   * Sends all annotations to a tab whose digest differs. It does the same, and then both have all.
    * @param {string} from
    * @param {number} digest
    */
@@ -299,8 +299,8 @@ export class Room {
     const ours = this.annotations.digest;
     if (!peer || ours === digest) return;
     const both = `${ours} ${digest}`;
-    if (peer.toldOf !== both) [peer.toldOf, peer.told] = [both, 0];
-    if (peer.told++ < TELLINGS_MOST) this.say("here", this.annotations.all());
+    if (peer.digests !== both) [peer.digests, peer.resends] = [both, 0];
+    if (peer.resends++ < RESENDS_MOST) this.say("here", this.annotations.all());
   }
 
   /** Notes what a message says of who sent it. False if we do not know who that is. @param {Message} message */
@@ -318,8 +318,8 @@ export class Room {
         wasFirst: kind === "here",
         heard: now,
         pinged: 0,
-        told: 0,
-        toldOf: "",
+        resends: 0,
+        digests: "",
       };
       this.peers.set(from, peer);
     }
@@ -329,7 +329,7 @@ export class Room {
     if (person) peer.person = person;
     if (cursors) peer.cursors = cursors;
     if (reverted !== undefined) {
-      // Who comes later has never seen the text before that.
+      // A tab that joined after the restore needs no notice.
       const known = this.reverts.get(from) ?? countOf(this.text.version(), from);
       this.reverts.set(from, Math.max(known, reverted));
       if (reverted > known) this.onRevert(peer.person);

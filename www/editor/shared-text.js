@@ -1,5 +1,5 @@
 // One text, as this tab holds it: the replica, the room it is shared in, the shelf it is kept on, and its annotations.
-// Whoever shows the text edits it here and is told of every change that it did not make itself.
+// The view edits the text through this class, which notifies it of all other changes.
 
 import { once } from "../lib/once.js";
 import { prefer, preference } from "../lib/preferences.js";
@@ -9,8 +9,9 @@ import { Annotations } from "./annotations.js";
 import { isSomebodyApart, standApart } from "./apart.js";
 import { noteMoment } from "./moments.js";
 import { cleanName, freePerson, freshReplicaName, personOf } from "./people.js";
+import { Restores } from "./restores.js";
 import { Room } from "./room.js";
-import { Shelf } from "./shelf.js";
+import { Shelf, failureWords, inTime } from "./shelf.js";
 import { forgetRescued, rescue, rescued } from "./unstored.js";
 import { countOf, readVersion } from "./version.js";
 import { IS_FILE, Wire } from "./wire.js";
@@ -26,11 +27,11 @@ const SENTENCE_END = /(?:[.!?…]["'”’»)\]]?\s|[。！？]|\n)$/;
 const MOMENT_MS = 1500;
 const LONG = 1000;
 const encoder = new TextEncoder();
-/** A newcomer takes a name and a tone that nobody here has; after so long it is none any more. */
+/** For this long after it opens, a tab gives up a name or a tone that another tab has. */
 const SETTLE_MS = 2000;
 /** A newcomer looks for a name of its own so often at most. */
 const PICKS_MOST = 3;
-/** So long after others' changes the shelf is looked at, lest they could not write them down. */
+/** This long after others' changes we check the storage, in case they could not store them. */
 const CHECK_MS = 1000;
 /** What could not be kept is tried again so often. */
 const RETRY_MS = 4000;
@@ -70,7 +71,7 @@ export class SharedText {
   /** Pieces from the shelf that could not be read. */
   damaged = 0;
   /** @type {import("./shelf.js").Keeping} */
-  keeping = { state: "keeping", why: "" };
+  shelfState = { state: "keeping", why: "" };
   /** Whether the browser has promised not to clear its storage by itself. */
   persistent = false;
   hostile = false;
@@ -89,9 +90,15 @@ export class SharedText {
   typed = "";
   /** When something was changed here last, since 1970. */
   editedAt = 0;
+  /** The version just after that edit, until it is recorded as a moment. @type {Uint8Array | null} */
+  edited = null;
   /** When others' changes came last, since 1970, by who sent them. @type {Map<string, number>} */
   heardAt = new Map();
-  retry = setInterval(() => this.shelf.failing && this.keep(), RETRY_MS);
+  retry = setInterval(() => {
+    if (this.keeping.state !== "failed") return;
+    if (!this.shelf.wasRead) void this.annotations.read();
+    this.keep();
+  }, RETRY_MS);
   /** @type {Timer} */
   moment;
   /** @type {Timer} */
@@ -114,13 +121,15 @@ export class SharedText {
       ? (recall(PERSON) ?? { ...fresh, name: preference("name") || fresh.name })
       : fresh;
     this.shelf = new Shelf(doc, (keeping) => {
-      this.keeping = keeping;
+      this.shelfState = keeping;
       this.hooks.onStatus();
     });
     this.annotations = new Annotations(doc, this.name, (own) => {
       if (own) this.room.say("here", [own]);
+      else this.repairRestore();
       this.hooks.onStatus();
     });
+    this.restores = new Restores(this.replica, this.annotations);
     this.room = new Room({
       name: this.name,
       text: this.replica,
@@ -143,8 +152,17 @@ export class SharedText {
     this.comeTogether = this.online ? () => {} : standApart(doc);
   }
 
+  /** Whether the text and its annotations are stored. @returns {import("./shelf.js").Keeping} */
+  get keeping() {
+    const { failure } = this.annotations;
+    if (failure === null || this.shelfState.state === "failed") return this.shelfState;
+    return { state: "failed", why: failureWords(failure) };
+  }
+
   keep() {
-    if (!this.closed) void this.shelf.keep(this.replica);
+    if (this.closed) return;
+    void this.shelf.keep(this.replica);
+    void this.annotations.store([]);
   }
 
   /**
@@ -157,7 +175,7 @@ export class SharedText {
     await Promise.all([
       this.shelf.read((kept) => (this.damaged = this.takeAll(kept))),
       this.readAuthors(),
-      this.annotations.read(),
+      inTime(() => this.annotations.read()).catch(() => {}), // They are taken in when they come.
     ]);
     if (this.closed) return;
     if (left) this.keep();
@@ -168,20 +186,27 @@ export class SharedText {
   /** Takes in what other tabs could not store before they closed. */
   takeRescued() {
     const found = rescued(this.doc);
-    if (found.length === 0) return;
+    if (found.length === 0 || this.held) return;
     this.takeAll(found.map(([, changes]) => changes));
-    const isStored = () => !this.closed && !this.shelf.failing;
-    void this.shelf.keep(this.replica).then(() => isStored() && forgetRescued(found.map(([key]) => key)));
+    const isStored = () => !this.closed && this.keeping.state !== "failed";
+    const merged = found.map(([, , entries]) => this.annotations.merge(entries));
+    void Promise.all([this.shelf.keep(this.replica), ...merged]).then(
+      () => isStored() && forgetRescued(found.map(([key]) => key)),
+    );
   }
 
   /** The page closes, and does not wait for the database. */
   rescue() {
-    if (this.keeping.state === "kept") return;
-    rescue(this.doc, this.name, this.replica.changesSince(this.shelf.stored));
+    this.annotations.paused = true;
+    this.noteMoment();
+    const entries = [...this.annotations.waiting.values()];
+    if (this.keeping.state === "kept" && entries.length === 0) return;
+    rescue(this.doc, this.name, this.replica.changesSince(this.shelf.stored), entries);
   }
 
   async readAuthors() {
     for (const author of await this.shelf.authors()) this.authors.set(author.replica, author);
+    if (!this.closed) this.hooks.onStatus();
   }
 
   /** @param {() => Promise<boolean>} ask */
@@ -216,7 +241,7 @@ export class SharedText {
     this.guard(() => {
       edits.forEach(({ at, deleted, text }, k) => {
         if (k > 0 || within || (goesOn && edits.length > 1)) this.replica.joinStep();
-        // A string crosses the border letter by letter: a long one goes as bytes.
+        // A string is copied into wasm letter by letter, so a long one goes as bytes.
         if (text.length > LONG) this.replica.replaceWithUtf8(at, deleted, encoder.encode(text));
         else this.replica.replace(at, deleted, text);
       });
@@ -228,7 +253,7 @@ export class SharedText {
   goBack(which) {
     this.noteMoment();
     this.typedAt = 0;
-    const patches = this.guard(() => (which === "undo" ? this.replica.undo() : this.replica.redo()));
+    const patches = this.guard(() => this.restores.goBack(which));
     this.spread();
     return patches;
   }
@@ -241,11 +266,20 @@ export class SharedText {
    */
   revert(version, seen) {
     this.noteMoment();
-    const patches = this.guard(() => this.replica.revert(version, seen));
+    const patches = this.guard(() => this.restores.restore(version, seen));
     this.typedAt = 0;
     this.spread();
-    if (patches.length > 0) this.room.tellOfRevert();
+    if (patches.length > 0) this.room.announceRevert();
     return patches;
+  }
+
+  repairRestore() {
+    if (this.closed || this.held) return;
+    const patches = this.guard(() => this.restores.repair());
+    if (patches.length === 0) return;
+    this.noteMoment();
+    this.hooks.onPatches(patches);
+    this.spread();
   }
 
   /** @param {Uint8Array} version @returns {string[]} names of the others who have written since then */
@@ -262,6 +296,7 @@ export class SharedText {
     const changes = this.guard(() => this.replica.takeChanges());
     if (changes.length === 0) return;
     this.editedAt = Date.now();
+    this.edited = this.replica.version();
     clearTimeout(this.moment);
     this.moment = setTimeout(() => this.noteMoment(), MOMENT_MS);
     this.sign();
@@ -273,19 +308,21 @@ export class SharedText {
   /** Makes the text as it was left a version of the history. */
   noteMoment() {
     clearTimeout(this.moment);
-    if (this.editedAt === 0 || this.closed) return;
-    noteMoment(this.annotations, countOf(this.replica.version(), this.name), this.editedAt);
+    if (!this.edited || this.closed) return;
+    noteMoment(this.annotations, readVersion(this.edited), this.editedAt);
+    this.edited = null;
   }
 
   /** When a replica that is here wrote last, in seconds since 1970; 0 where nobody knows. @param {string} replica */
   wroteAt(replica) {
-    return Math.round((replica === this.name ? this.editedAt : (this.heardAt.get(replica) ?? 0)) / 1000);
+    return (replica === this.name ? this.editedAt : (this.heardAt.get(replica) ?? 0)) / 1000;
   }
 
   /** Writes down who this replica is, once it has written something. */
   sign() {
     if (this.signed) return;
     this.signed = true;
+    if (this.remembered) remember(PERSON, this.person);
     void this.notePersistence(askForPersistence);
     this.authors.set(this.name, this.person);
     void this.shelf.keepAuthor({ replica: this.name, ...this.person });
@@ -322,8 +359,12 @@ export class SharedText {
     }
     const patches = this.guard(() => this.replica.apply(changes));
     if (patches.length > 0) this.hooks.onPatches(patches);
+    this.repairRestore();
     this.check ??= setTimeout(() => {
       this.check = undefined;
+      // Another tab may have merged a file, whose authors were never in the room.
+      const writers = [...readVersion(this.replica.version()).keys()];
+      if (writers.some((name) => name !== this.name && !this.authors.has(name))) void this.readAuthors();
       this.keep();
     }, CHECK_MS);
   }
@@ -346,10 +387,11 @@ export class SharedText {
     this.release();
     this.takeIn(document);
     for (const author of authors) {
-      if (!this.authors.has(author.replica)) this.authors.set(author.replica, author);
+      if (this.authors.has(author.replica)) continue;
+      this.authors.set(author.replica, author);
       void this.shelf.keepAuthor(author);
     }
-    void this.annotations.store(this.annotations.take(annotations));
+    void this.annotations.merge(annotations);
     this.keep();
     this.room.say("hello");
   }
@@ -405,10 +447,13 @@ export class SharedText {
 
   /** Comes back to the others. Those who wrote meanwhile may have left, so what they stored is read too. */
   comeBack() {
+    this.annotations.paused = false;
     if (!this.online || this.closed) return;
     if (!this.wire) this.enter();
     void this.shelf.catchUp(this.replica);
+    void this.annotations.read();
     void this.readAuthors();
+    this.takeRescued();
   }
 
   /** Goes on after the page was out of sight. */
@@ -463,7 +508,7 @@ export class SharedText {
   }
 
   /**
-   * For who leaves the text. Tells whether it is all kept on this device, once that is so or cannot be.
+   * Leaves the text. Resolves to whether all of it is stored.
    * @param {boolean} [keep] whether it is to be kept
    */
   async close(keep = true) {
@@ -481,7 +526,7 @@ export class SharedText {
     return kept;
   }
 
-  /** Tells whoever shows the text when the replica itself has failed. @template T @param {() => T} run @returns {T} */
+  /** Notifies the view when the replica itself has failed. @template T @param {() => T} run @returns {T} */
   guard(run) {
     try {
       return run();

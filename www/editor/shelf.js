@@ -4,15 +4,17 @@
 // many pieces they are put together in one transaction, so that no other tab's piece gets lost.
 
 import { openDB } from "idb";
+import { reader, transaction } from "./transaction.js";
 import { readVersion, writeVersion } from "./version.js";
 
 /** Pieces above this number are put together. */
 const PIECES_MOST = 400;
 /** Storage that has not answered by then is taken not to answer. */
-const PATIENCE_MS = 3000;
+const TIMEOUT_MS = 3000;
 const STORES = ["documents", "pieces", "covered"];
 
-/** @typedef {import("idb").IDBPDatabase<any>} Database */
+/** @typedef {import("idb").IDBPDatabase} Database */
+/** @template {IDBTransactionMode} Mode @typedef {import("idb").IDBPTransaction<unknown, string[], Mode>} Transaction */
 /** @typedef {import("../types.js").TextReplica} TextReplica */
 /** @typedef {{ replica: string, name: string, tone: number }} Author */
 
@@ -83,11 +85,11 @@ export class Shelf {
 
   /** @param {TextReplica} [text] reads nothing where this text has everything already */
   async readIn(text) {
-    const tx = (await this.db).transaction(STORES);
+    const tx = transaction(await this.db, STORES, "readonly");
+    this.stored = writeVersion(await this.covered(tx));
     if (text) {
-      const covered = await this.covered(tx);
       if (this.closed) return;
-      this.wasRead = text.behind(writeVersion(covered)) === 0;
+      this.wasRead = text.behind(this.stored) === 0;
       if (this.wasRead) return;
     }
     const [whole, pieces] = await Promise.all([
@@ -102,10 +104,10 @@ export class Shelf {
     this.take([whole, ...pieces].filter(Boolean).map(({ bytes }) => bytes));
   }
 
-  /** @param {any} tx @returns {Promise<Map<string, number>>} of each replica, how many operations are stored */
+  /** @param {Transaction<"readonly" | "readwrite">} tx @returns {Promise<Map<string, number>>} of each replica, how many operations are stored */
   async covered(tx) {
     const covered = await tx.objectStore("covered").index("doc").getAll(this.doc);
-    return new Map(covered.map((/** @type {any} */ { replica, count }) => [replica, count]));
+    return new Map(covered.map(({ replica, count }) => [replica, count]));
   }
 
   /** Reads again what other tabs have stored, then adds what the storage lacks. @param {TextReplica} text */
@@ -139,7 +141,7 @@ export class Shelf {
     }
   }
 
-  /** Keeps what is not kept yet, for who leaves. True if all of the text is kept. @param {TextReplica} text */
+  /** Stores the rest before the text is closed. True if all of the text is kept. @param {TextReplica} text */
   async finish(text) {
     this.leaving = true;
     await this.keep(text);
@@ -148,7 +150,7 @@ export class Shelf {
 
   /** Begins to write, and looks at what is there. */
   async begin() {
-    const tx = (await this.db).transaction(STORES, "readwrite");
+    const tx = transaction(await this.db, STORES, "readwrite");
     const pieces = tx.objectStore("pieces");
     const [covered, keys] = await Promise.all([this.covered(tx), pieces.index("doc").getAllKeys(this.doc)]);
     this.pieces = keys.length;
@@ -160,14 +162,15 @@ export class Shelf {
   async add(text) {
     const { tx, pieces, covered } = await this.begin();
     if (this.closed || text.ahead(writeVersion(covered)) === 0) return;
-    const bytes = text.changesSince(writeVersion(covered));
+    const [bytes, version] = [text.changesSince(writeVersion(covered)), text.version()];
     await Promise.all([pieces.add({ doc: this.doc, bytes }), ...this.cover(tx, text, covered), tx.done]);
+    this.stored = version;
     this.pieces++;
   }
 
   /**
    * Notes that all that the text knows is on the shelf.
-   * @param {any} tx
+   * @param {Transaction<"readwrite">} tx
    * @param {TextReplica} text
    * @param {Map<string, number>} before
    */
@@ -203,17 +206,18 @@ export class Shelf {
 
   /** @returns {Promise<Author[]>} */
   authors() {
-    return inTime(async () => (await this.db).getAll("authors")).catch(() => []);
+    return inTime(async () => reader(await this.db, "authors").getAll()).catch(() => []);
   }
 
   /** Who has written in which texts. @returns {Promise<[doc: string, replica: string][]>} */
   writers() {
-    const read = async () => /** @type {any[]} */ (await (await this.db).getAllKeys("covered"));
+    const read = async () =>
+      /** @type {[string, string][]} */ (await reader(await this.db, "covered").getAllKeys());
     return inTime(read).catch(() => []);
   }
 
   async forget() {
-    const tx = (await this.db).transaction(STORES, "readwrite");
+    const tx = transaction(await this.db, STORES, "readwrite");
     const writes = [tx.objectStore("documents").delete(this.doc)];
     for (const store of ["pieces", "covered"])
       for (const key of await tx.objectStore(store).index("doc").getAllKeys(this.doc))
@@ -226,7 +230,7 @@ export class Shelf {
     if (!this.leaving) this.onKeeping({ state, why: "" });
   }
 
-  /** @param {any} error */
+  /** @param {unknown} error */
   fail(error) {
     this.failing = true;
     this.database = null; // It may be gone: open it anew at the next try.
@@ -243,10 +247,10 @@ export class Shelf {
 }
 
 /** Fails where there is no answer for too long. @template T @param {() => Promise<T>} run @returns {Promise<T>} */
-function inTime(run) {
+export function inTime(run) {
   return new Promise((resolve, refuse) => {
     const late = () => refuse(new DOMException("too late", "TimeoutError"));
-    const timer = setTimeout(late, PATIENCE_MS);
+    const timer = setTimeout(late, TIMEOUT_MS);
     run()
       .then(resolve, refuse)
       .finally(() => clearTimeout(timer));
@@ -263,8 +267,8 @@ const FAILURES = {
   NotFoundError: "this browser's storage is older than this version of Synod can read, or damaged",
 };
 
-/** @param {any} error */
-function failureWords(error) {
+/** @param {unknown} error */
+export function failureWords(error) {
   if (typeof indexedDB === "undefined") return FAILURES.SecurityError;
-  return FAILURES[error?.name] ?? "this browser's storage does not answer";
+  return FAILURES[error instanceof Error ? error.name : ""] ?? "this browser's storage does not answer";
 }

@@ -14,7 +14,7 @@ export const switchesOf = (text) => [
 ];
 
 /**
- * @typedef {object} Deeds what can be done here
+ * @typedef {object} Actions what can be done here
  * @property {(from: number, to: number) => void} goTo
  * @property {(replica: string) => void} goToPerson
  * @property {(id: string) => void} removeComment
@@ -22,8 +22,8 @@ export const switchesOf = (text) => [
  * @property {Record<"save" | "print" | "rename" | "duplicate" | "askToDelete", () => void>} whole with the text as a whole
  */
 
-/** @param {SharedText} text @param {import("./comments.js").Comment[]} comments @param {Deeds} deeds */
-export function drawSide(text, comments, deeds) {
+/** @param {SharedText} text @param {import("./comments.js").Comment[]} comments @param {Actions} actions */
+export function drawSide(text, comments, actions) {
   const { counts, peers } = text.room;
   const { dropped = 0, duplicated = 0 } = text.wire?.counts ?? {};
   const isHostile = text.wire !== null && (text.hostile || dropped > 0);
@@ -36,14 +36,14 @@ export function drawSide(text, comments, deeds) {
     const input = /** @type {HTMLInputElement} */ (event.currentTarget);
     const file = input.files?.[0];
     input.value = "";
-    if (file) deeds.take(file);
+    if (file) actions.take(file);
   };
   /** @type {[name: string, value: string, isShown?: boolean][]} */
   const facts = [
     ["Sent", counts.sent.toLocaleString("en")],
     ["Received", counts.received.toLocaleString("en")],
     ["Lost", dropped.toLocaleString("en"), isHostile],
-    ["Doubled", duplicated.toLocaleString("en"), isHostile],
+    ["Duplicated", duplicated.toLocaleString("en"), isHostile],
     ["Held back", `${counted(text.replica.heldBack, "change")} that came early`, text.replica.heldBack > 0],
     ["Ignored", `${counted(counts.garbage, "message")} that made no sense`, counts.garbage > 0],
   ];
@@ -64,7 +64,7 @@ export function drawSide(text, comments, deeds) {
               ><button
                 class="link"
                 title="Shows where ${person.name} is in the text"
-                @click=${() => deeds.goToPerson(replica)}
+                @click=${() => actions.goToPerson(replica)}
               >
                 <bdi>${person.name}</bdi>
               </button>
@@ -72,13 +72,13 @@ export function drawSide(text, comments, deeds) {
         )}
       </ul>
     </section>
-    ${comments.length > 0 ? commentList(comments, deeds) : nothing}
+    ${comments.length > 0 ? commentList(comments, actions) : nothing}
     <section>
       <h2>The channel between tabs</h2>
       <div class="switches">${switchesOf(text)}</div>
       <p class="note">
-        Offline: this tab hears and tells nothing. Hostile: what it says and hears is lost, doubled, and kept
-        back, so that it comes in another order.
+        Offline: this tab sends and receives nothing. Hostile: its messages are randomly lost, duplicated and
+        delayed.
       </p>
       <dl class="facts">
         ${facts.map(([name, value, isShown = true]) =>
@@ -92,11 +92,12 @@ export function drawSide(text, comments, deeds) {
     <section>
       <h2>This text</h2>
       <div class="actions">
-        <button @click=${deeds.whole.save}>Save as a file</button
+        <button @click=${actions.whole.save}>Save as a file</button
         ><label class="button">Open a file<input type="file" class="hidden" @change=${open} /></label>
-        <button @click=${deeds.whole.print}>Print</button><button @click=${deeds.whole.rename}>Rename</button
-        ><button @click=${deeds.whole.duplicate}>Duplicate</button
-        ><button ?disabled=${!isAlone} @click=${deeds.whole.askToDelete}>Delete this text</button>
+        <button @click=${actions.whole.print}>Print</button
+        ><button @click=${actions.whole.rename}>Rename</button
+        ><button @click=${actions.whole.duplicate}>Duplicate</button
+        ><button ?disabled=${!isAlone} @click=${actions.whole.askToDelete}>Delete this text</button>
       </div>
       <p class="note">
         A .synod file opens as a text of its own, or is merged into the same text. Any other file's text goes
@@ -106,7 +107,7 @@ export function drawSide(text, comments, deeds) {
     </section>`;
 }
 
-/** @param {import("./comments.js").Comment[]} comments @param {Deeds} deeds */
+/** @param {import("./comments.js").Comment[]} comments @param {Actions} actions */
 function commentList(comments, { goTo, removeComment }) {
   const now = Date.now() / 1000;
   return html`<section>

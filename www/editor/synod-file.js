@@ -1,8 +1,9 @@
 // A text as one file: all its letters with their whole history, who wrote them, and the annotations. The file is JSON,
-// squeezed by gzip, whose checksum finds any damage. docs/TEXTS.md describes it.
+// compressed by gzip, whose checksum finds any damage. docs/TEXTS.md describes it.
 
 import { isEntry } from "./annotations.js";
 import { cleanPerson, isReplicaName } from "./people.js";
+import { fieldsOf, isInteger } from "./unchecked.js";
 
 const FORMAT = 1;
 /** More than that is not unpacked: a small file can claim to be huge. */
@@ -19,8 +20,8 @@ const UNPACKED_MOST = 256 * 1024 * 1024;
 /** @param {TextFile} file @returns {Promise<Blob>} */
 export async function packText({ title, document, authors, annotations }) {
   const json = JSON.stringify({ synod: FORMAT, title, document: toBase64(document), authors, annotations });
-  const squeezed = new Blob([json]).stream().pipeThrough(new CompressionStream("gzip"));
-  return new Blob([await new Response(squeezed).arrayBuffer()], { type: "application/gzip" });
+  const compressed = new Blob([json]).stream().pipeThrough(new CompressionStream("gzip"));
+  return new Blob([await new Response(compressed).arrayBuffer()], { type: "application/gzip" });
 }
 
 /** @param {Uint8Array} bytes whether they may be such a file: gzip says so in its first bytes */
@@ -32,24 +33,25 @@ export const mayBeText = (bytes) => bytes[0] === 0x1f && bytes[1] === 0x8b;
  * @returns {Promise<TextFile>}
  */
 export async function unpackText(bytes) {
-  /** @type {any} */
   let file;
   try {
-    file = JSON.parse(await unsqueeze(bytes));
+    file = fieldsOf(JSON.parse(await decompress(bytes)));
   } catch (error) {
     throw error instanceof RangeError ? error : new Error("It is damaged, or was not saved by Synod.");
   }
-  if (!Number.isSafeInteger(file?.synod)) throw new Error("It was not saved by Synod.");
+  if (!isInteger(file.synod)) throw new Error("It was not saved by Synod.");
   if (file.synod > FORMAT) throw new Error("It was saved by a newer version of Synod.");
   const { title, document, authors, annotations } = file;
   const sound =
     typeof title === "string" &&
     typeof document === "string" &&
+    document.length % 4 === 0 &&
+    !/[^A-Za-z0-9+/]/.test(document.replace(/==?$/, "")) &&
     Array.isArray(authors) &&
     authors.every(isAuthor) &&
     Array.isArray(annotations) &&
     annotations.every(isEntry);
-  if (!sound) throw new Error("Something is missing in it.");
+  if (!sound) throw new Error("A part of it is missing or invalid.");
   return {
     title,
     document: fromBase64(document),
@@ -58,12 +60,14 @@ export async function unpackText(bytes) {
   };
 }
 
-/** @param {any} author */
-const isAuthor = (author) =>
-  isReplicaName(author?.replica) && typeof author.name === "string" && Number.isSafeInteger(author.tone);
+/** @param {unknown} author @returns {author is TextFile["authors"][number]} */
+function isAuthor(author) {
+  const { replica, name, tone } = fieldsOf(author);
+  return isReplicaName(replica) && typeof name === "string" && isInteger(tone);
+}
 
 /** @param {Uint8Array<ArrayBuffer>} bytes */
-async function unsqueeze(bytes) {
+async function decompress(bytes) {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")).getReader();
   const decoder = new TextDecoder("utf-8", { fatal: true });
   let [text, size] = ["", 0];

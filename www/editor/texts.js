@@ -2,10 +2,11 @@
 // was opened first as its address, so that links and other tabs go on finding it.
 
 import { openAnnotations } from "./annotations.js";
+import { reader, transaction } from "./transaction.js";
 
 /** @typedef {{ doc: string, title: string, usedAt: number, identity?: string }} ListedText */
 
-/** The annotation that tells a text from its copies, which have the same beginning. */
+/** The annotation that distinguishes a text from its copies, which have the same beginning. */
 export const IDENTITY = "identity";
 
 export const NAME_MOST = 60;
@@ -24,9 +25,9 @@ export async function listTexts(docs) {
   await inAnnotations(async (db) => {
     for (const doc of docs) {
       const [title, identity] = await Promise.all(
-        ["title", IDENTITY].map(async (key) => (await db.get("entries", [doc, key]))?.value),
+        ["title", IDENTITY].map(async (key) => (await reader(db, "entries").get([doc, key]))?.value),
       );
-      notes.set(doc, { title, identity, usedAt: (await db.get("texts", doc))?.usedAt });
+      notes.set(doc, { title, identity, usedAt: (await reader(db, "texts").get(doc))?.usedAt });
     }
   });
   // Those of which nothing is known are listed by their addresses.
@@ -41,19 +42,19 @@ export async function listTexts(docs) {
 /** @param {unknown} title what is noted @param {string} doc */
 export const titleOf = (title, doc) => (typeof title === "string" && cleanDoc(title)) || doc;
 
-/** @param {string} doc notes that it was opened */
+/** @param {string} doc records that it was opened or edited */
 export const noteUse = (doc) => inAnnotations((db) => db.put("texts", { doc, usedAt: Date.now() }));
 
 /** @param {string} doc deletes what is noted of it */
 export const forgetNotes = (doc) =>
   inAnnotations(async (db) => {
-    const tx = db.transaction(["texts", "entries"], "readwrite");
+    const tx = transaction(db, ["texts", "entries"], "readwrite");
     const keys = await tx.objectStore("entries").index("doc").getAllKeys(doc);
     const deletions = keys.map((key) => tx.objectStore("entries").delete(key));
     await Promise.all([...deletions, tx.objectStore("texts").delete(doc), tx.done]);
   });
 
-/** @param {(db: import("idb").IDBPDatabase<any>) => Promise<unknown>} work */
+/** @param {(db: import("idb").IDBPDatabase) => Promise<unknown>} work */
 async function inAnnotations(work) {
   try {
     const db = await openAnnotations();

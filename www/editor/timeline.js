@@ -8,6 +8,7 @@
  * @property {string} replica whose step ends here
  * @property {number} count how many operations it had made then
  * @property {number} at when, in seconds since 1970; 0 where nobody knows
+ * @property {boolean} [isExact] whether the writer recorded what it had received from others
  */
 
 /**
@@ -20,7 +21,7 @@
 
 /** A pause that ends a version. */
 const PAUSE_S = 5 * 60;
-/** Who goes on so soon after another one writes at the same time. */
+/** People who take turns this quickly are writing at the same time. */
 const AT_ONCE_S = 30;
 
 /**
@@ -34,10 +35,10 @@ export function stopsOf(counts, momentsOf, wroteAt) {
   const stops = [...counts].flatMap(([replica, total]) => {
     const noted = momentsOf(replica).filter(([count]) => count <= total);
     const [last, then] = noted.at(-1) ?? [0, 0];
-    // Of whom no time is known has written after those whose operations came before.
+    // Without a time, the order of arrival decides.
     if (last < total) noted.push([total, wroteAt(replica) || then || latest]);
     latest = Math.max(latest, ...noted.map(([, at]) => at));
-    return noted.map(([count, at]) => ({ replica, count, at }));
+    return noted.map(([count, at, received]) => ({ replica, count, at, isExact: !!received }));
   });
   return stops.sort((a, b) => a.at - b.at);
 }
@@ -48,6 +49,17 @@ export function countsAt(stops, end) {
   for (const { replica, count } of stops.slice(0, end))
     counts.set(replica, Math.max(count, counts.get(replica) ?? 0));
   return counts;
+}
+
+/**
+ * A version without the steps after stop `since`, up to stop `end`.
+ * @param {Map<string, number>} counts @param {Stop[]} stops @param {number} since @param {number} end
+ */
+export function countsBefore(counts, stops, since, end) {
+  const [before, earlier] = [new Map(counts), countsAt(stops, since)];
+  for (const { replica } of stops.slice(since, end))
+    before.set(replica, Math.min(counts.get(replica) ?? 0, earlier.get(replica) ?? 0));
+  return before;
 }
 
 /**

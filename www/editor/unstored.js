@@ -1,27 +1,33 @@
 // What is not stored yet when its tab closes. The database answers too late then, but this storage writes at once. The next tab
 // that opens the text takes it in.
 
+import { isEntry } from "./annotations.js";
 import { fromBase64, toBase64 } from "./synod-file.js";
+
+/** @typedef {import("./annotations.js").Entry} Entry */
 
 const PREFIX = "synod-unstored";
 
-/** @param {string} doc @param {string} replica @param {Uint8Array} changes */
-export function rescue(doc, replica, changes) {
+/** @param {string} doc @param {string} replica @param {Uint8Array} changes @param {Entry[]} entries */
+export function rescue(doc, replica, changes, entries) {
   try {
-    localStorage.setItem(`${PREFIX} ${replica} ${doc}`, toBase64(changes));
+    localStorage.setItem(`${PREFIX} ${replica} ${doc}`, JSON.stringify([toBase64(changes), entries]));
   } catch {
     // No room, or not allowed.
   }
 }
 
-/** The changes to a text that were rescued, by their keys. @param {string} doc @returns {[key: string, changes: Uint8Array][]} */
+/** The changes to a text that were rescued, by their keys. @param {string} doc @returns {[key: string, changes: Uint8Array, entries: Entry[]][]} */
 export function rescued(doc) {
   try {
     const keys = Object.keys(localStorage).filter((key) => {
       const [prefix, , ...name] = key.split(" ");
       return prefix === PREFIX && name.join(" ") === doc;
     });
-    return keys.map((key) => [key, fromBase64(localStorage.getItem(key) ?? "")]);
+    return keys.map((key) => {
+      const [changes, entries] = JSON.parse(localStorage.getItem(key) ?? "");
+      return [key, fromBase64(changes), entries.filter(isEntry)];
+    });
   } catch {
     return [];
   }

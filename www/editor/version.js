@@ -1,5 +1,8 @@
 // A version vector between its two forms: bytes, as replicas know it, and counts by replica.
 
+import { isReplicaName } from "./people.js";
+import { isInteger } from "./unchecked.js";
+
 const NAME_BYTES = 8;
 const ENTRY_BYTES = NAME_BYTES + 4;
 
@@ -43,3 +46,9 @@ export function missingFrom(version, of) {
   for (const [name, count] of readVersion(of)) missing += Math.max(0, count - (known.get(name) ?? 0));
   return missing;
 }
+
+/** Whether a value is a version as annotations hold it. @param {unknown} value @returns {value is Record<string, number>} */
+export const isCounts = (value) =>
+  typeof value === "object" &&
+  value !== null &&
+  Object.entries(value).every(([name, count]) => isReplicaName(name) && isInteger(count) && count >= 0);

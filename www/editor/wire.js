@@ -14,7 +14,7 @@ export class Wire {
   hostile = false;
   closed = false;
   counts = { dropped: 0, duplicated: 0 };
-  /** @type {(data: any) => void} */
+  /** @type {(data: unknown) => void} */
   onMessage = () => {};
 
   /**

@@ -21,18 +21,15 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   if (past)
     return [
       "You are looking at an earlier version",
-      "The changes of this version are marked. Others can keep writing. If you restore this version, their new text stays.",
+      "The changes of this version are marked. Others can keep writing. Restoring asks before it removes their text.",
     ];
   if (!channelWorks && IS_FILE)
     return [
-      "You write alone in this file",
-      "Synod was opened as a file, and files cannot join tabs. Your texts are stored in this browser, for this file. To write together, save the text with its history and open it where Synod is on a server.",
+      "Tabs do not sync in this copy of Synod",
+      "Synod was opened as a file, so its tabs cannot sync. Your texts are stored in this browser, for this file. To write together, save the text with its history and open it where Synod is on a server.",
     ];
   if (!channelWorks)
-    return [
-      "This browser cannot join the tabs",
-      "It has no BroadcastChannel. You can write all the same, in this tab alone.",
-    ];
+    return ["This browser cannot sync tabs", "It has no BroadcastChannel. You can still write in this tab."];
   if (!online)
     return [
       "This tab is offline",
@@ -47,8 +44,8 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
     ];
   if (hostile)
     return [
-      "This tab's messages get lost, doubled and out of order",
-      "Type on, here and elsewhere. Every two seconds each tab says what it knows, and asks for what it lacks.",
+      "This tab's messages get lost, duplicated and reordered",
+      "Keep typing in both tabs. Every two seconds each tab sends its version and asks for missing edits.",
     ];
   const more = others.length - NAMED_MOST;
   const named = more > 1 ? [...others.slice(0, NAMED_MOST), `${more} others`] : others;
@@ -62,7 +59,7 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
 
 /** Whether this tab has what the others have. @param {State} text @returns {Said} */
 export function syncWords({ online, others, waiting, channelWorks, room: { behind, lagging } }) {
-  if (!channelWorks) return { text: "Not joined with other tabs", tone: "warn" };
+  if (!channelWorks) return { text: "Not synced with other tabs", tone: "warn" };
   if (!online)
     return { text: waiting ? `Offline, ${counted(waiting, "operation")} ahead` : "Offline", tone: "warn" };
   if (others.length === 0) return { text: "No other tab has this text open", tone: "plain" };
@@ -77,9 +74,9 @@ export function keepingWords({ keeping, persistent, damaged, replica: { heldBack
   if (keeping.state === "failed")
     return { text: `Not kept: ${keeping.why}. Save it as a file before you close this tab`, tone: "warn" };
   if (damaged > 0)
-    return { text: `${counted(damaged, "kept piece")} could not be read and was left out`, tone: "warn" };
+    return { text: `${counted(damaged, "stored piece")} of this text could not be read`, tone: "warn" };
   if (heldBack > 0)
-    return { text: `${counted(heldBack, "change")} kept back: what came before is missing`, tone: "warn" };
+    return { text: `${counted(heldBack, "change")} held back: earlier changes are missing`, tone: "warn" };
   const where = persistent ? "on this device" : "in this browser";
   if (keeping.state === "kept") return { text: `Kept ${where}`, tone: "good" };
   return { text: `Being kept ${where}`, tone: "plain" };

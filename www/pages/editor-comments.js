@@ -20,9 +20,6 @@ export function askForComment(page) {
       const words = fieldOf(event, "comment").trim();
       close();
       if (!words || page.text !== text) return;
-      const [start, end] = ends.map((anchor) => text.replica.resolve(anchor) ?? 0);
-      if (start >= end)
-        return notice("The passage was deleted meanwhile; the comment was not stored.", { bad: true });
       addComment(text, ends, quote, words);
       page.settle();
     };

@@ -2,11 +2,11 @@
 
 import { byId, html, saveBlob, saveFile, selectField } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
-import { decode, encodingsFor, telling } from "../editor/encodings.js";
-import { readFile, withLineEnd } from "../editor/files.js";
+import { decode, encodingsFor, sampleOf } from "../editor/encodings.js";
+import { LINE_ENDS, readFile, withLineEnd } from "../editor/files.js";
 import { packText } from "../editor/synod-file.js";
 import { freshReplicaName } from "../editor/people.js";
-import { IDENTITY, freeName } from "../editor/texts.js";
+import { IDENTITY, cleanDoc, freeName } from "../editor/texts.js";
 import { readVersion } from "../editor/version.js";
 import { openDialog } from "../panels/dialog.js";
 import { errorWords, notice } from "../panels/notices.js";
@@ -27,13 +27,15 @@ const LINE_END = "line-end";
  */
 export async function takeFile(page, file, at) {
   const into = page.text;
+  // Others may edit the text while the user chooses an encoding.
+  const anchor = at === undefined ? undefined : into?.replica.anchor(at, false);
   const read = await readFile(file);
   if (read.kind === "refused") return notice(read.why, { bad: read.bad });
   if (read.kind === "synod") return openText(page, read.file);
   const put = (/** @type {string} */ text, /** @type {string} */ lineEnd) => {
     if (!page.view || page.text !== into)
       notice(`Another text was opened before ${file.name} was read; nothing was imported.`, { bad: true });
-    else insert(page, text, lineEnd, at);
+    else insert(page, text, lineEnd, anchor && into?.replica.resolve(anchor));
   };
   if (read.kind === "text") return put(read.text, read.lineEnd);
   askForEncoding(file.name, read.bytes, (text) => {
@@ -47,8 +49,8 @@ function insert(page, text, lineEnd, at) {
   const { view } = page;
   if (!view || !page.text) return;
   if (page.isPast) page.history?.close();
-  if (view.state.doc.length === 0) page.text.annotations.set(LINE_END, lineEnd);
   const { from, to } = at === undefined ? view.state.selection.main : { from: at, to: at };
+  if (to - from === view.state.doc.length) page.text.annotations.set(LINE_END, lineEnd);
   const added = view.state.toText(text);
   view.dispatch({
     changes: { from, to, insert: added },
@@ -73,16 +75,13 @@ function askForEncoding(name, bytes, take) {
       close();
       take(text);
     };
-    return html`<h1>Which letters are right?</h1>
-      <p>
-        ${name} is not in Unicode, and does not say in which older encoding it is. Choose the one in which all
-        letters are right.
-      </p>
+    return html`<h1>Choose the file's encoding</h1>
+      <p>${name} is not in Unicode. Choose the encoding that shows all letters correctly.</p>
       <p>
         <label for="encoding">Encoding</label>
         ${choice(null, chosen, encodings, choose, { id: "encoding" })}
       </p>
-      <pre class="sample" tabindex="0" aria-label="How it reads">${telling(text)}</pre>
+      <pre class="sample" tabindex="0" aria-label="How it reads">${sampleOf(text)}</pre>
       <div class="actions">
         <button class="primary" @click=${use}>Import it</button><button @click=${close}>Cancel</button>
       </div>`;
@@ -101,6 +100,7 @@ export async function openText(page, file) {
   let replicas;
   try {
     trial.applyQuietly(file.document);
+    if (trial.heldBack > 0) throw new Error("a part of its history is missing");
     replicas = [...readVersion(trial.version())].filter(([, count]) => count > 0).map(([name]) => name);
   } catch (error) {
     return notice(`The file was not opened: ${errorWords(error)}.`, { bad: true });
@@ -108,22 +108,24 @@ export async function openText(page, file) {
     trial.free();
   }
   await page.listDocuments();
+  const writers = (await page.text?.shelf.writers()) ?? [];
   const { text } = page;
+  if (!text) return;
   const identity = file.annotations.find(({ key }) => key === IDENTITY)?.value;
-  const isIt = (/** @type {unknown} */ other) => !identity || !other || other === identity;
-  const open =
-    text &&
-    isIt(text.annotations.get(IDENTITY)) &&
-    [...readVersion(text.replica.version())].some(([name, n]) => n > 0 && replicas.includes(name));
-  const writers = (await text?.shelf.writers()) ?? [];
-  const stored = writers.filter(([, replica]) => replicas.includes(replica)).map(([doc]) => doc);
-  const closed = page.texts.find(
-    (each) => each.doc !== page.doc && stored.includes(each.doc) && isIt(each.identity),
-  );
-  const doc = open ? page.doc : closed?.doc;
+  /** Without identities, a common writer decides. @param {unknown} other @param {string[]} names */
+  const isSame = (other, names) =>
+    identity && other ? other === identity : names.some((name) => replicas.includes(name));
+  const writersOf = (/** @type {string} */ doc) =>
+    writers.filter(([each]) => each === doc).map(([, name]) => name);
+  const doc = isSame(text.annotations.get(IDENTITY), [...readVersion(text.replica.version()).keys()])
+    ? page.doc
+    : page.texts.find((each) => each.doc !== page.doc && isSame(each.identity, writersOf(each.doc)))?.doc;
   if (doc === undefined) {
-    openAs(page, freeName(file.title, page.texts), file);
-    return notice(`“${file.title}” was opened, with its whole history.`);
+    const isUnused =
+      text.replica.historyLength === 0 && text.annotations.entries.size === 0 && text.shelf.wasRead;
+    if (isUnused && page.title === file.title) text.takeFile(withoutTitle(file));
+    else openAs(page, freeName(file.title, page.texts), file);
+    return notice(`“${cleanDoc(file.title)}” was opened, with its whole history.`);
   }
   if (doc === page.doc) text?.takeFile(withoutTitle(file));
   else openAs(page, doc, file);
@@ -146,6 +148,7 @@ export function openAs(page, doc, file) {
 export function fileOf(page) {
   const { text } = page;
   if (!text) return null;
+  text.noteMoment();
   if (!text.annotations.get(IDENTITY)) text.annotations.set(IDENTITY, freshReplicaName());
   const writers = [...readVersion(text.replica.version()).keys()];
   const authors = writers.map((replica) => ({ replica, ...text.author(replica) }));
@@ -155,12 +158,13 @@ export function fileOf(page) {
 /** @param {EditorPage} page */
 export function askHowToSave(page) {
   const text = () => page.view?.state.sliceDoc() ?? "";
-  const plain = () => text().replaceAll("\n", page.text?.annotations.get(LINE_END) ?? "\n");
+  const lineEnd = () => LINE_ENDS.find((end) => end === page.text?.annotations.get(LINE_END)) ?? "\n";
+  const plain = () => text().replaceAll("\n", lineEnd());
   /** @type {[string, string, () => unknown][]} */
   const kinds = [
-    ["Text with its history (.synod)", "Opens in Synod on any device, with all versions, names and comments. Merged back later, it loses nothing that was written here meanwhile.", save],
-    ["Plain text (.txt)", "The letters alone, for any program.", () => saveFile(`${page.title}.txt`, plain(), "text/plain")],
-    ["Markdown (.md)", "The same letters, under the name that Markdown editors know.", () => saveFile(`${page.title}.md`, plain(), "text/markdown")],
+    ["Text with its history (.synod)", "Opens in Synod on any device, with all versions, names and comments. You can merge it back later, and both sides keep their edits.", save],
+    ["Plain text (.txt)", "Only the text, for any program.", () => saveFile(`${page.title}.txt`, plain(), "text/plain")],
+    ["Markdown (.md)", "The same text, for Markdown editors.", () => saveFile(`${page.title}.md`, plain(), "text/markdown")],
     ["Web page (.html)", "Headings, lists and links as they look in the preview.", saveHtml],
   ]; // prettier-ignore
   async function save() {
@@ -191,9 +195,9 @@ export function askHowToSave(page) {
 }
 
 const LINK_WORDS =
-  "It opens this text in other tabs of this browser, at this address. To bring the text to another device, save it with its history.";
+  "It works only in other tabs of this browser, at this address. For another person or device, save the text as a file with its history.";
 
-/** Copies the address of the text, and says for whom it is good. @param {EditorPage} page */
+/** Copies the address of the text, and says who can open it. @param {EditorPage} page */
 export async function copyLink(page) {
   const link = new URL(routeHash("editor", { doc: page.doc }), location.href).href;
   try {
@@ -210,6 +214,12 @@ export async function copyLink(page) {
   }
 }
 
+/** @param {EditorPage} page @param {FileList} files @param {number} [at] */
+export function takeDropped(page, files, at) {
+  if (files.length > 1) notice("Drop one file at a time. Nothing was imported.", { bad: true });
+  else if (files.length === 1) void takeFile(page, files[0], at);
+}
+
 /** Files can be dropped anywhere on the page of the editor. @param {EditorPage} page */
 export function takeDrops(page) {
   const shown = () => !byId("editor").hidden;
@@ -220,7 +230,6 @@ export function takeDrops(page) {
   addEventListener("drop", (event) => {
     if (event.defaultPrevented || !shown() || !hasFiles(event)) return;
     event.preventDefault();
-    const file = event.dataTransfer?.files[0];
-    if (file) void takeFile(page, file);
+    if (event.dataTransfer) takeDropped(page, event.dataTransfer.files);
   });
 }

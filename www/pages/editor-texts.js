@@ -3,6 +3,7 @@
 import { fieldOf, html, selectField } from "../lib/dom.js";
 import { freshReplicaName } from "../editor/people.js";
 import { IDENTITY, NAME_MOST, cleanDoc, forgetNotes, freeName } from "../editor/texts.js";
+import { forgetRescued, rescued } from "../editor/unstored.js";
 import { openDialog } from "../panels/dialog.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { parseRoute, routeHash } from "../route.js";
@@ -129,6 +130,7 @@ async function deleteText(page) {
     return notice(`“${title}” could not be deleted. ${errorWords(error)}`, { bad: true });
   }
   await page.close(false);
+  forgetRescued(rescued(doc).map(([key]) => key));
   await forgetNotes(doc);
   // The text that opens where the address names none is begun anew.
   if (parseRoute(location.hash).doc === null) await page.go({ ...parseRoute(""), page: "editor" });

@@ -2,7 +2,7 @@
 
 import { byId, html, nothing, render } from "../lib/dom.js";
 import { toggle } from "../lib/fields.js";
-import { counted, listed } from "../lib/format.js";
+import { counted } from "../lib/format.js";
 import { drawSoon } from "../lib/frames.js";
 import { authorMarks, writtenBy } from "../editor/authors.js";
 import { commentMarks, commentsOf, placeOf, removeComment } from "../editor/comments.js";
@@ -18,13 +18,16 @@ import { countText, keepingWords, storyWords, syncWords } from "../editor/words.
 import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { askForComment } from "./editor-comments.js";
-import { askHowToSave, copyLink, takeDrops, takeFile } from "./editor-files.js";
+import { askHowToSave, copyLink, takeDropped, takeDrops, takeFile } from "./editor-files.js";
+import { askToRestore } from "./editor-restore.js";
 import { askForName, askForVersionName, askToDelete, duplicate, openNamed } from "./editor-texts.js";
 
 /** The text that opens where the address names none. */
 const FIRST_DOC = "notes";
 /** Counting words and colouring authors are done so often at most. */
 const REST_MS = 200;
+/** While the user types, the time of last use is stored so often at most. */
+const USE_MS = 5000;
 
 export class EditorPage {
   /** @type {SharedText | null} */
@@ -52,6 +55,8 @@ export class EditorPage {
   /** @type {import("../editor/comments.js").Comment[]} */
   comments = [];
   failed = "";
+  /** When the open text was last recorded as used. */
+  usedAt = 0;
   /** Texts that were left and are not kept yet, or cannot be. @type {Map<string, Uint8Array>} */
   left = new Map();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -130,15 +135,23 @@ export class EditorPage {
     if (title) text.annotations.set("title", title);
     this.makeView(text);
     this.history = new History(text, {
-      onShown: () => this.draw(),
-      revert: (version, seen) => this.revert(version, seen),
+      onShown: () => {
+        this.draw();
+        this.stir();
+      },
+      revert: (version, seen) => askToRestore(this, version, seen),
       askName: askForVersionName,
     });
     this.view?.focus();
     this.stir();
-    if (!beside) await noteUse(name);
+    if (!beside) await this.markUsed();
     await this.listDocuments();
     if (this.text === text) this.settle();
+  }
+
+  markUsed() {
+    this.usedAt = Date.now();
+    return noteUse(this.doc);
   }
 
   async listDocuments() {
@@ -156,7 +169,7 @@ export class EditorPage {
     this.view?.destroy();
     this.view = createEditor(byId("editor-text"), text, {
       onRefused: (error) => notice(errorWords(error), { bad: true }),
-      onFile: (file, at) => void takeFile(this, file, at),
+      onFiles: (files, at) => takeDropped(this, files, at),
     });
   }
 
@@ -227,13 +240,14 @@ export class EditorPage {
       const written = writtenBy(stretches, (id) => text.author(id));
       view.dispatch({ effects: [authorMarks.set.of(written), commentMarks.set.of(this.comments)] });
     }
+    if (text.editedAt > this.usedAt + USE_MS) void this.markUsed();
     if (!this.isPast) this.history?.draw();
-    if (this.preview) void this.drawPreview(view);
+    if (this.preview) void this.drawPreview(this.history?.viewer ?? view);
     this.draw();
     this.restMs = Math.max(REST_MS, 20 * (performance.now() - start));
   }
 
-  /** @param {unknown} error says in the editor's place why there is none */
+  /** @param {unknown} error is shown in place of the editor */
   showFailure(error) {
     this.failed = errorWords(error);
     this.text?.room.leave();
@@ -266,20 +280,6 @@ export class EditorPage {
     });
   }
 
-  /**
-   * Brings back a past version, as one more edit.
-   * @param {Uint8Array} version
-   * @param {Uint8Array} seen what others wrote since then stays
-   */
-  revert(version, seen) {
-    if (!this.view || !this.text) return;
-    const others = this.text.othersSince(seen);
-    patchIn(this.view, this.text.revert(version, seen), true);
-    this.view.focus();
-    const kept = others.length > 0 ? ` What ${listed(others)} wrote in the meantime is still there.` : "";
-    notice(`The earlier version is back.${kept} Undo returns to the text before.`);
-  }
-
   /** @param {"undo" | "redo"} which @param {Event} event */
   goBack(which, event) {
     if (!this.text || !this.view || this.view.composing) return;
@@ -288,12 +288,22 @@ export class EditorPage {
     if (/** @type {MouseEvent} */ (event).detail > 0) this.view.focus();
   }
 
+  /** Shows a passage, even if the past or the preview hides the editor. @param {number} from @param {number} [to] */
+  goTo(from, to) {
+    if (!this.view) return;
+    if (this.isPast) this.history?.close();
+    if (!this.view.dom.offsetParent) this.preview = false;
+    this.draw();
+    this.view.dom.scrollIntoView({ block: "nearest" });
+    goTo(this.view, from, to);
+  }
+
   /** What is printed: the text that is shown, whole, or its preview. */
   paper() {
     if (this.host.hidden || !this.view) return null;
     const shown = this.isPast ? this.history?.viewer : null;
-    if (this.preview && !shown) return byId("editor-preview").firstElementChild?.cloneNode(true) ?? null;
-    return (shown ?? this.view).state.sliceDoc();
+    const preview = this.preview ? byId("editor-preview").firstElementChild : null;
+    return preview?.cloneNode(true) ?? (shown ?? this.view).state.sliceDoc();
   }
 
   // Drawing.
@@ -342,7 +352,7 @@ export class EditorPage {
       this.host,
     );
     const title = `${this.title} – Synod`;
-    if (document.title !== title) document.title = title;
+    if (!this.host.hidden && document.title !== title) document.title = title;
   };
 
   /** @param {SharedText} text */
@@ -366,10 +376,10 @@ export class EditorPage {
   /** @param {SharedText} text */
   drawSide(text) {
     return drawSide(text, this.comments, {
-      goTo: (from, to) => this.view && goTo(this.view, from, to),
+      goTo: (from, to) => this.goTo(from, to),
       goToPerson: (replica) => {
         const at = placeOf(text.replica, text.room.peers.get(replica)?.cursors[0]?.head);
-        if (at !== undefined && this.view) goTo(this.view, at);
+        if (at !== undefined) this.goTo(at);
       },
       removeComment: (id) => {
         removeComment(text, id);
@@ -418,9 +428,14 @@ export class EditorPage {
 
   /** @param {import("@codemirror/view").EditorView} view */
   async drawPreview(view) {
-    const { renderMarkdown } = await import("../editor/preview.js");
+    const module = await import("../editor/preview.js").catch(() => null);
+    if (!module) {
+      byId("editor-preview").textContent =
+        "The preview could not be loaded. Check the connection, then reload the page.";
+      return;
+    }
     const page = document.createElement("div");
-    page.append(renderMarkdown(view.state.sliceDoc()));
+    page.append(module.renderMarkdown(view.state.sliceDoc()));
     const shown = byId("editor-preview").firstElementChild;
     if (!shown?.isEqualNode(page)) byId("editor-preview").replaceChildren(page);
   }

@@ -50,7 +50,7 @@ export class LabPage {
     this.runScript(SCRIPTS[0]);
   }
 
-  /** Whoever comes back finds the lab as it was left. */
+  /** The lab keeps its state between visits. */
   go() {}
 
   begin() {
@@ -139,10 +139,10 @@ export class LabPage {
     return `${this.algorithm} ${shown?.kept ? "keeps every word whole" : "mixes the letters"}`;
   }
 
-  /** For a button: does something, and draws what came of it. @param {() => void} deed */
-  act(deed) {
+  /** For a button: does something, and draws what came of it. @param {() => void} action */
+  act(action) {
     return () => {
-      deed();
+      action();
       this.redraw();
     };
   }
@@ -181,6 +181,7 @@ export class LabPage {
             <textarea
               id=${`lab-${at}`}
               rows="3"
+              dir="auto"
               maxlength=${TEXT_MOST}
               spellcheck="false"
               .value=${text}
