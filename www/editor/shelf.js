@@ -34,7 +34,7 @@ export class Shelf {
   wasRead = false;
   /** Whether something may have changed since the last writing began. */
   wanted = false;
-  /** The version of the text that is stored, as far as this tab knows. */
+  /** The version of the text that is stored, as far as this tab knows. @type {Uint8Array} */
   stored = writeVersion(new Map());
   /** How many pieces were on the shelf when it was last looked at. */
   pieces = 0;
