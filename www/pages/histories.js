@@ -4,6 +4,7 @@ import { html, nothing, render, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
+import { customHistory, customScenarioIn } from "../histories/custom.js";
 import { Drawing } from "../histories/drawing.js";
 import { EXAMPLES } from "../histories/examples.js";
 import { Judge } from "../histories/judge.js";
@@ -12,7 +13,6 @@ import { MODELS, headline, highlightWords, operationWords, summary } from "../hi
 import { notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { unpackRun } from "../share.js";
-import { lookAt, prepareRun, startRuns } from "../wasm.js";
 
 /** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
@@ -36,6 +36,8 @@ export class HistoriesPage {
   /** @type {import("../histories/judge.js").CheckError | null} */
   wrong = null;
   stopped = false;
+  /** Counts the checks that were requested: only the last one is shown. */
+  requests = 0;
   /** The title and the description of the history. */
   title = "";
   about = "";
@@ -126,11 +128,21 @@ export class HistoriesPage {
   }
 
   /** Checks the open file, or else the text in the field, with the user's options. */
-  judgeInput() {
+  async judgeInput() {
     this.leaveExample();
     const options = readOptions(/** @type {HTMLFormElement} */ (this.host.querySelector("form")));
     const { name = "Your history", text = this.pasted, bytes } = this.file ?? {};
-    return this.ask({ text, bytes, options }, { title: name, about: "" });
+    const heading = { title: name, about: "" };
+    const scenario = customScenarioIn(text);
+    if (!scenario) return this.ask({ text, bytes, options }, heading);
+    const request = ++this.requests;
+    this.judge.stop();
+    try {
+      const text = await customHistory(scenario);
+      if (request === this.requests) await this.ask({ text, options }, heading);
+    } catch (error) {
+      if (request === this.requests) this.fail(/** @type {Error} */ (error));
+    }
   }
 
   judgePasted() {
@@ -144,6 +156,7 @@ export class HistoriesPage {
    * @param {{ title: string, about: string, example?: string }} of
    */
   async ask(question, { title, about, example }) {
+    this.requests++;
     const asking = this.judge.ask(question);
     this.stopped = false;
     this.wrong = null;
@@ -455,16 +468,4 @@ function textOf(bytes) {
   const mark = `${bytes[0]} ${bytes[1]}`;
   const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[mark] ?? "utf-8";
   return new TextDecoder(encoding).decode(bytes);
-}
-
-/** The history of a run with a learner's code, which the judge's worker may not run. @param {Scenario} scenario @param {number} until_ms */
-async function customHistory(scenario, until_ms) {
-  const shown = { ...scenario, until_ms };
-  await startRuns("custom");
-  await prepareRun(shown);
-  return lookAt("custom", shown, (simulation) => {
-    simulation.seek_ms(until_ms);
-    const { history, model } = simulation.report();
-    return JSON.stringify({ history, model });
-  });
 }
