@@ -1,5 +1,5 @@
 // Solutions with one mistake that a learner may well make: what is changed in the reference solution, and which checks have to
-// see it, beside the storm. Each check is seen to fail by one of them at least.
+// see it. All other checks must pass. Each check is seen to fail by one of them at least.
 
 /** @typedef {{ change: [from: string, to: string], fails: string[] }} Wrong */
 
@@ -13,23 +13,26 @@ export const WRONG = {
       ],
       fails: ["Promise", "Memory of a promise"],
     },
-    { change: ["accepted = { ballot, value };", ""], fails: ["Accept", "Memory of a value"] },
+    { change: ["accepted = { ballot, value };", ""], fails: ["Accept", "Memory of a value", "Storm"] },
     {
       change: [
         'if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });\n  promised = ballot;\n  accepted',
         "accepted",
       ],
-      fails: ["No late acceptance"],
+      fails: ["No late acceptance", "Storm"],
     },
     {
       change: ['broadcast({ type: "accept"', 'send(sender, { type: "accept"'],
-      fails: ["One proposer", "Earlier values first"],
+      fails: ["One proposer", "Earlier values first", "Storm"],
     },
-    { change: ["last ? last.value : proposal.value", "proposal.value"], fails: ["Earlier values first"] },
+    {
+      change: ["last ? last.value : proposal.value", "proposal.value"],
+      fails: ["Earlier values first", "Storm"],
+    },
     { change: ["each.ballot > last.ballot", "each.ballot < last.ballot"], fails: ["Earlier values first"] },
     {
       change: ["(Math.floor(highest / nodes.length) + 1) * nodes.length + me", "highest + 1"],
-      fails: ["Ballots of its own"],
+      fails: ["Ballots of its own", "Storm"],
     },
     {
       change: ["save({ promised, accepted })", "save({ promised: 0, accepted })"],
@@ -38,7 +41,7 @@ export const WRONG = {
     { change: ["highest = promised;", ""], fails: ["Memory of a ballot"] },
     {
       change: ["save({ promised, accepted })", "save({ promised, accepted: null })"],
-      fails: ["Memory of a value"],
+      fails: ["Memory of a value", "Storm"],
     },
   ],
   raft: [
@@ -49,7 +52,7 @@ export const WRONG = {
     { change: ["&& has_all &&", "&&"], fails: ["No vote for an old log"] },
     {
       change: ["prev_index > entries.length || term_at(prev_index) !== prev_term", "false"],
-      fails: ["No gaps", "Log repair"],
+      fails: ["No gaps", "Log repair", "Storm"],
     },
     {
       change: ["let index = prev_index;", "let index = prev_index;\n  entries.length = index;"],
@@ -57,7 +60,7 @@ export const WRONG = {
     },
     {
       change: ["match_index[sender] = Math.max(match_index[sender], message.match);", ""],
-      fails: ["A leader at work", "Log repair", "Only its own term"],
+      fails: ["A leader at work", "Log repair", "Only its own term", "Storm"],
     },
     {
       change: [
@@ -79,7 +82,7 @@ export const WRONG = {
   clocks: [
     {
       change: ["Object.keys({ ...a, ...b })", "Object.keys(a)"],
-      fails: ["Before and after", "One cart again"],
+      fails: ["Before and after", "One cart again", "Storm"],
     },
     {
       change: ['relation !== "before" && ', ""],
@@ -90,7 +93,7 @@ export const WRONG = {
         'relation !== "before" &&',
         'relation !== "before" && !(relation === "concurrent" && at < place) &&',
       ],
-      fails: ["Both stay", "One cart again"],
+      fails: ["Both stay", "One cart again", "Storm"],
     },
     {
       change: ["Math.max(context[name] ?? 0, ...counts) + 1", "(context[name] ?? 0) + 1"],
@@ -101,7 +104,7 @@ export const WRONG = {
         "for (const key of Object.keys(other)) store",
         "for (const key of Object.keys(other)) if (key in store) store",
       ],
-      fails: ["Both stay", "Catching up", "Joining late", "Counting on after a crash"],
+      fails: ["Both stay", "Catching up", "Joining late", "Counting on after a crash", "Storm"],
     },
     { change: ["[...new Set(values.flat())].sort()", "values.flat().sort()"], fails: ["One cart again"] },
     { change: ["save(store);", ""], fails: ["Counting on after a crash"] },
@@ -110,11 +113,11 @@ export const WRONG = {
     { change: ["right[start.length][0] / 2", "1"], fails: ["Typing", "The right letter"] },
     {
       change: ["letters.sort((a, b) => compare(a.position, b.position));", ""],
-      fails: ["Typing", "Same for all", "The right letter", "Twice is once"],
+      fails: ["Typing", "Same for all", "The right letter", "Twice is once", "Storm"],
     },
     {
       change: ['letter : "", deleted: true', 'letter : "", deleted: false'],
-      fails: ["The right letter", "Deleted before it arrived", "Offline edits"],
+      fails: ["The right letter", "Deleted before it arrived", "Offline edits", "Storm"],
     },
     {
       change: [
@@ -125,10 +128,10 @@ export const WRONG = {
     },
     {
       change: ["if (known) {", "if (false) {"],
-      fails: ["The right letter", "Deleted before it arrived", "Twice is once", "Offline edits"],
+      fails: ["The right letter", "Deleted before it arrived", "Twice is once", "Offline edits", "Storm"],
     },
-    { change: ["for (const one of others) add(one);", ""], fails: ["Offline edits"] },
-    { change: ["save({ letters, count });", ""], fails: ["Nothing forgotten"] },
+    { change: ["for (const one of others) add(one);", ""], fails: ["Offline edits", "Storm"] },
+    { change: ["save({ letters, count });", ""], fails: ["Nothing forgotten", "Storm"] },
     {
       change: [
         "const start = left ?? [];",
@@ -138,19 +141,19 @@ export const WRONG = {
     },
     {
       change: ["known.deleted = known.deleted || one.deleted", "known.deleted = one.deleted"],
-      fails: ["Offline edits"],
+      fails: ["Offline edits", "Storm"],
     },
   ],
   pbft: [
     {
       change: ['say({ type: "commit", view, number, request });', ""],
-      fails: ["One order", "A silent primary", "Prepared stays"],
+      fails: ["One order", "A silent primary", "Prepared stays", "Storm"],
     },
     { change: ["return verify(from, body, signature);", "return true;"], fails: ["Forged votes"] },
     { change: [" || from !== primary(view)", ""], fails: ["Only the primary"] },
     { change: ["quorum = 2 * faulty + 1", "quorum = 2 * faulty"], fails: ["Two faces", "Prepared stays"] },
-    { change: ["ask_for_view(view + 1);", ""], fails: ["A silent primary", "Prepared stays"] },
-    { change: ["kept[one.number] = one;", "continue;"], fails: ["Prepared stays"] },
+    { change: ["ask_for_view(view + 1);", ""], fails: ["A silent primary", "Prepared stays", "Storm"] },
+    { change: ["kept[one.number] = one;", "continue;"], fails: ["Prepared stays", "Storm"] },
   ],
   locks: [
     {

@@ -176,12 +176,7 @@ for (const exercise of exercises) {
     for (const wrong of WRONG[id] ?? []) {
       const code = withMistake(textOf(source.javascript, "solution"), wrong);
       const names = failed(checkAll(exercise, "javascript", code));
-      // A storm demands everything at once: it may fail with any mistake.
-      assert.deepEqual(
-        names.filter((name) => name !== "Storm"),
-        wrong.fails,
-        `with “${wrong.change[1]}” for “${wrong.change[0]}”`,
-      );
+      assert.deepEqual(names, wrong.fails, `with “${wrong.change[1]}” for “${wrong.change[0]}”`);
       for (const name of names) seen.add(name);
     }
     assert.deepEqual(
