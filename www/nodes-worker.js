@@ -72,11 +72,10 @@ const tasks = {
     const end = performance.now() + SHRINK_MS;
     return shrinkFailure(run, exercise, check, verdict, () => performance.now() < end);
   },
-  hunt: ({ cluster, seed }) => {
+  hunt: (target) => {
     setProgram(plain);
-    plain.hunted = JSON.stringify(cluster);
     let [end, postedAt, wasFound] = [performance.now() + HUNT_MS, 0, false];
-    return hunt({ ...simulator, run }, seed, (runs, found) => {
+    return hunt({ ...simulator, run }, plain, target, (runs, found) => {
       const now = performance.now();
       if (found && !wasFound) end = now + FOUND_MS;
       if (now - postedAt > NEWS_MS || found !== wasFound) post({ news: { runs, found } });

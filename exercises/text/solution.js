@@ -85,6 +85,7 @@ function merge(others) {
 const visible = () => letters.filter((one) => !one.deleted);
 
 function type(at, text) {
+  at = Math.min(at, visible().length);
   for (const letter of text) {
     const shown = visible();
     const left = at > 0 ? shown[at - 1].position : null;
@@ -98,6 +99,7 @@ function type(at, text) {
 }
 
 function erase(at) {
+  if (at >= visible().length) return;
   const { position } = visible()[at];
   remove(position);
   broadcast({ type: "edit", remove: position });

@@ -93,6 +93,7 @@ def visible():
 
 
 def type_text(at, text):
+    at = min(at, len(visible()))
     for letter in text:
         left = visible()[at - 1]["position"] if at > 0 else None
         # Deleted letters count too: the new one goes right behind its left neighbour.
@@ -104,6 +105,8 @@ def type_text(at, text):
 
 
 def erase(at):
+    if at >= len(visible()):
+        return
     position = visible()[at]["position"]
     remove(position)
     broadcast({"type": "edit", "remove": position})

@@ -1,13 +1,15 @@
 // The hunt for runs that break a learner's code, and what makes a failing run small.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../www/exercises/checks.js";
-import { clusterOf, textOf } from "../../www/exercises/format.js";
+import { textOf } from "../../www/exercises/format.js";
 import { hunt } from "../../www/exercises/hunt.js";
 import { shrinkFailure } from "../../www/exercises/shrink.js";
+import { parseExercise } from "../../www/exercises/validate.js";
 import * as simulator from "../../www/wasm-nodes.js";
-import { beHunted, exerciseOf } from "./exercise-run.js";
+import { exerciseOf, program } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
 
 /** @param {string} id @param {[from: string, to: string]} [change] */
@@ -17,28 +19,47 @@ async function codeOf(id, change) {
   return { exercise, code: change ? withMistake(solution, { change, fails: [] }) : solution };
 }
 
-/** What each exercise with a hunt must not forget. @type {Record<string, [from: string, to: string]>} */
-const FORGETFUL = {
+/** A mistake for the hunt of each exercise to find. @type {Record<string, [from: string, to: string]>} */
+const MISTAKES = {
   paxos: ["save({ promised, accepted })", "save({ promised, accepted: null })"],
   raft: ["save({ term, voted_for, entries })", "save({ term, voted_for, entries: [] })"],
+  clocks: ["save(store);", ""],
+  text: ["for (const one of others) add(one);", ""],
+  pbft: ["quorum = 2 * faulty + 1", "quorum = 2 * faulty"],
+  locks: [" || held.token !== token", ""],
+  own: [
+    "count = message.count;",
+    'if (message.count < count) throw new Error("it went back"); count = message.count;',
+  ],
 };
 
-for (const [id, change] of Object.entries(FORGETFUL)) {
+/** @param {Awaited<ReturnType<typeof codeOf>>} work @param {number} limit how many runs to try */
+const huntIn = (work, limit) =>
+  hunt(simulator, program, { ...work, language: "javascript", seed: 1 }, (runs) => runs < limit);
+
+for (const { id } of JSON.parse(readFileSync("exercises/index.json", "utf8"))) {
   test(`${id}: a hunt finds nothing in the solution`, async () => {
-    const { exercise, code } = await codeOf(id);
-    beHunted(clusterOf(exercise, "javascript", code));
-    const { runs, verdict } = hunt(simulator, 1, (runs) => runs < 150);
-    assert.deepEqual([runs, verdict], [150, null]);
+    const work = await codeOf(id);
+    const runs = "model" in (work.exercise.hunt ?? {}) ? 150 : 40;
+    assert.deepEqual(huntIn(work, runs), { runs, verdict: null });
   });
 
-  test(`${id}: a hunt finds a short run that shows what is forgotten`, async () => {
-    const { exercise, code } = await codeOf(id, change);
-    beHunted(clusterOf(exercise, "javascript", code));
-    const { verdict } = hunt(simulator, 1, () => true);
+  test(`${id}: a hunt finds a short run that shows a mistake`, async () => {
+    const { verdict } = huntIn(await codeOf(id, MISTAKES[id]), 2000);
     assert.ok(verdict?.failure && verdict.scenario);
     assert.ok(verdict.scenario.script.length <= 12, JSON.stringify(verdict.scenario.script));
   });
 }
+
+test("a hunt that cannot check its property is refused", () => {
+  const file = JSON.parse(readFileSync("exercises/text/exercise.json", "utf8"));
+  const parse = (/** @type {object} */ change) => () =>
+    parseExercise("text", JSON.stringify({ ...file, hunt: { ...file.hunt, ...change } }));
+  assert.throws(parse({ property: "converge" }), /“property” must be/);
+  assert.throws(parse({ read: undefined }), /no field “read”/);
+  assert.throws(parse({ requests: [] }), /no requests/);
+  assert.throws(parse({ until_ms: 500 }), /at least 1000/);
+});
 
 test("a run that fails a check is made small, and still shows the mistake", async () => {
   const { exercise, code } = await codeOf("paxos", ["last ? last.value : proposal.value", "proposal.value"]);

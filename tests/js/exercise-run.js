@@ -12,11 +12,8 @@ import { initSync, run, setProgram } from "../../www/wasm-nodes.js";
 /** @typedef {import("../../www/exercises/format.js").Language} Language */
 
 initSync({ module: readFileSync("www/pkg/custom_bg.wasm") });
-const program = new Program();
+export const program = new Program();
 setProgram(program);
-
-/** Names the cluster that is hunted. @param {ReturnType<typeof import("../../www/exercises/format.js").clusterOf>} cluster */
-export const beHunted = (cluster) => (program.hunted = JSON.stringify(cluster));
 
 /** Runs a scenario as the stage does, with the lines that ran. @param {Scenario} scenario */
 export function runTraced(scenario) {

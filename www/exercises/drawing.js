@@ -161,10 +161,11 @@ export const drawRunActions = ({ share, enlarge }) =>
 
 /**
  * What goes beyond the checks: a hunt for other runs that fail.
+ * @param {NonNullable<Exercise["hunt"]>} hunt
  * @param {import("./hunter.js").Hunter} hunter
  * @param {{ start: () => void, stop: () => void, watch: () => void }} act
  */
-export function drawHunt({ isBusy, state, runs, verdict, trouble }, { start, stop, watch }) {
+export function drawHunt(hunt, { isBusy, state, runs, verdict, trouble }, { start, stop, watch }) {
   const tried = counted(runs, "run");
   const news = {
     idle: "Random crashes, cuts and lost messages, in as many runs as fit into 20 seconds.",
@@ -177,6 +178,7 @@ export function drawHunt({ isBusy, state, runs, verdict, trouble }, { start, sto
   return html`<div class="exercise-hunt">
     <div>
       <h3>Hunt for other runs that fail</h3>
+      ${"demands" in hunt ? html`<p>${hunt.demands}</p>` : nothing}
       <p role="status" class=${verdict ? "bad" : ""}>${news}</p>
     </div>
     <div class="exercise-acts">

@@ -33,6 +33,7 @@ import { parseExercise } from "./validate.js";
  * @property {boolean} [answered] every request is answered
  * @property {number} [busy] so many requests are answered at least
  * @property {number} [longest] no answer has more letters
+ * @property {boolean} [prefixes] of any two answers, one is the beginning of the other
  * @property {"locks"} [figures] what is measured when the check passes
  * @property {number[][]} [same] groups of requests that have the same answer
  */
@@ -45,7 +46,7 @@ import { parseExercise } from "./validate.js";
  * @property {string[]} hints
  * @property {Check[]} checks
  * @property {Record<Language, string>} source the solution, with the starter in it
- * @property {Cluster} [hunt] where it can be hunted for other runs
+ * @property {Cluster | RequestHunt} [hunt] how to search for other failing runs
  * @property {string} [uses] the exercise whose solution this one builds on
  * @property {Record<Language, string>} library the code of that one, which follows the learner's
  * @property {Record<string, string>} parts the code of the nodes that it plays itself, by name
@@ -57,6 +58,17 @@ import { parseExercise } from "./validate.js";
  * @property {number} nodes
  * @property {"consensus" | "key_value"} model
  * @property {"proposals" | "registers"} workload what its clients ask
+ */
+/**
+ * A hunt with the exercise's own requests.
+ * @typedef {object} RequestHunt
+ * @property {number} nodes
+ * @property {"no_errors" | "convergence" | "prefixes" | "reference"} property
+ * @property {string} demands the property in words
+ * @property {Extract<ScriptEntry, { do: "request" }>["op"][]} requests
+ * @property {RequestHunt["requests"][number]} [read] the final request to each node, for `convergence`
+ * @property {boolean} [restarts] whether crashed nodes restart; true where left out
+ * @property {number} until_ms
  */
 
 /** Where files stand that several exercises use. */
@@ -157,15 +169,4 @@ export function scenarioOf(exercise, check, language, code, seed = 1) {
     ...rest,
     script: script.map((entry) => /** @type {ScriptEntry} */ ({ do: "request", ...entry })),
   };
-}
-
-/**
- * The cluster in which somebody's code is hunted.
- * @param {Exercise} exercise one with a `hunt`
- * @param {Language} language
- * @param {string} code
- */
-export function clusterOf({ hunt, library }, language, code) {
-  const { model, ...cluster } = /** @type {Cluster} */ (hunt);
-  return { ...cluster, options: { language, code: code + library[language], model } };
 }

@@ -1,7 +1,6 @@
 // A hunt for a run that breaks the code in the editor, in a sandbox of its own: it can be stopped at once.
 
 import { Sandbox, Stopped } from "../nodes/sandbox.js";
-import { clusterOf } from "./format.js";
 import { inLanguage } from "./values.js";
 
 /** @typedef {import("./format.js").Exercise} Exercise */
@@ -35,12 +34,11 @@ export class Hunter {
     this.forget();
     this.state = "hunting";
     this.onNews();
-    const cluster = clusterOf(exercise, language, code);
     try {
       await this.sandbox.load(language);
       const { runs, verdict } = await this.sandbox.ask(
         "hunt",
-        { cluster, seed: this.seed++ },
+        { exercise, language, code, seed: this.seed++ },
         {
           onNews: ({ runs, found }) => {
             this.runs = runs;

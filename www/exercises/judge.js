@@ -61,11 +61,28 @@ export function failureOf(expect, report) {
   if (expect.linearizable && report.linearizable === false)
     return wrong(twoValues(report) ?? `${capital(report.blame ?? "")}.`, history[report.blamed ?? -1]);
   const answered = history.filter(isAnswered);
+  const fork = expect.prefixes && findFork(answered);
+  if (fork)
+    return wrong(
+      `The nodes disagree on the order: one answer was ${said(fork[0].result)}, and another was ${said(fork[1].result)}.`,
+      fork[1],
+    );
   if (answered.length < (expect.busy ?? 0))
     return wrong(`Only ${answered.length} requests were answered. Expected: at least ${expect.busy}.`, null);
   const silent = history.find((it) => !isAnswered(it));
   if (expect.answered && silent)
     return wrong(withoutAnswer(silent), { return_ms: Math.min(end_ms, silent.call_ms + SILENCE_MS) });
+  return null;
+}
+
+/** The first two answers of which neither is the beginning of the other. @param {Operation[]} answered */
+function findFork(answered) {
+  let [longest, ...later] = [...answered].sort((a, b) => Number(a.return_ms) - Number(b.return_ms));
+  for (const operation of later) {
+    const [known, text] = [String(longest.result), String(operation.result)];
+    if (text.startsWith(known)) longest = operation;
+    else if (!known.startsWith(text)) return [longest, operation];
+  }
   return null;
 }
 

@@ -1,5 +1,7 @@
 // Refuses an exercise with a mistake in it. Otherwise a check could always pass, or blame the learner for the teacher's mistake.
 
+import { ACTIVE, READ_MS } from "./random-run.js";
+
 /** @typedef {import("./format.js").Check} Check */
 /** @typedef {Omit<import("./format.js").Exercise, "id" | "source" | "library" | "parts">} ExerciseFile */
 /** @typedef {[description: string, test: (value: unknown) => boolean]} Kind */
@@ -27,6 +29,7 @@ const EXPECTATIONS = {
   results: LIST,
   linearizable: FLAG,
   answered: FLAG,
+  prefixes: FLAG,
   busy: COUNT,
   longest: COUNT,
   figures: oneOf("locks"),
@@ -55,7 +58,8 @@ function validateExercise(exercise) {
   };
   validateFields("the exercise", exercise, required, { uses: TEXT, hunt: OBJECT });
   const { hunt, checks } = exercise;
-  if (hunt)
+  if (hunt && "property" in hunt) validateRequestHunt(hunt);
+  else if (hunt)
     validateFields("“hunt”", hunt, { nodes: COUNT, model: MODEL, workload: oneOf("proposals", "registers") });
   if (checks.length === 0) throw new Error("the exercise has no checks");
   for (const [index, check] of checks.entries()) {
@@ -63,6 +67,18 @@ function validateExercise(exercise) {
     if (checks.findIndex(({ name }) => name === check.name) < index)
       throw new Error(`two checks are named “${check.name}”`);
   }
+}
+
+/** @param {import("./format.js").RequestHunt} hunt */
+function validateRequestHunt(hunt) {
+  const property = oneOf("no_errors", "convergence", "prefixes", "reference");
+  const required = { nodes: COUNT, property, demands: TEXT, requests: LIST, until_ms: COUNT };
+  if (hunt.property === "convergence")
+    validateFields("“hunt”", hunt, { ...required, read: ["a request", () => true] });
+  else validateFields("“hunt”", hunt, required, { restarts: FLAG });
+  if (hunt.requests.length === 0) throw new Error("“hunt” has no requests");
+  const shortest = ACTIVE.to + READ_MS;
+  if (hunt.until_ms < shortest) throw new Error(`in “hunt”, “until_ms” must be at least ${shortest}`);
 }
 
 /** @param {string} place @param {Check} check */

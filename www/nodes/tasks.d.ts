@@ -1,7 +1,8 @@
 // The tasks of the sandbox's worker (www/nodes-worker.js): what each one takes and returns.
 
 import type { Verdict } from "../exercises/checks.js";
-import type { Check, Exercise, Language, clusterOf } from "../exercises/format.js";
+import type { Check, Exercise, Language } from "../exercises/format.js";
+import type { Target } from "../exercises/hunt.js";
 import type { State } from "./tree.js";
 
 export interface Tasks {
@@ -15,7 +16,7 @@ export interface Tasks {
     seeds: number[];
   }): Verdict;
   shrink(input: { exercise: Exercise; check: Check; verdict: Verdict }): Verdict;
-  hunt(input: { cluster: ReturnType<typeof clusterOf>; seed: number }): {
+  hunt(input: Target): {
     runs: number;
     verdict: Verdict | null;
   };

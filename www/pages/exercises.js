@@ -133,9 +133,11 @@ export class ExercisesPage {
 
   /** @param {string} code */
   typed(code) {
+    const linesMoved = code.split("\n").length !== this.work.code.split("\n").length;
     this.work.code = code;
     this.keep();
     this.grade(PAUSE_MS);
+    if (linesMoved) this.draw(); // the “Go to” links hold line numbers
   }
 
   keep() {
@@ -318,7 +320,7 @@ export class ExercisesPage {
           }
           ${
             exercise?.hunt
-              ? drawHunt(this.hunter, {
+              ? drawHunt(exercise.hunt, this.hunter, {
                   start: () => void this.hunter.start(exercise, language, work.code),
                   stop: () => {
                     this.hunter.stop();
