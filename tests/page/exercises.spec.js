@@ -6,7 +6,8 @@ import { packRun } from "../../www/share.js";
 import { run } from "../../www/wasm-nodes.js";
 import { startPython } from "../js/exercise-run.js";
 
-const solution = textOf(readFileSync("exercises/paxos/solution.js", "utf8"), "solution");
+const source = readFileSync("exercises/paxos/solution.js", "utf8");
+const solution = textOf(source, "solution");
 const pythonSolution = textOf(readFileSync("exercises/paxos/solution.py", "utf8"), "solution");
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -32,12 +33,28 @@ const status = (/** @type {Page} */ page) => page.locator(".exercise-task [role=
 const check = (/** @type {Page} */ page, /** @type {string} */ name) =>
   page.locator(".exercise-checks li").filter({ has: page.getByRole("heading", { name, exact: true }) });
 
+/** Types each missing part, key by key, over its placeholder in the starter. @param {Page} page */
+async function typeMissingParts(page) {
+  const { keyboard } = page;
+  const parts = source.matchAll(/^ *\/\/ ---- solution\n.*?---- end$/gms);
+  for (const [part] of parts) {
+    const placeholder = textOf(part, "starter");
+    const link = page.getByRole("button", { name: /Part \d/.exec(placeholder)?.[0] });
+    for (const line of placeholder.split("\n")) {
+      if (line.includes("//")) await link.click(); // goes to the comment's last line
+      await keyboard.press("ControlOrMeta+Shift+K"); // deletes a line
+    }
+    for (const key of ["Home", "ArrowLeft", "Enter"]) await keyboard.press(key); // opens one above the closing brace
+    await keyboard.type(textOf(part, "solution").replace(/^ +/gm, ""));
+  }
+}
+
 test("the first exercise is solved by typing, and the work is still there after a reload", async ({
   page,
 }) => {
   await open(page);
   await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
-  await type(page, solution);
+  await typeMissingParts(page);
   await expect(status(page)).toHaveText("All checks pass.");
   await page.reload();
   await expect(page.locator(".exercise-editor .cm-content")).toContainText("Paxos");
@@ -158,6 +175,33 @@ for (const [language, code] of Object.entries({ javascript: solution, python: py
     });
     expect(hash).toBe(run(scenario).trace_hash);
   });
+
+test("a custom scenario pasted into the Histories page is judged, or refused with a reason", async ({
+  page,
+}) => {
+  await page.goto("/#/histories");
+  await page.waitForFunction(() => window.synod?.histories?.judgement);
+  await page.locator(".history-form summary").click();
+  const paste = async (/** @type {object} */ options) => {
+    const script = [0, 1].map((node) => ({ at_ms: 10, do: "request", node, op: { propose: `v${node}` } }));
+    await page
+      .getByLabel("A history", { exact: true })
+      .fill(JSON.stringify({ protocol: "custom", options, script }));
+    await page.getByRole("button", { name: "Judge it" }).click();
+  };
+  const shown = page.locator("#histories");
+  const code = "function on_request(client, op) { reply(client, op.propose); }";
+  await paste({ code, model: "consensus" });
+  await page.getByRole("button", { name: "Do not run it" }).click();
+  await expect(shown).toContainText("was not started");
+  await paste({ code: "missing();", model: "consensus" });
+  await page.getByRole("button", { name: "Run the code" }).click();
+  await expect(shown).toContainText("missing is not defined");
+  await paste({ code, model: "consensus" });
+  await page.getByRole("button", { name: "Run the code" }).click();
+  await expect(shown).toContainText("2 operations");
+  await expect(shown.locator("h1")).toHaveText("Not linearizable");
+});
 
 test("an embedded run asks before its code runs, too", async ({ page }) => {
   /** @type {any} */
