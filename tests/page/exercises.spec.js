@@ -191,6 +191,8 @@ test("a custom scenario pasted into the Histories page is judged, or refused wit
   };
   const shown = page.locator("#histories");
   const code = "function on_request(client, op) { reply(client, op.propose); }";
+  await paste({ code, parts: 5 });
+  await expect(shown).toContainText("options.parts must be a list");
   await paste({ code, model: "consensus" });
   await page.getByRole("button", { name: "Do not run it" }).click();
   await expect(shown).toContainText("was not started");

@@ -5,5 +5,7 @@
 /** The code that nodes run by default, then that of single nodes. @param {Scenario} scenario @returns {NodeProgram[]} */
 export function programsOf({ options }) {
   const { parts = [], ...common } = /** @type {NodeProgram & { parts?: NodeProgram[] }} */ (options ?? {});
+  if (!Array.isArray(parts) || parts.some((part) => !part))
+    throw new Error("options.parts must be a list of objects, each with a node and its code.");
   return [common, ...parts];
 }
