@@ -249,7 +249,7 @@ holdClaims("raft", [
   },
   {
     lesson: true,
-    says: /Nobody leads for less than one round trip/,
+    says: /without a leader for less than one round trip/,
     holds: ({ run }) => {
       const [, again] = milestones(run, "elected");
       const [gone] = milestones(run, "stepped_down");

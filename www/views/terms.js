@@ -12,6 +12,10 @@ const everywhere = {
   majority: "More than half of the nodes: 3 of 5. Any two majorities share at least one node.",
   "linearizab\\w+":
     "All responses fit one single order of the requests. In this order, a request comes after every request that was answered before it was sent.",
+  partition: "A network failure that splits the nodes into groups. No message passes between the groups.",
+  "round trips?": "The time that a message and its response take together.",
+  "stale reads?":
+    "A read that returns an old value, although a newer write had finished before the read began.",
   "fencing tokens?":
     "A number that comes with each grant of a lock. Each new one is larger, and the protected resource refuses smaller numbers than it has seen.",
 };
@@ -20,6 +24,11 @@ const everywhere = {
 const raft = {
   "term (\\d+)": (term) =>
     `Raft divides time into numbered terms. A term has at most one leader. This is the ${ordinal(term)} term.`,
+  "(?:its|the|this|that|next|own|old|later|higher|current) term":
+    "Raft divides time into numbered terms. Each begins with an election, and has at most one leader.",
+  "compare-and-swap":
+    "A write that takes effect only if the key still has the value that the client expects.",
+  thesis: "Diego Ongaro, Consensus: Bridging Theory and Practice, 2014.",
   "match index": "The last entry up to which the leader knows that a follower's log matches its own.",
   "next index": "The next entry that the leader will send to a follower.",
   "commit(ted|s)?":
@@ -38,6 +47,10 @@ const protocols = {
   paxos: {
     "ballot (\\d+)\\.(\\d+)": (round, node) =>
       `Round ${round}, started by node ${node}. The ballot with the higher round is later. In the same round, it is the one with the higher node number.`,
+    "ballots?(?! \\d+\\.\\d)": "One numbered attempt to get a value chosen.",
+    "proposers?": "A node that tries to get a value chosen.",
+    lease: raft.lease,
+    snapshot: "The state after a certain slot. It replaces all slots up to there.",
     "acceptors?":
       "A node that votes. A value is chosen once a quorum of acceptors, usually a majority, has accepted it in one ballot.",
     "promises?":
@@ -58,6 +71,10 @@ const protocols = {
       "Matching messages from 2f + 1 of 3f + 1 replicas. With at most f liars, any two certificates share an honest replica.",
     "view[- ]changes?":
       "Replicas that wait too long for a request leave the view, and ask for the next primary.",
+    "[23]?f \\+ 1|f (?:replicas|liars)":
+      "f is the number of faulty replicas that the cluster tolerates: 1 of 4, or 2 of 7.",
+    window:
+      "The range of request numbers that a replica accepts. It begins after the last stable checkpoint.",
     "pre-prepares?": "The primary gives a request its number.",
     prepared: "Enough replicas agree on the request for this number in this view.",
     "digests?": "A short fingerprint of a request or a state. Different requests have different digests.",
@@ -77,6 +94,9 @@ const protocols = {
       "How many writes of each node are known. It tells whether one version came after another.",
     "R \\+ W > N":
       "N nodes store a key. A read needs R responses, and a write needs W. If R + W is more than N, a read finds the last write.",
+    "[RW] = \\d": "A read waits for R nodes, and a write waits for W nodes.",
+    concurrent: "Two writes are concurrent if neither writer had read the other's value.",
+    "read repair": "After a read, the coordinator sends the newest versions to the nodes that lacked them.",
     "dots?": "The name of the write that made a version: the node that took it, and a number.",
     "sloppy quorums?": "If a node cannot be reached, another node takes the write for it.",
     ring: "Nodes and keys have places on a circle. A key is kept by the next nodes clockwise.",
@@ -95,17 +115,20 @@ const protocols = {
   sequence: {
     "tombstones?": "A deleted letter that the replicas keep, because other letters depend on its place.",
     "version vectors?": "How many edits of each replica are known.",
+    Fugue: "An algorithm that orders the letters of a shared text. Synod uses its variant FugueMax.",
     "causal delivery": "An edit waits until all edits that it builds on have arrived.",
     "anti-entropy": "Nodes compare what they have, and send each other what is missing.",
     "replicas?": "A copy of the text. Each can be edited at once, without asking the others.",
   },
   commit: {
+    "participants?": "A node that does one part of the transaction, and votes on it.",
     "in doubt":
       "The node has voted Yes and does not know the decision. It must not commit or abort on its own.",
     "coordinat(?:or|es)": "The node that asks for the votes and decides.",
     "aborts?": "No part of the trip is booked, and the reserved places are free again.",
   },
   crdt: {
+    CRDT: "A conflict-free replicated data type. Replicas that know the same changes have the same state.",
     "merges?": "The replica adds all changes that the other copy knows. Their order makes no difference.",
     "replicas?": "A node with a copy of all counters and sets. It answers without asking the others.",
   },
