@@ -8,8 +8,8 @@ import { lookAt } from "./wasm.js";
 const FRAME = { width: 720, height: 560 };
 
 /** The address of a ready scenario at the moment that is shown, where that says all; or nothing. @param {RunPage} run */
-export function lessonLink({ player, lesson, lessons, info }) {
-  const found = player.touched ? undefined : lessons.find(({ name }) => name === lesson);
+export function lessonLink({ player, lesson, lessons, info, seat }) {
+  const found = player.touched || seat.turned >= 0 ? undefined : lessons.find(({ name }) => name === lesson);
   if (!found) return "";
   const at = Number(player.now.toFixed(3));
   // Several things may happen in one moment, and a link to it shows them all.
@@ -31,16 +31,6 @@ export function lessonLink({ player, lesson, lessons, info }) {
 export async function besideAddress(left, right, now_ms) {
   const pack = (/** @type {Scenario} */ scenario) => packRun({ scenario, position: 0, now_ms });
   return routeHash("compare", { left: await pack(left), right: await pack(right) });
-}
-
-/**
- * The same run with all rules in force, beside it.
- * @param {Scenario} scenario whose options leave a rule out
- * @param {string} rule in words
- * @param {number} now_ms
- */
-export function besideWhole(scenario, rule, now_ms) {
-  return besideAddress(...withAndWithout(scenario, rule), now_ms);
 }
 
 /** @param {Scenario} scenario whose options leave a rule out @param {string} rule in words @returns {[Scenario, Scenario]} */

@@ -38,7 +38,7 @@ interface Window {
 /** The package brings no types. */
 declare module "@micropython/micropython-webassembly-pyscript/micropython.mjs" {
   export function loadMicroPython(options: { url?: string; stdout?: (line: string) => void }): Promise<{
-    globals: { get(name: string): any; set(name: string, value: any): void };
-    runPython(code: string): any;
+    globals: { get(name: string): any; set(name: string, value: unknown): void };
+    runPython(code: string): unknown;
   }>;
 }

@@ -48,6 +48,9 @@ export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
     machine?: Partial<import("./pkg/types").LockOptions>;
   };
 
+/** The data of each variant of a Rust enum, by the variant's name. */
+export type Variants<Enum> = { [Each in Extract<Enum, object> as keyof Each]: Each[keyof Each] };
+
 export type Peer = { node?: number; client?: number };
 
 /** A node in full. What its `view` holds is the protocol's own affair. */
@@ -55,7 +58,7 @@ export type NodeDetail<V = any> = Omit<import("./pkg/types").NodeDetail, "view">
 
 /** A message in full. What its `body` holds is the protocol's own affair. */
 export type MessageDetail = Omit<import("./pkg/types").MessageDetail, "body" | "from" | "to"> & {
-  body: any;
+  body: Record<string, unknown> | null;
   from: Peer;
   to: Peer;
 };
@@ -188,13 +191,13 @@ export interface OwnView {
   /** What to warn of beside an option, by all of them. */
   warn?: Record<string, (options: ProtocolOptions) => string | null>;
   /** What an option is set to, in words, where its name and value say too little. */
-  settings?: Record<string, (value: any) => string>;
+  settings?: Record<string, (value: unknown) => string>;
   /** Whether clients can ask for put, get, cas and delete. */
   requests: boolean;
   /** What they can ask for instead, under these options. */
   asks?: (options: ProtocolOptions) => RequestKind[] | undefined;
   /** What somebody should know who asks for this by hand; empty for nothing. */
-  caution?: (op: any, scenario: Scenario) => string;
+  caution?(op: unknown, scenario: Scenario): string;
   /** Which of the watched properties these options promise, and what for, where that is not all of them. */
   claims?: (names: string[], options: ProtocolOptions) => string[];
   /** What these marks on the line of the run stand for, where it is nothing like an election or a commitment. */
@@ -203,6 +206,8 @@ export interface OwnView {
 
 /** What a diagram is drawn from: some of the nodes in full, and what happened. */
 export interface DiagramData {
+  /** The violation that the last event caused, if there is one. */
+  violation?: Violation;
   nodes: NodeDetail[];
   /** Of all nodes. */
   glances: NodeGlance[];

@@ -91,7 +91,7 @@ holdClaims("pbft", [
       ),
   },
   {
-    says: /^Node (\d+) is to lead view (\d+)\. It has (\d+) of the (\d+) view-change messages that it needs/,
+    says: /^Node (\d+) is to lead view (\d+)\. It has received (\d+) of the (\d+) view-change messages that it needs/,
     holds: ({ state }, id, wanted, has, needs) => {
       const view = state.detail(id)?.view;
       return (

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { without } from "../../www/pages/run-rules.js";
+import { isDeepStrictEqual } from "node:util";
+import { bothWays, without } from "../../www/pages/run-rules.js";
 import { started } from "./modules.js";
 
 const read = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "utf8"));
@@ -56,6 +57,9 @@ for (const file of readdirSync("www/points")) {
           wrong.push(`${said}: nothing is seen of it, or it does not help`);
         if (rule.missing && whole.broken.length === 0 && sees === whole.sees)
           wrong.push(`${said}: it changes nothing`);
+        const [kept, leftOut] = bothWays(scenario, rule);
+        if (isDeepStrictEqual({ ...kept, title: "", about: "" }, { ...leftOut, title: "", about: "" }))
+          wrong.push(`${said}: it is compared with itself`);
         if (first < (changed.open_ms ?? 0)) wrong.push(`${said}: it breaks at ${first} ms, before it opens`);
       }
     }
@@ -121,4 +125,25 @@ test("no ready scenario sends its reader to the options for a rule that its own 
         /“Break a rule”/,
         name,
       );
+});
+
+/** The last response of a scenario, with its first rule and without it. @param {string} protocol @param {string} name */
+async function lastResponses(protocol, name) {
+  const runs = await started(protocol);
+  const [rule] = read(`www/points/${protocol}.json`)[name].rules;
+  const pair = bothWays(read(`www/lessons/${protocol}/${name}.json`), rule);
+  return pair.map((scenario) => runs.run(scenario).history.at(-1).result ?? null);
+}
+
+test("where no property breaks without the rule, a client sees the harm", async () => {
+  const values = async (/** @type {string} */ name) =>
+    (await lastResponses("kv", name)).map(({ found }) => found.values);
+  assert.deepEqual(await values("newcomer"), [[0], []]);
+  assert.deepEqual(await values("clock-skew"), [[12, 15], [10]]);
+  assert.deepEqual(await lastResponses("pbft", "slow-primary"), ["ok", null]);
+});
+
+test("a rule names its mutant where the headlines look for it", () => {
+  for (const [name, { rules }] of Object.entries(read("www/points/locks.json")))
+    for (const rule of rules) assert.equal(rule.without.options?.machine?.mutant, undefined, name);
 });

@@ -41,6 +41,19 @@ test("a scenario is compared with and without a rule", async ({ page }) => {
 
   // The same from the page of a run that leaves a rule out.
   await page.goto("./#/raft?counterexample=half_quorum");
-  await page.getByRole("button", { name: "Compare with the whole protocol" }).click();
+  await page.getByRole("button", { name: "With and without the rule" }).click();
   await expect(compare.locator("h2").nth(0)).toHaveText("With all rules");
+});
+
+test("a rule that is an option stays out in a link, and is compared too", async ({ page }) => {
+  await openLesson(page, "raft", "read-index");
+  await page.evaluate(() => {
+    window.synod.page.openLesson("read-index", 0);
+    window.synod.player.pause();
+  });
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/run=/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "With and without the rule" }).click();
+  await expect(page.locator("#compare h2").nth(1)).toContainText("Left out: A leader asks a majority");
 });

@@ -45,6 +45,19 @@ for (const protocol of PROTOCOLS)
     await expect(page.locator("#verdict button").last()).toBeInViewport({ ratio: 1 });
     await expect(page.locator("#gallery .out")).toContainText("Left out:");
     expect(await share(page)).toBeGreaterThanOrEqual(0.6);
+
+    // And with the lane of another branch.
+    await page.evaluate(() => {
+      const { page: run, player } = window.synod;
+      player.seek(player.until);
+      run.drawPanelsNow();
+      player.stepBack();
+      run.hands.act({ do: "crash", node: 1 });
+      player.pause();
+      run.drawPanelsNow();
+    });
+    await expect(page.getByRole("button", { name: "Branches" })).toBeInViewport({ ratio: 1 });
+    expect(await share(page)).toBeGreaterThanOrEqual(0.6);
   });
 
 /** @param {Page} page the words of the picture that are less than 20 pixels high */
@@ -128,4 +141,33 @@ test("a crash is seen over the picture, and moves nothing where less motion is w
     });
     expect(seen.includes("Crashed")).toBe(reducedMotion === "no-preference");
   }
+});
+
+test("the inspector and the phases show what the story is about", async ({ page }) => {
+  await openLesson(page, "paxos", "second-adopts", 90);
+  await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    run.openLesson("one-proposer");
+    run.drawPanelsNow();
+    run.inspectNode(0);
+    run.openLesson("second-adopts");
+    player.pause();
+  });
+  await expect.soft(page.locator("#inspector h2").first()).toHaveText("Node 4");
+  await openLesson(page, "pbft", "kept-through-a-view-change");
+  await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    run.openLesson(run.lesson, 0);
+    player.pause();
+    player.seek(player.until);
+    run.drawPanelsNow();
+  });
+  await page.getByRole("button", { name: "Show it" }).click();
+  await expect.soft(page.locator(".phases-key")).toContainText("number 1,");
+
+  const notices = await page.evaluate(() => {
+    for (const name of "abcd") window.synod.page.onForgotten(name);
+    return document.querySelectorAll(".notice.passing").length;
+  });
+  expect(notices, "notices do not pile up over the headline").toBe(2);
 });

@@ -1,7 +1,7 @@
 // Runs code that somebody has typed where it can reach nothing: in a worker inside of a frame without
 // an origin, whose policy allows no connection. Code that takes too long is stopped.
 
-/** What a piece of code came to: its value, or why it has no value. @typedef {{ value: any } | { error: string }} Outcome */
+/** What a piece of code came to: its value, or why it has no value. @typedef {{ value: unknown } | { error: string }} Outcome */
 
 /** What runs in the frame. The page's policy in index.html allows no other inline script: it names the hash of this one. */
 export const frameScript = `

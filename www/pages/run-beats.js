@@ -41,10 +41,11 @@ export function tellStory(run) {
   player.hold(PACES[paceNow()].times * Math.min(READ_MS_MOST, LOOK_MS + letters * LETTER_MS));
 }
 
-/** The inspector goes to the node that the headline names, or the sentence below it where something broke. @param {RunPage} run */
+/** The inspector goes to the node that the headline names, or the sentence below it after a violation or a crash. @param {RunPage} run */
 function followStory(run) {
   const isNamed = /\bnodes? \d/i.test(headline());
-  run.follow(isNamed || !run.player.violationNow ? headline() : watch());
+  const isDown = run.player.frameReader.everyNode()[run.shown.node]?.status === "crashed";
+  run.follow(isNamed || !(run.player.violationNow || isDown) ? headline() : watch());
 }
 
 /**

@@ -85,6 +85,7 @@ export function diagramData(player, hands, isSeen = () => true) {
   return {
     nodes: glances.filter(isSeen).map(({ id }) => simulation.node(id)),
     glances,
+    violation: player.violations.find(({ event }) => event === position - 1),
     position,
     now,
     histories,

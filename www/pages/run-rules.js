@@ -19,21 +19,39 @@
 export function without(scenario, { without: change, also = [], then = "" }) {
   // The lead-in, the description and the expected result are about the unchanged run.
   const { watch: _, expect: __, ...kept } = /** @type {Scenario & { expect?: unknown }} */ (scenario);
-  const { script = [], ...changed } = merged(kept, change);
+  const { script = [], ...changed } = /** @type {Scenario} */ (merged(kept, change));
   // What is done at one moment is done in this order.
   return { ...changed, about: then, script: [...script, ...also].sort((a, b) => a.at_ms - b.at_ms) };
 }
 
 /**
+ * The scenario with a rule and without it. Where the rule is an option, both runs have the same faults.
+ * @param {Scenario} scenario
+ * @param {Rule} rule
+ * @returns {[Scenario, Scenario]}
+ */
+export function bothWays(scenario, rule) {
+  const { options, ...faults } = rule.without;
+  const original = options ? without(scenario, { without: faults, also: rule.also }) : scenario;
+  const changed = without(scenario, rule);
+  const [kept, leftOut] = rule.missing ? [changed, original] : [original, changed];
+  return [
+    { ...kept, title: "With all rules" },
+    { ...leftOut, title: `Left out: ${rule.rule}` },
+  ];
+}
+
+/**
  * A copy in which what `change` names is as it says.
- * @param {any} value
- * @param {any} change
- * @returns {any}
+ * @param {unknown} value
+ * @param {unknown} change
+ * @returns {unknown}
  */
 function merged(value, change) {
-  const isPart = (/** @type {unknown} */ each) =>
-    each !== null && typeof each === "object" && !Array.isArray(each);
   if (!isPart(change) || !isPart(value)) return change;
   const parts = Object.entries(change).map(([name, part]) => [name, merged(value[name], part)]);
   return { ...value, ...Object.fromEntries(parts) };
 }
+
+/** @param {unknown} value @returns {value is Record<string, unknown>} */
+const isPart = (value) => value !== null && typeof value === "object" && !Array.isArray(value);

@@ -1,5 +1,6 @@
 // The page of a run: one state, the panels that are drawn from it, and the frame in which they are drawn.
 
+import { withAndWithout } from "../address.js";
 import { byId, html, render } from "../lib/dom.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
 import { listenForKeys } from "../lib/keys.js";
@@ -36,7 +37,7 @@ import { Hands } from "./run-hands.js";
 import { openOptions } from "./run-options.js";
 import { Seat } from "./run-seat.js";
 import { SpacetimeFace } from "./run-spacetime.js";
-import { without } from "./run-rules.js";
+import { bothWays, without } from "./run-rules.js";
 import { openingOf } from "./run-story.js";
 
 /** How often panels and the headline are drawn again while time goes on, in real milliseconds. */
@@ -173,6 +174,15 @@ export class RunPage {
   get leftOut() {
     const { mutant } = /** @type {ProtocolOptions} */ (this.player.scenario.options ?? {});
     return leftOut(this.view, mutant);
+  }
+
+  /** This run with and without the rule that it is about; nothing if there is no such rule. */
+  get withAndWithoutRule() {
+    const { player, seat, leftOut: left } = this;
+    if (left) return withAndWithout(player.scenario, left);
+    const lesson = player.touched ? undefined : this.lessons.find(({ name }) => name === seat.lesson);
+    const rule = lesson?.rules[seat.turned] ?? lesson?.rules.find(({ missing }) => missing);
+    return lesson && rule && bothWays(lesson.scenario, rule);
   }
 
   /** Whether no other page is turned to. */
@@ -525,7 +535,7 @@ export class RunPage {
 
   /** @param {string} name */
   onForgotten(name) {
-    notice(`Only so many runs are kept: the oldest, “${name}”, has been let go.`);
+    notice(`The list of branches is full. Synod has removed the oldest, “${name}”.`);
   }
 
   /** @param {"budget" | "panic" | "refused"} kind @param {unknown} error */

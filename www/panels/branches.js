@@ -17,7 +17,7 @@ export function drawBranchName(run) {
   const { branch, branches } = run.player;
   return branches.length < 2
     ? nothing
-    : html`“${branch.name}”, one of ${branches.length}
+    : html`<span title=${branch.name}>“${branch.name}”,</span> one of ${branches.length}
         <button class="link" @click=${() => openBranches(run)}>Branches</button>
         <button class="link" @click=${() => void openBeside(run, lastPair(run.player))}>
           Side by side

@@ -41,7 +41,8 @@ function drawHelp({ commands, view, info }) {
         </li>
       </ul>
       <p class="note">
-        Colour is the ${view.epochName}. A node has its number inside; click a message to read its own.
+        Red marks a fault or a violation, amber a warning, and green a success. The other colours of nodes and
+        messages show the ${view.epochName}. A node has its number inside; click a message to read its own.
       </p>
     </section>
     ${(view.notes ?? []).map(

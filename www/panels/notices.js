@@ -3,6 +3,8 @@
 import { byId, html, render } from "../lib/dom.js";
 
 const SHOWN_MS = 6000;
+/** More short notices than this would cover the headline of a low window. */
+const PASSING_MOST = 2;
 
 /**
  * @param {string} text
@@ -28,6 +30,7 @@ export function notice(text, { bad = false, stays = false, deeds = [] } = {}) {
   );
   if (passes) setTimeout(() => box.remove(), SHOWN_MS);
   host.append(box);
+  for (const old of [...host.querySelectorAll(".passing")].slice(0, -PASSING_MOST)) old.remove();
 }
 
 /** Takes away what would have gone by itself: it was about a page that is left. */

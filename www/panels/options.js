@@ -19,7 +19,7 @@ export function drawOptions({ scenario, view, error, change, run }) {
   const groups = new Set(settings.map(({ option }) => option.group));
   const field = (/** @type {(typeof settings)[number]} */ { option, path }) => {
     const warning = view.warn?.[option.name]?.(scenario.options ?? {}) ?? "";
-    const set = (/** @type {any} */ value) => change(withValue(scenario, path, value));
+    const set = (/** @type {unknown} */ value) => change(withValue(scenario, path, value));
     return fieldOf(option, valueAt(scenario, path), warning, set);
   };
   const submit = (/** @type {Event} */ event) => {
@@ -41,7 +41,7 @@ export function drawOptions({ scenario, view, error, change, run }) {
     </form>`;
 }
 
-/** @param {OptionInfo} option @param {any} value @param {string} warning @param {(value: any) => void} set */
+/** @param {OptionInfo} option @param {unknown} value @param {string} warning @param {(value: unknown) => void} set */
 function fieldOf(option, value, warning, set) {
   const { name, kind, label, choices } = option;
   const chosen = choices.find((choice) => choice.name === value)?.help ?? "";
@@ -55,7 +55,7 @@ function fieldOf(option, value, warning, set) {
   </div>`;
 }
 
-/** @typedef {(option: OptionInfo, value: any, set: (value: any) => void) => unknown} Input */
+/** @typedef {(option: OptionInfo, value: unknown, set: (value: unknown) => void) => unknown} Input */
 
 /** What an option is set with, by what it takes. @type {Record<OptionInfo["kind"], Input>} */
 const inputs = {
@@ -70,10 +70,10 @@ const inputs = {
     /** @type {[string, string][]} */
     const choices = option.choices.map((each) => [each.name, choiceWords(each)]);
     if (option.optional) choices.unshift(["", NONE]);
-    return choice(null, value ?? "", choices, (name) => set(name || null), { id: idOf(option) });
+    return choice(null, String(value ?? ""), choices, (name) => set(name || null), { id: idOf(option) });
   },
   range: (option, value, set) => {
-    const [low, high] = value ?? [0, 0];
+    const [low, high] = Array.isArray(value) ? value : [0, 0];
     return html`${numberInput(option, low, (n) => set([n, high]), "minimum")} to
     ${numberInput(option, high, (n) => set([low, n]), "maximum")} ${option.unit}`;
   },
@@ -82,14 +82,14 @@ const inputs = {
     html`<input
       id=${idOf(option)}
       placeholder="none"
-      .value=${(value ?? []).join(", ")}
+      .value=${(Array.isArray(value) ? value : []).join(", ")}
       @change=${(/** @type {Event} */ event) => set((inputOf(event).value.match(/[^\s,]+/g) ?? []).map(Number))}
     />`,
 };
 
 /**
  * @param {OptionInfo} option
- * @param {number} value
+ * @param {unknown} value
  * @param {(value: number) => void} set
  * @param {string} [end] which of the two numbers of a range it is
  */
@@ -119,12 +119,15 @@ function limitWords({ kind, unit, least, greatest }) {
   return ` From ${least} to ${greatest.toLocaleString("en")}.`;
 }
 
-/** @param {any} scenario @param {string[]} path */
+/** @param {unknown} scenario @param {string[]} path */
 function valueAt(scenario, path) {
-  return path.reduce((value, key) => value?.[key], scenario);
+  return path.reduce(
+    (value, key) => /** @type {Record<string, unknown> | undefined} */ (value)?.[key],
+    scenario,
+  );
 }
 
-/** A copy with one value changed. @param {any} scenario @param {string[]} path @param {any} value @returns {any} */
+/** A copy with one value changed. @template {object} T @param {T} scenario @param {string[]} path @param {unknown} value @returns {T} */
 function withValue(scenario, [key, ...rest], value) {
-  return { ...scenario, [key]: rest.length ? withValue(scenario?.[key] ?? {}, rest, value) : value };
+  return { ...scenario, [key]: rest.length ? withValue(valueAt(scenario, [key]) ?? {}, rest, value) : value };
 }

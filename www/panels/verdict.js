@@ -1,6 +1,6 @@
 // The invariants, and the order of what clients were answered: held so far, or the first that did not.
 
-import { besideWhole } from "../address.js";
+import { besideAddress } from "../address.js";
 import { brokenWords } from "../lib/broken.js";
 import { WAITED_MS } from "../lib/clients.js";
 import { html, nothing } from "../lib/dom.js";
@@ -13,14 +13,8 @@ export function drawVerdict(run) {
   const history = html`<button class="link" @click=${() => void run.openHistory()}>
     History as intervals
   </button>`;
-  const compare = async () => {
-    player.pause();
-    location.hash = await besideWhole(player.simulation.scenario(), left ?? "", player.now);
-  };
-  const broken = left
-    ? html`<span class="left-out">Wrong here on purpose: ${left}.</span>
-        <button class="link" @click=${() => void compare()}>Compare with the whole protocol</button>`
-    : nothing;
+  const broken = html`${left ? html`<span class="left-out">Wrong here on purpose: ${left}.</span>` : nothing}
+  ${compareButton(run)}`;
   const now = violations.filter((violation) => violation.event < position);
   const [first] = now.length ? now : violations;
   if (first) {
@@ -45,6 +39,16 @@ export function drawVerdict(run) {
   }
   ${watched ? "" : html`<span class="soft">The invariants are not watched in this run.</span>`} ${history}
   ${broken}`;
+}
+
+/** @param {RunPage} run */
+function compareButton({ player, withAndWithoutRule: pair }) {
+  if (!pair) return nothing;
+  const compare = async () => {
+    player.pause();
+    location.hash = await besideAddress(...pair, player.now);
+  };
+  return html`<button class="link" @click=${() => void compare()}>With and without the rule</button>`;
 }
 
 /** @param {string[]} held the properties that hold so far, named when somebody asks */

@@ -14,7 +14,9 @@ import { drawLegendMark } from "./spacetime-marks.js";
 const LINE_Y = 24;
 /** What is done from outside is marked so far above the line. */
 const ABOVE = 14;
-const LANE = 16;
+/** The lanes of other branches share the room from here down. */
+const LANES_TOP = LINE_Y + 10;
+const LANE_MOST = 16;
 const LANES_MOST = 3;
 const PAD = 10;
 /** How high certainty stands above the line. */
@@ -45,6 +47,7 @@ export class Timeline {
     host.replaceChildren(this.canvas.element, this.slider);
     /** The other branches of this run, each with the moment at which it parts. @type {(Branch & { parted_ms: number })[]} */
     this.lanes = [];
+    this.laneHeight = LANE_MOST;
     this.now = this.end = 0;
     /** How much time the line stands for. */
     this.span = 1;
@@ -73,6 +76,7 @@ export class Timeline {
       return parted_ms === null ? [] : [{ ...branch, parted_ms }];
     });
     this.lanes = akin.filter(({ id }) => id !== current).slice(-LANES_MOST);
+    this.laneHeight = Math.min(LANE_MOST, (height - LANES_TOP) / this.lanes.length);
     // The scenario's, or more once a run is longer.
     this.span = Math.max(1, end * 1.02, scenario.until_ms ?? 0, ...akin.map((branch) => branch.end_ms));
     const context = this.canvas.begin(width, height);
@@ -160,7 +164,7 @@ export class Timeline {
     const { context } = this.canvas;
     setPen(context, currentPalette().line, { width: 5 });
     this.lanes.forEach(({ parted_ms, end_ms }, lane) => {
-      const y = LINE_Y + 22 + lane * LANE;
+      const y = LANES_TOP + (lane + 0.5) * this.laneHeight;
       const [from, to] = [this.x(parted_ms), this.x(end_ms)];
       context.beginPath();
       context.moveTo(from, LINE_Y);
@@ -179,8 +183,7 @@ export class Timeline {
     let dragging = false;
     canvas.addEventListener("pointerdown", (event) => {
       const { y } = pointOn(canvas, event);
-      const lane = Math.floor((y - (LINE_Y + 22 - LANE / 2)) / LANE);
-      const chosen = y > LINE_Y + 14 ? this.lanes[lane] : undefined;
+      const chosen = this.lanes[Math.floor((y - LANES_TOP) / this.laneHeight)];
       if (chosen) return this.hands.show(chosen.id);
       dragging = true;
       canvas.setPointerCapture(event.pointerId);

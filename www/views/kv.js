@@ -108,7 +108,7 @@ function asks() {
 /**
  * What somebody typed, as a value: `7`, `dark`, the set `[milk, eggs]`, the record `{"theme": "dark"}`.
  * @param {string} text
- * @returns {any}
+ * @returns {import("../pkg/types.js").StoredValue}
  */
 export function valueOf(text = "") {
   const trimmed = text.trim();

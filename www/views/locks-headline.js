@@ -38,7 +38,10 @@ export function locksHeadline(state) {
   for (const group of FRESH_MS) {
     const reported = facts.findLast(({ name, age }) => age < group[name]);
     if (reported)
-      return { ...news[reported.name](reported.fact, view.machine, options), step: reported.name };
+      return {
+        ...news[/** @type {keyof typeof news} */ (reported.name)](reported.fact, view.machine, options),
+        step: reported.name,
+      };
   }
   return standing(view.machine, beneath, still);
 }
@@ -52,7 +55,9 @@ function lastTakenOver({ term, log: { entries, snapshot } }) {
   return older?.index ?? (snapshot && snapshot.term < term ? snapshot.index : 0);
 }
 
-/** @type {Record<string, (fact: any, table: Table, options: ProtocolOptions) => Headline>} */
+/** @typedef {import("../types.js").Variants<import("../pkg/types.js").LockFact>} Facts */
+
+/** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline }} */
 const news = {
   granted: ({ lock, client, mode, token }, table, { mutant }) => ({
     headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " to share" : ""}`,

@@ -13,6 +13,7 @@ import { more } from "./parts.js";
 const CLIENTS = 12;
 const LIT_MS = 400;
 const R = 12;
+const ROW = 64;
 
 /** The waits as they stand, with the circle that there is, or the one that was broken just now. @param {Of} of */
 export function waitsOf({ node, story, data: { position, now } }) {
@@ -42,7 +43,7 @@ export function waitsOf({ node, story, data: { position, now } }) {
 
 /** @param {Of & { width: number, height: number }} of */
 export function drawWaits(of) {
-  const { node, story, data, width, height } = of;
+  const { node, story, data, width } = of;
   const { edges, cycle, victim } = waitsOf(of);
   const last = story.last("deadlock", data.position)?.fact;
   // A cycle in its own order, then a holder and those behind it in theirs.
@@ -59,6 +60,8 @@ export function drawWaits(of) {
     return html`<p class="note">No client waits for another.</p>
       ${note}`;
   const shown = clients.slice(0, CLIENTS);
+  // Two clients stand in one row, which leaves more room for the table of locks.
+  const height = shown.length <= 2 ? ROW : of.height;
   const across = Math.min(width / 2 - 34, shown.length <= 2 ? 90 : height * 1.3);
   /** The place of a client on the oval. */
   const spotOf = (/** @type {number} */ client) => {

@@ -101,7 +101,7 @@ export function asks() {
 /**
  * A session that ends before its client, which waits, is heard from again.
  * @param {{ acquire?: (string | Record<string, number>)[] }} op
- * @param {{ options?: any, clients?: any }} scenario
+ * @param {{ options?: ProtocolOptions, clients?: Scenario["clients"] }} scenario
  */
 export function caution({ acquire }, { options, clients }) {
   if (!acquire) return "";

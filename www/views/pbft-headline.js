@@ -172,7 +172,7 @@ function awaited({ nodes, recent, options }, wanted, there) {
   if (have >= quorum)
     return `Enough replicas want it. Node ${primary}, its primary, ${options?.auth === "macs" ? "still needs their acknowledgements" : "can begin it"}.`;
   const up = replicasOf(nodes.filter((node) => node.status === "up"));
-  return `Node ${primary} is to lead view ${wanted}. It has ${have} of the ${quorum} view-change messages that it needs.${up < quorum ? ` Only ${counted(up, "replica is", "replicas are")} up.` : ""}`;
+  return `Node ${primary} is to lead view ${wanted}. It has received ${have} of the ${quorum} view-change messages that it needs.${up < quorum ? ` Only ${counted(up, "replica is", "replicas are")} up.` : ""}`;
 }
 
 /**

@@ -34,7 +34,8 @@ export function drawPhases(host, data, details) {
   story ??= new Story(details?.refusals ?? []);
   if (story.histories !== data.histories) chosen = undefined;
   story.read(data);
-  const picked = story.pick(data, chosen);
+  const [, violated] = /\bnumber (\d+)/i.exec(data.violation?.text ?? "") ?? [];
+  const picked = story.pick(data, chosen ?? (violated ? Number(violated) : undefined));
   // As high as there is room for, at the width that it will have.
   const room = (WIDTH * (host.clientHeight - KEY)) / Math.max(WIDTH, Math.min(MOST, host.clientWidth));
   const rows = rowsOf(data, picked.said, room);

@@ -137,7 +137,8 @@ export class Story extends Follower {
         const { from, to, text, body } = data.message(id);
         const end = (/** @type {Peer} */ p) => (p.node != null ? `n${p.node}` : `c${p.client}`);
         this.flying.set(id, (lines = parseLine(`${end(to)} <- ${end(from)} ${text}`)));
-        if (body?.auth?.holds === false) lines.forEach((line) => (line.forged = true));
+        if (/** @type {Partial<import("../pkg/types.js").Seal> | undefined} */ (body?.auth)?.holds === false)
+          lines.forEach((line) => (line.forged = true));
       }
       for (const line of lines) said.push({ ...line, event: Infinity, fate: "under way" });
     }

@@ -63,7 +63,9 @@ export const pbft = {
         ? "A write then needs replies from a quorum too. If one replica is behind and another lies, a client may wait forever."
         : null,
   },
-  settings: { twins: (nodes) => `a second copy of ${nodesListed(nodes)} under the same key` },
+  settings: {
+    twins: (nodes) => `a second copy of ${nodesListed(/** @type {number[]} */ (nodes))} under the same key`,
+  },
   requests: true,
 };
 
@@ -86,7 +88,13 @@ function labelOf(node) {
 
 /** Whether the seal of a message holds, and what that means. @param {MessageDetail} message */
 function seal({ body, from }) {
-  const { kind, client, sender, holds, fails_for: fails } = body?.auth ?? body?.with ?? {};
+  const {
+    kind,
+    client,
+    sender,
+    holds,
+    fails_for: fails,
+  } = /** @type {Partial<import("../pkg/types.js").Seal> | undefined} */ (body?.auth ?? body?.with) ?? {};
   if (holds === undefined) return null;
   const who = client != null ? `client ${client}` : `node ${sender}`;
   const what = kind === "Ed25519" ? "signature" : "authenticator";

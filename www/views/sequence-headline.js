@@ -43,7 +43,7 @@ export function sequenceHeadline(state) {
 function changed([change, ...others]) {
   if (!change) return "no visible change";
   const what = change.text
-    ? `${quoted(change.text, QUOTED)} at ${change.at}`
+    ? `${change.text === " " ? "a space" : quoted(change.text, QUOTED)} at ${change.at}`
     : `${counted(change.deleted, "letter")} deleted at ${change.at}`;
   return others.length > 0 ? `${what} and ${others.length} more` : what;
 }
