@@ -51,7 +51,7 @@ for (const protocol of PROTOCOLS)
       const { page: run, player } = window.synod;
       player.seek(player.until);
       run.drawPanelsNow();
-      player.stepBack();
+      player.seekEvent(player.position - 10);
       run.hands.act({ do: "crash", node: 1 });
       player.pause();
       run.drawPanelsNow();
