@@ -58,7 +58,7 @@ fn made(out: &Path) -> PathBuf {
     let mut build = Command::new("node");
     build.args(["tools/cli.js", "build"]).current_dir(&root);
     // What cargo tells this script is about another build. The user's own settings stay.
-    let told = [
+    let inherited = [
         "CARGO_CFG_",
         "CARGO_FEATURE_",
         "CARGO_MANIFEST_",
@@ -68,7 +68,7 @@ fn made(out: &Path) -> PathBuf {
     ];
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();
-        if told.iter().any(|told| text.starts_with(told)) || text == "TARGET" {
+        if inherited.iter().any(|prefix| text.starts_with(prefix)) || text == "TARGET" {
             build.env_remove(&name);
         }
     }

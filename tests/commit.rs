@@ -250,3 +250,11 @@ fn a_participant_that_decides_by_itself_is_found_out() {
     println!("found with seed {first:?}");
     assert!(first.is_some());
 }
+
+#[test]
+fn a_coordinator_without_its_disk_contradicts_itself() {
+    let text = include_str!("../www/lessons/commit/coordinator-returns.json");
+    let scenario = Scenario::parse(&text.replace("\"crash\"", "\"disk_loss\"")).expect("valid");
+    let report = run(&scenario, BUDGET).expect("within budget");
+    assert_eq!(report.violations[0].text, "Node 0 aborts trip c0#1, against its own decision");
+}

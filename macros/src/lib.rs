@@ -220,7 +220,7 @@ fn facts(input: &DeriveInput) -> Result<Tokens> {
         let key = snake_case(&variant.ident.to_string());
         let name = marks.take_text("name")?.unwrap_or_else(|| key.clone());
         marks.finish()?;
-        // No page is told of a quiet one.
+        // The page does not list quiet facts.
         let is_quiet = class == "Quiet";
         let help = if is_quiet { String::new() } else { help_of(&variant.attrs, &variant.ident)? };
         let mut fields = Vec::new();

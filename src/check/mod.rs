@@ -69,4 +69,5 @@ pub use totals::{Balances, Bank, BankCall, Counter, CounterCall, Issued, UniqueI
 pub type LockDeed = LockAction;
 
 /// The former name of [`ReportedCall`].
+#[deprecated(note = "use `ReportedCall`")]
 pub type Told<'a> = ReportedCall<'a>;

@@ -3,7 +3,7 @@
 use super::report::HistoryVerdict;
 use crate::base::plain_words;
 use crate::check::{
-    Brief, Call, Consensus, KeyValue, Limits, Told, check_briefly, key_value, proposal,
+    Brief, Call, Consensus, KeyValue, Limits, ReportedCall, check_briefly, key_value, proposal,
 };
 use crate::sim::Operation;
 
@@ -44,7 +44,7 @@ pub fn contradicts(run: &dyn crate::sim::Simulation) -> bool {
 }
 
 /// Reads an operation as a call to a model, where it is one.
-type Read<O, R> = fn(&Told<'_>) -> Option<Call<O, R>>;
+type Read<O, R> = fn(&ReportedCall<'_>) -> Option<Call<O, R>>;
 
 /// Judges those operations of a history that `read` takes for calls to a model.
 fn hold<O, R>(
@@ -81,8 +81,8 @@ fn hold<O, R>(
 }
 
 /// An operation in the checkers' form. A refused operation has had no effect.
-fn for_checker(operation: &Operation) -> Told<'_> {
-    Told {
+fn for_checker(operation: &Operation) -> ReportedCall<'_> {
+    ReportedCall {
         client: operation.client,
         op: &operation.op,
         called: operation.call,

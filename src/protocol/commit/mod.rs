@@ -3,7 +3,6 @@
 //! Here each transaction books a trip. Every node but the coordinator sells places for one leg of the journey, and a
 //! trip needs places on all of them. In phase 1 the coordinator asks the others, the participants, to vote. In phase 2
 //! it decides: to commit if all have voted Yes, otherwise to abort.
-//!
 //! A participant that has voted Yes is in doubt until it learns the decision: it can neither sell the places to others
 //! nor give up the trip. While the coordinator is down, it is blocked. That is the price of two-phase commit.
 //!
@@ -120,8 +119,7 @@ impl Protocol for TwoPhaseCommit {
         }
     }
 
-    fn on_request(&mut self, node: &mut Node<Self>, trip: CallId, request: Request) {
-        let Request::Book(places) = request;
+    fn on_request(&mut self, node: &mut Node<Self>, trip: CallId, Request::Book(places): Request) {
         if node.id != COORDINATOR {
             node.redirect(trip, COORDINATOR);
         } else if let Some(decision) = node.disk.decided.get(&trip).copied() {
@@ -187,7 +185,7 @@ impl Protocol for TwoPhaseCommit {
 }
 
 impl Decision {
-    /// The message that tells it.
+    /// The message that announces it.
     fn about(self, trip: CallId) -> Message {
         match self {
             Decision::Commit => Message::Commit(trip),
@@ -214,8 +212,7 @@ impl TwoPhaseCommit {
             node.disk.decided.insert(trip, Decision::Abort);
         }
         node.report(Fact::Voted { trip, yes });
-        let vote = if yes { Message::Yes } else { Message::No };
-        node.send(COORDINATOR, vote(trip));
+        node.send(COORDINATOR, if yes { Message::Yes(trip) } else { Message::No(trip) });
     }
 
     /// Phase 2: the coordinator decides. The decision is on its disk before anybody hears of it (7.4).

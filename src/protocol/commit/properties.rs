@@ -21,9 +21,7 @@ impl base::Properties<Fact> for Properties {
 
     fn check(&mut self, node: NodeId, fact: &Fact) -> Result<(), Violation> {
         match *fact {
-            Fact::Voted { trip, yes: false } => {
-                self.no.insert(trip, node);
-            }
+            Fact::Voted { trip, yes: false } => _ = self.no.insert(trip, node),
             Fact::Decided { trip, decision } => {
                 // AC1: all that decide, decide the same. AC2: a decision is final.
                 let first = *self.decided.entry(trip).or_insert((decision, node));
