@@ -29,7 +29,7 @@ impl Replica {
         for (target, len) in shown {
             self.execute(ME, len, Op::Delete { target }, "", &mut patches);
         }
-        self.steps.record_alone(&self.log, start);
+        self.steps.record_revert(&self.log, start);
         patches
     }
 
@@ -58,7 +58,7 @@ impl Replica {
     }
 
     /// All deletions in force of these elements.
-    fn deletions_of(&self, elements: &[Vec<(u32, u32)>]) -> Stretches {
+    pub(super) fn deletions_of(&self, elements: &[Vec<(u32, u32)>]) -> Stretches {
         let mut found = Vec::new();
         for (agent, number) in self.log.agents.iter().zip(0..) {
             let restored: Vec<(u32, u32)> = agent.restored.iter().map(|(&a, &b)| (a, b)).collect();

@@ -1,21 +1,30 @@
 //! Undo and redo of one's own edits, and of nobody else's.
 //!
 //! A step is a stretch of our own operations. Undoing deletes what it inserted and takes back its
-//! deletions; what others typed in between stays, what others deleted as well stays deleted, and what
-//! others brought back as well stays. What undoing does is again a stretch of operations, and redoing
-//! undoes that.
+//! deletions; what others typed in between stays, and what others deleted as well stays deleted. What
+//! undoing does is again a stretch of operations, and redoing undoes that.
+//!
+//! Undoing a [`Replica::revert`] brings back all that it deleted, even if others reverted at the same time.
 
-use super::history::outside;
 use super::id::Id;
 use super::oplog::{self, Log, Op, Piece};
 use super::{ME, Patch, Replica};
 use std::collections::BTreeMap;
 
-/// The steps that can be undone and redone, each from one of our operations up to another.
+/// Our operations from `start` up to `end`.
+#[derive(Clone, Copy, Debug)]
+struct Step {
+    start: u32,
+    end: u32,
+    /// The step is a revert, or undoes or redoes one.
+    reverts: bool,
+}
+
+/// The steps that can be undone and redone.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Steps {
-    undo: Vec<(u32, u32)>,
-    redo: Vec<(u32, u32)>,
+    undo: Vec<Step>,
+    redo: Vec<Step>,
     /// The next edit starts a step of its own.
     sealed: bool,
     /// The next edit belongs to the last step.
@@ -35,36 +44,39 @@ impl Steps {
         let (sealed, joined) = (self.sealed, self.joined);
         (self.sealed, self.joined) = (false, false);
         if let Some(last) = self.undo.last_mut()
-            && last.1 == start
+            && last.end == start
             && (joined || (goes_on && !sealed))
         {
-            last.1 = agent.next;
+            last.end = agent.next;
             return;
         }
-        self.undo.push((start, agent.next));
+        self.undo.push(Step { start, end: agent.next, reverts: false });
     }
 
-    /// Notes the operations from `start` on as a step that nothing else belongs to.
-    pub fn record_alone(&mut self, log: &Log, start: u32) {
+    /// Notes the operations from `start` on as a revert: a step that nothing else belongs to.
+    pub fn record_revert(&mut self, log: &Log, start: u32) {
         (self.sealed, self.joined) = (true, false);
         self.record(log, start);
+        if let Some(last) = self.undo.last_mut() {
+            last.reverts |= last.start == start;
+        }
         self.sealed = true;
     }
 }
 
 impl Replica {
     /// Takes back the last step of our own that still shows. Returns how the text changed; nothing
-    /// if there was no such step, or if it stays since others brought back the same.
+    /// if there was no such step, or if it is a revert that another replica has undone already.
     pub fn undo(&mut self) -> Vec<Patch> {
         let mut patches = Vec::new();
-        let mut stays = false;
         while patches.is_empty()
-            && !stays
             && let Some(step) = self.steps.undo.pop()
         {
-            let inverse;
-            (inverse, stays) = self.invert(step, &mut patches);
+            let inverse = self.invert(step, &mut patches);
             self.steps.redo.push(inverse);
+            if step.reverts {
+                break;
+            }
         }
         patches
     }
@@ -75,7 +87,7 @@ impl Replica {
         while patches.is_empty()
             && let Some(step) = self.steps.redo.pop()
         {
-            let (inverse, _) = self.invert(step, &mut patches);
+            let inverse = self.invert(step, &mut patches);
             self.steps.undo.push(inverse);
         }
         patches
@@ -101,79 +113,53 @@ impl Replica {
         self.steps.joined = true;
     }
 
-    /// Undoes a stretch of our own operations by new ones. Returns these, and whether something stays
-    /// because others brought it back as well.
-    fn invert(&mut self, (start, end): (u32, u32), patches: &mut Vec<Patch>) -> ((u32, u32), bool) {
+    /// Undoes a step by new operations, and returns these.
+    fn invert(&mut self, step: Step, patches: &mut Vec<Patch>) -> Step {
         self.steps.sealed = true;
-        let first = self.log.next(ME);
+        let start = self.log.next(ME);
         let agent = &self.log.agents[ME as usize];
-        let pieces: Vec<Piece> = agent.pieces(ME, start, end).collect();
-        let is_restore = |piece: &Piece| matches!(piece.op, Op::Restore { .. });
-        let theirs = match pieces.iter().any(is_restore) {
-            true => self.restored_by_others(),
-            false => Vec::new(),
-        };
-        let mut stays = false;
+        let pieces: Vec<Piece> = agent.pieces(ME, step.start, step.end).collect();
+        // After a revert, other deletions may hide the same elements. These are taken back too.
+        let mut wanted = vec![BTreeMap::new(); self.log.agents.len()];
+        for piece in &pieces {
+            if let Some((first, len)) = piece.targets()
+                && (step.reverts || self.was_reverted(piece))
+            {
+                // Also where it was taken back already: redoing has to find it in the step.
+                let deletion = Id { agent: ME, seq: piece.seq };
+                self.execute(ME, len, Op::Restore { deletion }, "", patches);
+                oplog::restore(
+                    &mut wanted[first.agent as usize],
+                    first.seq,
+                    first.seq + len,
+                    |_, _| {},
+                );
+            }
+        }
+        if wanted.iter().any(|own| !own.is_empty()) {
+            let wanted: Vec<_> = wanted.into_iter().map(Vec::from_iter).collect();
+            for (deletion, len) in self.deletions_of(&wanted) {
+                self.execute(ME, len, Op::Restore { deletion }, "", patches);
+            }
+        }
         for piece in pieces.into_iter().rev() {
+            let id = Id { agent: ME, seq: piece.seq };
             match piece.op {
                 Op::Insert { .. } => {
-                    let target = Id { agent: ME, seq: piece.seq };
-                    self.execute(ME, piece.len, Op::Delete { target }, "", patches);
+                    self.execute(ME, piece.len, Op::Delete { target: id }, "", patches)
                 }
-                Op::Delete { .. } | Op::Backspace { .. } => {
-                    let deletion = Id { agent: ME, seq: piece.seq };
-                    let op = Op::Restore { deletion };
-                    self.execute(ME, piece.len, op, "", patches);
-                }
-                Op::Restore { deletion } => {
-                    let theirs = &theirs[deletion.agent as usize];
-                    stays |= self.withdraw(&piece, deletion, theirs, patches);
-                }
+                Op::Restore { deletion } => self.delete_again(deletion, piece.len, patches),
+                _ if self.was_reverted(&piece) => {}
+                _ => self.execute(ME, piece.len, Op::Restore { deletion: id }, "", patches),
             }
         }
-        ((first, self.log.next(ME)), stays)
+        Step { start, end: self.log.next(ME), ..step }
     }
 
-    /// Undoes what took back these deletions. What others took back as well stays, and is no longer our
-    /// doing. Whether there was any of that.
-    fn withdraw(
-        &mut self,
-        piece: &Piece,
-        deletion: Id,
-        theirs: &[(u32, u32)],
-        patches: &mut Vec<Patch>,
-    ) -> bool {
-        let end = deletion.seq + piece.len;
-        let ours = outside(theirs, deletion.seq, end);
-        for &(seq, to) in &ours {
-            self.delete_again(Id { seq, ..deletion }, to - seq, patches);
-        }
-        let shared = outside(&ours, deletion.seq, end);
-        for &(from, to) in &shared {
-            let own = Id { agent: ME, seq: piece.seq + (from - deletion.seq) };
-            let op = Op::Restore { deletion: own };
-            self.execute(ME, to - from, op, "", patches);
-        }
-        !shared.is_empty()
-    }
-
-    /// Which deletions of each replica others than we have taken back, and stand by it.
-    fn restored_by_others(&self) -> Vec<Vec<(u32, u32)>> {
-        let mut found = vec![BTreeMap::new(); self.log.agents.len()];
-        for (agent, number) in self.log.agents.iter().zip(0..).skip(1) {
-            let withdrawn: Vec<(u32, u32)> = agent.restored.iter().map(|(&a, &b)| (a, b)).collect();
-            for piece in agent.pieces(number, 0, agent.next) {
-                let Op::Restore { deletion } = piece.op else {
-                    continue;
-                };
-                for (from, to) in outside(&withdrawn, piece.seq, piece.seq + piece.len) {
-                    let start = deletion.seq + (from - piece.seq);
-                    let own = &mut found[deletion.agent as usize];
-                    oplog::restore(own, start, start + (to - from), |_, _| {});
-                }
-            }
-        }
-        found.into_iter().map(Vec::from_iter).collect()
+    /// Whether some of these deletions of ours were taken back already.
+    fn was_reverted(&self, piece: &Piece) -> bool {
+        let restored = &self.log.agents[ME as usize].restored;
+        restored.range(..piece.seq + piece.len).next_back().is_some_and(|(_, &end)| end > piece.seq)
     }
 
     /// Deletes anew what these deletions deleted.

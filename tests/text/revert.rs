@@ -31,17 +31,52 @@ fn two_who_bring_back_the_same_have_it_once() {
     }
     meet(&mut ann, &mut bob);
     assert_eq!(ann.text(), "The first draft.");
-    ann.seal_step();
-    ann.insert(16, " Really.").unwrap();
-    for _ in 0..2 {
-        ann.undo(); // What she typed, then what both did.
-        assert_eq!(ann.text(), "The first draft.", "bob has brought it back too");
+    for both_at_once in [false, true] {
+        let (mut ann, mut bob) = (ann.clone(), bob.clone());
+        ann.undo();
+        assert_eq!(ann.text(), "none");
+        if !both_at_once {
+            meet(&mut ann, &mut bob);
+        }
+        bob.undo();
         meet(&mut ann, &mut bob);
+        assert_eq!(bob.text(), "none");
+        bob.redo();
+        meet(&mut ann, &mut bob);
+        assert_eq!(bob.text(), "The first draft.");
     }
-    bob.undo();
-    assert_eq!(bob.text(), "none", "and now nobody has");
-    bob.redo();
-    assert_eq!(bob.text(), "The first draft.");
+}
+
+#[test]
+fn undo_and_redo_pass_through_reverts() {
+    for seed in 0..300 {
+        let mut rng = Rng::new(seed);
+        let mut ann = Replica::new(ReplicaId(1));
+        let mut past = vec![(ann.version(), String::new())];
+        for _ in 0..12 {
+            let seen = ann.version();
+            ann.seal_step();
+            if rng.below(3) == 0 {
+                ann.revert(&past[rng.below(past.len())].0, &seen);
+            } else {
+                let at = rng.below(ann.len() + 1);
+                ann.replace(at, rng.below(ann.len() - at + 1), &rng.scalars()).unwrap();
+            }
+            if ann.version() != seen {
+                past.push((ann.version(), ann.text()));
+            }
+        }
+        for _ in 0..2 {
+            for (_, text) in past.iter().rev().skip(1) {
+                ann.undo();
+                assert_eq!(&ann.text(), text, "undo, seed {seed}");
+            }
+            for (_, text) in &past[1..] {
+                ann.redo();
+                assert_eq!(&ann.text(), text, "redo, seed {seed}");
+            }
+        }
+    }
 }
 
 #[test]
