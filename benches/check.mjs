@@ -33,7 +33,7 @@ if (existsSync(table)) {
   const most = Math.max(...verdicts.map(({ work }) => work.bytes));
   const unknown = verdicts.filter(({ sequential }) => sequential?.verdict === "unknown").length;
   console.log(
-    `all ${rows.length} histories of the folder, from a cold start, read, judged both ways and told: ${ms.toFixed(0)} ms, ` +
+    `all ${rows.length} histories of the folder, from a cold start, read, judged both ways and reported: ${ms.toFixed(0)} ms, ` +
       `at most ${kib(most)} remembered; sequential consistency undecided of ${unknown}`,
   );
 } else {

@@ -8,13 +8,13 @@ const seeds = Number(process.argv[2] ?? 3);
 const only = process.argv[3];
 const named = process.argv[4]?.split(",");
 /** The seconds after which a hunt is given up. */
-const PATIENCE_MS = 120_000;
+const TIME_LIMIT_MS = 120_000;
 
 /** @param {Record<string, unknown>} order */
 function first(order) {
   const hunt = new Hunt(/** @type {any} */ (order));
   const start = performance.now();
-  const found = hunt.run(() => performance.now() - start < PATIENCE_MS);
+  const found = hunt.run(() => performance.now() - start < TIME_LIMIT_MS);
   hunt.free();
   return { ms: performance.now() - start, found };
 }

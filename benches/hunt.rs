@@ -15,7 +15,7 @@ use synod::hunt::{Hunt, Order, Strategy, shrink, try_out};
 use synod::scenario::{Scenario, describe, protocols};
 
 /// The seconds after which a hunt is given up.
-const PATIENCE_S: f64 = 120.0;
+const TIME_LIMIT_S: f64 = 120.0;
 /// Runs of five Raft nodes that are measured.
 const RUNS: u32 = 300;
 
@@ -33,7 +33,7 @@ fn order(protocol: &str, mutant: Option<&str>, strategy: Strategy, seed: u64) ->
 fn first(order: &Order) -> (f64, u64, Option<String>) {
     let mut hunt = Hunt::new(order).expect("there is such a mutant");
     let start = Instant::now();
-    let in_time = || start.elapsed().as_secs_f64() < PATIENCE_S;
+    let in_time = || start.elapsed().as_secs_f64() < TIME_LIMIT_S;
     while in_time() && !hunt.is_over() {
         if let Some(found) = hunt.run(&mut |_| in_time()).expect("what is made is sound") {
             let what = format!("{:?} by {:?}", found.breach, found.strategy);
@@ -137,9 +137,9 @@ fn long(runs: u64, only: Option<&str>) {
 
 /// What a scenario has in it: entries of its script, each client that asks by itself counted as three,
 /// and events up to the violation.
-fn length(scenario: &Scenario, patience: Micros) -> (usize, u32) {
+fn length(scenario: &Scenario, timeout: Micros) -> (usize, u32) {
     let entries = scenario.script.len() + 3 * usize::from(scenario.clients.count);
-    let events = try_out(scenario, patience, None).map_or(0, |trial| trial.events);
+    let events = try_out(scenario, timeout, None).map_or(0, |trial| trial.events);
     (entries, events)
 }
 
@@ -165,26 +165,26 @@ fn short(protocol: &str, seeds: u64) {
             let mut hunt = Hunt::new(&order(protocol, Some(&mutant), Strategy::Mixed, seed))
                 .expect("there is such a mutant");
             let start = Instant::now();
-            while start.elapsed().as_secs_f64() < PATIENCE_S {
+            while start.elapsed().as_secs_f64() < TIME_LIMIT_S {
                 if let Some(found) = hunt.run(&mut |_| true).expect("what is made is sound") {
-                    let (what, patience) = (&found.breach, found.patience);
+                    let (what, timeout) = (&found.breach, found.patience);
                     let order = order(protocol, Some(&mutant), Strategy::Mixed, seed);
                     let start = Instant::now();
                     let small = shrink(
                         &found.scenario,
                         what,
-                        patience,
+                        timeout,
                         Some(&order),
                         20_000,
                         &mut |_, _| true,
                     );
-                    lengths.push(length(&small.scenario, patience));
+                    lengths.push(length(&small.scenario, timeout));
                     if std::env::var("SHOW").is_ok() {
                         println!(
                             "{:.1} s {} {:?} {:?} {}",
                             start.elapsed().as_secs_f64(),
                             small.tried,
-                            length(&small.scenario, patience),
+                            length(&small.scenario, timeout),
                             what,
                             serde_json::to_string(&small.scenario).unwrap()
                         );
@@ -200,7 +200,7 @@ fn short(protocol: &str, seeds: u64) {
         let start = Instant::now();
         let mut shortest = None;
         while protocol == "paxos" && shortest.is_none() && !search.is_over() {
-            let in_time = || start.elapsed().as_secs_f64() < PATIENCE_S / 2.0;
+            let in_time = || start.elapsed().as_secs_f64() < TIME_LIMIT_S / 2.0;
             if !in_time() {
                 break;
             }

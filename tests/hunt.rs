@@ -45,8 +45,8 @@ fn without_mutant(scenario: &Scenario) -> Scenario {
     whole
 }
 
-fn breach(scenario: &Scenario, patience: Micros) -> Option<Breach> {
-    try_out(scenario, patience, None).expect("it is sound").breach
+fn breach(scenario: &Scenario, timeout: Micros) -> Option<Breach> {
+    try_out(scenario, timeout, None).expect("it is sound").breach
 }
 
 /// Does `check` for each of `items` at the same time.
@@ -224,8 +224,8 @@ fn timers_that_keep_their_time_still_go_off() {
         let found = first(&order, 20_000_000).unwrap_or_else(|| panic!("{strategy:?}"));
         let early = |entry: &ScriptEntry| matches!(entry.0.action, Action::Timeout { .. });
         assert!(!found.scenario.script.iter().any(early), "{strategy:?}");
-        let patience = found.patience;
-        assert_eq!(breach(&found.scenario, patience), Some(found.breach));
+        let timeout = found.patience;
+        assert_eq!(breach(&found.scenario, timeout), Some(found.breach));
     }
 }
 
@@ -242,11 +242,11 @@ fn where_there_may_be_no_fault_none_comes() {
                 continue;
             };
             tried += 1;
-            let patience = found.patience;
+            let timeout = found.patience;
             let shrunk = shrink(
                 &found.scenario,
                 &found.breach,
-                patience,
+                timeout,
                 Some(&order),
                 5_000,
                 &mut |_, _| true,
@@ -257,7 +257,7 @@ fn where_there_may_be_no_fault_none_comes() {
                 });
                 assert_eq!(odd, None, "{strategy:?} {mutant}");
             }
-            assert_eq!(breach(&shrunk.scenario, patience), Some(found.breach));
+            assert_eq!(breach(&shrunk.scenario, timeout), Some(found.breach));
         }
     }
     assert!(tried > 3, "{tried}");

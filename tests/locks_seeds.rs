@@ -21,7 +21,7 @@ const UNTIL_MS: u64 = 6_500;
 /// How much clocks may gain or lose at most, in parts per million.
 const DRIFT_PPM: u64 = 100_000;
 /// Within so many seeds each mutant is found.
-const PATIENCE: u64 = 400;
+const TIME_LIMIT: u64 = 400;
 
 fn drift(rng: &mut Draws) -> i64 {
     rng.between(0, 2 * DRIFT_PPM) as i64 - DRIFT_PPM as i64
@@ -181,7 +181,7 @@ fn no_invariant_is_violated_under_faults() {
 
 /// Which invariants a mutant may break, found by its seeds.
 fn found(mutant: &str) -> BTreeSet<String> {
-    for seed in 0..PATIENCE {
+    for seed in 0..TIME_LIMIT {
         let mut document = scenario(seed);
         document["options"]["mutant"] = mutant.into();
         let report = report(&document);

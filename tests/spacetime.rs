@@ -285,7 +285,7 @@ fn parts_without_heartbeats_count_what_a_window_shows() {
     assert_eq!(counted, wanted);
 }
 
-/// Of each message that is lost, when, between whom, why, and the deed for which it is.
+/// Of each message that is lost, when, between whom, why, and the action that caused it.
 fn losses(run: &dyn Simulation) -> Vec<(TraceEvent, MessageDetail, Option<TraceEvent>)> {
     let all = run.events(0, run.length());
     let lost = all.iter().filter(|event| event.kind == "lose");

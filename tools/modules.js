@@ -67,7 +67,7 @@ export async function wrapModules(step, profile) {
   return changed.map(({ name }) => name);
 }
 
-/** The small program of tools/bindgen knows what is wanted; wasm-bindgen itself has to be told. */
+/** The small program of tools/bindgen has these options built in. */
 const bindgenArgs = (/** @type {string} */ path, /** @type {string} */ out, /** @type {string} */ wasm) =>
   path.includes("bindgen-target") || /[\\/]bindgen-[^\\/]+$/.test(path)
     ? [out, wasm]

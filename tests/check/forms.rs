@@ -328,9 +328,9 @@ fn texts_that_are_nothing_are_refused() {
 #[test]
 fn reports_are_read_without_trust() {
     let report = |extra: Value| {
-        let mut told = json!({ "client": 1, "id": 1, "op": { "get": "x" }, "call_ms": 5.0, "return_ms": 6.0, "result": null, "error": null });
-        told.as_object_mut().expect("one").extend(extra.as_object().expect("one").clone());
-        json!({ "history": [told, { "client": 1, "id": 2, "op": { "get": "x" }, "call_ms": 9, "return_ms": null }] })
+        let mut reported = json!({ "client": 1, "id": 1, "op": { "get": "x" }, "call_ms": 5.0, "return_ms": 6.0, "result": null, "error": null });
+        reported.as_object_mut().expect("one").extend(extra.as_object().expect("one").clone());
+        json!({ "history": [reported, { "client": 1, "id": 2, "op": { "get": "x" }, "call_ms": 9, "return_ms": null }] })
     };
     assert_eq!(judge(&report(json!({}))).expect("a report").linearizable, Some(Answer::Yes));
     let said = judge(&report(json!({ "return_ms": 1 }))).expect_err("back in time").to_string();

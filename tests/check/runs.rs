@@ -69,13 +69,13 @@ fn what_a_report_says_of_its_model_counts() {
     }));
     let history = json!(report.history);
     assert_eq!(judged_text(history.clone()).model, "map");
-    for (model, told) in [
+    for (model, reported) in [
         (json!("key_value"), "map"),
         (json!("consensus"), "consensus"),
         (Value::Null, "nothing_promised"),
     ] {
         let judged = judged_text(json!({ "history": history, "model": model }));
-        assert_eq!(judged.model, told);
+        assert_eq!(judged.model, reported);
     }
     let named = json!({ "history": history, "model": "heap" }).to_string();
     let said = judge_text(&named, Budget::default()).expect_err("no such model");

@@ -7,11 +7,11 @@ use synod::scenario::Scenario;
 use synod::sim::Action;
 
 /// Whether some single entry of the script can be left out.
-fn can_spare(scenario: &Scenario, what: &Breach, patience: Micros) -> bool {
+fn can_spare(scenario: &Scenario, what: &Breach, timeout: Micros) -> bool {
     (0..scenario.script.len()).any(|place| {
         let mut changed = scenario.clone();
         changed.script.remove(place);
-        breach(&changed, patience).as_ref() == Some(what)
+        breach(&changed, timeout).as_ref() == Some(what)
     })
 }
 
@@ -28,7 +28,7 @@ fn what_is_shrunk_stays_what_it_was_and_can_spare_nothing() {
     each(finds, |(protocol, mutant, seed)| {
         let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
         let found = first(&order, 20_000_000).expect("it is found");
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         let shrunk = shrink(
             &found.scenario,
             &found.breach,
@@ -36,7 +36,7 @@ fn what_is_shrunk_stays_what_it_was_and_can_spare_nothing() {
             Some(&order),
             20_000,
             &mut |progress, _| {
-                told.push(progress);
+                reported.push(progress);
                 true
             },
         );
@@ -51,7 +51,7 @@ fn what_is_shrunk_stays_what_it_was_and_can_spare_nothing() {
         assert_eq!(breach(&without_mutant(small), found.patience), None);
         assert!(shrunk.minimal, "{protocol} {mutant}: not known to be minimal");
         assert!(!can_spare(small, &found.breach, found.patience));
-        assert!(told.is_sorted_by_key(|progress| progress.tried) && !told.is_empty());
+        assert!(reported.is_sorted_by_key(|progress| progress.tried) && !reported.is_empty());
         let stored = stored(protocol, mutant);
         assert!(
             2 * length(small) <= 3 * stored,
@@ -91,13 +91,13 @@ fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
     let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
     let found = first(&order, 20_000_000);
     let found = found.unwrap_or_else(|| panic!("{protocol} {mutant} {seed}: not found"));
-    let (what, patience) = (&found.breach, found.patience);
+    let (what, timeout) = (&found.breach, found.patience);
     let order = Some(&order);
-    let shrunk = shrink(&found.scenario, what, patience, order, 20_000, &mut |_, smaller| {
+    let shrunk = shrink(&found.scenario, what, timeout, order, 20_000, &mut |_, smaller| {
         smaller.is_none_or(|smaller| length(smaller) > enough)
     });
     assert_eq!(
-        breach(&shrunk.scenario, patience).as_ref(),
+        breach(&shrunk.scenario, timeout).as_ref(),
         Some(what),
         "{protocol} {mutant} {seed}"
     );
@@ -199,25 +199,25 @@ fn what_can_spare_nothing_is_left_for_what_is_smaller() {
 fn what_is_looked_at_beside_a_find_leaves_it_minimal() {
     let order = order("paxos", Some("acceptor_forgets"), Strategy::Mixed, 0);
     let found = first(&order, 20_000_000).expect("it is found");
-    let patience = found.patience;
-    let mut told = Vec::new();
+    let timeout = found.patience;
+    let mut reported = Vec::new();
     let shrunk = shrink(
         &found.scenario,
         &found.breach,
-        patience,
+        timeout,
         Some(&order),
         30_000,
         &mut |progress, smaller| {
-            told.push((progress, smaller.map(length)));
+            reported.push((progress, smaller.map(length)));
             true
         },
     );
     assert!(shrunk.minimal, "{} tried", shrunk.tried);
-    // Other runs on their way are not told of as the smallest.
-    let again = told.iter().filter(|(progress, _)| progress.again);
+    // Other runs on their way are not reported as the smallest.
+    let again = reported.iter().filter(|(progress, _)| progress.again);
     let lengths: Vec<usize> = again.filter_map(|(_, length)| *length).collect();
     assert!(lengths.is_sorted_by(|a, b| a >= b), "{lengths:?}");
-    let (last, _) = told.last().expect("it is told");
+    let (last, _) = reported.last().expect("progress is reported");
     assert_eq!(last.entries, shrunk.scenario.script.len());
 }
 

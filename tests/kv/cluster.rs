@@ -107,7 +107,7 @@ fn nobody_stands_in_where_quorums_are_strict() {
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
 }
 
-/// After half of its patience a coordinator turns to others in place of those that are silent, even
+/// After half of its timeout a coordinator turns to others in place of those that are silent, even
 /// though they do not seem to be down yet.
 #[test]
 fn a_coordinator_widens_its_circle() {

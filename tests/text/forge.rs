@@ -188,7 +188,7 @@ pub fn update(author: usize, rng: &mut Rng) -> Vec<u8> {
                 let (left, right) = (rng.below(4).min(2), rng.below(4).min(2));
                 let left = if seq == 0 && left == 1 { 0 } else { left };
                 put(&mut out, len << 6 | right << 4 | left << 2);
-                for _ in [left, right].into_iter().filter(|&told| told == 2) {
+                for _ in [left, right].into_iter().filter(|&reported| reported == 2) {
                     put_id(&mut out, author, seq, rng);
                 }
                 text.extend((0..len).map(|at| (b'a' + at as u8) as char));

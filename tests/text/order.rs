@@ -33,7 +33,7 @@ fn random_sessions_agree_with_the_oracle() {
     }
 }
 
-/// Edits told in the open do what the bytes do. And a replica that leaves right origins out is Fugue.
+/// Plain edits do what the bytes do. And a replica that leaves right origins out is Fugue.
 #[test]
 fn edits_in_the_open_agree_with_both_oracles() {
     for seed in 0..400 {

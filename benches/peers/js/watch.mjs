@@ -3,7 +3,7 @@
 /** Seconds for one figure, above which a library is stopped. */
 const LIMIT = 20;
 /** Seconds after which it is guessed how long the whole will take. */
-const PATIENCE = 2;
+const ESTIMATE_AFTER = 2;
 
 /** Thrown where the whole would take `seconds`, about. */
 export class TooSlow extends Error {
@@ -36,7 +36,7 @@ export function watched(count, step) {
     step(index);
     if (index % 64 !== 63) continue;
     const seconds = (performance.now() - start) / 1000;
-    if (seconds > PATIENCE && (seconds / (index + 1)) * count > LIMIT)
+    if (seconds > ESTIMATE_AFTER && (seconds / (index + 1)) * count > LIMIT)
       throw new TooSlow((seconds / (index + 1)) * count);
   }
 }

@@ -26,7 +26,7 @@ fn check<L: Library>(doc: &L, trace: &Trace) {
 /// Seconds for one figure, above which a library is stopped.
 const LIMIT: f64 = 20.0;
 /// Seconds after which it is guessed how long the whole will take.
-const PATIENCE: f64 = 2.0;
+const ESTIMATE_AFTER: f64 = 2.0;
 
 /// Seconds that the whole would have taken.
 pub struct TooSlow(pub f64);
@@ -39,7 +39,7 @@ fn watched<T>(items: &[T], mut step: impl FnMut(&T)) -> Result<(), TooSlow> {
         if index % 64 == 63 {
             let seconds = start.elapsed().as_secs_f64();
             let whole = seconds / (index + 1) as f64 * items.len() as f64;
-            if seconds > PATIENCE && whole > LIMIT {
+            if seconds > ESTIMATE_AFTER && whole > LIMIT {
                 return Err(TooSlow(whole));
             }
         }
