@@ -170,10 +170,12 @@ export async function needChromium(step) {
 
 /** ChromeDriver, whose path goes into $CHROMEDRIVER, and wasm-pack with what it runs. @param {Step} step */
 export async function needWasmTests(step) {
-  process.env.CHROMEDRIVER ||= await firstThatRuns(["chromedriver"]);
+  // Node would store `undefined` as that word.
+  const find = async () => (await firstThatRuns(["chromedriver"])) ?? "";
+  process.env.CHROMEDRIVER ||= await find();
   if (!process.env.CHROMEDRIVER && isDebian()) {
     await apt(step, "chromium-driver");
-    process.env.CHROMEDRIVER = await firstThatRuns(["chromedriver"]);
+    process.env.CHROMEDRIVER = await find();
   }
   if (!process.env.CHROMEDRIVER)
     throw new Failure(

@@ -10,11 +10,19 @@ import { Failure, Steps, say } from "./run.js";
 /** Runs of each protocol in the long tests. */
 const LONG_RUNS = "20000";
 
+/** Unit tests need a second compilation of the library. Optimising it takes longer than they run without. */
+const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
+
 /** @type {Record<string, { what: string, run: (step: Step) => Promise<{ code: number | null, output: string }> }>} */
 const KINDS = {
   native: {
     what: "Native tests",
-    run: (step) => step.output("cargo", ["test", "--no-fail-fast"]),
+    async run(step) {
+      const test = (/** @type {string[]} */ ...args) => step.output("cargo", ["test", "--no-fail-fast", ...args]);
+      const parts = [await test("--test", "*"), await test("--doc"), await test("--lib", ...UNOPTIMISED)];
+      const failed = parts.some(({ code }) => code !== 0);
+      return { code: Number(failed), output: parts.map(({ output }) => output).join("") };
+    },
   },
   js: {
     what: "Tests in Node",
@@ -31,9 +39,11 @@ const KINDS = {
   wasm: {
     what: "Tests of the wasm face in Chrome",
     run: async (step) => {
+      await needChromium(step);
       await needWasmTests(step);
       const args = ["--log-level", "error", "test", "--mode", "no-install", "--headless", "--chrome"];
-      const env = { WASM_BINDGEN_TEST_TIMEOUT: "120" };
+      // These tests run for seconds, so optimising gains nothing. Node and the page test the optimised modules.
+      const env = { WASM_BINDGEN_TEST_TIMEOUT: "120", CARGO_PROFILE_DEV_OPT_LEVEL: "0", CARGO_PROFILE_DEV_DEBUG: "0" };
       // The only file with such tests.
       const only = ["--chromedriver", `${process.env.CHROMEDRIVER}`, "--", "--test", "web"];
       return step.output("wasm-pack", [...args, ...only], { env });
@@ -80,14 +90,14 @@ export async function test(kinds) {
     for (const key of /** @type {const} */ (["passed", "failed", "skipped"])) total[key] += counts[key];
     if (code !== 0) say(`${what}: failed`);
   };
-  // A browser's tests have time limits, so they have the machine to themselves. The others fill each other's gaps.
+  // The page's tests have time limits, so they have the machine to themselves. The others fill each other's gaps.
   const besides = async () => {
     if (needsBuild) await build();
     await take("js");
+    await take("wasm");
   };
   await Promise.all([take("native"), besides()]);
   await take("page");
-  await take("wasm");
   await take("packages");
   await take("long");
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
