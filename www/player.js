@@ -223,6 +223,10 @@ export class Player {
   put(next) {
     if (this.sim && !this.dead) this.sim.free();
     this.sim = next;
+    next.onUpdate?.((corrected) => {
+      if (corrected) this.forgetMarks();
+      this.changed();
+    });
     this.dead = "";
     this.shownTo = 0;
     this.forgetMarks();

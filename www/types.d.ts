@@ -68,6 +68,8 @@ export type Simulation = Omit<import("./pkg/raft").Simulation, "node" | "message
   node: (id: number) => NodeDetail;
   message: (id: number) => MessageDetail;
   trace: (from: number, to: number) => TraceEvent[];
+  /** Custom runs only: calls the listener when the sandbox responds. `corrected`: events that were shown have changed. */
+  onUpdate?: (listener: (corrected: boolean) => void) => void;
 };
 
 /** A node as a view sees it: its glance by name, with what the world knows of it. */

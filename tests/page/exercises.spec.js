@@ -205,6 +205,30 @@ test("a custom scenario pasted into the Histories page is judged, or refused wit
   await expect(shown.locator("h1")).toHaveText("Not linearizable");
 });
 
+test("a paused run is redrawn when the sandbox responds", async ({ page }) => {
+  const code =
+    'let life; function on_start(saved) { life = saved ? "restarted life" : "first life"; save(1); }';
+  /** @type {Scenario} */
+  const scenario = { protocol: "custom", nodes: 1, options: { code } };
+  await page.goto(`/#/custom?run=${await packRun({ scenario, position: 0, now_ms: 0 })}`);
+  await page.getByRole("button", { name: "Run the code" }).click();
+  await expect(page.locator("#diagram")).toContainText("first life");
+  await page.evaluate(() => {
+    const { player } = window.synod;
+    player.pause();
+    player.seek(100);
+    // The sandbox gets its task only after the page has drawn the restart.
+    const send = MessagePort.prototype.postMessage;
+    MessagePort.prototype.postMessage = function (/** @type {unknown} */ message) {
+      MessagePort.prototype.postMessage = send;
+      requestAnimationFrame(() => this.postMessage(message));
+    };
+    player.apply({ do: "crash", node: 0 });
+    player.apply({ do: "restart", node: 0 });
+  });
+  await expect(page.locator("#diagram")).toContainText("restarted life");
+});
+
 test("an embedded run asks before its code runs, too", async ({ page }) => {
   /** @type {any} */
   const scenario = { protocol: "custom", nodes: 2, options: { code: 'log("it runs");' } };

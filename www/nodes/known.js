@@ -112,7 +112,14 @@ class ShownRun {
     /** Why the sandbox could not compute how the run goes on. @type {Error | null} */
     this.failure = null;
     this.gone = false;
+    /** @type {(corrected: boolean) => void} */
+    this.notify = () => {};
     if (known.lacks) this.learnMore();
+  }
+
+  /** @param {ShownRun["notify"]} listener */
+  onUpdate(listener) {
+    this.notify = listener;
   }
 
   free() {
@@ -140,7 +147,9 @@ class ShownRun {
       this.learnMore();
       return true;
     }
-    return this.inner.step();
+    const moved = this.inner.step();
+    if (known.lacks) this.learnMore();
+    return moved;
   }
 
   /** @param {Action} action */
@@ -168,6 +177,7 @@ class ShownRun {
     if (this.gone) return;
     // What was done by hand meanwhile is in the script, and is learned next.
     const now = this.inner.scenario();
+    const corrected = known.lacks;
     const next = new this.Simulation(now);
     known.lacks = false;
     next.seek_ms(this.inner.now_ms);
@@ -175,5 +185,6 @@ class ShownRun {
     this.inner = next;
     this.until = until;
     if (known.lacks) setTimeout(() => this.learnMore()); // once this has ended
+    this.notify(corrected);
   }
 }
