@@ -292,8 +292,8 @@ fn losses(run: &dyn Simulation) -> Vec<(TraceEvent, MessageDetail, Option<TraceE
     lost.map(|event| {
         let number = event.message.expect("a loss is a message's");
         let message = run.message(number).expect("it was sent");
-        let deed = message.lost_for.map(|id| all[id as usize].clone());
-        (event.clone(), message, deed)
+        let action = message.lost_for.map(|id| all[id as usize].clone());
+        (event.clone(), message, action)
     })
     .collect()
 }
@@ -323,9 +323,9 @@ fn a_loss_names_the_deed_that_it_is_for() {
     }));
     run.advance(Micros::from_ms(2_800)).expect("within budget");
     let mut seen: BTreeMap<(String, String), u32> = BTreeMap::new();
-    for (event, message, deed) in losses(run.as_ref()) {
-        let deed = deed.unwrap_or_else(|| panic!("{}", event.text));
-        assert!(deed.id < event.id && deed.kind == "action");
+    for (event, message, action) in losses(run.as_ref()) {
+        let action = action.unwrap_or_else(|| panic!("{}", event.text));
+        assert!(action.id < event.id && action.kind == "action");
         let touches = |node: u16| {
             [&message.from, &message.to]
                 .iter()
@@ -347,8 +347,8 @@ fn a_loss_names_the_deed_that_it_is_for() {
             Some("lost by chance") => 2_300.0,
             why => panic!("{why:?}"),
         };
-        assert_eq!(deed.at.as_ms(), wanted, "{} at {}", event.text, event.at);
-        *seen.entry((message.why.unwrap_or_default(), deed.text)).or_default() += 1;
+        assert_eq!(action.at.as_ms(), wanted, "{} at {}", event.text, event.at);
+        *seen.entry((message.why.unwrap_or_default(), action.text)).or_default() += 1;
     }
     assert_eq!(seen.len(), 6, "{seen:#?}");
 }
@@ -370,11 +370,13 @@ fn a_loss_by_chance_from_the_start_and_one_by_hand_are_distinguished() {
     let (by_hand, by_chance): (Vec<_>, Vec<_>) =
         found.iter().partition(|(_, message, _)| message.why.as_deref() == Some("dropped by hand"));
     assert_eq!(by_hand.len(), 1);
-    assert!(by_hand.iter().all(|(event, _, deed)| {
-        deed.as_ref().is_some_and(|deed| deed.name == "drop" && Some(deed.id) == event.cause)
+    assert!(by_hand.iter().all(|(event, _, action)| {
+        action
+            .as_ref()
+            .is_some_and(|action| action.name == "drop" && Some(action.id) == event.cause)
     }));
     assert!(by_chance.len() > 5);
-    assert!(by_chance.iter().all(|(_, _, deed)| deed.is_none()));
+    assert!(by_chance.iter().all(|(_, _, action)| action.is_none()));
 }
 
 #[test]

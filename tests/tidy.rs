@@ -179,19 +179,29 @@ fn nothing_is_left_unfinished() {
 /// docs/ARCHITECTURE.md explains the released names that keep other words.
 #[test]
 fn the_fields_words_are_used() {
-    let words = [
-        (concat!("lu", "ck"), "random numbers, random seed"),
-        (concat!("mis", "fit"), "invalid value"),
-        (concat!("be", "fall"), "allowed faults"),
+    // Each word, what to say instead, and the uses that stay: released names and ordinary English.
+    let words: [(&str, &str, &[&str]); 9] = [
+        ("luck", "random numbers, random seed", &[]),
+        ("misfit", "invalid value", &[]),
+        ("befall", "allowed faults", &[]),
+        ("deed", "action", &[".deed", "deed:", "LockCall", "let deed = match"]),
+        ("deeds", "actions", &[]),
+        ("told", "notified, received", &["told:", "told(", "as told", "leader told"]),
+        ("patience", "timeout", &[".patience", "patience:", "::patience", "\"patience\""]),
+        ("ground", "test setup", &["ground(", "::ground", ".ground", "ground:", "`ground`"]),
+        ("NodeGlance", "NodeSummary", &[]),
     ];
+    let explains = ["tests/released", "tests/tidy.rs", "docs/ARCHITECTURE.md"];
     let mut wrong = Vec::new();
-    for (path, text) in files_under("", &["rs", "js", "mjs", "css", "html", "md"]) {
-        if path.starts_with("tests/released") {
+    for (path, text) in files_under("", &["rs", "js", "mjs", "ts", "css", "html", "md"]) {
+        if explains.iter().any(|start| path.starts_with(start)) {
             continue;
         }
         for (number, line) in numbered(&text) {
             for part in line.split(|c: char| !c.is_alphanumeric() && c != '_') {
-                if let Some((word, better)) = words.iter().find(|(word, _)| *word == part) {
+                if let Some((word, better, kept)) = words.iter().find(|(word, ..)| *word == part)
+                    && !kept.iter().any(|kept| line.contains(kept))
+                {
                     wrong.push(format!("{path}:{number}: {word}; better: {better}"));
                 }
             }

@@ -18,7 +18,8 @@ const KINDS = {
   native: {
     what: "Native tests",
     async run(step) {
-      const test = (/** @type {string[]} */ ...args) => step.output("cargo", ["test", "--no-fail-fast", ...args]);
+      const test = (/** @type {string[]} */ ...args) =>
+        step.output("cargo", ["test", "--no-fail-fast", ...args]);
       const parts = [await test("--test", "*"), await test("--doc"), await test("--lib", ...UNOPTIMISED)];
       const failed = parts.some(({ code }) => code !== 0);
       return { code: Number(failed), output: parts.map(({ output }) => output).join("") };
@@ -43,7 +44,11 @@ const KINDS = {
       await needWasmTests(step);
       const args = ["--log-level", "error", "test", "--mode", "no-install", "--headless", "--chrome"];
       // These tests run for seconds, so optimising gains nothing. Node and the page test the optimised modules.
-      const env = { WASM_BINDGEN_TEST_TIMEOUT: "120", CARGO_PROFILE_DEV_OPT_LEVEL: "0", CARGO_PROFILE_DEV_DEBUG: "0" };
+      const env = {
+        WASM_BINDGEN_TEST_TIMEOUT: "120",
+        CARGO_PROFILE_DEV_OPT_LEVEL: "0",
+        CARGO_PROFILE_DEV_DEBUG: "0",
+      };
       // The only file with such tests.
       const only = ["--chromedriver", `${process.env.CHROMEDRIVER}`, "--", "--test", "web"];
       return step.output("wasm-pack", [...args, ...only], { env });

@@ -8,8 +8,9 @@ import { lookAt } from "./wasm.js";
 const FRAME = { width: 720, height: 560 };
 
 /** The address of a ready scenario at the moment that is shown, where that says all; or nothing. @param {RunPage} run */
-export function lessonLink({ player, lesson, lessons, info, seat }) {
-  const found = player.touched || seat.turned >= 0 ? undefined : lessons.find(({ name }) => name === lesson);
+export function lessonLink({ player, lesson, lessons, info, current }) {
+  const found =
+    player.touched || current.turned >= 0 ? undefined : lessons.find(({ name }) => name === lesson);
   if (!found) return "";
   const at = Number(player.now.toFixed(3));
   // Several things may happen in one moment, and a link to it shows them all.

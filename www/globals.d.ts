@@ -13,7 +13,7 @@ type Peer = import("./types").Peer;
 type NodeDetail<V = any> = import("./types").NodeDetail<V>;
 type MessageDetail = import("./types").MessageDetail;
 type Simulation = import("./types").Simulation;
-type NodeGlance = import("./types").NodeGlance;
+type NodeSummary = import("./types").NodeSummary;
 type NodeLook = import("./types").NodeLook;
 type MessageLook = import("./types").MessageLook;
 type StageState = import("./types").StageState;

@@ -115,7 +115,7 @@ class Shell {
       const { hash } = location;
       const isRefused = wrong === NOT_STARTED;
       const ask = { label: "Show the code again", run: () => void (location.hash = hash) };
-      notice(wrong, { bad: true, stays: true, deeds: isRefused ? [ask] : [] });
+      notice(wrong, { bad: true, stays: true, actions: isRefused ? [ask] : [] });
       // Where the front door itself fails there is nowhere to go.
       if (hash === routeHash("")) return;
       // A reader who did not want the code to run may think again: the link stays one step back.
@@ -202,7 +202,7 @@ class Shell {
   /** @param {string} kind */
   turnTo(kind) {
     dropPassing();
-    if (this.shown === "run") this.run?.seat.rest();
+    if (this.shown === "run") this.run?.current.rest();
     // The presentation view hides the navigation, and only the page of a run can end it.
     if (this.run?.shown.presents) this.run.state.set({ presents: false });
     this.presents = false;

@@ -73,7 +73,7 @@ export type Simulation = Omit<import("./pkg/raft").Simulation, "node" | "message
 };
 
 /** A node as a view sees it: its glance by name, with what the world knows of it. */
-export interface NodeGlance {
+export interface NodeSummary {
   id: number;
   status: "up" | "crashed" | "paused";
   timerSet: number;
@@ -115,7 +115,7 @@ export interface MessageLook {
 
 export interface StageState {
   now: number;
-  nodes: NodeGlance[];
+  nodes: NodeSummary[];
   cuts: [number, number][];
   /** The last events, oldest first. */
   recent: TraceEvent[];
@@ -148,7 +148,7 @@ export interface Description {
   /** The settings that the scenarios of all protocols have. */
   common: OptionInfo[];
   /** What a node does in each way to misbehave, of itself: "sends nothing". */
-  deeds: Record<string, string>;
+  conductLabels: Record<string, string>;
 }
 
 /** How one protocol looks: what its file in views/ says. Some parts are handed what the protocol tells of itself. */
@@ -161,9 +161,9 @@ export interface OwnView {
   rings?: Record<string, NodeLook["ring"]>;
   /** What else the legend tells of a node. */
   signs?: [shape: string, words: string][];
-  node: (node: NodeGlance, detail?: NodeDetail | null) => NodeLook;
+  node: (node: NodeSummary, detail?: NodeDetail | null) => NodeLook;
   /** Whether `node` reads more than the glance. */
-  wantsDetail: (node: NodeGlance) => boolean;
+  wantsDetail: (node: NodeSummary) => boolean;
   headline: (
     state: StageState,
     details?: Details,
@@ -177,7 +177,7 @@ export interface OwnView {
   };
   explain: (detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details) => string[];
   facts: (detail: NodeDetail, details?: Details) => [name: string, value: string][];
-  question: (node: NodeGlance) => string;
+  question: (node: NodeSummary) => string;
   diagramTitle: string;
   /** What is shown first, if not the diagram alone. */
   face?: import("./pages/run").Face;
@@ -212,7 +212,7 @@ export interface DiagramData {
   violation?: Violation;
   nodes: NodeDetail[];
   /** Of all nodes. */
-  glances: NodeGlance[];
+  summaries: NodeSummary[];
   /** How many events have happened. */
   position: number;
   /** In virtual milliseconds. */
@@ -223,10 +223,10 @@ export interface DiagramData {
   flights: () => { id: number; from: number; to: number; flags: number }[];
   message: (id: number) => MessageDetail;
   /** What can be done from a diagram. */
-  hands: DiagramHands;
+  callbacks: DiagramCallbacks;
 }
 
-export interface DiagramHands {
+export interface DiagramCallbacks {
   /** The protocol's, of the run that is shown. */
   options: ProtocolOptions;
   tallies: () => import("./pkg/types").Tally[];
@@ -266,6 +266,6 @@ export interface NodeAction {
   id: string;
   label: string;
   key?: string;
-  when: (node: NodeGlance) => boolean;
-  action: (node: NodeGlance) => Action | null;
+  when: (node: NodeSummary) => boolean;
+  action: (node: NodeSummary) => Action | null;
 }

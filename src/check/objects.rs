@@ -193,7 +193,7 @@ mod tests {
     fn clients_enter_in_the_order_of_joining() {
         let call = |client, deed| LockCall { client, lock: "a".into(), deed };
         let mut state = FifoLock.init();
-        for (client, deed, outcome) in [
+        for (client, action, outcome) in [
             (1, LockAction::Join, true),
             (2, LockAction::Join, true),
             (2, LockAction::Enter, false),
@@ -208,7 +208,7 @@ mod tests {
             (2, LockAction::Leave, true),
             (3, LockAction::Try, true),
         ] {
-            let op = call(client, deed);
+            let op = call(client, action);
             assert!(FifoLock.step(&state, &op, Some(&!outcome)).is_none(), "{op:?}");
             state = FifoLock.step(&state, &op, Some(&outcome)).expect("the answer fits");
         }

@@ -113,7 +113,7 @@ export function milestones({ report }, kind, after = -1, upTo = Infinity) {
  * The last moment before something is done to the run from outside again: until then, "it cannot" has to hold.
  * @param {Moment} moment
  */
-export function nextDeed({ run, state }) {
+export function nextAction({ run, state }) {
   const next = run.scenario.script?.find((/** @type {any} */ { at_ms }) => at_ms > state.now);
   return next ? next.at_ms - 0.001 : Infinity;
 }
@@ -253,11 +253,11 @@ function firstViolation({ violations, blamed, blame, history }) {
  */
 function momentsOf({ scenario, report }) {
   const end = report.end_ms;
-  const told = [...new Set(report.milestones.map((/** @type {any} */ { at_ms }) => at_ms))];
+  const reported = [...new Set(report.milestones.map((/** @type {any} */ { at_ms }) => at_ms))];
   const half = MOMENTS / 2;
-  const every = Math.max(1, told.length / half);
+  const every = Math.max(1, reported.length / half);
   const times = new Set([scenario.open_ms ?? 0, end]);
-  for (let k = 0; k < Math.min(half, told.length); k++) times.add(told[Math.floor(k * every)]);
+  for (let k = 0; k < Math.min(half, reported.length); k++) times.add(reported[Math.floor(k * every)]);
   for (let k = 0; k < half; k++) times.add(Math.round((end * k) / half));
   return [...times].filter((ms) => ms <= end).sort((a, b) => a - b);
 }

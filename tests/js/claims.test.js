@@ -1,7 +1,7 @@
 // What the page says of Raft and Paxos, held against their runs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { holdClaims, lessonWith, milestones, nextDeed, numbersIn } from "./claims.js";
+import { holdClaims, lessonWith, milestones, nextAction, numbersIn } from "./claims.js";
 
 /** @typedef {import("./claims.js").Moment} Moment */
 
@@ -39,7 +39,7 @@ function differentLogs(moment) {
  * @param {number} id
  */
 function commitsOf(moment, id) {
-  const done = milestones(moment.run, "committed", moment.state.now, nextDeed(moment));
+  const done = milestones(moment.run, "committed", moment.state.now, nextAction(moment));
   return done.filter(({ node }) => node === id).map(({ text }) => numbersIn(text).at(-1) ?? 0);
 }
 
@@ -53,7 +53,7 @@ function calm(moment, ...kinds) {
   const { id } = named(moment);
   const ends = ["stepped_down", "transfer_started"].flatMap((kind) => milestones(run, kind, state.now));
   const upTo = Math.min(
-    nextDeed(moment),
+    nextAction(moment),
     ...ends.filter(({ node }) => node === id).map(({ at_ms }) => at_ms),
   );
   const hears = (/** @type {number} */ node) =>
@@ -72,7 +72,7 @@ function standsFirst(moment, id) {
   const { run, state } = moment;
   const kinds = ["campaigned", "pre_campaigned", "prepared"];
   const [first] = kinds
-    .flatMap((kind) => milestones(run, kind, state.now, nextDeed(moment)))
+    .flatMap((kind) => milestones(run, kind, state.now, nextAction(moment)))
     .sort((a, b) => a.at_ms - b.at_ms);
   return !first || first.node === id;
 }
@@ -82,9 +82,9 @@ const announced = {
   lesson: true,
   says: /Node (\d+) [^.]*is about to (crash|be cut off|restart|return)/,
   holds: ({ run, state }, id, what) => {
-    const deeds = { crash: "crash", "be cut off": "isolate", restart: "restart", return: "heal" };
+    const actions = { crash: "crash", "be cut off": "isolate", restart: "restart", return: "heal" };
     const next = run.scenario.script.find((/** @type {any} */ { at_ms }) => at_ms > state.now);
-    return next.do === deeds[/** @type {keyof typeof deeds} */ (what)] && (next.node ?? id) === id;
+    return next.do === actions[/** @type {keyof typeof actions} */ (what)] && (next.node ?? id) === id;
   },
 };
 
@@ -128,7 +128,7 @@ holdClaims("raft", [
   {
     says: /Nodes? ([\d, and]+) (?:is|are) cut off and cannot win an election/,
     holds: (moment, ids) => {
-      const won = milestones(moment.run, "elected", moment.state.now, nextDeed(moment));
+      const won = milestones(moment.run, "elected", moment.state.now, nextAction(moment));
       return !won.some(({ node }) => numbersIn(String(ids)).includes(node));
     },
   },
@@ -225,7 +225,7 @@ holdClaims("raft", [
     lesson: true,
     says: /Entries (\d+) and \d+ are not committed yet/,
     holds: ({ run }, index) => {
-      const crash = run.scenario.script.find((/** @type {any} */ deed) => deed.do === "crash");
+      const crash = run.scenario.script.find((/** @type {any} */ action) => action.do === "crash");
       const before = milestones(run, "committed", -1, crash.at_ms);
       return before.every(({ text }) => Number(numbersIn(text).at(-1)) < index);
     },
@@ -287,7 +287,7 @@ function chosenNow({ state, run }) {
  * @param {number} id by whose ballot
  */
 function choosesOf(moment, id) {
-  return milestones(moment.run, "chosen", moment.state.now, nextDeed(moment)).filter(
+  return milestones(moment.run, "chosen", moment.state.now, nextAction(moment)).filter(
     ({ node }) => node === id,
   );
 }

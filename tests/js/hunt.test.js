@@ -58,31 +58,32 @@ const plain = {
   options: { no_op: true, reads: "read_index", election_timeout_ms: [150, 300], mutant: null },
 };
 
-test("what differs from the defaults is told with a find, in the words of the options", async () => {
+test("what differs from the defaults is reported with a find, in the words of the options", async () => {
   /** @type {Record<string, import("../../www/types.js").View>} */
   const views = {};
   for (const protocol of ["raft", "locks", "paxos", "pbft"]) views[protocol] = await viewFor(protocol);
-  const told = (/** @type {any} */ changed, protocol = "raft", base = plain) =>
+  const reported = (/** @type {any} */ changed, protocol = "raft", base = plain) =>
     differences({ ...base, ...changed }, /** @type {any} */ (base), views[protocol]);
-  assert.deepEqual(told({}), []);
-  assert.deepEqual(told({ options: { ...plain.options, mutant: "half_quorum" } }), []);
-  assert.deepEqual(told({ nodes: 5, network: { ...plain.network, loss: 0.15, latency_ms: [3000, 3000] } }), [
-    "5 nodes",
-    "a latency of 3000 ms",
-    "15 % of messages lost",
-  ]);
+  assert.deepEqual(reported({}), []);
+  assert.deepEqual(reported({ options: { ...plain.options, mutant: "half_quorum" } }), []);
+  assert.deepEqual(
+    reported({ nodes: 5, network: { ...plain.network, loss: 0.15, latency_ms: [3000, 3000] } }),
+    ["5 nodes", "a latency of 3000 ms", "15 % of messages lost"],
+  );
   const options = { ...plain.options, no_op: false, reads: "log", election_timeout_ms: [150, 160] };
-  assert.deepEqual(told({ options }), [
+  assert.deepEqual(reported({ options }), [
     "“No-op on election” off",
     "“Reads” through the log",
     "“Election timeout” 150 to 160 ms",
   ]);
-  assert.deepEqual(told({ options: { machine: { ttl_ms: 150 } } }, "locks"), ["“Time to live” 150 ms"]);
-  assert.deepEqual(told({ options: { phase2_quorum: 4 } }, "paxos"), ["“Votes needed” 4"]);
-  assert.deepEqual(told({ options: { twins: [3] } }, "pbft"), ["a second copy of node 3 under the same key"]);
+  assert.deepEqual(reported({ options: { machine: { ttl_ms: 150 } } }, "locks"), ["“Time to live” 150 ms"]);
+  assert.deepEqual(reported({ options: { phase2_quorum: 4 } }, "paxos"), ["“Votes needed” 4"]);
+  assert.deepEqual(reported({ options: { twins: [3] } }, "pbft"), [
+    "a second copy of node 3 under the same key",
+  ]);
   // How clients would ask is nothing where there are none.
-  assert.deepEqual(told({ clients: { ...plain.clients, timeout_ms: 1e6 } }), []);
-  assert.deepEqual(told({ clients: { count: 1, think_ms: [5, 60], timeout_ms: 200 } }), [
+  assert.deepEqual(reported({ clients: { ...plain.clients, timeout_ms: 1e6 } }), []);
+  assert.deepEqual(reported({ clients: { count: 1, think_ms: [5, 60], timeout_ms: 200 } }), [
     "1 client that sends requests on its own",
     "pauses of 5 to 60 ms between their requests",
   ]);
@@ -109,7 +110,7 @@ test("a hunt that found nothing claims no more than what it tried", () => {
   );
 });
 
-test("of what a stored run shows as many sentences are told as are seen", () => {
+test("of what a stored run shows as many sentences are reported as are seen", () => {
   assert.equal(watchOf("One. Two (et al. 2011) is short."), "One. Two (et al. 2011) is short.");
   const long = "word ".repeat(36).trim();
   assert.equal(watchOf(`First ${long}. Then ${long}. End.`), `First ${long}.`);
@@ -137,7 +138,7 @@ const reach = (
 /** @type {(reaches: ReturnType<typeof reach>[], over?: boolean) => any} */
 const worker = (reaches, over = true) => ({ over, reaches });
 
-test("bounds are told with what there is none of", () => {
+test("bounds are reported with what there is none of", () => {
   assert.equal(
     boundsWords(reach([2, 1, 0, 0], 0, null)),
     "up to 2 requests and 1 timeout, without crashes or copied messages",
@@ -185,20 +186,20 @@ test("a search of every order claims what it came to the end of, and no more", (
     return [end, proven(end, ordersOf(workers))];
   };
   const [timed, crashed] = all.slice(1).map(boundsWords);
-  // What lies within wider bounds that are told too is not told.
+  // What lies within wider bounds that are reported too is not reported.
   assert.deepEqual(of(worker(all)), [
     "exhausted",
     `That is every order of ${timed}; and of ${crashed}, on the cluster drawn, and no invariant was violated; it proves nothing beyond.`,
   ]);
-  const [ended, told] = of(worker(most), worker(all));
+  const [ended, reported] = of(worker(most), worker(all));
   assert.equal(ended, "ended");
   assert.ok(
-    told.startsWith(
+    reported.startsWith(
       `Every order of ${timed} was checked for invariants, on the 2 clusters drawn. Within wider`,
     ),
-    told,
+    reported,
   );
-  assert.match(told, /there may be more: it looks at 150,000 states/);
+  assert.match(reported, /there may be more: it looks at 150,000 states/);
   assert.deepEqual(of(worker(all, false)), ["", proven("", ordersOf([worker(all, false)]))]);
   assert.match(of(worker(most.slice(0, 1), false))[1], /^Every order of up to 2 requests.*it was stopped\.$/);
   assert.match(of(worker(most.slice(2)))[1], /150,000 states .* may not have come to every order/);
@@ -227,7 +228,7 @@ test("the kinds of faults that are in the orders are some of those that there ar
   assert.deepEqual([...asked, "liars"].sort(), [...EXHAUSTIVE_FAULTS].sort());
 });
 
-test("the bounds that are told are those of the search", () => {
+test("the bounds that are reported are those of the search", () => {
   const space = readFileSync("src/hunt/space.rs", "utf8");
   const widening = /WIDENING: \[Bounds; \d+\] = \[(.*?)\n\];/s.exec(space)?.[1] ?? "";
   const all = [...widening.matchAll(/requests: (\d+),\s+timers: (\d+),\s+crashes: (\d+),\s+copies: (\d+)/g)];
@@ -240,9 +241,9 @@ test("the bounds that are told are those of the search", () => {
   assert.ok(space.includes(`STATES_MAX: usize = ${states.toLocaleString("en").replace(",", "_")};`));
 });
 
-test("a find is told in a paragraph", () => {
+test("a find is reported in a paragraph", () => {
   const said = "Node 1 and node 2 both lead term 3";
-  const told = paragraph({
+  const reported = paragraph({
     said,
     left: "forget the vote in a crash (figure 2)",
     nodes: 3,
@@ -258,7 +259,7 @@ test("a find is told in a paragraph", () => {
     `${said}.`,
     "any one of the steps",
   ]) {
-    assert.ok(told.includes(part), `${part}: ${told}`);
+    assert.ok(reported.includes(part), `${part}: ${reported}`);
   }
   const alone = paragraph({
     said,
@@ -274,7 +275,7 @@ test("a find is told in a paragraph", () => {
   assert.equal(breachName("history"), "linearizability");
 });
 
-test("what came too late is not told as what never came", () => {
+test("what came too late is not reported as what never came", () => {
   assert.equal(breachHeadline("Raft", "silence"), "Raft: a request is not answered in time");
   assert.match(healedWords("silence", 5000), /not answered for 5(\.0)? s$/);
   assert.match(healedWords("storm", 5000), /many times as many messages/);

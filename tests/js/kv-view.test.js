@@ -64,12 +64,12 @@ test("nodes are said to agree when they do, and not before", () => {
         assert.equal(forms.size, 1, `${name} at ${state.now}: ${key} ${[...forms]}`);
     }
   }
-  const told = wordsOf(at("two-themes", 190).sim);
+  const reported = wordsOf(at("two-themes", 190).sim);
   assert.equal(
-    told.headline,
+    reported.headline,
     "The nodes differ on “config”: node 0 has “theme dark”, node 1 has “theme light”",
   );
-  assert.match(told.watch, /Links are cut/);
+  assert.match(reported.watch, /Links are cut/);
   // Of very many nodes nothing is said.
   const many = new Simulation({ protocol: "kv", nodes: 40 });
   many.seek_ms(300);
@@ -77,7 +77,7 @@ test("nodes are said to agree when they do, and not before", () => {
   assert.equal(difference(state, state.nodes), undefined);
 });
 
-test("the headline says what a resolver has told the reader", () => {
+test("the headline says what a resolver has returned to the reader", () => {
   const score = at("highest-score", 250).sim;
   assert.equal(wordsOf(score).headline, "Client 3 reads score: 90");
   assert.match(wordsOf(score).watch, /70, 90 and 1 more, and a read returns the greatest of them/);
@@ -99,7 +99,7 @@ test("a deletion, a newcomer and a split are called what they are", () => {
   );
   const split = at("both-sides-write", 850).sim;
   assert.match(wordsOf(split).headline, /^Node \d hears nothing from nodes/);
-  // Under plain vectors versions stand whose writers had read each other: nobody is told otherwise.
+  // Under plain vectors versions stand whose writers had read each other: no sentence denies that.
   const explodes = at("sibling-explosion", 400);
   for (let t = 110; t < 980; t += 5) {
     explodes.sim.seek_ms(t);
@@ -109,7 +109,7 @@ test("a deletion, a newcomer and a split are called what they are", () => {
   }
 });
 
-test("a resolver is told what its read has missed", () => {
+test("a resolver learns what its read has missed", () => {
   const { sim, story, position } = at("two-themes", 700);
   const read = lastConflict(story, "config", position);
   assert.ok(read);
@@ -181,7 +181,7 @@ test("the cone of an event is what led to it and what it led to", () => {
   assert.equal(side(final, final), "here");
   assert.equal(side(draft, final), "past", "by way of two clients' reads");
   // Node 0 had stored the final text before it took the mended draft; that its writer had not read it is
-  // told by the versions, not by the lines.
+  // decided by the versions, not by the lines.
   assert.equal(side(mended, final), "future");
   const [reviewed, stale] = ["= reviewed as", "client 2's read"].map(place);
   assert.equal(side(reviewed, stale), "concurrent");
@@ -274,7 +274,7 @@ test("what is typed in becomes a value", () => {
   for (const [text, value] of typed) assert.deepEqual(valueOf(text), value, text);
 });
 
-test("nonsense that a resolver returns is told from values", () => {
+test("nonsense that a resolver returns is distinguished from values", () => {
   for (const good of [1, "x", [], ["a", 2], { theme: "dim" }, {}]) assert.equal(unfit(good), "");
   for (const bad of [1.5, true, null, [[1]], { a: [1] }, [null]]) assert.notEqual(unfit(bad), "");
 });

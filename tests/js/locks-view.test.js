@@ -26,7 +26,7 @@ function dataOf(sim, story) {
   const { position } = sim;
   story.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
   const options = sim.scenario().options ?? {};
-  const data = /** @type {any} */ ({ nodes, position, now: sim.now_ms, hands: { options } });
+  const data = /** @type {any} */ ({ nodes, position, now: sim.now_ms, callbacks: { options } });
   const node = /** @type {import("../../www/views/locks-story.js").LocksNode} */ (speaker(nodes));
   return { data, story, node, beliefs: story.beliefs(position), options };
 }
@@ -96,7 +96,7 @@ test("a holder that slept believes what the service no longer does, until it is 
   assert.equal(left.believed, 0);
   assert.equal(parting("a", 0, false, belief, left, true), "client 0 still thinks it holds a");
   const after = at("sleeper", 1500);
-  assert.equal(strangers(after).size, 0, "it was told of token 2");
+  assert.equal(strangers(after).size, 0, "it received token 2");
   const refused = after.story.last("write_refused", after.sim.position)?.fact;
   assert.deepEqual([refused.client, refused.token, refused.newest], [0, 1, 2]);
 });
@@ -152,29 +152,29 @@ test("who stands still is read from the script", () => {
   assert.deepEqual([...stillClients(script, 30)], [2]);
 });
 
-test("an election or a lost majority is told before what happens to locks", () => {
+test("an election or a lost majority is reported before what happens to locks", () => {
   const sim = new Simulation(lesson("deadlock.json"));
-  const told = () => headline(sim);
+  const reported = () => headline(sim);
   sim.seek_ms(88);
-  assert.match(told().headline, /^Node 0 /);
+  assert.match(reported().headline, /^Node 0 /);
   sim.seek_ms(640);
-  assert.equal(told().headline, "Client 1 holds lock b, and client 0 waits");
+  assert.equal(reported().headline, "Client 1 holds lock b, and client 0 waits");
   sim.apply({ do: "isolate", node: 0 });
   sim.advance_ms(5);
-  assert.match(told().headline, /without a majority/);
+  assert.match(reported().headline, /without a majority/);
   sim.free();
 });
 
-test("a holder that stands still is told of, and one that has lost its lock in its sleep", () => {
-  const told = (/** @type {number} */ ms) => headline(at("sleeper", ms).sim);
-  assert.equal(told(600).headline, "Client 0 holds lock a, and is paused");
-  assert.match(told(600).watch, /Client 1 waits for it/);
-  assert.equal(told(1200).headline, "Client 1 holds lock a");
-  assert.match(told(1200).watch, /Client 0 is paused, and its session has expired/);
+test("a holder that stands still is reported, and one that has lost its lock in its sleep", () => {
+  const reported = (/** @type {number} */ ms) => headline(at("sleeper", ms).sim);
+  assert.equal(reported(600).headline, "Client 0 holds lock a, and is paused");
+  assert.match(reported(600).watch, /Client 1 waits for it/);
+  assert.equal(reported(1200).headline, "Client 1 holds lock a");
+  assert.match(reported(1200).watch, /Client 0 is paused, and its session has expired/);
 });
 
-test("a late write is told as what the resource knows: it may have seen no newer token, or look at none", () => {
-  const told = (/** @type {object} */ machine) => {
+test("a late write is reported as what the resource knows: it may have seen no newer token, or look at none", () => {
+  const reported = (/** @type {object} */ machine) => {
     const sleeper = lesson("sleeper.json");
     // Without the next holder's write.
     const script = sleeper.script.filter((/** @type {any} */ { op, client }) => !(op?.write && client === 1));
@@ -183,9 +183,9 @@ test("a late write is told as what the resource knows: it may have seen no newer
     sim.seek_ms(1380);
     return headline(sim).watch;
   };
-  assert.match(told({}), /^The resource has not seen token 2 yet, so it still accepts token 1\./);
+  assert.match(reported({}), /^The resource has not seen token 2 yet, so it still accepts token 1\./);
   assert.match(
-    told({ fencing: false }),
+    reported({ fencing: false }),
     /^Fencing is off, so the resource accepts any token\. Client 1 holds/,
   );
 });
@@ -225,10 +225,10 @@ test("what a leader applies again after a restart is no headline", () => {
   const headlines = [];
   for (let at = 0; at < 2500; at += 10) {
     sim.seek_ms(at);
-    const told = headline(sim).headline;
-    if (headlines.at(-1) !== told) headlines.push(told);
+    const reported = headline(sim).headline;
+    if (headlines.at(-1) !== reported) headlines.push(reported);
   }
   sim.free();
-  const granted = headlines.filter((told) => told.includes("is granted"));
+  const granted = headlines.filter((reported) => reported.includes("is granted"));
   assert.deepEqual(granted, ["Lock a is granted to client 0", "Lock b is granted to client 1"]);
 });

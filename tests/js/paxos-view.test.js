@@ -15,20 +15,20 @@ const info = describe("paxos");
 const lesson = (name) => JSON.parse(readFileSync(`www/lessons/paxos/${name}.json`, "utf8"));
 
 /** What the page says of a run at some moment. @param {any} run a scenario, or the name of a ready one @param {number} ms */
-function toldOf(run, ms) {
+function headlineOf(run, ms) {
   const sim = new Simulation(typeof run === "string" ? lesson(run) : run);
   sim.advance_ms(ms);
   return { ...paxosHeadline(momentOf(info, sim)), sim };
 }
 
-test("a proposer is told what it must propose, and why", () => {
-  const before = toldOf("second-adopts", 122);
+test("the page says what a proposer must propose, and why", () => {
+  const before = headlineOf("second-adopts", 122);
   assert.equal(before.headline, "Node 4 prepares ballot 2.4");
   assert.match(
     before.watch,
     /^It has 1 of the 3 promises it needs\. If no acceptor reports a value, it is free/,
   );
-  const after = toldOf("second-adopts", 128);
+  const after = headlineOf("second-adopts", 128);
   assert.equal(after.headline, "Node 4 must propose A in ballot 2.4");
   assert.match(
     after.watch,
@@ -40,8 +40,8 @@ test("a proposer is told what it must propose, and why", () => {
   assert.ok(paxos.explain(detail).some((line) => line.startsWith("It must: acceptor 1 accepted A")));
 });
 
-test("what is chosen is told though nobody knows it", () => {
-  const { headline, watch } = toldOf("nobody-knows", 46);
+test("what is chosen is reported though nobody knows it", () => {
+  const { headline, watch } = headlineOf("nobody-knows", 46);
   assert.equal(headline, "A is chosen, and nobody knows it yet");
   assert.match(
     watch,
@@ -49,12 +49,12 @@ test("what is chosen is told though nobody knows it", () => {
   );
   assert.match(watch, /Node 0 does not have the votes yet\.$/);
   // The votes are lost with the proposer, and nothing is under way any more.
-  const down = toldOf("nobody-knows", 100);
+  const down = headlineOf("nobody-knows", 100);
   assert.equal(down.headline, headline);
   assert.match(down.watch, /Node 0, which began the ballot, is down\.$/);
   const back = lesson("nobody-knows");
   back.script.push({ at_ms: 80, do: "restart", node: 0 });
-  assert.match(toldOf(back, 100).watch, /Node 0, which began the ballot, has forgotten it/);
+  assert.match(headlineOf(back, 100).watch, /Node 0, which began the ballot, has forgotten it/);
 });
 
 test("a chosen value is not said to be replaced where another one is only proposed", () => {
@@ -69,7 +69,7 @@ test("a chosen value is not said to be replaced where another one is only propos
 
 test("a gap is known to be empty where only the order of execution is left out", () => {
   const { options, ...gap } = lesson("leader-gap");
-  const { watch } = toldOf({ ...gap, options: { ...options, mutant: "skips_holes" } }, 240);
+  const { watch } = headlineOf({ ...gap, options: { ...options, mutant: "skips_holes" } }, 240);
   assert.match(watch, /so nothing was chosen there/);
 });
 
@@ -89,30 +89,30 @@ test("two values, a shared ballot and a duel are called by their names", () => {
     op: { propose: "A" },
   }));
   const three = { ...lesson("two-proposers"), script: proposals };
-  assert.equal(toldOf(three, 18).headline, "Nodes 0, 1 and 2 propose");
-  assert.equal(toldOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1.0");
-  assert.equal(toldOf("shared-ballots", 150).headline, "Two values are learnt: A and B");
-  assert.match(toldOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+\.[01]$/);
-  assert.match(toldOf("minority", 300).watch, /nodes 0 and 1 do not know it yet/);
+  assert.equal(headlineOf(three, 18).headline, "Nodes 0, 1 and 2 propose");
+  assert.equal(headlineOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1.0");
+  assert.equal(headlineOf("shared-ballots", 150).headline, "Two values are learnt: A and B");
+  assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+\.[01]$/);
+  assert.match(headlineOf("minority", 300).watch, /nodes 0 and 1 do not know it yet/);
 });
 
 test("what was learnt and what a quorum has accepted are not taken for one", () => {
   const stored = JSON.parse(readFileSync("tests/scenarios/paxos/mutant-counts-values.json", "utf8"));
   const said = new Set();
-  for (let ms = 0; ms <= stored.until_ms; ms += 1) said.add(toldOf(stored, ms).headline);
+  for (let ms = 0; ms <= stored.until_ms; ms += 1) said.add(headlineOf(stored, ms).headline);
   assert.ok(![...said].some((headline) => /are chosen/.test(headline)));
   assert.ok(said.has("Two values are learnt: B and A"));
 });
 
 test("a proposer without a quorum in reach is not said to wait for it", () => {
-  assert.match(toldOf("minority", 50).watch, /^It reaches 2 acceptors and needs 3 promises/);
-  assert.match(toldOf("minority", 80).watch, /^Node 0 has ballot 1\.0\. It reaches 2 acceptors/);
+  assert.match(headlineOf("minority", 50).watch, /^It reaches 2 acceptors and needs 3 promises/);
+  assert.match(headlineOf("minority", 80).watch, /^Node 0 has ballot 1\.0\. It reaches 2 acceptors/);
   // Node 1 has promised and crashed: its promise is under way all the same.
-  assert.doesNotMatch(toldOf("crash-between", 45).watch, /^Node 2 has ballot 2\.2\. It reaches/);
-  assert.match(toldOf("flexible", 800).watch, /It reaches 2 acceptors and needs 5 promises/);
+  assert.doesNotMatch(headlineOf("crash-between", 45).watch, /^Node 2 has ballot 2\.2\. It reaches/);
+  assert.match(headlineOf("flexible", 800).watch, /It reaches 2 acceptors and needs 5 promises/);
 });
 
-test("quorums that meet and quorums that can miss each other are told apart", () => {
+test("quorums that meet and quorums that can miss each other are distinguished", () => {
   const words = (/** @type {number} */ acceptors, /** @type {number[]} */ quorums) =>
     quorumWords({ acceptors, quorums });
   assert.equal(words(5, [3, 3]), "");
@@ -126,16 +126,16 @@ test("quorums that meet and quorums that can miss each other are told apart", ()
 
 test("that a value stays chosen is said only where quorums meet and no rule is left out", () => {
   assert.match(
-    toldOf("one-proposer", 64).watch,
+    headlineOf("one-proposer", 64).watch,
     /^Node 0 has the votes of nodes 0, 1 and 2 .* Every later ballot must propose A too/,
   );
   assert.match(
-    toldOf("quorums-that-miss", 63).watch,
+    headlineOf("quorums-that-miss", 63).watch,
     /With these quorum sizes, a later ballot can still choose another value/,
   );
   const broken = { ...lesson("one-proposer"), options: { mode: "single", mutant: "acceptor_forgets" } };
   assert.match(
-    toldOf(broken, 64).watch,
+    headlineOf(broken, 64).watch,
     /Here a rule is left out, so a later ballot may choose another value/,
   );
 });
@@ -147,26 +147,26 @@ test("leaders that share a ballot are not said to refuse each other", () => {
     options: { mode: "multi", mutant: "shared_ballots" },
     script: [lead(0), lead(1)],
   };
-  assert.match(toldOf(shared, 60).headline, /^Nodes 0 and 1 both lead with ballot 1\.0$/);
+  assert.match(headlineOf(shared, 60).headline, /^Nodes 0 and 1 both lead with ballot 1\.0$/);
 });
 
 test("a cluster whose only acceptor is down has none", () => {
   const one = { ...lesson("roles-apart"), options: { mode: "single", acceptors: 1 } };
   one.script = [{ at_ms: 5, do: "crash", node: 0 }];
-  const { headline, watch } = toldOf(one, 10);
+  const { headline, watch } = headlineOf(one, 10);
   assert.equal(headline, "No acceptor is up");
   assert.match(watch, /^It takes 1 promise and 1 vote to choose a value/);
 });
 
-test("Multi-Paxos is told from its leader to the gap that the next one fills", () => {
+test("Multi-Paxos is explained from its leader to the gap that the next one fills", () => {
   const gap = "leader-gap";
-  assert.equal(toldOf(gap, 40).headline, "Node 0 leads with ballot 1.0, promised by nodes 0 and 1");
-  assert.match(toldOf(gap, 80).headline, /^Node 0 gathers votes for slot 1$/);
-  assert.match(toldOf(gap, 180).headline, /^Nobody leads$/);
-  assert.match(toldOf(gap, 180).watch, /^Node 0, leader with ballot 1\.0, has crashed/);
-  assert.match(toldOf(gap, 205).headline, /^Node 2 prepares ballot 2\.2 for all slots after 1$/);
-  assert.equal(toldOf(gap, 225).headline, "Node 2 fills the gap at slot 3 with a no-op");
-  assert.match(toldOf("flexible", 700).watch, /takes 5 promises and 2 votes/);
+  assert.equal(headlineOf(gap, 40).headline, "Node 0 leads with ballot 1.0, promised by nodes 0 and 1");
+  assert.match(headlineOf(gap, 80).headline, /^Node 0 gathers votes for slot 1$/);
+  assert.match(headlineOf(gap, 180).headline, /^Nobody leads$/);
+  assert.match(headlineOf(gap, 180).watch, /^Node 0, leader with ballot 1\.0, has crashed/);
+  assert.match(headlineOf(gap, 205).headline, /^Node 2 prepares ballot 2\.2 for all slots after 1$/);
+  assert.equal(headlineOf(gap, 225).headline, "Node 2 fills the gap at slot 3 with a no-op");
+  assert.match(headlineOf("flexible", 700).watch, /takes 5 promises and 2 votes/);
 });
 
 test("every moment of every scenario has its words, without a gap in them", () => {

@@ -41,13 +41,13 @@ function walk(scenario) {
   return {
     sim,
     says,
-    told: () => says().headline,
+    reported: () => says().headline,
     picked: () => {
       frame.read(sim.frame());
       const nodes = frame.everyNode().map(({ id }) => sim.node(id));
       const data = /** @type {any} */ ({
         nodes,
-        glances: frame.everyNode(),
+        summaries: frame.everyNode(),
         position: sim.position,
         histories: 0,
         trace: (/** @type {number} */ from, /** @type {number} */ to) => sim.trace(from, to),
@@ -66,13 +66,13 @@ test("the headline follows a request, and the change of a view", () => {
     { at_ms: 200, do: "conduct", node: 0, ways: ["silent"] },
     { at_ms: 300, do: "request", op: { put: ["x", 2] } },
   ];
-  const { sim, told } = walk({ protocol: "pbft", nodes: 4, script });
-  assert.equal(told(), "View 0: node 0 is the primary");
+  const { sim, reported } = walk({ protocol: "pbft", nodes: 4, script });
+  assert.equal(reported(), "View 0: node 0 is the primary");
   /** @type {string[]} */
   const lines = [];
   for (let t = 0; t < 1400; t += 2) {
     sim.advance_ms(2);
-    const line = told();
+    const line = reported();
     if (line !== lines.at(-1)) lines.push(line);
   }
   for (const pattern of [
@@ -94,16 +94,16 @@ test("the headline follows a request, and the change of a view", () => {
 
 test("who leaves a view alone hides nothing of what the others do", () => {
   const twins = JSON.parse(readFileSync("www/lessons/pbft/twins.json", "utf8"));
-  const { sim, told, says, picked } = walk(twins);
+  const { sim, reported, says, picked } = walk(twins);
   sim.seek_ms(420);
-  assert.equal(told(), "Replicas disagree about request number 1");
+  assert.equal(reported(), "Replicas disagree about request number 1");
   sim.seek_ms(465);
-  assert.match(told(), /disagree about|wants view 1/);
+  assert.match(reported(), /disagree about|wants view 1/);
   sim.seek_ms(530);
-  assert.match(told(), /^Request number 2 /);
+  assert.match(reported(), /^Request number 2 /);
   assert.deepEqual([picked().seq, picked().view], [2, 0]);
   sim.seek_ms(600);
-  assert.match(told(), /behind$/);
+  assert.match(reported(), /behind$/);
   assert.match(says().watch, /Only node 1 has left the view/);
   assert.deepEqual([picked().seq, picked().view], [2, 0]);
   sim.free();
@@ -111,7 +111,7 @@ test("who leaves a view alone hides nothing of what the others do", () => {
   const doubling = JSON.parse(readFileSync("www/lessons/pbft/doubling.json", "utf8"));
   const end = walk(doubling);
   end.sim.seek_ms(4000);
-  assert.equal(end.told(), "View 3: node 3 is the primary");
+  assert.equal(end.reported(), "View 3: node 3 is the primary");
   end.sim.free();
 });
 
@@ -147,12 +147,12 @@ test("where no backup gives up on its primary, none is said to do so soon", () =
 });
 
 test("one headline tells of requests that replicas disagree about at the same time", () => {
-  const { sim, told } = walk(JSON.parse(readFileSync("www/lessons/pbft/seven-replicas.json", "utf8")));
+  const { sim, reported } = walk(JSON.parse(readFileSync("www/lessons/pbft/seven-replicas.json", "utf8")));
   /** @type {string[]} */
   const lines = [];
   for (let t = 90; t < 800; t++) {
     sim.seek_ms(t);
-    if (told() !== lines.at(-1)) lines.push(told());
+    if (reported() !== lines.at(-1)) lines.push(reported());
   }
   sim.free();
   const disagree = lines.filter((line) => line.startsWith("Replicas disagree"));
@@ -206,7 +206,7 @@ test("the story of a number is all of its messages, and no other", () => {
   sim.free();
 });
 
-test("a seal is told to hold, or why it does not", () => {
+test("the page says that a seal holds, or why it does not", () => {
   const seal = (/** @type {any} */ auth, node = 1) =>
     pbft.seal?.(/** @type {any} */ ({ body: { auth }, from: { node } }));
   assert.equal(seal({ kind: "Ed25519", sender: 1, holds: true })?.good, true);

@@ -20,13 +20,13 @@ function judged(history) {
 }
 
 /** @type {(run: (scenario: any) => any, scenario: object) => { history: any[], model: string | null }} */
-const told = (run, scenario) => {
+const reported = (run, scenario) => {
   const { history, model } = run(scenario);
   return { history, model };
 };
 
 test("a replicated text is not judged as a map", () => {
-  const report = told(sequence.run, { protocol: "sequence", clients: { count: 2 }, until_ms: 1000 });
+  const report = reported(sequence.run, { protocol: "sequence", clients: { count: 2 }, until_ms: 1000 });
   assert.ok(report.history.length > 5);
   for (const judgement of [judged(report), judged(report.history)]) {
     assert.equal(judgement.linearizable, null);
@@ -39,14 +39,14 @@ test("a replicated text is not judged as a map", () => {
 
 test("a store with siblings that nobody heard of yet is not judged as a map", () => {
   const scenario = { protocol: "kv", clients: { count: 2 }, until_ms: 2000 };
-  const { history } = told(kv.run, scenario);
+  const { history } = reported(kv.run, scenario);
   const unheard = history.map((each) => ({ ...each, return_ms: null, result: null }));
   assert.equal(judged({ history: unheard, model: null }).linearizable, null);
   assert.equal(judged({ history, model: null }).model, "siblings");
 });
 
 test("what is promised is judged", () => {
-  const report = told(raft.run, { protocol: "raft", clients: { count: 2 }, until_ms: 2000 });
+  const report = reported(raft.run, { protocol: "raft", clients: { count: 2 }, until_ms: 2000 });
   for (const history of [report, report.history]) assert.equal(judged(history).linearizable, "yes");
 });
 

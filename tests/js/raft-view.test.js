@@ -11,14 +11,14 @@ const info = describe("raft");
 
 test("the headline follows a run from the first timeout to the second leader", () => {
   const sim = new Simulation({ protocol: "raft", seed: 7, clients: { count: 2 } });
-  const told = () => raftHeadline(momentOf(info, sim)).headline;
-  assert.match(told(), /^No leader yet/);
+  const reported = () => raftHeadline(momentOf(info, sim)).headline;
+  assert.match(reported(), /^No leader yet/);
   /** @type {string[]} */
   const lines = [];
   const follow = (/** @type {number} */ ms) => {
     for (let t = 0; t < ms; t += 2) {
       sim.advance_ms(2);
-      const line = told();
+      const line = reported();
       if (line !== lines.at(-1)) lines.push(line);
     }
   };
@@ -28,14 +28,14 @@ test("the headline follows a run from the first timeout to the second leader", (
   const leader = momentOf(info, sim).nodes.find((node) => node.role === "leader");
   assert.ok(leader);
   sim.apply({ do: "crash", node: leader.id });
-  assert.match(told(), new RegExp(`^The leader, node ${leader.id}, has crashed`));
+  assert.match(reported(), new RegExp(`^The leader, node ${leader.id}, has crashed`));
   follow(700);
-  assert.match(told(), /^Node \d (leads term|copies|is elected)/);
+  assert.match(reported(), /^Node \d (leads term|copies|is elected)/);
   sim.free();
 });
 
 /** What is said of a ready scenario at a moment. @param {string} name @param {number} ms */
-function toldOf(name, ms) {
+function headlineOf(name, ms) {
   const sim = new Simulation(JSON.parse(readFileSync(`www/lessons/raft/${name}.json`, "utf8")));
   sim.seek_ms(ms);
   const state = momentOf(info, sim);
@@ -43,7 +43,7 @@ function toldOf(name, ms) {
 }
 
 test("copies of an older term's entry are not said to commit it", () => {
-  const { watch } = toldOf("commit-rule", 600);
+  const { watch } = headlineOf("commit-rule", 600);
   assert.match(
     watch,
     /^Entry 1 is from an older term\. It can be committed only together with an entry of term 3/,
@@ -51,31 +51,31 @@ test("copies of an older term's entry are not said to commit it", () => {
 });
 
 test("copies are counted that a follower has confirmed, not logs that are as long", () => {
-  const { headline, watch } = toldOf("log-repair", 1000);
+  const { headline, watch } = headlineOf("log-repair", 1000);
   assert.equal(headline, "Node 4 is elected leader of term 4");
   assert.match(watch, /^Entry 10 needs 4 copies\. The leader knows of 1 so far/);
 });
 
 test("entries that were under way when the leader crashed are safe only once they are committed", () => {
-  assert.match(toldOf("leader-crash", 695).headline, /^Node 3 copies entries 10 and 11/);
+  assert.match(headlineOf("leader-crash", 695).headline, /^Node 3 copies entries 10 and 11/);
   assert.match(
-    toldOf("leader-crash", 880).watch,
+    headlineOf("leader-crash", 880).watch,
     /^Entries 10 and 11 .* can be committed only together with/,
   );
   assert.match(
-    toldOf("leader-crash", 960).watch,
+    headlineOf("leader-crash", 960).watch,
     /^The new leader had them from an older term .* are committed/,
   );
 });
 
 test("nobody is named as the next candidate while heartbeats on their way can reset the timers", () => {
   const first = "The first follower whose election timer runs out asks for votes.";
-  assert.ok(toldOf("leader-crash", 710).watch.endsWith(first));
-  assert.match(toldOf("leader-crash", 10).watch, /^Node \d's election timer runs out first, in /);
+  assert.ok(headlineOf("leader-crash", 710).watch.endsWith(first));
+  assert.match(headlineOf("leader-crash", 10).watch, /^Node \d's election timer runs out first, in /);
 });
 
 test("a node that is cut off and stands does not hide who leads", () => {
-  const { headline, watch } = toldOf("disruptive-returner", 1500);
+  const { headline, watch } = headlineOf("disruptive-returner", 1500);
   assert.equal(headline, "Node 0 leads term 1");
   assert.match(watch, /Node 4 is cut off and cannot win an election; it is now in term 5\.$/);
 });
@@ -97,9 +97,9 @@ test("of the leaders that have crashed, the last is named", () => {
 });
 
 test("a member that was removed is said to have left, and a new one to be none yet", () => {
-  const gone = toldOf("membership-change", 2000);
+  const gone = headlineOf("membership-change", 2000);
   assert.equal(raft.node(gone.nodes[0], gone.sim.node(0)).label, "has left");
   assert.match(raft.explain(/** @type {any} */ (gone.sim.node(0)))[0], /^Node 0 has left/);
-  const fresh = toldOf("membership-change", 501);
+  const fresh = headlineOf("membership-change", 501);
   assert.equal(raft.node(fresh.nodes[3], fresh.sim.node(3)).label, "not a member yet");
 });

@@ -69,15 +69,15 @@ for (const file of readdirSync("www/points")) {
 
 /**
  * Results that a box may tell, and what has to have happened for them where playback stops.
- * @type {[says: RegExp, has: (happened: { broken: string[], told: string }) => boolean][]}
+ * @type {[says: RegExp, has: (happened: { broken: string[], reported: string }) => boolean][]}
  */
 const RESULTS = [
   [
     /(?:Two|Both) values are chosen\.|gets? (?:B|its own one) chosen/,
     ({ broken }) => broken.includes("at most one value chosen"),
   ],
-  [/chooses A while the others choose B/, ({ told }) => / B is chosen/.test(told)],
-  [/Acceptors .* accept B/, ({ told }) => new Set(told.match(/Node \d+ accepts B/g)).size > 1],
+  [/chooses A while the others choose B/, ({ reported }) => / B is chosen/.test(reported)],
+  [/Acceptors .* accept B/, ({ reported }) => new Set(reported.match(/Node \d+ accepts B/g)).size > 1],
   [/[Ee]xecuted? .*as number 1(?:,|\.)/, ({ broken }) => broken.includes("agreement")],
   [
     /(?:overwrites it|drop theirs|removes them|entries are lost|they are lost)/,
@@ -87,8 +87,8 @@ const RESULTS = [
   [/writes disappear/, ({ broken }) => broken.includes("acknowledged is never lost")],
 ];
 
-/** The deeds that a box may name with their node, as the run tells them. */
-const DEEDS = /Node \d+ (?:accepts|proposes|executes slot) \w+/g;
+/** The actions that a box may name with their node, as the run tells them. */
+const ACTIONS = /Node \d+ (?:accepts|proposes|executes slot) \w+/g;
 
 for (const file of readdirSync("www/points")) {
   const protocol = file.replace(".json", "");
@@ -106,11 +106,13 @@ for (const file of readdirSync("www/points")) {
         const byThen = (/** @type {any} */ { at_ms }) => at_ms <= stop;
         const broken = violations.filter(byThen).map((/** @type {any} */ { invariant }) => invariant);
         const facts = [...milestones, ...violations].filter(byThen);
-        const told = facts.map((/** @type {any} */ { text }) => text).join("\n");
+        const reported = facts.map((/** @type {any} */ { text }) => text).join("\n");
         // What may follow is no result.
         const said = rule.then.replaceAll(/\bIf [^.]*\./g, "");
-        const wrong = RESULTS.some(([says, has]) => says.test(said) && !has({ broken, told }));
-        const undone = (said.match(DEEDS) ?? []).filter((/** @type {string} */ deed) => !told.includes(deed));
+        const wrong = RESULTS.some(([says, has]) => says.test(said) && !has({ broken, reported }));
+        const undone = (said.match(ACTIONS) ?? []).filter(
+          (/** @type {string} */ action) => !reported.includes(action),
+        );
         if (wrong || undone.length > 0) early.push(`${name} at ${stop} ms: ${rule.then}`);
       }
     assert.deepEqual(early, []);

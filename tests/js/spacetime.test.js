@@ -222,7 +222,7 @@ test("the clocks of the log for ShiViz are those of happened-before", () => {
   }
 });
 
-test("why something happened is told for every event, and leads back in time", () => {
+test("why something happened is reported for every event, and leads back in time", () => {
   for (const protocol of Object.keys(runs)) {
     const sim = troubled(protocol);
     const all = sim.trace(0, sim.length);
@@ -273,7 +273,7 @@ test("an election is led back to the timer that began it, with the votes that ca
   sim.free();
 });
 
-test("a loss is told with the deed that it is for, and with when it was sent", () => {
+test("a loss is reported with the action that it is for, and with when it was sent", () => {
   const sim = new runs.raft.Simulation({
     protocol: "raft",
     nodes: 5,
@@ -295,7 +295,7 @@ test("a loss is told with the deed that it is for, and with when it was sent", (
   });
   sim.advance_ms(1700);
   /** @type {Map<string, Set<string>>} */
-  const told = new Map();
+  const reported = new Map();
   for (const event of sim.trace(0, sim.length)) {
     const { steps } = whyOf(sim, event.id);
     const { text, reason } = steps[0];
@@ -307,18 +307,21 @@ test("a loss is told with the deed that it is for, and with when it was sent", (
     assert.ok(text.includes(`It was sent ${(event.at_ms - sent).toFixed(1)} ms earlier.`), text);
     assert.equal(text.includes("In this scenario, 10 %"), event.text.endsWith("by chance") && !reason, text);
     const why = event.text.split(": ")[1];
-    told.set(why, (told.get(why) ?? new Set()).add(reason?.text ?? steps[1].event.text));
+    reported.set(why, (reported.get(why) ?? new Set()).add(reason?.text ?? steps[1].event.text));
   }
   const begun = "This is why it was lost. At";
-  assert.deepEqual(told.get("receiver down"), new Set([`${begun} 600.0 ms, from outside: node 0 crashes.`]));
   assert.deepEqual(
-    told.get("link cut"),
+    reported.get("receiver down"),
+    new Set([`${begun} 600.0 ms, from outside: node 0 crashes.`]),
+  );
+  assert.deepEqual(
+    reported.get("link cut"),
     new Set([`${begun} 900.0 ms, from outside: the network is split into {0, 1} and {2, 3, 4}.`]),
   );
   const set = `${begun} 1200.0 ms, from outside: on the link any → any: 30 % are lost.`;
-  assert.ok(told.get("lost by chance")?.has(set));
+  assert.ok(reported.get("lost by chance")?.has(set));
   // What is dropped by hand is led back to the hand by the chain.
-  for (const text of told.get("dropped by hand") ?? []) assert.match(text, /^Dropped by hand/);
+  for (const text of reported.get("dropped by hand") ?? []) assert.match(text, /^Dropped by hand/);
   sim.free();
 });
 
@@ -349,7 +352,7 @@ test("a node that is down is explained by its crash, whatever befell its disk si
   }
 });
 
-test("a violation is told with the other side", () => {
+test("a violation is reported with the other side", () => {
   const lesson = JSON.parse(readFileSync("tests/scenarios/raft/mutant-half-quorum.json", "utf8"));
   const sim = new runs.raft.Simulation(lesson);
   sim.advance_ms(lesson.until_ms ?? 5000);

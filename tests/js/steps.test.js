@@ -5,11 +5,11 @@ import { Steps } from "../../www/lib/steps.js";
 
 test("the first two steps of a kind are read, whichever way the run is gone through", () => {
   const steps = new Steps();
-  const told = (/** @type {number} */ k) =>
+  const reported = (/** @type {number} */ k) =>
     steps.isKnown("granted", `Lock a is granted to client ${k}`, 100 * k);
   steps.follow("a run");
-  assert.deepEqual([1, 2, 3, 4].map(told), [false, false, true, true]);
-  assert.deepEqual([4, 3, 2, 1].map(told), [true, true, false, false]);
+  assert.deepEqual([1, 2, 3, 4].map(reported), [false, false, true, true]);
+  assert.deepEqual([4, 3, 2, 1].map(reported), [true, true, false, false]);
   // Another kind has its own first ones, and what has no kind is always news.
   assert.equal(steps.isKnown("released", "Client 3 releases lock a", 450), false);
   for (let k = 0; k < 4; k++)

@@ -1,10 +1,10 @@
-// The page's state: a change is told once, and what changes nothing is not.
+// The page's state: a change is reported once, and what changes nothing is not.
 
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { Store } from "../../www/lib/store.js";
 
-test("a change is told once, and what is so already is none", () => {
+test("a change is reported once, and an unchanged value is not", () => {
   const changed = mock.fn();
   const store = new Store({ node: 0, event: -1 }, changed);
   const before = store.now;

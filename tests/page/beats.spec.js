@@ -87,7 +87,7 @@ test("six presses of a clicker tell how PBFT changes its view, and the inspector
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
 });
 
-test("what a story has told twice is passed over, and time does not wait there", async ({ page }) => {
+test("what a story has reported twice is passed over, and time does not wait there", async ({ page }) => {
   await open(page, "./#/locks?lesson=handover");
   await page.evaluate(() => window.synod.player.pause());
   const seen = [];
@@ -126,7 +126,7 @@ test("the space bar plays and pauses after a click, and presses a button that wa
   expect(await playing()).toBe(false);
 });
 
-test("playback stops at a violation, and goes on when it is told to", async ({ page }) => {
+test("playback stops at a violation, and goes on on request", async ({ page }) => {
   await open(page, "./#/paxos?lesson=shared-ballots");
   await page.getByLabel("At each new headline").selectOption("none");
   await page.waitForFunction(() => !window.synod.player.playing);
@@ -162,13 +162,13 @@ test("a run ends with the answer to its question and one thing to try", async ({
   for (const key of ["ArrowRight", "ArrowDown", "PageDown"]) await page.keyboard.press(key);
   expect(await now(page)).toBe(before);
   await recap.getByRole("button", { name: /Leave it out/ }).click();
-  await page.waitForFunction(() => window.synod.page.seat.turned === 0);
+  await page.waitForFunction(() => window.synod.page.current.turned === 0);
   await expect(page.locator("#gallery .rules .out")).toBeVisible();
   await page
     .locator("#gallery")
     .getByRole("button", { name: /Put it back/ })
     .click();
-  await page.waitForFunction(() => window.synod.page.seat.turned === -1);
+  await page.waitForFunction(() => window.synod.page.current.turned === -1);
 });
 
 test("the space bar plays and pauses whatever was clicked before", async ({ page }) => {

@@ -8,7 +8,7 @@ test("the branch that was left and the one that was made have one clock", async 
   await openLesson(page, "raft", "leader-crash", 900);
   await page.evaluate(() => {
     window.synod.player.seek(600);
-    window.synod.page.hands.act({ do: "crash", node: 1 });
+    window.synod.page.callbacks.act({ do: "crash", node: 1 });
   });
   await page.getByRole("button", { name: "Side by side" }).click();
   const compare = page.locator("#compare");

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { whoIs } from "../../www/learn/press.js";
 import { barriersIn } from "./barriers.js";
-import { keyboard, mouse } from "./hands.js";
+import { keyboard, mouse } from "./gestures.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -17,7 +17,7 @@ const read = (name) => JSON.parse(readFileSync(`www/learn/${name}.json`, "utf8")
 /**
  * Does a step in the way that its chapter tells.
  * @param {Page} page
- * @param {import("./hands.js").Hand} hand
+ * @param {import("./gestures.js").Hand} hand
  * @param {"home" | "learn"} where
  * @param {import("../../www/learn/chapter.js").Step} step
  */

@@ -39,7 +39,7 @@ test("every example is judged, and says what it is about", async ({ page }) => {
   await expect(page.locator(".pick[href]")).toHaveCount(verdicts.length);
 });
 
-test("the operation that cannot be placed is told, and keys walk to the others", async ({ page }) => {
+test("the operation that cannot be placed is reported, and keys walk to the others", async ({ page }) => {
   await open(page, "stale");
   await expect(page.locator("#histories .story p")).toContainText("the register can only have been 2");
   await page.locator(".history-drawing").focus();
@@ -87,7 +87,7 @@ test("what is pasted is judged, and what is wrong with it said", async ({ page }
   );
 });
 
-test("a read of what nobody wrote is told beside any number of unanswered writes", async ({ page }) => {
+test("a read of what nobody wrote is reported beside any number of unanswered writes", async ({ page }) => {
   await open(page, "overlap");
   const ask = (/** @type {number} */ process, /** @type {object} */ what) => ({
     process,
@@ -154,7 +154,7 @@ test("the history.edn of a Jepsen test is judged, also in UTF-16 and as another 
   );
 });
 
-test("what is no history is told, shows no other one, and can be opened again when it is mended", async ({
+test("an invalid history is refused, shows no other one, and can be opened again when it is mended", async ({
   page,
 }) => {
   await open(page, "stale");
@@ -314,7 +314,7 @@ test("each of the operations that cannot be right together is a step away", asyn
   await expect(step).toHaveText("2 of 2 blamed");
 });
 
-test("an example that is not there is told, and what is shown stays", async ({ page }) => {
+test("an example that is not there is reported, and what is shown stays", async ({ page }) => {
   await page.goto("./#/histories?lesson=foo");
   await expect(page.locator("#notices")).toContainText("There is no example “foo” here.");
   await expect(title(page)).toHaveText("Not linearizable");

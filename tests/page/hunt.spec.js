@@ -25,7 +25,10 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
       said,
     );
   if (terms) expect(Number(terms[1])).toBeGreaterThan(Number(terms[2]));
-  else expect(said).toMatch(/apply different logs|was told that its operation|has applied a different entry/);
+  else
+    expect(said).toMatch(
+      /apply different logs|was reported that its operation|has applied a different entry/,
+    );
   const download = page.waitForEvent("download");
   await counterexample.getByRole("button", { name: "Save as a file" }).click();
   const saved = JSON.parse(readFileSync(await (await download).path(), "utf8"));
@@ -48,7 +51,7 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   const hunted = page.url();
   for (const link of links) {
     await page.goto(link);
-    // What follows in the same step may be the violation itself, and is told then.
+    // What follows in the same step may be the violation itself, and is reported then.
     await expect(page.locator("#watch")).toContainText(/The point of no return: |This breaks the property “/);
     await expect(page.locator("#notices")).not.toContainText("does not replay");
   }
@@ -167,7 +170,7 @@ test("what was hunted down plays as a diagram, tells its causes, and can be kept
   expect(head.scenario.options.mutant).toBe("old_term_commit");
   expect(events).toHaveLength(place.length);
   expect(events[place.id]).toMatchObject({ id: place.id, kind: "violation", text: place.text });
-  // The causes that were told are those of the trace.
+  // The causes that were reported are those of the trace.
   for (let k = 1; k < causes.length; k++) expect(events[causes[k - 1]].cause).toBe(causes[k]);
 });
 
@@ -229,7 +232,7 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   );
 });
 
-test("an answer that does not come is told in the find and on the stage", async ({ page }) => {
+test("an answer that does not come is reported in the find and on the stage", async ({ page }) => {
   // Shorter finds are looked for for ten seconds, and a hunt takes what it takes.
   test.setTimeout(180_000);
   await page.goto("./#/hunt?protocol=raft&mutant=no_random_timeout");
@@ -436,11 +439,11 @@ test("on a telephone a find is scrolled to, and all its steps are seen", async (
   await expect(counterexample.getByRole("heading")).toBeInViewport();
   await expect(page.locator("#hunt-play")).toBeInViewport();
   expect(await steps.evaluate((list) => list.scrollHeight - list.clientHeight)).toBeLessThanOrEqual(1);
-  // What differs from the defaults is told as it is in the scenario.
+  // What differs from the defaults is reported as it is in the scenario.
   const { scenario, differences: takes } = await page.evaluate(
     () => window.synod.hunt.counterexamples[0].explanation,
   );
-  const told = counterexample.locator(".differences");
-  await expect(told).toHaveCount(takes.length > 0 ? 1 : 0);
-  if (scenario.nodes !== 5) await expect(told).toContainText(`defaults: ${scenario.nodes} node`);
+  const reported = counterexample.locator(".differences");
+  await expect(reported).toHaveCount(takes.length > 0 ? 1 : 0);
+  if (scenario.nodes !== 5) await expect(reported).toContainText(`defaults: ${scenario.nodes} node`);
 });

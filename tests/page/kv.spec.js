@@ -94,7 +94,9 @@ test("a resolver that hangs is stopped, and the versions stay", async ({ page })
   await page.waitForFunction(() => window.synod.simulation.node(0).view.keys[0].values.length === 1);
 });
 
-test("a resolver that throws, or returns nonsense, is told why, and the versions stay", async ({ page }) => {
+test("a resolver that throws, or returns nonsense, gets an error message, and the versions stay", async ({
+  page,
+}) => {
   await open(page, "two-themes", 700);
   for (const [code, words] of [
     ['function resolve() { throw new RangeError("no idea"); }', "RangeError: no idea"],
@@ -162,7 +164,7 @@ test("a conflict that nobody has read is read first", async ({ page }) => {
   await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(3);
 });
 
-test("a resolver whose read is out of date is told so, and reads again", async ({ page }) => {
+test("a resolver whose read is out of date is notified, and reads again", async ({ page }) => {
   await open(page, "two-themes", 700);
   const bar = page.locator("#request");
   await bar.getByLabel("Kind of request").selectOption("blind put");
@@ -208,7 +210,7 @@ test("what is chosen is what is shown: the key of another scenario, the node of 
   const whom = page.locator("#request").getByLabel("Whom to ask");
   await whom.selectOption({ label: "node 0" });
   for (const id of [1, 0, 2]) {
-    await page.evaluate((node) => window.synod.page.hands.focusRequest(node), id);
+    await page.evaluate((node) => window.synod.page.callbacks.focusRequest(node), id);
     await expect(whom).toHaveValue(String(id));
   }
 });

@@ -44,7 +44,7 @@ test("the link of an untouched scenario is short, and says what its sender wants
 
 test("what a hand has changed makes a link that holds the whole run", async ({ page }) => {
   await openLesson(page, "raft", "leader-crash", 600);
-  await page.evaluate(() => window.synod.page.hands.act({ do: "crash", node: 1 }));
+  await page.evaluate(() => window.synod.page.callbacks.act({ do: "crash", node: 1 }));
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/#\/raft\?run=/);
 });

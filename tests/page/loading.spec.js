@@ -56,7 +56,7 @@ test("a scenario whose protocol arrives late does not replace the one that was c
   expect(await page.evaluate(() => window.synod.page.info.name)).toBe("paxos");
 });
 
-test("an old browser is told which ones the page works in", async ({ page }) => {
+test("an old browser shows which ones the page works in", async ({ page }) => {
   await page.goto("./");
   await expect(page.locator(".old-browser")).toHaveCount(0);
   await page.addInitScript(() => Reflect.deleteProperty(String.prototype, "toWellFormed"));

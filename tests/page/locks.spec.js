@@ -96,7 +96,7 @@ test("a scenario that is opened by its address is in sight among the others", as
   await expect(page.locator("#gallery [aria-current]")).toBeInViewport({ ratio: 1 });
 });
 
-test("one is told that a lease is too short to wait with", async ({ page }) => {
+test("the page warns that a lease is too short to wait with", async ({ page }) => {
   await open(page, "sleeper", 100);
   const ask = async (/** @type {string} */ lease) => {
     await page.getByLabel(/^Time to live/).fill(lease);

@@ -24,7 +24,9 @@ for (const protocol of PROTOCOLS)
     }
   });
 
-test("what a rule is for is told where it is left out, and a limit where it is passed", async ({ page }) => {
+test("what a rule is for is reported where it is left out, and a limit where it is passed", async ({
+  page,
+}) => {
   await openLesson(page, "raft");
   await page.getByRole("button", { name: "Options" }).click();
   const rule = page.locator(".field").filter({ hasText: "Break a rule" });

@@ -47,7 +47,7 @@ test("two proposers that are asked by hand come to one value", async ({ page }) 
   expect(new Set(values).size).toBe(1);
   expect(["tea", "coffee"]).toContain(values[0]);
   await expect(page.locator("#headline")).toHaveText(`${values[0]} is chosen`);
-  // Both clients were told the same, and the table shows the ballot that a quorum accepted.
+  // Both clients received the same value, and the table shows the ballot that a quorum accepted.
   const history = await page.evaluate(() => window.synod.simulation.report().history);
   expect(history.map((/** @type {any} */ asked) => asked.result)).toEqual([values[0], values[0]]);
   const chosen = page.locator("#diagram tr.chosen");
@@ -77,7 +77,7 @@ test("what a proposer must propose is said, with the vote that binds it", async 
   await expect(rows.nth(0).locator("td.binds")).toHaveCount(1);
   await expect(rows.nth(0).locator("td").nth(2)).toHaveClass(/binds/);
   await expect(page.locator("#diagram .why")).toContainText("Acceptor 1 had accepted A in ballot 1.0");
-  // Who stops to look is told what is so, not what the scenario says to watch for.
+  // A paused run shows its state, not what the scenario says to watch for.
   await expect(page.locator("#watch")).toContainText("Acceptor 1 accepted A in ballot 1.0");
 });
 
@@ -125,7 +125,7 @@ test("ballots that are shared break the promise of one value, and the page says 
   await expect(page.locator("#headline")).toHaveText("One ballot has two values");
 });
 
-test("Multi-Paxos asks for registers, and a node can be told to lead", async ({ page }) => {
+test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({ page }) => {
   await open(page, "one-leader");
   await expect(page.locator('#request [name="verb"] option')).toHaveText(["put", "get", "cas", "delete"]);
   await seek(page, 300);

@@ -233,7 +233,7 @@ test("an address that names no scenario opens the first one, and says so", async
   await expect(page.locator("[data-node]")).toHaveCount(5);
 });
 
-test("a stale read is told by the verdict and the headline, and can be gone to", async ({ page }) => {
+test("a stale read is reported by the verdict and the headline, and can be gone to", async ({ page }) => {
   await open(page, "./#/raft?lesson=stale-read");
   await expect(page.locator("#verdict")).toContainText("hold so far");
   await playUntil(page, () => window.synod.player.violations.length > 0);
@@ -275,7 +275,7 @@ test("the list of events is that of the run that is shown, beside what explains 
   const list = page.locator("#events .rows");
   await expect(list).toContainText("Node 2 is elected leader of term 2");
   await page.evaluate(() => {
-    window.synod.page.hands.act({ do: "pause", node: 2 });
+    window.synod.page.callbacks.act({ do: "pause", node: 2 });
     window.synod.player.seek(2000);
     window.synod.player.seek(690);
   });
@@ -329,7 +329,7 @@ test("a telephone lists branches and the first events, and shows the scenario th
     player.pause();
     player.seek(640);
     player.seek(600);
-    run.hands.act({ do: "crash", node: 1 });
+    run.callbacks.act({ do: "crash", node: 1 });
   });
   await page.getByRole("button", { name: "Branches" }).click();
   await expect(page.getByRole("heading", { name: "Branches", exact: true })).toBeVisible();
@@ -399,7 +399,7 @@ test("after a panic there is no way but on, and the same scenario starts again",
     player.pause();
     player.seek(640);
     player.seek(600);
-    run.hands.act({ do: "crash", node: 1 });
+    run.callbacks.act({ do: "crash", node: 1 });
     window.synod.panicForTest();
   });
   for (let k = 0; k < 3; k++) await page.keyboard.press("Escape");
@@ -465,7 +465,7 @@ test("who turns to another page while scenarios are on their way stays there", a
   await page.waitForFunction(() => window.synod?.page);
   const nav = page.locator("#nav");
   for (const name of ["Texts", "Text lab"]) await nav.getByText(name, { exact: true }).click();
-  const read = page.evaluate(() => window.synod.page.seat.read);
+  const read = page.evaluate(() => window.synod.page.current.read);
   release();
   await read;
   await page.waitForFunction(() => window.synod.lab);

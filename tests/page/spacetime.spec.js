@@ -92,7 +92,7 @@ test("what is said of an event covers neither it nor the lines", async ({ page }
   }
 });
 
-test("what is told stays with its event, or goes with it", async ({ page }) => {
+test("what is reported stays with its event, or goes with it", async ({ page }) => {
   await openDiagram(page);
   const tip = page.locator(".spacetime-diagram .tip");
   /** Whether the tip tells of what is under the pointer, and of nothing where nothing is. */

@@ -52,7 +52,7 @@ for (const protocol of PROTOCOLS)
       player.seek(player.until);
       run.drawPanelsNow();
       player.seekEvent(player.position - 10);
-      run.hands.act({ do: "crash", node: 1 });
+      run.callbacks.act({ do: "crash", node: 1 });
       player.pause();
       run.drawPanelsNow();
     });

@@ -1,4 +1,4 @@
-// The stored counterexamples: told where a rule is chosen, and played from there with what comes marked.
+// The stored counterexamples: reported where a rule is chosen, and played from there with what comes marked.
 
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
@@ -30,7 +30,7 @@ test("each rule of each protocol has a stored run that the page can fetch", asyn
   expect(all).toBeGreaterThan(70);
 });
 
-test("what breaks without a rule is told where it is chosen, and its stored run is played", async ({
+test("what breaks without a rule is reported where it is chosen, and its stored run is played", async ({
   page,
 }) => {
   const read = (/** @type {string} */ name) =>
@@ -38,12 +38,12 @@ test("what breaks without a rule is told where it is chosen, and its stored run 
   const stored = read("old-term-commit");
   const [first] = stored.about.split(". ");
   await page.goto("./#/hunt?protocol=raft&mutant=old_term_commit");
-  const told = page.locator(".hunt-stored");
-  await expect(told).toContainText(first);
+  const reported = page.locator(".hunt-stored");
+  await expect(reported).toContainText(first);
   await page.locator("#hunt-mutant").selectOption("");
-  await expect(told).toHaveCount(0);
+  await expect(reported).toHaveCount(0);
   await page.locator("#hunt-mutant").selectOption("votes_not_voters");
-  await expect(told).toContainText(read("votes-not-voters").about);
+  await expect(reported).toContainText(read("votes-not-voters").about);
   await page.locator("#hunt-mutant").selectOption("old_term_commit");
   await page.getByRole("link", { name: "Play the stored counterexample" }).click();
   await expect(page).toHaveURL(/#\/raft\?counterexample=old_term_commit$/);

@@ -17,8 +17,6 @@ const TRIES = 40;
  * @property {boolean} done
  */
 
-/** @typedef {NoReturn} Doom another name for the same type */
-
 /** The index of the last sample that could still avoid the violation. @param {Fate[]} fates in order of their events */
 const lastOpen = (fates) => fates.findLastIndex(({ violated, tried }) => violated < tried);
 

@@ -1,4 +1,4 @@
-// Clients as hands have left them, read from the script: who stands still, and what clocks show.
+// Clients as the user has left them, read from the script: who stands still, and what clocks show.
 
 /** Who has waited for an answer for so long, in virtual milliseconds, is named. */
 export const WAITED_MS = 2000;

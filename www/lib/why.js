@@ -10,8 +10,8 @@ import { capital, nodesListed } from "./format.js";
  * @property {TraceEvent} event
  * @property {string} text a whole sentence
  * @property {TraceEvent[]} others what came of the same question before, of which this was the last that was needed
- * @property {{ event: TraceEvent, text: string } | null} reason for which deed a message was lost, beside what led to its sending
- * @property {boolean} begins whether the chain began here: with a timer, a request, or a deed from outside
+ * @property {{ event: TraceEvent, text: string } | null} reason for which action a message was lost, beside what led to its sending
+ * @property {boolean} begins whether the chain began here: with a timer, a request, or an action from outside
  */
 
 /** Steps shown at once. */
@@ -22,7 +22,7 @@ const BEFORE = 1;
 const AMONG = 3000;
 
 /**
- * What led to an event, the event itself first: back to the timer, the request or the deed that began
+ * What led to an event, the event itself first: back to the timer, the request or the action that began
  * it, and one step further.
  * @param {Traced} sim
  * @param {number} id
@@ -104,15 +104,15 @@ function lossSentence(sim, event) {
 }
 
 /**
- * The deed for which a message was lost, unless the chain leads there anyway.
+ * The action for which a message was lost, unless the chain leads there anyway.
  * @param {Traced} sim
  * @param {TraceEvent} event
  * @returns {{ event: TraceEvent, text: string } | null}
  */
 function reasonOf(sim, { kind, message, cause }) {
   const id = kind === "lose" && message != null ? sim.message(message)?.lost_for : null;
-  const deed = id == null || id === cause ? null : eventAt(sim, id);
-  return deed && { event: deed, text: `This is why it was lost. ${sentence(deed, null, null)}` };
+  const action = id == null || id === cause ? null : eventAt(sim, id);
+  return action && { event: action, text: `This is why it was lost. ${sentence(action, null, null)}` };
 }
 
 /** Names with which facts begin; what else a fact begins with is a value, which stays as it is. */

@@ -44,8 +44,8 @@ export class ComparePage {
     this.key = null;
     /** @type {Side[]} */
     this.sides = NAMES.map((title) => {
-      const hands = { followed: () => this.follow(), more: () => this.drawTime() };
-      return { scene: new Scene(document.createElement("div"), hands), title, outcome: [] };
+      const callbacks = { followed: () => this.follow(), more: () => this.drawTime() };
+      return { scene: new Scene(document.createElement("div"), callbacks), title, outcome: [] };
     });
     this.draw(nothing, nothing);
     listenForKeys(() => (host.hidden || !this.clock?.sim ? [] : this.keys));
@@ -168,7 +168,7 @@ export class ComparePage {
     const looks = this.sides.map(({ scene }) => {
       const player = /** @type {Player} */ (scene.player);
       const view = /** @type {View} */ (scene.view);
-      const detail = (/** @type {NodeGlance} */ node) =>
+      const detail = (/** @type {NodeSummary} */ node) =>
         view.wantsDetail(node) ? player.simulation.node(node.id) : null;
       const nodes = player.frame().everyNode();
       return nodes.map((node) => view.node(node, detail(node)).spoken.replace(`Node ${node.id}, `, ""));

@@ -276,7 +276,7 @@ export class EditorPage {
     notice(`The editor has failed: ${this.failed}. ${stored}`, {
       bad: true,
       stays: true,
-      deeds: [{ label: "Load the page again", run: () => location.reload() }],
+      actions: [{ label: "Load the page again", run: () => location.reload() }],
     });
   }
 

@@ -20,7 +20,7 @@ export class EmbedPage {
     const stage = document.createElement("main");
     host.append(this.words, stage);
     this.scene = new Scene(stage, {
-      deeds: (node) =>
+      actions: (node) =>
         entriesOf(MENU, node).map(({ label, action }) => ({
           label,
           danger: action.do === "crash",

@@ -23,7 +23,7 @@ export class Guide {
     /** Is called with the number of each step that was done. @type {(step: number) => void} */
     this.finished = () => {};
     this.scene = new Scene(host, {
-      deeds: (node) => this.deedsOf(node),
+      actions: (node) => this.actionsOf(node),
       cuts: true,
       endless: true,
       followed: () => this.look(),
@@ -177,7 +177,7 @@ export class Guide {
     this.until = press.until ? new GoalWatch(press.until, player.position) : null;
   }
 
-  /** Until something was done, the node has corners whose menu is asked for first. @param {NodeGlance[]} nodes */
+  /** Until something was done, the node has corners whose menu is asked for first. @param {NodeSummary[]} nodes */
   mark(nodes) {
     const [first] = this.step.way ?? [];
     const isNew = this.scene.player?.scenario.script?.length === this.start?.scenario.script?.length;
@@ -196,8 +196,8 @@ export class Guide {
     this.changed();
   }
 
-  /** @param {NodeGlance} node */
-  deedsOf(node) {
+  /** @param {NodeSummary} node */
+  actionsOf(node) {
     if (!this.chapter) return [];
     return entriesOf(this.chapter, node).map(({ label, action }) => ({
       label,

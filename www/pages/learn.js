@@ -30,9 +30,9 @@ export class LearnPage {
     this.picture.className = "course-picture";
     this.guide = new Guide(document.createElement("div"), () => this.draw());
     this.guide.finished = (step) => noteDone(this.name, step + 1);
-    this.guide.scene.hands.more = () =>
+    this.guide.scene.callbacks.more = () =>
       html`<button class="link scene-more" @click=${() => void this.openRun()}>Open with all tools</button>`;
-    this.guide.scene.hands.followed = () => {
+    this.guide.scene.callbacks.followed = () => {
       this.guide.look();
       this.drawDiagram();
     };

@@ -103,7 +103,7 @@ export class PlaylistPage {
     deletePlaylist(id);
     this.choose(keptPlaylists()[0] ?? newPlaylist());
     const undo = { label: "Undo", run: () => this.choose({ id, ...playlist }) };
-    notice(`“${nameOf(playlist)}” is deleted.`, { deeds: [undo] });
+    notice(`“${nameOf(playlist)}” is deleted.`, { actions: [undo] });
   }
 
   /** @param {number} at @param {Partial<Item>} change */

@@ -28,9 +28,9 @@ export function tellStory(run) {
   const [before, watched] = [headline(), watch()];
   const { player } = run;
   const isCalm = drawStory(run);
-  const { seat } = run;
-  if (!isCalm || player.now < seat.newsAt) seat.newsAt = player.now;
-  const haste = Math.min(HASTE_MOST, HASTE + (player.now - seat.newsAt) / HASTE_MS);
+  const { current } = run;
+  if (!isCalm || player.now < current.newsAt) current.newsAt = player.now;
+  const haste = Math.min(HASTE_MOST, HASTE + (player.now - current.newsAt) / HASTE_MS);
   player.haste = isCalm && player.speed <= SPEED_MOST ? haste : 1;
   if (headline() === before) return;
   followStory(run);

@@ -11,9 +11,9 @@ import { openOptions } from "./run-options.js";
 
 /** @param {RunPage} page @returns {import("../lib/keys.js").Command[]} */
 export function commandsOf(page) {
-  const { hands } = page;
+  const { callbacks } = page;
   // The player is asked for each time: another protocol has another one.
-  const go = (/** @type {(player: Player) => void} */ deed) => () => deed(page.player);
+  const go = (/** @type {(player: Player) => void} */ action) => () => action(page.player);
   const hasBegun = () => page.player.sim !== null && page.player.position > page.player.frameReader.nodes;
   const toViolation = () => {
     const [first] = page.player.violations;
@@ -33,14 +33,14 @@ export function commandsOf(page) {
       ["faster", "Faster", "]", go((player) => player.setSpeed(player.speed * 1.5))],
     ],
     Cluster: [
-      ["heal", "Heal all links", "h", () => hands.act({ do: "heal" })],
-      ["join", "Add a node", "n", () => hands.act({ do: "join" })],
-      ["request", "Ask for something", "r", () => hands.focusRequest()],
-      ["links", "Cut or mend links", "c", () => hands.openLinks()],
-      ["manual", "Deliver by hand, or not", "m", () => hands.toggleManual()],
-      ["messages", "Messages under way", "w", () => hands.listMessages()],
-      ["clients", "Pause a client, or set its clock", "k", () => hands.listClients()],
-      ["nodes", "To the nodes", "g", () => hands.focusNodes()],
+      ["heal", "Heal all links", "h", () => callbacks.act({ do: "heal" })],
+      ["join", "Add a node", "n", () => callbacks.act({ do: "join" })],
+      ["request", "Ask for something", "r", () => callbacks.focusRequest()],
+      ["links", "Cut or mend links", "c", () => callbacks.openLinks()],
+      ["manual", "Deliver by hand, or not", "m", () => callbacks.toggleManual()],
+      ["messages", "Messages under way", "w", () => callbacks.listMessages()],
+      ["clients", "Pause a client, or set its clock", "k", () => callbacks.listClients()],
+      ["nodes", "To the nodes", "g", () => callbacks.focusNodes()],
     ],
     Look: [
       ["present", "Presentation view", "f", () => page.state.set({ presents: !page.shown.presents })],

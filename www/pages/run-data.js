@@ -75,16 +75,16 @@ function recentOf({ simulation, position, histories: of }) {
 /**
  * What a protocol's diagram is drawn from.
  * @param {Player} player
- * @param {Pick<DiagramData["hands"], "act" | "go" | "openClient" | "redraw">} hands
- * @param {(node: NodeGlance) => boolean} [isSeen] whether a node is drawn
+ * @param {Pick<DiagramData["callbacks"], "act" | "go" | "openClient" | "redraw">} callbacks
+ * @param {(node: NodeSummary) => boolean} [isSeen] whether a node is drawn
  * @returns {DiagramData}
  */
-export function diagramData(player, hands, isSeen = () => true) {
+export function diagramData(player, callbacks, isSeen = () => true) {
   const { simulation, position, now, histories, frameReader: frame, scenario } = player;
-  const glances = frame.everyNode();
+  const summaries = frame.everyNode();
   return {
-    nodes: glances.filter(isSeen).map(({ id }) => simulation.node(id)),
-    glances,
+    nodes: summaries.filter(isSeen).map(({ id }) => simulation.node(id)),
+    summaries,
     violation: player.violations.find(({ event }) => event === position - 1),
     position,
     now,
@@ -92,13 +92,13 @@ export function diagramData(player, hands, isSeen = () => true) {
     trace: (from, to) => simulation.trace(from, to),
     flights: () => frame.everyFlight(),
     message: (id) => simulation.message(id),
-    hands: {
+    callbacks: {
       options: scenario.options ?? {},
       script: scenario.script ?? [],
       tallies: () => simulation.tallies(),
       play: () => player.play(),
       openDialog,
-      ...hands,
+      ...callbacks,
     },
   };
 }

@@ -10,19 +10,19 @@ const SEEN_MS = 900;
 const HINT_MS = 10;
 
 /** Draws both, and answers whether what happens is everyday work. @param {RunPage} run @returns {boolean} */
-export function drawStory({ player, view, seat }) {
+export function drawStory({ player, view, current }) {
   const { now, violationNow } = player;
   // Inside another page there is no bar of properties that could name an earlier violation.
   const describe = document.body.dataset.within ? storyOf : headlineOf;
   let { headline, watch, calm = false, broken = false, step } = describe(player, view);
-  seat.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
-  calm ||= seat.steps.isKnown(step, headline, now);
+  current.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
+  calm ||= current.steps.isKnown(step, headline, now);
   if (!violationNow) {
     const hint = hintNow(player);
     const isNew = hint !== "" && now < openingOf(player.scenario) + HINT_MS;
-    if (isNew) seat.opening ||= headline;
-    const isOpening = isNew && headline === seat.opening;
-    if (hint && (calm || headline === seat.opening)) watch = hint;
+    if (isNew) current.opening ||= headline;
+    const isOpening = isNew && headline === current.opening;
+    if (hint && (calm || headline === current.opening)) watch = hint;
     calm &&= !isOpening;
   }
   // Everyday headlines stay long enough to be seen.
@@ -30,9 +30,9 @@ export function drawStory({ player, view, seat }) {
     calm &&
     !byId("watch").classList.contains("broken") &&
     player.playing &&
-    performance.now() - seat.writtenAt < SEEN_MS;
+    performance.now() - current.writtenAt < SEEN_MS;
   if (isShort) return calm;
-  seat.writtenAt = performance.now();
+  current.writtenAt = performance.now();
   setWords(byId("headline"), headline, view.terms);
   setWords(byId("watch"), watch, view.terms);
   byId("watch").classList.toggle("broken", broken);

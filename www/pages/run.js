@@ -31,11 +31,11 @@ import { prepareRun, startRuns } from "../wasm.js";
 import { tellStory } from "./run-beats.js";
 import { commandsOf } from "./run-commands.js";
 import { diagramData } from "./run-data.js";
-import { RunDoom } from "./run-doom.js";
+import { RunNoReturn } from "./run-no-return.js";
 import { openFailure, takeOver } from "./run-failure.js";
-import { Hands } from "./run-hands.js";
+import { Callbacks } from "./run-callbacks.js";
 import { openOptions } from "./run-options.js";
-import { Seat } from "./run-seat.js";
+import { ProtocolState } from "./run-protocol.js";
 import { SpacetimeFace } from "./run-spacetime.js";
 import { bothWays, without } from "./run-rules.js";
 import { openingOf } from "./run-story.js";
@@ -113,12 +113,12 @@ export class RunPage {
     this.storyVersion = this.seen = -1;
     /** Whether the inspector goes with the story: until somebody chooses a node. */
     this.follows = true;
-    /** @type {Map<string, Seat>} */
-    this.seats = new Map();
-    this.seat = this.seatOf(protocol);
+    /** @type {Map<string, ProtocolState>} */
+    this.protocolStates = new Map();
+    this.current = this.seatOf(protocol);
     this.player.adopt(branches);
-    this.hands = new Hands(this);
-    this.stage = new Stage(byId("stage"), this.hands);
+    this.callbacks = new Callbacks(this);
+    this.stage = new Stage(byId("stage"), this.callbacks);
     this.flashes = new Flashes(byId("stamp"), this.stage.nodes);
     this.timeline = new Timeline(byId("timeline"), {
       seek: (ms) => this.player.seek(ms),
@@ -127,7 +127,7 @@ export class RunPage {
     });
     this.events = new EventList(byId("events"), this);
     this.face = new SpacetimeFace(this);
-    this.doom = new RunDoom(this);
+    this.doom = new RunNoReturn(this);
     this.commands = commandsOf(this);
     // Some diagrams are laid out by the room that they have.
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
@@ -147,23 +147,33 @@ export class RunPage {
   }
 
   get info() {
-    return this.seat.info;
+    return this.current.info;
   }
 
   get view() {
-    return this.seat.view;
+    return this.current.view;
+  }
+
+  /** @deprecated Use `callbacks`. */
+  get hands() {
+    return this.callbacks;
+  }
+
+  /** @deprecated Use `current`. */
+  get seat() {
+    return this.current;
   }
 
   get player() {
-    return this.seat.player;
+    return this.current.player;
   }
 
   get lessons() {
-    return this.seat.lessons;
+    return this.current.lessons;
   }
 
   get lesson() {
-    return this.seat.lesson;
+    return this.current.lesson;
   }
 
   get event() {
@@ -178,10 +188,10 @@ export class RunPage {
 
   /** This run with and without the rule that it is about; nothing if there is no such rule. */
   get withAndWithoutRule() {
-    const { player, seat, leftOut: left } = this;
+    const { player, current, leftOut: left } = this;
     if (left) return withAndWithout(player.scenario, left);
-    const lesson = player.touched ? undefined : this.lessons.find(({ name }) => name === seat.lesson);
-    const rule = lesson?.rules[seat.turned] ?? lesson?.rules.find(({ missing }) => missing);
+    const lesson = player.touched ? undefined : this.lessons.find(({ name }) => name === current.lesson);
+    const rule = lesson?.rules[current.turned] ?? lesson?.rules.find(({ missing }) => missing);
     return lesson && rule && bothWays(lesson.scenario, rule);
   }
 
@@ -192,22 +202,22 @@ export class RunPage {
 
   /** @param {string} protocol */
   seatOf(protocol) {
-    const seat = this.seats.get(protocol) ?? new Seat(protocol, this);
-    this.seats.set(protocol, seat);
-    return seat;
+    const current = this.protocolStates.get(protocol) ?? new ProtocolState(protocol, this);
+    this.protocolStates.set(protocol, current);
+    return current;
   }
 
   /** Turns to a protocol, and to its run as it was left. @param {string} protocol */
   turn(protocol) {
     if (protocol === this.info.name) return;
-    this.seat.rest();
-    this.seat = this.seatOf(protocol);
+    this.current.rest();
+    this.current = this.seatOf(protocol);
     this.settle();
   }
 
   /** Another protocol is shown from now on. */
   settle() {
-    this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face: this.seat.face });
+    this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face: this.current.face });
     this.stage.turn(this.view, this.info.kinds);
     this.face.settle();
     this.onTurn(this.info.name);
@@ -295,7 +305,7 @@ export class RunPage {
     const { protocol = this.info.name } = scenario;
     if (protocol !== this.info.name && Object.hasOwn(views, protocol)) {
       this.turn(protocol);
-      this.seat.read.catch((error) => notice(errorWords(error), { bad: true }));
+      this.current.read.catch((error) => notice(errorWords(error), { bad: true }));
       history.replaceState(null, "", routeHash(protocol));
     }
     try {
@@ -309,7 +319,7 @@ export class RunPage {
       if (this.player.dead) this.onTrouble("panic", error);
       return errorWords(error);
     }
-    Object.assign(this.seat, { lesson, turned, opening: "", newsAt: 0, writtenAt: 0 });
+    Object.assign(this.current, { lesson, turned, opening: "", newsAt: 0, writtenAt: 0 });
     this.follows = true;
     this.inspectNode(this.shown.node);
     // A link to this scenario may say more.
@@ -330,13 +340,14 @@ export class RunPage {
     this.turn(Object.hasOwn(views, page) ? page : this.info.name);
     // What has changed while another page was shown was not drawn.
     this.redraw();
-    const { seat } = this;
+    const { current } = this;
     const { hash } = location;
     // While something is on its way, another protocol or page may have been turned to.
-    const isLeft = () => seat !== this.seat || !this.isShown || location.hash !== hash;
-    await seat.read;
+    const isLeft = () => current !== this.current || !this.isShown || location.hash !== hash;
+    await current.read;
     if (isLeft()) return;
-    if (run === null && lesson === null && counterexample === null && this.player.sim) return seat.resume();
+    if (run === null && lesson === null && counterexample === null && this.player.sim)
+      return current.resume();
     if (counterexample !== null) return this.openStored(counterexample, isLeft);
     if (run !== null) return this.openShared(run, isLeft);
     this.openLesson(lesson ?? this.lessons[0]?.name ?? "");
@@ -388,7 +399,7 @@ export class RunPage {
 
   /** @param {number} id whether it can be shown */
   showBranch(id) {
-    const done = this.hands.attempt(() => this.player.show(id));
+    const done = this.callbacks.attempt(() => this.player.show(id));
     if (done) this.inspectNode(this.shown.node);
     return done;
   }
@@ -441,7 +452,7 @@ export class RunPage {
   };
 
   drawPanels() {
-    this.stage.nodes.markStill(this.hands.stillClients);
+    this.stage.nodes.markStill(this.callbacks.stillClients);
     // What is seen is asked first: to ask in between would lay the page out each time.
     const seen = LARGE_PANELS.filter(([id]) => byId(id).offsetParent !== null);
     for (const [id, panel] of PANELS) render(panel(this), byId(id));
@@ -451,16 +462,16 @@ export class RunPage {
 
   /** Draws the protocol's own diagram alone. */
   drawDiagram = () => {
-    const { player, view, hands, shown } = this;
+    const { player, view, callbacks, shown } = this;
     if (player.dead) return;
     // Of a large cluster the first nodes, with those that stand out and the one that is looked at.
     const most = view.diagramNodes ?? DIAGRAM_NODES;
     const data = diagramData(
       player,
       {
-        act: (action) => hands.act(action),
+        act: (action) => callbacks.act(action),
         go: (id) => this.openEvent(id),
-        openClient: (client, at) => hands.openClient(client, at),
+        openClient: (client, at) => callbacks.openClient(client, at),
         redraw: () => drawSoon(this.drawDiagram),
       },
       (node) => node.id < most || node.id === shown.marked || view.node(node).ring === "double",
@@ -472,7 +483,7 @@ export class RunPage {
 
   /** Shows another picture, as long as this protocol is looked at. @param {Face} face */
   show(face) {
-    this.seat.face = face;
+    this.current.face = face;
     this.state.set({ face });
   }
 

@@ -23,8 +23,8 @@ const ICONS = { play: "M4 2v12l9-6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
 
 /**
  * What somebody can do in a scene, and who follows it.
- * @typedef {object} SceneHands
- * @property {(node: NodeGlance) => { label: string, danger?: boolean, run: () => void }[]} [deeds] what can be done to a node
+ * @typedef {object} SceneCallbacks
+ * @property {(node: NodeSummary) => { label: string, danger?: boolean, run: () => void }[]} [actions] what can be done to a node
  * @property {boolean} [cuts] whether a line across the stage cuts the cluster in two
  * @property {boolean} [endless] whether time goes on where the scenario ends
  * @property {() => void} [followed] is called after each frame
@@ -33,10 +33,10 @@ const ICONS = { play: "M4 2v12l9-6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
  */
 
 export class Scene {
-  /** @param {HTMLElement} host @param {SceneHands} [hands] */
-  constructor(host, hands = {}) {
+  /** @param {HTMLElement} host @param {SceneCallbacks} [callbacks] */
+  constructor(host, callbacks = {}) {
     this.host = host;
-    this.hands = hands;
+    this.callbacks = callbacks;
     host.classList.add("scene");
     render(
       html`<div class="scene-story" aria-live="polite">
@@ -67,7 +67,7 @@ export class Scene {
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (client, at) => this.openClient(client, at),
       cut: (groups) => {
-        if (hands.cuts && this.act({ do: "partition", groups })) this.player?.play();
+        if (callbacks.cuts && this.act({ do: "partition", groups })) this.player?.play();
       },
       preview: () => this.redraw(),
       redraw: () => this.redraw(),
@@ -129,10 +129,10 @@ export class Scene {
     const played = player.playing;
     const frame = player.tick(realNow);
     if (player.dead) return;
-    if (this.hands.endless && played && !player.playing) player.play();
+    if (this.callbacks.endless && played && !player.playing) player.play();
     this.stage.draw(frame, realNow, { marked: this.marked, message: -1 }, (id) => player.simulation.node(id));
     player.judge(realNow);
-    this.hands.followed?.();
+    this.callbacks.followed?.();
     if (player.playing || this.stage.isMoving) this.redraw();
     if (player.playing ? realNow - this.writtenAt <= STORY_MS : player.version === this.writtenVersion)
       return;
@@ -174,7 +174,7 @@ export class Scene {
           .value=${String(Math.log10(speed))}
           @input=${change}
       /></label>
-      ${this.hands.more?.()}`;
+      ${this.callbacks.more?.()}`;
   }
 
   /** Does something to the cluster now. Answers whether it was done. @param {Action} action */
@@ -188,7 +188,7 @@ export class Scene {
       return false;
     }
     this.stage.refresh();
-    this.hands.acted?.();
+    this.callbacks.acted?.();
     return true;
   }
 
@@ -196,7 +196,7 @@ export class Scene {
   openNode(id) {
     const { player, view, stage } = this;
     if (!player || !view) return;
-    this.openNote(nodeMenu({ player, view, stage }, id), this.hands.deeds?.(player.frame().node(id)));
+    this.openNote(nodeMenu({ player, view, stage }, id), this.callbacks.actions?.(player.frame().node(id)));
   }
 
   /** @param {number} id @param {{ x: number, y: number }} at */
@@ -204,7 +204,7 @@ export class Scene {
     const message = this.player?.simulation.message(id);
     if (!message) return;
     const drop = { label: "Drop", run: () => void this.act({ do: "drop", message: id }) };
-    const canDrop = this.hands.deeds && message.fate === "flying";
+    const canDrop = this.callbacks.actions && message.fate === "flying";
     this.openNote({ ...at, ...messageMenu(message) }, canDrop ? [drop] : []);
   }
 

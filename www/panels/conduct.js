@@ -6,18 +6,18 @@ import { tick } from "../lib/fields.js";
 import { spaced } from "../lib/format.js";
 
 /** @param {RunPage} run @param {NodeDetail} node */
-export function conductPart({ info, view, hands }, { id, conduct: ways }) {
+export function conductPart({ info, view, callbacks }, { id, conduct: ways }) {
   if (info.conducts.length === 0) return nothing;
-  const behave = (/** @type {string[]} */ next) => hands.act({ do: "conduct", node: id, ways: next });
+  const behave = (/** @type {string[]} */ next) => callbacks.act({ do: "conduct", node: id, ways: next });
   return html`<details class="conduct" id="conduct" ?open=${ways.length > 0}>
     <summary>${ways.length > 0 ? "It misbehaves" : "Let it misbehave"}</summary>
     <fieldset>
       <legend class="hidden">Ways to misbehave</legend>
       ${info.conducts.map((way) => {
-        const deed = view.deeds?.[way];
+        const action = view.conductLabels?.[way];
         const turn = (/** @type {boolean} */ on) =>
           behave(on ? [...ways, way] : ways.filter((other) => other !== way));
-        return tick(spaced(way), ways.includes(way), turn, { title: deed && `It ${deed}` });
+        return tick(spaced(way), ways.includes(way), turn, { title: action && `It ${action}` });
       })}
     </fieldset>
     ${ways.length > 0 ? html`<button @click=${() => behave([])}>Follow the protocol again</button>` : nothing}

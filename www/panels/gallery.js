@@ -21,7 +21,7 @@ export function drawGallery(run) {
           ${
             name === current
               ? html`<div class="about">
-                  <p>${withTerms(rules[run.seat.turned]?.then ?? scenario.about ?? "", run.view.terms)}</p>
+                  <p>${withTerms(rules[run.current.turned]?.then ?? scenario.about ?? "", run.view.terms)}</p>
                   ${drawRules(run, rules)}
                 </div>`
               : nothing

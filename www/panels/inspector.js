@@ -16,8 +16,8 @@ const RECENT_MOST = 9;
 /** What an event led to: how much of it is shown, and among how many events it is looked for. */
 const LED_MOST = 8;
 const LED_WITHIN = 2000;
-/** A node's other deeds are in its menu. */
-const DEEDS_MOST = 5;
+/** A node's other actions are in its menu. */
+const ACTIONS_MOST = 5;
 
 /** What the event that is looked at led to. @type {ReturnType<typeof keepLast<TraceEvent[]>>} */
 const ledTo = keepLast();
@@ -53,15 +53,15 @@ const afterPart = (run, events) =>
       </section>`
     : nothing;
 
-/** @param {import("../pages/run-hands.js").Deed[]} deeds */
-const actions = (deeds) =>
+/** @param {import("../pages/run-callbacks.js").MenuAction[]} actions */
+const buttons = (actions) =>
   html`<div class="actions">
-    ${deeds.map(({ label, run }) => html`<button @click=${run}>${label}</button>`)}
+    ${actions.map(({ label, run }) => html`<button @click=${run}>${label}</button>`)}
   </div>`;
 
 /** @param {RunPage} run @param {TraceEvent[]} recent newest first */
 function nodePart(run, recent) {
-  const { view, player, shown, hands } = run;
+  const { view, player, shown, callbacks } = run;
   const { now, position, scenario, simulation, frameReader: frame } = player;
   const glance = frame.node(shown.node < frame.nodes ? shown.node : 0);
   const node = simulation.node(glance.id);
@@ -75,7 +75,7 @@ function nodePart(run, recent) {
   return html`<section>
       <h2>Node ${node.id}</h2>
       ${view.explain(node, now, scenario.options ?? {}).map((line) => html`<p>${withTerms(line, view.terms)}</p>`)}
-      ${actions(hands.nodeDeeds(glance).slice(0, DEEDS_MOST))} ${conductPart(run, node)}
+      ${buttons(callbacks.nodeActions(glance).slice(0, ACTIONS_MOST))} ${conductPart(run, node)}
     </section>
     <section>
       ${facts(
@@ -104,7 +104,7 @@ function messagePart(run, message) {
       <h3>${message.kind}, ${peerName(message.from)} → ${peerName(message.to)}</h3>
       ${help ? html`<p class="soft">${help}</p>` : nothing}
       ${seal ? html`<p class=${seal.good ? "sealed" : "broken"}>${seal.good ? "✓" : "✕"} ${seal.text}</p>` : nothing}
-      ${actions(run.hands.messageDeeds(message))}
+      ${buttons(run.callbacks.messageActions(message))}
     </section>
     <section>
       ${facts([...fields(message.body), ["sent", inMs(message.sent_ms)], ["fate", fate]])} ${asJson(message)}

@@ -25,7 +25,7 @@ export function openLinks(run, from) {
  * @param {{ from: number, side: number[] }} looked the node whose links are listed, and the nodes that are to be cut off together
  * @param {(looked: { from?: number, side?: number[] }) => void} look
  */
-function drawLinks({ player, hands }, { from, side }, look) {
+function drawLinks({ player, callbacks }, { from, side }, look) {
   const frame = player.frame();
   const all = Array.from({ length: frame.nodes }, (_, id) => id);
   const cuts = new Set(frame.everyCut().map((cut) => cut.join()));
@@ -35,7 +35,7 @@ function drawLinks({ player, hands }, { from, side }, look) {
   const way = (/** @type {number} */ a, /** @type {number} */ b) => {
     const cut = cuts.has(`${a},${b}`);
     return tick(`${a} → ${b}`, cut, () =>
-      hands.act({ do: cut ? "mend" : "cut", from: a, to: b, one_way: true }),
+      callbacks.act({ do: cut ? "mend" : "cut", from: a, to: b, one_way: true }),
     );
   };
   const sides =
@@ -51,10 +51,12 @@ function drawLinks({ player, hands }, { from, side }, look) {
         ${all.map((id) => tick(id, side.includes(id), (on) => pick(id, on)))}
       </div>
       <div class="actions">
-        <button class="primary" ?disabled=${!apart} @click=${() => hands.cut([side, rest])}>
+        <button class="primary" ?disabled=${!apart} @click=${() => callbacks.cut([side, rest])}>
           ${apart ? sides : "Choose the nodes of one side"}
         </button>
-        <button ?disabled=${cuts.size === 0} @click=${() => hands.act({ do: "heal" })}>Heal all links</button>
+        <button ?disabled=${cuts.size === 0} @click=${() => callbacks.act({ do: "heal" })}>
+          Heal all links
+        </button>
       </div>
     </section>
     <section>
@@ -70,7 +72,7 @@ function drawLinks({ player, hands }, { from, side }, look) {
             const both = cuts.has(`${from},${id}`) && cuts.has(`${id},${from}`);
             return html`<li>
               <span>node ${id}</span> ${way(from, id)} ${way(id, from)}
-              <button @click=${() => hands.act({ do: both ? "mend" : "cut", from, to: id })}>
+              <button @click=${() => callbacks.act({ do: both ? "mend" : "cut", from, to: id })}>
                 ${both ? "Mend" : "Cut"}<span class="hidden"> between ${from} and ${id}</span>
               </button>
             </li>`;

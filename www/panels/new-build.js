@@ -16,7 +16,7 @@ export function followBuilds(address, link) {
     if (!navigator.userActivation?.hasBeenActive) return location.reload();
     notice("There is a new build of this page.", {
       stays: true,
-      deeds: [{ label: "Load it", run: () => void reload(link) }],
+      actions: [{ label: "Load it", run: () => void reload(link) }],
     });
   });
 }

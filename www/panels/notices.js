@@ -8,17 +8,17 @@ const PASSING_MOST = 2;
 
 /**
  * @param {string} text
- * @param {{ bad?: boolean, stays?: boolean, deeds?: { label: string, run: () => void }[] }} [how]
+ * @param {{ bad?: boolean, stays?: boolean, actions?: { label: string, run: () => void }[] }} [how]
  */
-export function notice(text, { bad = false, stays = false, deeds = [] } = {}) {
+export function notice(text, { bad = false, stays = false, actions = [] } = {}) {
   const host = byId("notices");
   for (const other of host.querySelectorAll(".notice"))
     if (other.textContent?.startsWith(text)) other.remove();
   const box = document.createElement("div");
-  const passes = !stays && deeds.length === 0;
+  const passes = !stays && actions.length === 0;
   // What is wrong with an address is no news any more at the next one.
   box.className = `notice ${bad ? "bad" : ""} ${passes ? "passing" : ""} ${bad && stays ? "of-address" : ""}`;
-  const buttons = passes ? [] : [...deeds, { label: "Dismiss", run: () => {} }];
+  const buttons = passes ? [] : [...actions, { label: "Dismiss", run: () => {} }];
   const press = (/** @type {() => void} */ run) => {
     box.remove();
     run();
@@ -51,4 +51,10 @@ export function errorWords(error) {
     return `${where}found ${found}, expected ${expected}.`;
   }
   return String(message ?? error);
+}
+
+/** Why an action was refused. The user wrote no JSON, so this names no path. @param {unknown} error */
+export function refusalWords(error) {
+  const { found, expected } = /** @type {Record<string, string | undefined>} */ (error ?? {});
+  return found && expected ? `This action needs ${expected}, but found ${found}.` : errorWords(error);
 }

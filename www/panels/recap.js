@@ -5,14 +5,14 @@ import { ruleButton } from "./rules.js";
 
 /** @type {Panel} */
 export function drawRecap(run) {
-  const { player, seat, lessons, leftOut } = run;
+  const { player, current, lessons, leftOut } = run;
   const { isOver, isBroken, touched } = player;
   if (player.playing || (!isOver && !isBroken)) return nothing;
-  const place = touched ? -1 : lessons.findIndex(({ name }) => name === seat.lesson);
+  const place = touched ? -1 : lessons.findIndex(({ name }) => name === current.lesson);
   const { answer = "", rules = [] } = lessons[place] ?? {};
-  const k = Math.max(0, seat.turned);
+  const k = Math.max(0, current.turned);
   const rule = rules[k];
-  const turned = seat.turned >= 0 && rule;
+  const turned = current.turned >= 0 && rule;
   const next = isOver && place >= 0 && !turned ? lessons[place + 1] : undefined;
   const wrong = leftOut ? `Wrong here on purpose: ${leftOut}.` : "Playback has stopped where this happened.";
   // What is wrong stands above, and the rule says why.

@@ -5,11 +5,11 @@ import { html, nothing } from "../lib/dom.js";
 /** @typedef {import("../pages/run-rules.js").Rule} Rule */
 
 /** Whether a rule is in force in the run that is shown. @param {RunPage} run @param {Rule} rule @param {number} k */
-const isInForce = ({ seat }, { missing = false }, k) => missing === (seat.turned === k);
+const isInForce = ({ current }, { missing = false }, k) => missing === (current.turned === k);
 
 /** @param {RunPage} run @param {Rule} rule @param {number} k its place among the rules of its scenario @param {string} [kind] */
 export function ruleButton(run, rule, k, kind = "") {
-  const { lesson, turned } = run.seat;
+  const { lesson, turned } = run.current;
   const turn = () => run.openLesson(lesson ?? "", turned === k ? -1 : k);
   const words = isInForce(run, rule, k) ? "Leave it out" : "Put it back";
   return html`<button class=${kind} @click=${turn} aria-label=${`${words}: ${rule.rule}`}>${words}</button>`;

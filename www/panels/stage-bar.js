@@ -24,24 +24,24 @@ const registers = [
 
 /** @type {Panel} */
 export function drawStageBar(run) {
-  const { hands, view, info, player } = run;
+  const { callbacks, view, info, player } = run;
   const { cuts, flights } = player.frameReader;
   // Another protocol's fields are others, though they have the same names.
   return html`${view.requests ? keyed(info.name, requestForm(run)) : nothing}
     ${
       cuts > 0
-        ? html`<button class="push" @click=${() => hands.act({ do: "heal" })}>Heal all</button>`
-        : html`<button class="push" @click=${() => hands.openLinks()}>Links…</button>`
+        ? html`<button class="push" @click=${() => callbacks.act({ do: "heal" })}>Heal all</button>`
+        : html`<button class="push" @click=${() => callbacks.openLinks()}>Links…</button>`
     }
-    ${info.membership ? html`<button @click=${() => hands.act({ do: "join" })}>Add node</button>` : nothing}
-    ${toggle("Deliver by hand", hands.manual, () => hands.toggleManual())}
-    <button @click=${() => hands.listMessages()}>
+    ${info.membership ? html`<button @click=${() => callbacks.act({ do: "join" })}>Add node</button>` : nothing}
+    ${toggle("Deliver by hand", callbacks.manual, () => callbacks.toggleManual())}
+    <button @click=${() => callbacks.listMessages()}>
       Messages <span class="figures count">${flights}</span>
     </button>`;
 }
 
 /** @param {RunPage} run */
-function requestForm({ hands, view, player, shown, state }) {
+function requestForm({ callbacks, view, player, shown, state }) {
   const asks = view.asks?.(player.scenario.options ?? {}) ?? registers;
   const { nodes } = player.frameReader;
   const kind = asks.find(({ verb }) => verb === shown.verb) ?? asks[0];
@@ -52,7 +52,7 @@ function requestForm({ hands, view, player, shown, state }) {
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     const typed = Object.fromEntries([...form].map(([name, value]) => [name, String(value)]));
     const client = typed.client ? Number(typed.client) : null;
-    hands.request(kind.op(typed), whom === "" ? null : Number(whom), client);
+    callbacks.request(kind.op(typed), whom === "" ? null : Number(whom), client);
   };
   return html`<form id="request" @submit=${send}>
     ${choice(

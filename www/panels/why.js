@@ -68,7 +68,7 @@ function reasonsOf({ simulation, violations }, root, most) {
 /**
  * The event that explains a node: what brought it down, made it what it is, or touched it last.
  * @param {Player} player
- * @param {NodeGlance} node
+ * @param {NodeSummary} node
  * @param {TraceEvent[]} recent newest first
  * @returns {number | undefined}
  */

@@ -61,7 +61,7 @@ export class Frame {
     };
   }
 
-  /** @param {number} id @returns {NodeGlance} */
+  /** @param {number} id @returns {NodeSummary} */
   node(id) {
     const [status, timerSet, timerDue, waiting, ...numbers] = this.numbersOf(id);
     const glance = Object.fromEntries(this.glanceNames.map((name, k) => [name, numbers[k]]));

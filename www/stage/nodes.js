@@ -28,7 +28,7 @@ export class NodeLayer {
     this.ring = ring;
     /** How wide a text is beside a node. */
     this.widthOf = rulerOf(root, NAME_SIZE);
-    /** What is seen of each node. `mark`: "", "selected", "side-a" or "side-b". @type {{ node: NodeGlance, look: NodeLook, mark: string }[]} */
+    /** What is seen of each node. `mark`: "", "selected", "side-a" or "side-b". @type {{ node: NodeSummary, look: NodeLook, mark: string }[]} */
     this.seen = [];
     /** The clients that stand still. @type {Set<number>} */
     this.still = new Set();

@@ -87,12 +87,21 @@ export function drawSpacetime(pen, scene, palette) {
   setPen(pen, palette.paper);
   pen.fillRect(0, 0, scene.width, scene.height);
   drawTimes(pen, scene, palette);
-  for (const draw of [drawDeeds, drawLines, drawParts, drawArrows, drawEvents, drawAhead, drawNames, drawNow])
+  for (const draw of [
+    drawActions,
+    drawLines,
+    drawParts,
+    drawArrows,
+    drawEvents,
+    drawAhead,
+    drawNames,
+    drawNow,
+  ])
     draw(pen, scene, palette);
 }
 
 /** What happens to the whole world at once, and a violation, have a line down through all places. @type {Layer} */
-function drawDeeds(pen, scene, { bad, soft }) {
+function drawActions(pen, scene, { bad, soft }) {
   for (const { code, place, at } of scene.stretch.events) {
     if (place !== WORLD && code !== KIND.violation) continue;
     setPen(pen, code === KIND.violation ? bad : soft, { width: 1.2, dash: [1, 4] });

@@ -8,7 +8,7 @@ const STILL = 6;
 
 /** @param {import("./spacetime.js").Spacetime} diagram */
 export function listenTo(diagram) {
-  const { surface, hands, walk } = diagram;
+  const { surface, callbacks, walk } = diagram;
   /** The pointers that are down. @type {Map<number, { x: number, y: number }>} */
   const down = new Map();
   /** Where they were and what was shown when the last one of them came down or up. */
@@ -66,8 +66,8 @@ export function listenTo(diagram) {
     if (moved) return;
     const { x, y } = pointOn(surface, event);
     const { about } = diagram.near(x, y);
-    if (about >= 0) hands.go(about);
-    else if (x >= diagram.scene.left) hands.seek(Math.min(diagram.timeAt(x), diagram.sim.end_ms));
+    if (about >= 0) callbacks.go(about);
+    else if (x >= diagram.scene.left) callbacks.seek(Math.min(diagram.timeAt(x), diagram.sim.end_ms));
     if (event.pointerType === "touch") diagram.hover = -1;
   });
   surface.addEventListener("pointercancel", lift);
@@ -101,7 +101,7 @@ export function listenTo(diagram) {
     PageDown: () => walk.change(1),
     Home: () => walk.edge(0),
     End: () => walk.edge(-1),
-    Enter: () => hands.go(walk.begin()),
+    Enter: () => callbacks.go(walk.begin()),
     Escape: () => {
       diagram.focus = -1;
       diagram.leave();

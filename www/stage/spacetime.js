@@ -44,7 +44,7 @@ const BETWEEN_CLIENTS = { [-1]: "request", [-2]: "answer" };
  */
 
 /**
- * @typedef {object} SpacetimeHands
+ * @typedef {object} SpacetimeCallbacks
  * @property {(id: number) => void} go shows the run just after an event, and explains it
  * @property {(ms: number) => void} seek
  * @property {() => void} redraw
@@ -54,12 +54,12 @@ export class Spacetime {
   /**
    * @param {HTMLElement} host
    * @param {import("../lib/store.js").Store<{ marked: number, message: number, cursor: number }>} selection
-   * @param {SpacetimeHands} hands
+   * @param {SpacetimeCallbacks} callbacks
    */
-  constructor(host, selection, hands) {
+  constructor(host, selection, callbacks) {
     this.host = host;
     this.selection = selection;
-    this.hands = hands;
+    this.callbacks = callbacks;
     render(
       html`<div
           class="surface"
@@ -121,7 +121,7 @@ export class Spacetime {
   }
 
   redraw() {
-    this.hands.redraw();
+    this.callbacks.redraw();
   }
 
   /** @param {SpacetimeState} state */

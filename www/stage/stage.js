@@ -22,7 +22,7 @@ const DRAG_FROM = 9;
 const GHOST_MS = 700;
 
 /**
- * @typedef {object} StageHands
+ * @typedef {object} StageCallbacks
  * @property {(node: number) => void} openNode
  * @property {(node: number) => void} focusNode
  * @property {(message: number, at: Point) => void} openMessage
@@ -33,21 +33,21 @@ const GHOST_MS = 700;
  */
 
 export class Stage {
-  /** @param {HTMLElement} host @param {StageHands} hands */
-  constructor(host, hands) {
+  /** @param {HTMLElement} host @param {StageCallbacks} callbacks */
+  constructor(host, callbacks) {
     this.host = host;
-    this.hands = hands;
+    this.callbacks = callbacks;
     /** @type {View | null} */
     this.view = null;
     this.messages = new MessageLayer();
     this.canvas = new Canvas(host, () => {
       this.shape = "";
-      hands.redraw();
+      callbacks.redraw();
     });
     this.svg = svgElement("svg");
     host.replaceChildren(this.canvas.element, this.svg);
     this.ring = ringOf(600, 400, 0, 0);
-    this.nodes = new NodeLayer(this.svg, this.ring, hands);
+    this.nodes = new NodeLayer(this.svg, this.ring, callbacks);
     /** What the ring was laid out for. */
     this.shape = "";
     /** What each node was drawn from. @type {string[]} */
@@ -229,7 +229,7 @@ export class Stage {
   }
 
   listen() {
-    const { host, hands } = this;
+    const { host, callbacks } = this;
     const end = () => {
       this.drag = null;
       this.part(null);
@@ -255,10 +255,10 @@ export class Stage {
       if (!drag) return;
       const at = { x: event.clientX, y: event.clientY };
       const [message, client] = [this.messages.hit(drag.a), this.clientAt(drag.a)];
-      if (sides?.every((side) => side.length > 0)) hands.cut(sides);
+      if (sides?.every((side) => side.length > 0)) callbacks.cut(sides);
       else if (drag.far) return;
-      else if (message >= 0) hands.openMessage(message, at);
-      else if (client >= 0) hands.openClient(client, at);
+      else if (message >= 0) callbacks.openMessage(message, at);
+      else if (client >= 0) callbacks.openClient(client, at);
     });
     host.addEventListener("pointercancel", end);
     document.addEventListener("keydown", (event) => {
@@ -277,6 +277,6 @@ export class Stage {
   part(sides) {
     this.sides = sides;
     this.refresh();
-    this.hands.preview(sides);
+    this.callbacks.preview(sides);
   }
 }

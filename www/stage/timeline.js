@@ -9,7 +9,7 @@ import { faultBands } from "./bands.js";
 import { CODE, KIND } from "./spacetime-data.js";
 import { drawLegendMark } from "./spacetime-marks.js";
 
-/** @typedef {import("../hunt/fates.js").Doom} Doom */
+/** @typedef {import("../hunt/fates.js").NoReturn} NoReturn */
 
 const LINE_Y = 24;
 /** What is done from outside is marked so far above the line. */
@@ -32,13 +32,13 @@ const ON_LINE = {
 export class Timeline {
   /**
    * @param {HTMLElement} host
-   * @param {{ seek: (ms: number) => void, show: (branch: number) => void, redraw: () => void }} hands
+   * @param {{ seek: (ms: number) => void, show: (branch: number) => void, redraw: () => void }} callbacks
    */
-  constructor(host, hands) {
+  constructor(host, callbacks) {
     this.host = host;
-    this.hands = hands;
+    this.callbacks = callbacks;
     host.className = "timeline";
-    this.canvas = new Canvas(host, () => hands.redraw());
+    this.canvas = new Canvas(host, () => callbacks.redraw());
     this.slider = document.createElement("div");
     this.slider.className = "slider";
     this.slider.tabIndex = 0;
@@ -64,7 +64,7 @@ export class Timeline {
 
   /**
    * @param {Player} player
-   * @param {Doom | null} doom how often a violation comes where the run is left at an event and goes on at random
+   * @param {NoReturn | null} doom how often a violation comes where the run is left at an event and goes on at random
    */
   draw(player, doom) {
     const { now, end, marks, branches, current, scenario } = player;
@@ -124,7 +124,7 @@ export class Timeline {
   /**
    * How likely the violation was from each moment on, as a slope above the line, with a stroke where it
    * could be avoided no more.
-   * @param {Doom} doom
+   * @param {NoReturn} doom
    */
   drawFates({ fates, point, done }) {
     const { context } = this.canvas;
@@ -178,13 +178,13 @@ export class Timeline {
     const canvas = this.canvas.element;
     const seek = (/** @type {PointerEvent} */ event) => {
       const x = pointOn(canvas, event).x - PAD;
-      this.hands.seek(Math.max(0, Math.min(this.end, (x / (this.width - 2 * PAD)) * this.span)));
+      this.callbacks.seek(Math.max(0, Math.min(this.end, (x / (this.width - 2 * PAD)) * this.span)));
     };
     let dragging = false;
     canvas.addEventListener("pointerdown", (event) => {
       const { y } = pointOn(canvas, event);
       const chosen = this.lanes[Math.floor((y - LANES_TOP) / this.laneHeight)];
-      if (chosen) return this.hands.show(chosen.id);
+      if (chosen) return this.callbacks.show(chosen.id);
       dragging = true;
       canvas.setPointerCapture(event.pointerId);
       seek(event);
@@ -208,7 +208,7 @@ export class Timeline {
       };
       if (!(event.key in goals)) return;
       event.preventDefault();
-      this.hands.seek(Math.max(0, Math.min(end, goals[event.key])));
+      this.callbacks.seek(Math.max(0, Math.min(end, goals[event.key])));
     });
   }
 }

@@ -37,7 +37,7 @@ function announce(next, link) {
   if (!serviceWorker.controller) return; // On the first visit nothing is older.
   notice("There is a new version of Synod. Your work stays when you load it.", {
     stays: true,
-    deeds: [
+    actions: [
       {
         label: "Load the new version",
         run: () => {

@@ -47,7 +47,7 @@ function valuesOf({ view }) {
 }
 
 /** @param {HTMLElement} host @param {DiagramData} data */
-function drawCopies(host, { nodes, glances }) {
+function drawCopies(host, { nodes, summaries }) {
   const copies = nodes.map((node) => new Map(valuesOf(node)));
   const names = [...new Set(copies.flatMap((copy) => [...copy.keys()]))].sort();
   const heads = [NODE_HEAD, ...names.map((name) => html`<th scope="col">${name}</th>`)];
@@ -60,7 +60,7 @@ function drawCopies(host, { nodes, glances }) {
   );
   const note =
     names.length > 0
-      ? more(glances.length - nodes.length, "nodes")
+      ? more(summaries.length - nodes.length, "nodes")
       : html`<p class="note">All copies are empty.</p>`;
   render(html`${logTable("The copy of each node", "state", heads, rows)} ${note}`, host);
 }

@@ -43,10 +43,11 @@ const shortened = (/** @type {string} */ text) =>
 /**
  * One row a node, one column a field. Fields that are empty at every node have none.
  * @param {HTMLElement} host
- * @param {Pick<DiagramData, "nodes" | "glances">} data
+ * @param {Pick<DiagramData, "nodes" | "summaries">} data
  */
-export function drawState(host, { nodes, glances }) {
+export function drawState(host, { nodes, summaries }) {
   const said = nodes.flatMap(fieldsOf).filter(({ value }) => valueWords(value));
+  said.sort((a, b) => Number(b.onDisk) - Number(a.onDisk));
   const names = [...new Set(said.map(({ name }) => name))];
   const onDisk = new Set(said.filter((field) => field.onDisk).map(({ name }) => name)).size;
   const group = (/** @type {string} */ words, /** @type {number} */ count) =>
@@ -68,7 +69,7 @@ export function drawState(host, { nodes, glances }) {
     ${
       names.length === 0
         ? html`<p class="note">No node has anything to remember yet.</p>`
-        : more(glances.length - nodes.length, "nodes")
+        : more(summaries.length - nodes.length, "nodes")
     }`,
     host,
   );

@@ -115,7 +115,7 @@ function explanation(event, { recent, inFlight }, helps) {
   return said(timer, kinds.map((kind) => helps.get(kind)).find(Boolean)).join(" ");
 }
 
-/** Who has which role, and who is down. @param {NodeGlance[]} nodes @param {Map<string, string>} called what each role is called */
+/** Who has which role, and who is down. @param {NodeSummary[]} nodes @param {Map<string, string>} called what each role is called */
 function whoIsWhat(nodes, called) {
   const groups = [
     ...[...called].map(([role, what]) => ({

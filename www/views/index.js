@@ -61,7 +61,7 @@ export function viewOf(info) {
     options: details.options,
     terms: TERMS[info.name] ?? [],
     common,
-    deeds: Object.fromEntries(details.conducts.map(({ name, label }) => [name, label])),
+    conductLabels: Object.fromEntries(details.conducts.map(({ name, label }) => [name, label])),
   };
 }
 

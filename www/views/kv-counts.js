@@ -36,8 +36,8 @@ export function claims(names, { n = 3, r = 2, w = 2, sloppy = true, clocks = "dv
 
 /** @param {import("./kv-diagram.js").Of} of */
 export function drawCounts({ data, height }) {
-  const tallies = data.hands.tallies();
-  const { resolver } = data.hands.options;
+  const tallies = data.callbacks.tallies();
+  const { resolver } = data.callbacks.options;
   const of = (/** @type {string} */ name) => tallies.find((tally) => tally.name === name)?.count ?? 0;
   const broken = (/** @type {string} */ name, words = "") =>
     html`<span class=${of(name) ? "broken" : "soft"}>${of(name)} ${words}</span>`;
@@ -57,6 +57,6 @@ export function drawCounts({ data, height }) {
   if (of("writes lost with a disk"))
     rows.push(["Writes lost with a disk", broken("writes lost with a disk"), ""]);
   const content = html`${table(rows, { kind: "kv-counts" })}
-    <p class="note">${promise(data.hands.options)}</p>`;
+    <p class="note">${promise(data.callbacks.options)}</p>`;
   return region("kv-scroll", "Counts", content, height);
 }

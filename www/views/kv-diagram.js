@@ -45,7 +45,7 @@ function keysOf({ nodes, position }) {
 /** @param {HTMLElement} host @param {DiagramData} data */
 export function drawKv(host, data) {
   const { story, tab } = look;
-  const { hands } = data;
+  const { callbacks } = data;
   look.data = data;
   story.read(data);
   const { names, conflicts } = keysOf(data);
@@ -56,7 +56,7 @@ export function drawKv(host, data) {
   const height = Math.max(96, host.clientHeight - 74);
   const choose = (/** @type {string} */ name) => {
     look.key = name;
-    hands.redraw();
+    callbacks.redraw();
   };
   const isOfKey = tab !== "Counts" && tab !== "Ring";
   const resolve = () => openResolver(key, story, () => /** @type {DiagramData} */ (look.data));

@@ -253,7 +253,7 @@ function writer(id) {
  * A key of which those of its keepers who are up hold different versions, with what each has; null where
  * they all hold the same, and undefined where that is not known: of very many nodes or keys.
  * @param {StageState} state
- * @param {NodeGlance[]} up
+ * @param {NodeSummary[]} up
  * @returns {{ key: string, held: Held[] } | null | undefined}
  */
 export function difference({ detail }, up) {
@@ -296,7 +296,7 @@ function apart({ cuts, options }, { key, held }) {
   };
 }
 
-/** @param {State} state @param {NodeGlance[]} up @returns {Headline} */
+/** @param {State} state @param {NodeSummary[]} up @returns {Headline} */
 function atRest(state, up) {
   const { options } = state;
   const most = (/** @type {string} */ what) => Math.max(...up.map((node) => node.glance[what]));
@@ -346,7 +346,7 @@ function atRest(state, up) {
   return { headline: whoKeeps(state, up, differing === null), watch: atPeace(state), calm: true };
 }
 
-/** @param {State} state @param {NodeGlance[]} up @param {boolean} same whether all are known to hold the same */
+/** @param {State} state @param {NodeSummary[]} up @param {boolean} same whether all are known to hold the same */
 function whoKeeps({ nodes }, up, same) {
   // Who has left keeps nothing.
   const keepers = up.filter((node) => node.role === "member").length;

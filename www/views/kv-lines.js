@@ -47,7 +47,7 @@ export function drawLines({ story, key, width, height, data }) {
   const step = Math.max(STEP.least, Math.min(STEP.most, across / (all.length + 1)));
   const fit = Math.max(4, Math.floor(across / step));
   const room = Math.max(2, Math.floor((height - CAPTION - 4) / ROW.least));
-  const nodes = data.glances.map(({ id }) => id);
+  const nodes = data.summaries.map(({ id }) => id);
   const places = linesOf(nodes, all.slice(-fit), room);
   const points = all.filter(({ place }) => places.includes(place)).slice(-fit);
   if (points.length === 0) return html`<p class="note">Nothing has happened to this key yet.</p>`;
@@ -61,14 +61,14 @@ export function drawLines({ story, key, width, height, data }) {
     const id = place < 0 ? -1 : points[place].id;
     if (pointed === id) return;
     pointed = id;
-    data.hands.redraw();
+    data.callbacks.redraw();
   };
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const turn = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (turn !== undefined) {
       const from = at >= 0 ? at : turn > 0 ? -1 : points.length;
       point(Math.max(0, Math.min(points.length - 1, from + turn)));
-    } else if (event.key === "Enter" && at >= 0) data.hands.go(points[at].id);
+    } else if (event.key === "Enter" && at >= 0) data.callbacks.go(points[at].id);
     else if (event.key === "Escape" && at >= 0) point(-1);
     else return;
     event.preventDefault();
@@ -113,7 +113,7 @@ export function drawLines({ story, key, width, height, data }) {
     return svg`<g
       class=${`point ${each.kind} tone-${toneOf(newestNode(each) + 1)} ${cone?.get(each) ?? ""}`}
       @pointerenter=${() => point(k)}
-      @click=${() => data.hands.go(each.id)}
+      @click=${() => data.callbacks.go(each.id)}
     >
       <title>${each.text} (${inMs(each.at)})</title>
       <rect class="hit" x=${x - step / 2} y=${y - row / 2} width=${step} height=${row} />

@@ -130,13 +130,13 @@ export function putOf(key, value, item) {
  */
 export function openResolver(key, story, latest) {
   let [error, running] = ["", false];
-  const { hands } = latest();
-  hands.openDialog(`Resolve ${key}`, (close, redraw) => {
+  const { callbacks } = latest();
+  callbacks.openDialog(`Resolve ${key}`, (close, redraw) => {
     /** Has a client ask for something; closes where that can be done. */
     const ask = (/** @type {{ client?: number, op: Record<string, unknown> }} */ request) => {
-      if (!hands.act({ do: "request", ...request })) return false;
+      if (!callbacks.act({ do: "request", ...request })) return false;
       close();
-      hands.play();
+      callbacks.play();
       return true;
     };
     const readIt = () => ask({ op: { get: key } });

@@ -141,7 +141,7 @@ function recordOf(text) {
   }
 }
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const { id, role, glance } = node;
   const label = labelOf(node, detail);
@@ -151,14 +151,14 @@ function look(node, detail) {
   return nodeLook({ ...node, epoch: id + 1 }, { label, figure: keys, ring: ringOf(node), spoken });
 }
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 function ringOf({ role, glance }) {
   if (role !== "member") return "dashed";
   if (glance.conflicts > 0) return "double";
   return glance.calls > 0 ? "halo" : "plain";
 }
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
 function labelOf(node, detail) {
   if (node.status !== "up") return pausedWords(node);
   const { conflicts, owed, graves, suspects } = node.glance;

@@ -17,10 +17,10 @@ const look = { tab: "locks", story: new Story() };
 /** @param {HTMLElement} host @param {DiagramData} data */
 export function drawLocks(host, data) {
   const { tab, story } = look;
-  const { hands } = data;
+  const { callbacks } = data;
   story.read(data);
   const node = speaker(data.nodes);
-  const beliefs = story.beliefs(data.position, hands.options.mutant === "lease_from_answer");
+  const beliefs = story.beliefs(data.position, callbacks.options.mutant === "lease_from_answer");
   const beside = host.clientWidth >= BESIDE;
   const width = Math.max(200, beside ? host.clientWidth * 0.46 : host.clientWidth - 2);
   const height = Math.max(150, Math.min(width, beside ? host.clientHeight - 90 : host.clientHeight * 0.4));
@@ -31,13 +31,13 @@ export function drawLocks(host, data) {
       ${drawTable({ data, story, node, beliefs })} ${drawWaits({ data, story, node, beliefs, width, height })}
     </div>`;
   };
-  const crash = () => node && hands.act({ do: "crash", node: node.id });
-  const deed =
+  const crash = () => node && callbacks.act({ do: "crash", node: node.id });
+  const action =
     node?.view.role === "leader"
-      ? html`<button class="deed" @click=${crash}>Crash the leader</button>`
+      ? html`<button class="action" @click=${crash}>Crash the leader</button>`
       : nothing;
   render(
-    html`${drawTabs(TABS, look, data, deed)} ${body()}
+    html`${drawTabs(TABS, look, data, action)} ${body()}
       <div class="locks-log" ?hidden=${tab !== "log"}></div>`,
     host,
   );

@@ -65,19 +65,21 @@ function lockRow(of, lock, lost) {
 /** How a client is paused, or resumed. @param {Pick<Of, "data" | "beliefs">} of @param {number} client */
 export function pausing({ data, beliefs }, client) {
   const paused = beliefs.get(client)?.paused ?? false;
-  const press = () => data.hands.act({ do: paused ? "resume_client" : "pause_client", client });
-  return { paused, press, deed: paused ? "Resume" : "Pause" };
+  const press = () => data.callbacks.act({ do: paused ? "resume_client" : "pause_client", client });
+  return { paused, press, action: paused ? "Resume" : "Pause" };
 }
 
 /** @param {Of} of @param {number} client */
 function pauseButton(of, client) {
-  const { press, deed } = pausing(of, client);
-  return html`<button class="hold" @click=${press} aria-label=${`${deed} client ${client}`}>${deed}</button>`;
+  const { press, action } = pausing(of, client);
+  return html`<button class="hold" @click=${press} aria-label=${`${action} client ${client}`}>
+    ${action}
+  </button>`;
 }
 
 /** What a client believes, and what is left of its lease. @param {Of} of @param {number} client */
-function leased({ data: { hands, now }, node, beliefs }, client) {
-  const { options, script } = hands;
+function leased({ data: { callbacks, now }, node, beliefs }, client) {
+  const { options, script } = callbacks;
   const belief = beliefs.get(client);
   const left = leaseOf(node, client, belief, now, options, script);
   return { belief, left, careful: options.machine?.check_lease !== false };
@@ -139,7 +141,7 @@ function strangerRow(of, lock, client) {
 function queueRow({ data, beliefs }, lock) {
   const open = (/** @type {number} */ client) => (/** @type {Event} */ event) => {
     const box = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
-    data.hands.openClient(client, { x: box.right, y: box.top });
+    data.callbacks.openClient(client, { x: box.right, y: box.top });
   };
   const shown = lock.queue.slice(0, QUEUE);
   const rest = lock.waiting - shown.length;

@@ -86,7 +86,7 @@ export function drawWaits(of) {
       ${drawn.map((edge) => arrow(edge, spotOf(edge.from), spotOf(edge.to), drawn))}
       ${shown.map((client) => {
         const { x, y } = spotOf(client);
-        const { paused, press, deed } = pausing(of, client);
+        const { paused, press, action } = pausing(of, client);
         const onKey = (/** @type {KeyboardEvent} */ event) => {
           if (event.key !== "Enter" && event.key !== " ") return;
           event.preventDefault();
@@ -94,9 +94,9 @@ export function drawWaits(of) {
         };
         return svg`<g class=${`client ${cycle.includes(client) ? "lit" : ""} ${client === victim ? "victim" : ""}`}
           transform=${`translate(${x} ${y})`} tabindex="0" role="button"
-          aria-label=${`${deed} client ${client}${client === victim ? ", the victim" : ""}`}
+          aria-label=${`${action} client ${client}${client === victim ? ", the victim" : ""}`}
           @click=${press} @keydown=${onKey}>
-          <title>${deed} client ${client}</title>
+          <title>${action} client ${client}</title>
           <circle r=${R}></circle>
           <text dy="4">${client}</text>
         </g>

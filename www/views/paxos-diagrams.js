@@ -23,10 +23,10 @@ import { said } from "./words.js";
 const SLOTS = 40;
 
 /** @param {HTMLElement} host @param {DiagramData} data */
-export function drawPaxos(host, { nodes, glances, hands }) {
+export function drawPaxos(host, { nodes, summaries, callbacks }) {
   const single = nodes[0].view.mode === "single";
-  const { drawing, end } = single ? ballots(nodes, hands.options) : slots(nodes);
-  render(html`${drawing}${more(glances.length - nodes.length, "nodes")}`, host);
+  const { drawing, end } = single ? ballots(nodes, callbacks.options) : slots(nodes);
+  render(html`${drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
   followEnd(host, end, (scroller) => {
     scroller.scrollTop = scroller.scrollHeight;
     scroller.scrollLeft = single ? 0 : scroller.scrollWidth;

@@ -18,16 +18,16 @@ export function paxosHeadline(state) {
   return up[0].glance.single ? single(state, up) : multi(state, up);
 }
 
-/** @param {NodeGlance} node whether it is in one of the two phases, and not just leading */
+/** @param {NodeSummary} node whether it is in one of the two phases, and not just leading */
 export const isAtWork = ({ role }) => role === "preparing" || role === "proposing";
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;
 
 /** @param {StageState} state @param {number} id @returns {PaxosView} */
 const viewOf = (state, id) => state.detail(id)?.view;
 
-/** @param {StageState} state @param {NodeGlance} node at work @returns {import("../pkg/types").PaxosProposerView} */
+/** @param {StageState} state @param {NodeSummary} node at work @returns {import("../pkg/types").PaxosProposerView} */
 const proposerOf = (state, { id }) => state.detail(id)?.view.proposer;
 
 /**
@@ -74,7 +74,7 @@ export function chosenVotes(nodes, options) {
   return [...votes.values()].filter((vote) => vote.nodes.length >= needed);
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline} */
+/** @param {StageState} state @param {NodeSummary[]} up @returns {Headline} */
 function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
@@ -125,7 +125,7 @@ function whoFindsOut(state, ballot) {
   return `Node ${id}, which began the ballot, ${fate}.`;
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @param {NodeGlance[]} learnt @param {string} value */
+/** @param {StageState} state @param {NodeSummary[]} up @param {NodeSummary[]} learnt @param {string} value */
 function decided(state, up, learnt, value) {
   let watch = `Every node that is up knows it. A client that proposes another value receives ${value}.`;
   const others = up.filter((node) => !learnt.includes(node)).map(({ id }) => id);
@@ -139,7 +139,7 @@ function decided(state, up, learnt, value) {
   return { headline: `${value} is chosen`, watch };
 }
 
-/** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeGlance} node */
+/** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
 function outOfReach(state, node) {
   const { phase, needed, ballot, promised, accepted } = proposerOf(state, node);
   // An acceptor that has answered counts, whatever became of it: the answer may be under way.
@@ -159,7 +159,7 @@ function reaches(state, id, needed) {
   return `reaches ${reach === 0 ? "no acceptor" : counted(reach, "acceptor")} and needs ${needed}`;
 }
 
-/** One proposer at work. @param {StageState} state @param {NodeGlance} node */
+/** One proposer at work. @param {StageState} state @param {NodeSummary} node */
 function alone(state, node) {
   const { phase, ballot, needed, must, promised, accepted, value } = proposerOf(state, node);
   const mutant = state.options?.mutant;
@@ -192,7 +192,7 @@ function whyProposed(must, mutant) {
     : `Acceptor ${acceptor} accepted ${value} in ballot ${ballot}, the latest ballot that its quorum reported.`;
 }
 
-/** Several proposers at work. @param {StageState} state @param {NodeGlance[]} working the latest ballot first */
+/** Several proposers at work. @param {StageState} state @param {NodeSummary[]} working the latest ballot first */
 function rivals(state, working) {
   const [latest, other] = working;
   const ballot = ballotOf(latest);
@@ -218,7 +218,7 @@ function rivals(state, working) {
         : "Each prepares a higher ballot before another has its votes, so no value is chosen. If the others waited a little, one could finish.",
       step: "duel",
     };
-  const progress = (/** @type {NodeGlance} */ node) => {
+  const progress = (/** @type {NodeSummary} */ node) => {
     const { phase, promised, accepted, needed, value } = proposerOf(state, node);
     const [have, what] = phase === 1 ? [promised, "promises"] : [accepted, `votes for ${value}`];
     return `ballot ${ballotOf(node)} has ${have.length} of ${needed} ${what}`;
@@ -230,7 +230,7 @@ function rivals(state, working) {
   };
 }
 
-/** All that propose wait. @param {StageState} state @param {NodeGlance[]} active */
+/** All that propose wait. @param {StageState} state @param {NodeSummary[]} active */
 function giveWay(state, active) {
   const next = nextTimer(state, active);
   return {
@@ -264,7 +264,7 @@ function needs(state) {
     : `It takes ${both} to choose a value`;
 }
 
-/** Nobody proposes. @param {StageState} state @param {NodeGlance[]} up */
+/** Nobody proposes. @param {StageState} state @param {NodeSummary[]} up */
 function idle(state, up) {
   const began = up.some((node) => node.glance.round > 0);
   return {
@@ -275,7 +275,7 @@ function idle(state, up) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline} */
+/** @param {StageState} state @param {NodeSummary[]} up @returns {Headline} */
 function multi(state, up) {
   const [leader, older] = latestFirst(up.filter((node) => node.role === "leader"));
   const preparing = latestFirst(up.filter((node) => node.role === "preparing"));
@@ -287,7 +287,7 @@ function multi(state, up) {
   return tooFew(state, "the cluster has to wait") ?? { headline: "Nobody leads", watch };
 }
 
-/** @param {StageState} state @param {NodeGlance} newer @param {NodeGlance} older */
+/** @param {StageState} state @param {NodeSummary} newer @param {NodeSummary} older */
 function twoLeaders(state, newer, older) {
   const [ballot, before] = [ballotOf(newer), ballotOf(older)];
   if (ballot === before)
@@ -304,12 +304,12 @@ function twoLeaders(state, newer, older) {
   };
 }
 
-/** That a leader reaches too few, or "". @param {StageState} state @param {NodeGlance} leader */
+/** That a leader reaches too few, or "". @param {StageState} state @param {NodeSummary} leader */
 function lacksQuorum(state, { id, glance: { needed } }) {
   return acceptorsReached(state, id).length < needed ? reaches(state, id, counted(needed, "vote")) : "";
 }
 
-/** @param {StageState} state @param {NodeGlance[]} preparing the latest ballot first @param {NodeGlance} [leader] */
+/** @param {StageState} state @param {NodeSummary[]} preparing the latest ballot first @param {NodeSummary} [leader] */
 function takingOver(state, preparing, leader) {
   const [candidate] = preparing;
   const { votes, needed, executed } = candidate.glance;
@@ -328,7 +328,7 @@ function takingOver(state, preparing, leader) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance} leader @returns {Headline} */
+/** @param {StageState} state @param {NodeSummary} leader @returns {Headline} */
 function leading(state, leader) {
   const { id, glance } = leader;
   const ballot = ballotOf(leader);

@@ -78,7 +78,7 @@ const propose = {
   op: (of) => ({ propose: of.text || "A" }),
 };
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
 function look(node, detail) {
   const { round, of, single, executed } = node.glance;
   const ballot = round > 0 ? `ballot ${round}.${of}` : "no ballot";
@@ -92,7 +92,7 @@ function look(node, detail) {
   });
 }
 
-/** @param {NodeGlance} node @param {PaxosView} [view] */
+/** @param {NodeSummary} node @param {PaxosView} [view] */
 function doing({ role, glance }, view) {
   const { votes, needed, backs_off: waits } = glance;
   if (view?.decided) return `knows ${short(view.decided, LABEL)}`;
@@ -103,7 +103,7 @@ function doing({ role, glance }, view) {
   return view?.accepted ? `accepted ${short(view.accepted.value, LABEL)}` : role;
 }
 
-/** Who has promised or voted, who is to come, who has refused. @param {NodeGlance} node @param {PaxosView} [view] */
+/** Who has promised or voted, who is to come, who has refused. @param {NodeSummary} node @param {PaxosView} [view] */
 function votes({ glance }, view) {
   if (!view?.proposer) return [];
   const { acceptors, proposer } = view;
@@ -249,7 +249,7 @@ function facts(detail) {
   ]);
 }
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 function question(node) {
   if (node.status === "crashed") return "Why is it down?";
   if (node.role === "leader") return "Why does it lead?";

@@ -1,7 +1,7 @@
 // What is happening among the replicas of PBFT, in one sentence, and what to watch for, in another.
 
 import { capital, counted, duration, listed, nodesListed } from "../lib/format.js";
-import { ENDLESS_MS, deedsOf, goesOn, neededOf, replicasOf } from "./pbft-words.js";
+import { ENDLESS_MS, actionsOf, goesOn, neededOf, replicasOf } from "./pbft-words.js";
 import { news } from "./telling.js";
 import { said, subject } from "./words.js";
 
@@ -54,7 +54,7 @@ function justHappened(state, details) {
   const liar = nodes.find((node) => node.id === conduct?.node && node.conduct.length > 0);
   if (liar)
     return {
-      headline: `Node ${liar.id} misbehaves: it ${deedsOf(liar.conduct, details)}`,
+      headline: `Node ${liar.id} misbehaves: it ${actionsOf(liar.conduct, details)}`,
       watch: tolerated(state),
     };
   const conflicts = disagreements(state);
@@ -94,7 +94,7 @@ function disagreements({ recent, now }) {
 /** Without one of these rules, two requests can be prepared for one number of one view. */
 const VOTES_TWICE = ["small_prepared_quorum", "digest_unchecked", "second_pre_prepare", "no_authentication"];
 
-/** How many replicas there are, how many of them are faulty, and how many may be. @param {NodeGlance[]} nodes */
+/** How many replicas there are, how many of them are faulty, and how many may be. @param {NodeSummary[]} nodes */
 function faults(nodes) {
   const replicas = replicasOf(nodes);
   const faulty = replicasOf(nodes.filter((node) => node.glance.faulty));
@@ -117,7 +117,7 @@ function tolerated({ nodes, options, violation }) {
   return `${have} PBFT tolerates ${most} here${options?.mutant ? ", but one of its rules is left out" : ", so agreement holds"}.`;
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @returns {Headline | null} */
+/** @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
 function viewChange(state, up) {
   const isPrimary = (/** @type {TraceEvent} */ event) => event.fact.view_entered.primary;
   const begun = news(state, "view_entered", 2 * FRESH_MS, isPrimary);
@@ -154,7 +154,7 @@ function takenOver({ chosen, nulls }, { options }) {
   ).join(" ");
 }
 
-/** What a view is waiting for. @param {StageState} state @param {number} wanted @param {NodeGlance[]} there those who want it */
+/** What a view is waiting for. @param {StageState} state @param {number} wanted @param {NodeSummary[]} there those who want it */
 function awaited({ nodes, recent, options }, wanted, there) {
   const { quorum } = there[0].glance;
   const primary = primaryOf(wanted, nodes);
@@ -178,14 +178,14 @@ function awaited({ nodes, recent, options }, wanted, there) {
 /**
  * Those that have left their view; in vain, where the others are enough to go on in one, and do.
  * @param {StageState} state
- * @param {NodeGlance[]} up
+ * @param {NodeSummary[]} up
  */
 function leavers(state, up) {
   const left = up.filter((node) => node.role === "changing view");
   return { left, isInVain: !news(state, "view_change_started", 2 * FRESH_MS) && goesOn(up) };
 }
 
-/** What is said besides of replicas that have left their view in vain. @param {StageState} state @param {NodeGlance[]} up */
+/** What is said besides of replicas that have left their view in vain. @param {StageState} state @param {NodeSummary[]} up */
 function alone(state, up) {
   const { left, isInVain } = leavers(state, up);
   if (left.length === 0 || !isInVain) return "";
@@ -193,10 +193,10 @@ function alone(state, up) {
   return ` Only ${nodesListed(left.map((node) => node.id))} ${has} left the view. ${it} can catch up at the next stable checkpoint.`;
 }
 
-/** @param {number} view @param {NodeGlance[]} nodes */
+/** @param {number} view @param {NodeSummary[]} nodes */
 const primaryOf = (view, nodes) => view % replicasOf(nodes);
 
-/** A request on its way through the phases. @param {StageState} state @param {NodeGlance[]} up @returns {Headline | null} */
+/** A request on its way through the phases. @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
 function working(state, up) {
   // Who has left the view by now is alone with that.
   const here = up.filter((node) => node.role !== "changing view");
@@ -235,7 +235,7 @@ function working(state, up) {
   };
 }
 
-/** A request without a number. @param {StageState} state @param {NodeGlance[]} up @param {NodeGlance[]} some who may wait for one */
+/** A request without a number. @param {StageState} state @param {NodeSummary[]} up @param {NodeSummary[]} some who may wait for one */
 function unordered(state, up, some) {
   const waits = some.filter((node) => node.glance.waiting > 0);
   if (waits.length === 0) return null;
@@ -254,7 +254,7 @@ function unordered(state, up, some) {
 /**
  * A request of which nobody takes what the primary says.
  * @param {StageState} state
- * @param {NodeGlance[]} up
+ * @param {NodeSummary[]} up
  * @param {Details} [details]
  * @returns {Headline | null}
  */
@@ -277,7 +277,7 @@ function answers({ options }, quorum) {
   return needed === 1 || options?.mutant === "first_reply" ? "one reply" : `${needed} matching replies`;
 }
 
-/** When the first waiting replica times out, if nothing moves any more. @param {StageState} state @param {NodeGlance[]} waiting */
+/** When the first waiting replica times out, if nothing moves any more. @param {StageState} state @param {NodeSummary[]} waiting */
 function nextTimeout({ detail, recent, now }, waiting) {
   const moved = recent.findLast((event) => event.kind === "milestone");
   if (moved && now - moved.at_ms < 2 * FRESH_MS) return "";
@@ -291,21 +291,21 @@ function nextTimeout({ detail, recent, now }, waiting) {
     : "";
 }
 
-/** Who misbehaves how: those together who do the same. @param {NodeGlance[]} liars @param {Details} [details] */
-function misdeeds(liars, details) {
+/** Who misbehaves how: those together who do the same. @param {NodeSummary[]} liars @param {Details} [details] */
+function misbehaviour(liars, details) {
   /** @type {Map<string, number[]>} */
   const by = new Map();
   for (const { id, conduct } of liars) {
-    const deeds = deedsOf(conduct, details);
-    by.set(deeds, [...(by.get(deeds) ?? []), id]);
+    const actions = actionsOf(conduct, details);
+    by.set(actions, [...(by.get(actions) ?? []), id]);
   }
-  const sentences = [...by].map(([deeds, ids]) =>
-    ids.length === 1 ? `Node ${ids[0]} ${deeds}.` : `${capital(nodesListed(ids))} lie: each ${deeds}.`,
+  const sentences = [...by].map(([actions, ids]) =>
+    ids.length === 1 ? `Node ${ids[0]} ${actions}.` : `${capital(nodesListed(ids))} lie: each ${actions}.`,
   );
   return sentences.join(" ");
 }
 
-/** @param {StageState} state @param {NodeGlance[]} up @param {Details} [details] @returns {Headline} */
+/** @param {StageState} state @param {NodeSummary[]} up @param {Details} [details] @returns {Headline} */
 function resting(state, up, details) {
   const { nodes } = state;
   const here = up.filter((node) => node.role !== "changing view");
@@ -331,6 +331,6 @@ function resting(state, up, details) {
       watch: `${log} A replica that is behind asks the others for the missing messages, or for their whole state.${lone}`,
       step: "behind",
     };
-  const lies = liars.length > 0 ? ` ${misdeeds(liars, details)} ${tolerated(state)}` : "";
+  const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${tolerated(state)}` : "";
   return { headline: `View ${view}: ${who}`, watch: log + lies + lone, calm: true };
 }

@@ -45,7 +45,7 @@ export function drawPhases(host, data, details) {
   const link = (sign, label, number) => {
     const show = () => {
       chosen = number >= 1 && number <= last ? number : undefined;
-      data.hands.redraw();
+      data.callbacks.redraw();
     };
     return html`<button class="link" aria-label=${label} @click=${show}>${sign}</button>`;
   };
@@ -69,13 +69,13 @@ export function drawPhases(host, data, details) {
 
 /** @typedef {NodeDetail<import("../pkg/types.js").PbftView>} Replica */
 
-/** A node, or a client. @typedef {{ end: number, y: number, height: number, detail?: Replica, glance?: NodeGlance }} Row */
+/** A node, or a client. @typedef {{ end: number, y: number, height: number, detail?: Replica, glance?: NodeSummary }} Row */
 
 /** @param {DiagramData} data @param {Said[]} said @param {number} room for all of them @returns {Row[]} */
-function rowsOf({ nodes, glances }, said, room) {
+function rowsOf({ nodes, summaries }, said, room) {
   const client = said.flatMap(({ from, to }) => [from, to]).findLast((end) => end < 0) ?? -1;
   const height = Math.max(LINE.least, Math.min(LINE.most, (room - HEAD) / (nodes.length + 1)));
-  const replicas = nodes.map((detail) => ({ end: detail.id, detail, glance: glances[detail.id] }));
+  const replicas = nodes.map((detail) => ({ end: detail.id, detail, glance: summaries[detail.id] }));
   return [{ end: client }, ...replicas].map((row, k) => ({ ...row, y: HEAD + (k + 0.5) * height, height }));
 }
 

@@ -112,7 +112,7 @@ export class Story extends Follower {
   /** @param {DiagramData} data */
   read(data) {
     // A request takes some twice the square of the replicas in messages.
-    const many = 8 * data.glances.length ** 2;
+    const many = 8 * data.summaries.length ** 2;
     super.read(data, many);
     const over = this.said.length - KEPT_MOST - many;
     if (over > 0) this.said.splice(0, over);
@@ -159,7 +159,7 @@ export class Story extends Follower {
     // Who left a view alone, while the others go on to order requests there, changes nothing.
     const left = all.find((s) => s.phase === "view change" && s.view === most)?.event ?? Infinity;
     const later = votes.some((s) => s.phase === "pre-prepare" && s.request !== "" && s.event > left);
-    const wanted = later && goesOn(data.glances) ? -1 : most;
+    const wanted = later && goesOn(data.summaries) ? -1 : most;
     const newViews = all.filter((s) => s.phase === "new view");
     const begun = highest("view", newViews, -1);
     const quiet = !votes.some((s) => (s.phase !== "pre-prepare" || s.request !== "") && s.view >= begun);

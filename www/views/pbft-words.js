@@ -11,12 +11,12 @@ export const ENDLESS_MS = 60_000;
 const names = { lie_view_change: "hides", equivocate: "two versions" };
 
 /** What a replica does in some ways to misbehave: "sends nothing". @param {string[]} ways @param {Details} [details] */
-export function deedsOf(ways, details) {
+export function actionsOf(ways, details) {
   const known = new Map(details?.conducts.map(({ name, label }) => [name, label]));
   return listed(ways.map((way) => known.get(way) ?? spaced(way)));
 }
 
-/** A liar in few words: "liar: two versions"; "" for an honest one. @param {NodeGlance} node */
+/** A liar in few words: "liar: two versions"; "" for an honest one. @param {NodeSummary} node */
 export function liarWords(node) {
   const ways = node.conduct;
   if (ways.length > 2) return `liar: ${names[ways[0]] ?? spaced(ways[0])} and ${ways.length - 1} more`;
@@ -26,7 +26,7 @@ export function liarWords(node) {
   return node.glance.replica === node.id ? "has a twin" : `twin of ${node.glance.replica}`;
 }
 
-/** A replica's name: its number, or whose twin it is. @param {NodeGlance} node */
+/** A replica's name: its number, or whose twin it is. @param {NodeSummary} node */
 export function nameOf(node) {
   return node.glance.replica === node.id ? String(node.id) : `${node.glance.replica}′`;
 }
@@ -43,10 +43,10 @@ export function neededOf(quorum, { mutant } = {}) {
   };
 }
 
-/** How many replicas some nodes are: a replica and its twin are one. @param {NodeGlance[]} nodes */
+/** How many replicas some nodes are: a replica and its twin are one. @param {NodeSummary[]} nodes */
 export const replicasOf = (nodes) => new Set(nodes.map((node) => node.glance.replica)).size;
 
-/** Whether enough replicas are in one view to go on there, even if others have left it. @param {NodeGlance[]} nodes */
+/** Whether enough replicas are in one view to go on there, even if others have left it. @param {NodeSummary[]} nodes */
 export function goesOn(nodes) {
   const active = nodes.filter((node) => node.status === "up" && node.role !== "changing view");
   return active.some(({ glance: { view, quorum } }) => {

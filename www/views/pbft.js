@@ -3,7 +3,7 @@
 import { capital, counted, duration, listed, nodesListed, peerName } from "../lib/format.js";
 import { pbftHeadline } from "./pbft-headline.js";
 import { drawPhases } from "./pbft-phases.js";
-import { ENDLESS_MS, deedsOf, liarWords, neededOf } from "./pbft-words.js";
+import { ENDLESS_MS, actionsOf, liarWords, neededOf } from "./pbft-words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "./words.js";
 
 /** @typedef {import("../types.js").Details} Details */
@@ -69,7 +69,7 @@ export const pbft = {
   requests: true,
 };
 
-/** @param {NodeGlance} node @returns {NodeLook} */
+/** @param {NodeSummary} node @returns {NodeLook} */
 function look(node) {
   const { view, faulty, executed } = node.glance;
   const label = labelOf(node);
@@ -78,7 +78,7 @@ function look(node) {
   return { ...nodeLook(node, { label, figure: `view ${view}`, ring: rings[node.role], spoken }), mark };
 }
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 function labelOf(node) {
   if (node.status === "crashed") return "";
   const role = node.role === "changing view" ? `wants view ${node.glance.view}` : node.role;
@@ -152,7 +152,7 @@ function explain(detail, now = detail.clock_ms, options = {}, details) {
 
 /** @param {NodeDetail<PbftView>} detail @param {Details} [details] */
 function conductSentence({ id, conduct, view }, details) {
-  if (conduct.length > 0) return `Node ${id} misbehaves: it ${deedsOf(conduct, details)}.`;
+  if (conduct.length > 0) return `Node ${id} misbehaves: it ${actionsOf(conduct, details)}.`;
   if (view.replica !== id)
     return `Node ${id} runs as replica ${view.replica}, with the same key. Together they count as one faulty replica.`;
   return view.faulty && `Node ${id} counts as faulty: it has misbehaved, or another node has the same key.`;
@@ -190,7 +190,7 @@ function facts(detail, details) {
     ["View-change timeout", duration(view.patience_ms)],
     [
       "Conduct",
-      view.conduct.length > 0 ? capital(deedsOf(view.conduct, details)) : view.faulty && "counts as faulty",
+      view.conduct.length > 0 ? capital(actionsOf(view.conduct, details)) : view.faulty && "counts as faulty",
     ],
     ["Allies", view.allies.length > 0 && nodesListed(view.allies)],
     ["Values", valuesOf(view)],

@@ -53,7 +53,7 @@ function whatIsRemoved({ options, violation }) {
 
 /**
  * A leader that has taken a later term without stepping down. That alone breaks no property.
- * @param {NodeGlance} node
+ * @param {NodeSummary} node
  */
 const staysInOffice = ({ id, epoch }) => ({
   headline: `Node ${id} does not step down in term ${epoch}`,
@@ -61,7 +61,7 @@ const staysInOffice = ({ id, epoch }) => ({
     "It was not elected in this term. If it writes an entry and another node wins the election, the term has two leaders.",
 });
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 export const isStanding = ({ role }) => role === "candidate" || role === "pre-candidate";
 
 /** @param {StageState} state @param {number} id @returns {RaftView} */
@@ -71,7 +71,7 @@ const viewOf = (state, id) => state.detail(id)?.view;
  * Those that stand for election where nobody who hears the leader hears them, while it has a
  * majority: they can win nothing and disturb nobody. Empty if anybody stands that is not apart.
  * @param {StageState} state
- * @param {NodeGlance} leader
+ * @param {NodeSummary} leader
  */
 function standingApart(state, leader) {
   const near = votersReached(state, leader.id);
@@ -84,7 +84,7 @@ function standingApart(state, leader) {
   return areApart ? standing : [];
 }
 
-/** @param {NodeGlance[]} apart */
+/** @param {NodeSummary[]} apart */
 function aside(apart) {
   const cutOff = `${subject(apart, "is", "are")} cut off and cannot win an election`;
   if (apart.length > 1) return `${cutOff}.`;
@@ -92,7 +92,7 @@ function aside(apart) {
   return `${cutOff}; it ${role === "candidate" ? "is now" : "stays"} in term ${epoch}.`;
 }
 
-/** @param {StageState} state @param {NodeGlance[]} leaders newest first */
+/** @param {StageState} state @param {NodeSummary[]} leaders newest first */
 function twoLeaders(state, leaders) {
   const [newer, older] = leaders;
   const ids = leaders.filter(({ epoch }) => epoch === newer.epoch).map(({ id }) => id);
@@ -111,7 +111,7 @@ function twoLeaders(state, leaders) {
   };
 }
 
-/** That a leader cannot commit, if it reaches too few. @param {StageState} state @param {NodeGlance} leader @param {string} who */
+/** That a leader cannot commit, if it reaches too few. @param {StageState} state @param {NodeSummary} leader @param {string} who */
 function lacksMajority(state, { id, glance }, who) {
   const reach = votersReached(state, id).length;
   if (reach >= glance.needed) return "";
@@ -139,7 +139,7 @@ export const candidacy = (id, role, term) =>
     ? `Node ${id} asks for votes in term ${term}`
     : `Node ${id} asks whether it could win an election in term ${term + 1}`;
 
-/** @param {StageState} state @param {NodeGlance} candidate @param {NodeGlance} [leader] */
+/** @param {StageState} state @param {NodeSummary} candidate @param {NodeSummary} [leader] */
 function election(state, { id, role, epoch, glance: { votes, needed } }, leader) {
   const isReal = role === "candidate";
   const what = isReal ? "votes it needs" : "pre-votes it needs to start an election";
@@ -152,7 +152,7 @@ function election(state, { id, role, epoch, glance: { votes, needed } }, leader)
   };
 }
 
-/** @param {StageState} state @param {NodeGlance[]} candidates several of one term */
+/** @param {StageState} state @param {NodeSummary[]} candidates several of one term */
 function rivals({ options }, candidates) {
   const both = candidates.length === 2 ? "both" : "all";
   const [{ epoch, glance }] = candidates;
@@ -167,7 +167,7 @@ function rivals({ options }, candidates) {
   };
 }
 
-/** @param {StageState} state @param {NodeGlance} leader @returns {Headline} */
+/** @param {StageState} state @param {NodeSummary} leader @returns {Headline} */
 function leading(state, leader) {
   const { id, epoch } = leader;
   const { commit, last } = leader.glance;
@@ -204,7 +204,7 @@ function leading(state, leader) {
  * The entries of older terms that a new leader has committed along with its first: what was under way
  * when the one before was lost. null where there are none.
  * @param {StageState} state
- * @param {NodeGlance} leader
+ * @param {NodeSummary} leader
  * @param {TraceEvent} [elected]
  */
 function savedBy(state, leader, elected) {
@@ -229,7 +229,7 @@ function savedBy(state, leader, elected) {
  * What a leader still has to do for what is in its log. It counts the copies that followers have
  * confirmed, and only those of entries of its own term (5.4.2).
  * @param {StageState} state
- * @param {NodeGlance} leader
+ * @param {NodeSummary} leader
  */
 function copying(state, { id: leader, epoch, glance: { commit, last, needed } }) {
   const { peers, config, log } = viewOf(state, leader);
@@ -253,7 +253,7 @@ function copying(state, { id: leader, epoch, glance: { commit, last, needed } })
 /** @param {number} first @param {number} last */
 const entries = (first, last) => stretch(["entry", "entries"], first, last);
 
-/** @param {StageState} state @param {NodeGlance[]} up @param {number} term */
+/** @param {StageState} state @param {NodeSummary[]} up @param {number} term */
 function leaderless(state, up, term) {
   const { needed } = up[0].glance;
   const voters = votersOf(state, up[0].id);

@@ -8,8 +8,8 @@ import { TERMS } from "./terms.js";
 
 /** @typedef {NodeDetail<import("../pkg/types").RaftView>} RaftDetail */
 
-/** @param {HTMLElement} host @param {{ nodes: RaftDetail[], glances: NodeGlance[] }} data */
-export function drawLogs(host, { nodes, glances }) {
+/** @param {HTMLElement} host @param {{ nodes: RaftDetail[], summaries: NodeSummary[] }} data */
+export function drawLogs(host, { nodes, summaries }) {
   const [leader] = nodes
     .filter((node) => node.status === "up" && node.view.role === "leader")
     .sort((a, b) => b.view.term - a.view.term);
@@ -32,7 +32,7 @@ export function drawLogs(host, { nodes, glances }) {
         [NODE_HEAD, numberHeads(indices)],
         nodes.map((node) => row(node, indices, leader)),
       )}
-      ${more(glances.length - nodes.length, "nodes")}`,
+      ${more(summaries.length - nodes.length, "nodes")}`,
     host,
   );
   followEnd(host, String(last), (scroller) => (scroller.scrollLeft = scroller.scrollWidth));

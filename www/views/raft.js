@@ -45,7 +45,7 @@ export const raft = {
 
 /** @typedef {import("../pkg/types").RaftView} RaftView */
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const { glance, epoch, role } = node;
   const label = labelOf(node, detail);
@@ -70,7 +70,7 @@ function membership(detail) {
   return voters.length === 0 ? "not a member yet" : "has left";
 }
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
 function labelOf(node, detail) {
   const { votes, needed, voted_for: votedFor, leader } = node.glance;
   const role = node.role === "learner" ? membership(detail) : node.role;
@@ -81,7 +81,7 @@ function labelOf(node, detail) {
   return hasVoted ? `voted for ${votedFor}` : role;
 }
 
-/** @param {NodeGlance} node that stands for election @param {RaftView} [view] */
+/** @param {NodeSummary} node that stands for election @param {RaftView} [view] */
 function votes({ glance }, view) {
   const refused = view?.election?.refused.length ?? 0;
   const voters = view?.config.voters.length ?? 0;
@@ -176,11 +176,11 @@ function facts(detail) {
     ["Learners", learners.length > 0 && nodesListed(learners)],
     ["Waiting reads", view.reads_waiting > 0 && String(view.reads_waiting)],
     ["Lease until", lease != null && `${inMs(lease)}, on its clock`],
-    ["Hands over to", view.transfer_to != null && `node ${view.transfer_to}`],
+    ["Callbacks over to", view.transfer_to != null && `node ${view.transfer_to}`],
   ]);
 }
 
-/** @param {NodeGlance} node */
+/** @param {NodeSummary} node */
 function question(node) {
   if (node.status === "crashed") return "Why is it down?";
   if (node.role === "leader") return "Why is it the leader?";

@@ -24,11 +24,11 @@ const look = { tab: "texts", tombstones: true };
 
 /** @param {HTMLElement} host @param {DiagramData} data */
 export function drawSequence(host, data) {
-  const { hands } = data;
+  const { callbacks } = data;
   const height = Math.max(96, host.clientHeight - 46);
   const strike = () => {
     look.tombstones = !look.tombstones;
-    hands.redraw();
+    callbacks.redraw();
   };
   const struck =
     look.tab === "texts"

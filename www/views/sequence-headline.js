@@ -49,7 +49,7 @@ function changed([change, ...others]) {
 }
 
 /** What a client has done to the text of a node. @param {string} how @param {Change[]} changes */
-function deedWords(how, changes) {
+function actionWords(how, changes) {
   if (how === "undo") return `undoes an edit: ${changed(changes)}`;
   const [{ at, deleted, text }] = changes;
   return how === "insert"
@@ -57,16 +57,16 @@ function deedWords(how, changes) {
     : `deletes ${counted(deleted, "letter")} at ${at}`;
 }
 
-/** How many texts are shown. @param {NodeGlance[]} up */
+/** How many texts are shown. @param {NodeSummary[]} up */
 const textsOf = (up) => new Set(up.map(({ epoch }) => epoch)).size;
 
-/** @param {NodeGlance[]} up */
+/** @param {NodeSummary[]} up */
 function others(up) {
   const texts = textsOf(up);
   return texts === 1 ? "All show the same text now." : `${texts} different texts are shown now.`;
 }
 
-/** @type {Record<string, (fact: any, event: TraceEvent, up: NodeGlance[]) => Headline>} */
+/** @type {Record<string, (fact: any, event: TraceEvent, up: NodeSummary[]) => Headline>} */
 const tell = {
   reborn: ({ name }, { node }) => ({
     headline: `Node ${node} starts with an empty disk, under the name ${fullName(name)}`,
@@ -79,7 +79,7 @@ const tell = {
     watch: `It builds on an edit that has not arrived yet. ${counted(waiting, "edit waits", "edits wait")} there.`,
   }),
   wrote: ({ how, changes }, { node }, up) => ({
-    headline: `Node ${node} ${deedWords(how, changes)}`,
+    headline: `Node ${node} ${actionWords(how, changes)}`,
     watch: `${
       changes.length > 0
         ? "Its own text changes at once, without asking another node. The others follow when they get the edit."
@@ -95,7 +95,7 @@ const tell = {
   }),
 };
 
-/** @param {NodeGlance[]} up @param {number} count of all nodes @returns {Headline} */
+/** @param {NodeSummary[]} up @param {number} count of all nodes @returns {Headline} */
 function atRest(up, count) {
   const most = Math.max(...up.map(({ glance }) => glance.edits));
   if (most === 0)

@@ -85,7 +85,7 @@ export function asks() {
   ];
 }
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const label = labelOf(node, detail);
   const letters = counted(node.glance.length, "letter");
@@ -97,7 +97,7 @@ function look(node, detail) {
   );
 }
 
-/** @param {NodeGlance} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
 function labelOf(node, detail) {
   if (node.status !== "up") return pausedWords(node);
   const { waiting, ahead, length } = node.glance;

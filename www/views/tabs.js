@@ -8,14 +8,14 @@ import { toggle } from "../lib/fields.js";
  * @param {[Tab, string][]} tabs with their names
  * @param {{ tab: Tab }} look which is shown; changed here
  * @param {DiagramData} data
- * @param {unknown} [deed] what stands beside them
+ * @param {unknown} [action] what stands beside them
  */
-export function drawTabs(tabs, look, { hands }, deed = nothing) {
+export function drawTabs(tabs, look, { callbacks }, action = nothing) {
   const show = (/** @type {Tab} */ tab) => {
     look.tab = tab;
-    hands.redraw();
+    callbacks.redraw();
   };
   return html`<div class="diagram-tabs diagram-head">
-    ${tabs.map(([tab, name]) => toggle(name, tab === look.tab, () => show(tab)))} ${deed}
+    ${tabs.map(([tab, name]) => toggle(name, tab === look.tab, () => show(tab)))} ${action}
   </div>`;
 }

@@ -4,7 +4,7 @@ import { duration } from "../lib/format.js";
 
 /** @typedef {ReturnType<OwnView["headline"]>} Headline */
 
-/** Nodes by their epochs, the latest first. @param {NodeGlance[]} nodes */
+/** Nodes by their epochs, the latest first. @param {NodeSummary[]} nodes */
 export const latestFirst = (nodes) => nodes.toSorted((a, b) => b.epoch - a.epoch);
 
 /** The nodes that are up and that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
@@ -13,7 +13,7 @@ export function reachable({ cuts, nodes }, id) {
   return nodes.filter((node) => node.status === "up" && (node.id === id || !cut.has(node.id)));
 }
 
-/** The node whose timer goes off next, and how long that takes, in words. @param {StageState} state @param {NodeGlance[]} nodes */
+/** The node whose timer goes off next, and how long that takes, in words. @param {StageState} state @param {NodeSummary[]} nodes */
 export function nextTimer({ now }, nodes) {
   const [node] = nodes.filter((each) => each.timerDue >= 0).sort((a, b) => a.timerDue - b.timerDue);
   return node && { id: node.id, left: duration(Math.max(0, node.timerDue - now)) };
@@ -23,7 +23,7 @@ export function nextTimer({ now }, nodes) {
  * Who is next to stand for election, if nobody leads. Once an election has begun, messages on their way can still set
  * the timers anew, so nobody is named.
  * @param {StageState} state
- * @param {NodeGlance[]} up
+ * @param {NodeSummary[]} up
  * @param {string} who what a node is called that waits for a leader
  * @param {string} stands what it does to become one
  */
@@ -37,7 +37,7 @@ export function nextElection(state, up, who, stands) {
     : `The first ${who} whose election timer runs out ${stands}.`;
 }
 
-/** The newest of the leaders that are down or stand still. @param {StageState} state @returns {NodeGlance | undefined} */
+/** The newest of the leaders that are down or stand still. @param {StageState} state @returns {NodeSummary | undefined} */
 export function fallenLeader({ nodes }) {
   return latestFirst(nodes.filter((node) => node.status !== "up" && node.role === "leader"))[0];
 }

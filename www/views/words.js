@@ -15,13 +15,13 @@ export function stretch([one, many], first, last) {
   return `${many} ${first} ${last - first === 1 ? "and" : "to"} ${last}`;
 }
 
-/** What stands beside a node that is paused. @param {NodeGlance} node */
+/** What stands beside a node that is paused. @param {NodeSummary} node */
 export const pausedWords = ({ status, waiting }) =>
   status === "paused" ? `paused${waiting ? `, ${waiting} waiting` : ""}` : "";
 
 /**
  * How a node looks; one that is down shows nothing but that.
- * @param {NodeGlance} node
+ * @param {NodeSummary} node
  * @param {Partial<NodeLook> & Pick<NodeLook, "label" | "figure" | "spoken">} look
  * @returns {NodeLook}
  */

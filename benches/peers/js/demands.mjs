@@ -5,7 +5,7 @@ import { best, COLUMNS, print, round } from "./tables.mjs";
 
 /** By how much a time may vary from one run to the next on a busy machine. */
 const NOISE = 1.2;
-/** Milliseconds below which no growth can be reported from noise, nor need be. */
+/** Milliseconds below which noise hides any growth. */
 const SHORT = 1;
 
 /** @type {[side: string, column: string, most: number, only?: string[], against?: string[]][]} */

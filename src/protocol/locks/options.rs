@@ -150,7 +150,7 @@ pub enum Mutant {
     /// A stream of readers can keep a writer waiting forever.
     ///
     /// Gray and Reuter, *Transaction Processing*, 1993, section 7.8.2.
-    #[describe("progress overtake a waiting writer", source = "Gray and Reuter 1993")]
+    #[describe("readers overtake a waiting writer", source = "Gray and Reuter 1993")]
     ReadersOvertake,
     /// A lock can be granted to a client that is gone.
     ///

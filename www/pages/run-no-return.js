@@ -3,13 +3,13 @@
 
 import { findNoReturn } from "../hunt/fates.js";
 
-export class RunDoom {
+export class RunNoReturn {
   /** @param {RunPage} run */
   constructor(run) {
     this.run = run;
     /** Which violation of which run it is about. */
     this.key = "";
-    /** @type {import("../hunt/fates.js").Doom | null} */
+    /** @type {import("../hunt/fates.js").NoReturn | null} */
     this.doom = null;
     this.trouble = "";
     /** What ends the search. @type {() => void} */

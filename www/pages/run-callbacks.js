@@ -1,4 +1,4 @@
-// What hands do to the cluster: menus on nodes and messages, cuts, requests.
+// What the user does to the cluster: menus on nodes and messages, cuts, requests.
 
 import { clientClock, stillClients } from "../lib/clients.js";
 import { byId } from "../lib/dom.js";
@@ -6,12 +6,12 @@ import { inMs, listed } from "../lib/format.js";
 import { openMenu } from "../lib/menu.js";
 import { openConduct } from "../panels/conduct.js";
 import { openLinks } from "../panels/links.js";
-import { errorWords, notice } from "../panels/notices.js";
+import { refusalWords, notice } from "../panels/notices.js";
 import { FLAG } from "../stage/frame.js";
 import { messageMenu, nodeMenu } from "./run-data.js";
 
 /** @typedef {{ x: number, y: number }} Point */
-/** @typedef {{ label: string, danger?: boolean, run: () => void }} Deed */
+/** @typedef {{ label: string, danger?: boolean, run: () => void }} MenuAction */
 
 const DELAY_MS = 20;
 const SKEW_MS = 100;
@@ -19,7 +19,7 @@ const SKEW_MS = 100;
 const DRIFT_PPM = 500_000;
 const LISTED_MOST = 30;
 
-export class Hands {
+export class Callbacks {
   /** @param {RunPage} page */
   constructor(page) {
     this.page = page;
@@ -63,36 +63,36 @@ export class Hands {
       return true;
     } catch (error) {
       if (this.player.dead) this.page.onTrouble("panic", error);
-      else notice(errorWords(error), { bad: true });
+      else notice(refusalWords(error), { bad: true });
       return false;
     }
   }
 
-  /** @param {string} label @param {Action} action @param {boolean} [danger] @returns {Deed} */
-  deed(label, action, danger = false) {
+  /** @param {string} label @param {Action} action @param {boolean} [danger] @returns {MenuAction} */
+  action(label, action, danger = false) {
     return { label, danger, run: () => void this.act(action) };
   }
 
-  /** What can be done to a node, most wanted first. @param {NodeGlance} node @returns {Deed[]} */
-  nodeDeeds(node) {
+  /** What can be done to a node, most wanted first. @param {NodeSummary} node @returns {MenuAction[]} */
+  nodeActions(node) {
     const { id, status } = node;
     const { view, info } = this.page;
     const [up, down] = [status === "up", status === "crashed"];
     const isCutOff = this.cutFrom(id).size > 0;
     const own = view.actions.map(({ label, when, action }) => {
       const made = when(node) && action(node);
-      return made && this.deed(label, made);
+      return made && this.action(label, made);
     });
-    const deeds = [
-      down && this.deed("Restart", { do: "restart", node: id }),
-      !down && this.deed("Crash", { do: "crash", node: id }, true),
-      up && this.deed("Pause", { do: "pause", node: id }),
-      status === "paused" && this.deed("Resume", { do: "resume", node: id }),
+    const actions = [
+      down && this.action("Restart", { do: "restart", node: id }),
+      !down && this.action("Crash", { do: "crash", node: id }, true),
+      up && this.action("Pause", { do: "pause", node: id }),
+      status === "paused" && this.action("Resume", { do: "resume", node: id }),
       isCutOff
         ? { label: "Reconnect", run: () => this.reconnect(id) }
-        : this.deed("Isolate", { do: "isolate", node: id }),
+        : this.action("Isolate", { do: "isolate", node: id }),
       this.player.frameReader.nodes > 1 && { label: "Cut its links…", run: () => this.openLinks(id) },
-      up && this.deed("Trigger its timeout", { do: "timeout", node: id }),
+      up && this.action("Trigger its timeout", { do: "timeout", node: id }),
       up && view.requests && { label: "Send a request…", run: () => this.focusRequest(id) },
       ...own,
       info.conducts.length > 0 && {
@@ -100,45 +100,48 @@ export class Hands {
         danger: true,
         run: () => this.openConduct(id),
       },
-      !down && this.deed(`Set its clock ${SKEW_MS} ms ahead`, { do: "skew", node: id, ahead_ms: SKEW_MS }),
-      info.membership && this.deed("Ask it to leave", { do: "leave", node: id }),
-      info.membership && down && this.deed("Remove it for good", { do: "remove", node: id }, true),
-      this.deed(down ? "Lose its disk" : "Crash and lose its disk", { do: "disk_loss", node: id }, true),
+      !down && this.action(`Set its clock ${SKEW_MS} ms ahead`, { do: "skew", node: id, ahead_ms: SKEW_MS }),
+      info.membership && this.action("Ask it to leave", { do: "leave", node: id }),
+      info.membership && down && this.action("Remove it for good", { do: "remove", node: id }, true),
+      this.action(down ? "Lose its disk" : "Crash and lose its disk", { do: "disk_loss", node: id }, true),
     ];
-    return deeds.filter((deed) => !!deed);
+    return actions.filter((action) => !!action);
   }
 
-  /** What can be done to a client. @param {number} client @returns {Deed[]} */
-  clientDeeds(client) {
+  /** What can be done to a client. @param {number} client @returns {MenuAction[]} */
+  clientActions(client) {
     const { pace } = clientClock(this.script, client, this.player.now);
     const skew = (/** @type {string} */ label, /** @type {{ drift_ppm: number, ahead_ms?: number }} */ how) =>
-      this.deed(label, { do: "skew_client", client, ...how });
+      this.action(label, { do: "skew_client", client, ...how });
     const drift_ppm = Math.round((pace - 1) * 1_000_000);
-    const deeds = [
+    const actions = [
       this.stillClients.has(client)
-        ? this.deed("Resume", { do: "resume_client", client })
-        : this.deed("Pause", { do: "pause_client", client }),
+        ? this.action("Resume", { do: "resume_client", client })
+        : this.action("Pause", { do: "pause_client", client }),
       pace >= 1 && skew("Let its clock lose half a second a second", { drift_ppm: -DRIFT_PPM }),
       pace <= 1 && skew("Let its clock gain half a second a second", { drift_ppm: DRIFT_PPM }),
       pace !== 1 && skew("Let its clock neither gain nor lose", { drift_ppm: 0 }),
       skew(`Set its clock ${SKEW_MS} ms ahead`, { ahead_ms: SKEW_MS, drift_ppm }),
     ];
-    return deeds.filter((deed) => !!deed);
+    return actions.filter((action) => !!action);
   }
 
-  /** @param {MessageDetail} message @returns {Deed[]} */
-  messageDeeds({ id, fate, from, to }) {
+  /** @param {MessageDetail} message @returns {MenuAction[]} */
+  messageActions({ id, fate, from, to }) {
     if (fate !== "flying" && fate !== "waiting") return [];
     const drop = () => {
       this.page.stage.strike(id);
       this.act({ do: "drop", message: id });
     };
-    const deeds = [this.deed("Deliver now", { do: "deliver", message: id }), { label: "Drop", run: drop }];
+    const actions = [
+      this.action("Deliver now", { do: "deliver", message: id }),
+      { label: "Drop", run: drop },
+    ];
     if (fate === "flying")
-      deeds.push(this.deed(`Delay by ${DELAY_MS} ms`, { do: "delay", message: id, by_ms: DELAY_MS }));
+      actions.push(this.action(`Delay by ${DELAY_MS} ms`, { do: "delay", message: id, by_ms: DELAY_MS }));
     if (from.node != null && to.node != null)
-      deeds.push(this.deed("Duplicate", { do: "duplicate", message: id }));
-    return deeds;
+      actions.push(this.action("Duplicate", { do: "duplicate", message: id }));
+    return actions;
   }
 
   // The stage calls these.
@@ -152,7 +155,7 @@ export class Hands {
     const { page } = this;
     page.follows = false;
     page.inspectNode(id);
-    openMenu({ ...nodeMenu(page, id), items: this.nodeDeeds(this.player.frame().node(id)) });
+    openMenu({ ...nodeMenu(page, id), items: this.nodeActions(this.player.frame().node(id)) });
   }
 
   /** @param {number} id */
@@ -178,7 +181,7 @@ export class Hands {
     openMenu({
       ...at,
       ...messageMenu(message),
-      items: [{ label: "Inspect", run: () => this.page.inspectMessage(id) }, ...this.messageDeeds(message)],
+      items: [{ label: "Inspect", run: () => this.page.inspectMessage(id) }, ...this.messageActions(message)],
     });
   }
 
@@ -191,7 +194,7 @@ export class Hands {
       ...at,
       title: `Client ${client}`,
       text: [does, clock].filter(Boolean).join("; "),
-      items: this.clientDeeds(client),
+      items: this.clientActions(client),
     });
   }
 

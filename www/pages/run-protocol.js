@@ -15,7 +15,7 @@ import { protocolInfo } from "../wasm.js";
  * @property {import("./run-rules.js").Rule[]} rules
  */
 
-export class Seat {
+export class ProtocolState {
   /** @param {string} protocol @param {import("../player.js").Listener} listener */
   constructor(protocol, listener) {
     this.info = protocolInfo(protocol);
