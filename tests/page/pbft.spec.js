@@ -45,7 +45,7 @@ test("silence the primary, and force a view change", async ({ page }) => {
   await expect(page.locator('[data-node="1"]')).toHaveAttribute("aria-label", /primary, view 1/);
   const report = await page.evaluate(() => window.synod.simulation.report());
   expect(report.violations).toEqual([]);
-  // Back to where the backups lost timeout, and forth again.
+  // Back to where the backups timed out, and forward again.
   const end = await page.evaluate(() => {
     const { player, page } = window.synod;
     const { position, now } = player;

@@ -103,11 +103,10 @@ export async function openPage(frame) {
   copyTheme();
   // The panels lie below the edge of the frame.
   const view = frame.contentWindow;
-  inner
-    .getElementById("tabs")
-    ?.addEventListener("click", () =>
-      view.requestAnimationFrame(() => view.scrollTo(0, view.innerHeight / 2)),
-    );
+  inner.getElementById("tabs")?.addEventListener("click", () => {
+    void synod.page; // this getter draws the chosen panel at once
+    view.scrollTo(0, view.innerHeight / 2);
+  });
   synod.page.show("ring"); // there is room for one picture
   return {
     page: synod.page,
