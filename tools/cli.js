@@ -3,7 +3,7 @@ import { existsSync, rmSync } from "node:fs";
 import { needRust, needShellcheck } from "./needs.js";
 import { Failure, Steps, endCommands, follow, say } from "./run.js";
 
-const BENCHES = ["raft", "paxos", "pbft", "kv", "locks", "hunt", "text", "check", "exercises"];
+const BENCHES = ["raft", "paxos", "pbft", "kv", "locks", "hunt", "text", "check", "exercises", "experiments"];
 
 /** @type {Record<string, { help: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {

@@ -204,3 +204,14 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
   await expect(key).toHaveValue(" ");
   expect(await playing()).toBe(false);
 });
+
+test("a jump while playback waits shows the headline of the new moment", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
+  await open(page, "./#/raft?counterexample=old_term_commit");
+  await expect(page.locator("#clock")).toContainText("Press Space to go on");
+  await page.evaluate(() => {
+    window.synod.page.current.writtenAt = Infinity; // the headline is still new, however slow this machine is
+    window.synod.player.seek(1300);
+  });
+  await expect(page.locator("#headline")).toContainText("Node 2");
+});

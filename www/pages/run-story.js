@@ -30,6 +30,7 @@ export function drawStory({ player, view, current }) {
     calm &&
     !byId("watch").classList.contains("broken") &&
     player.playing &&
+    player.held === 0 && // no later frame would correct it
     performance.now() - current.writtenAt < SEEN_MS;
   if (isShort) return calm;
   current.writtenAt = performance.now();
