@@ -142,3 +142,13 @@ fn the_storm_finds_every_rule_that_is_left_out() {
         assert!(found.is_some(), "{mutant} is not found");
     }
 }
+
+/// Two busy clients delete and write concurrently, so nodes drop more tombstones than the checker remembers.
+#[test]
+fn a_long_run_with_many_dropped_tombstones_violates_nothing() {
+    let clients = serde_json::json!({ "count": 2, "think_ms": [0, 2] });
+    let report =
+        report(&serde_json::json!({ "protocol": "kv", "clients": clients, "until_ms": 200_000 }));
+    assert!(report.history.len() > 5_000, "{}", report.history.len());
+    assert!(report.violations.is_empty(), "{:?}", report.violations.first());
+}

@@ -27,8 +27,8 @@ impl Invariants {
         lww: bool,
     ) -> bool {
         let was_deleted = |head: &Number| self.oracle.knows(write, *head);
-        self.sees(heads, write, lww)
-            || self.oracle.deletes(write) && !heads.iter().any(was_deleted)
+        self.oracle.deletes(write) && !heads.iter().any(was_deleted)
+            || self.sees(heads, write, lww)
             || self.sees(dropped, write, false)
     }
 

@@ -23,6 +23,8 @@ pub(super) struct Write {
     pub deletes: bool,
     /// The writes that its client had read.
     read: Arc<[Number]>,
+    /// Some later write lists it in `read`.
+    has_successor: bool,
     pub acknowledged: bool,
     /// It is lost, and that was already reported or counted.
     pub lost: bool,
@@ -89,6 +91,9 @@ impl Oracle {
         if known.is_some() {
             self.change(number, |write| (write.last, write.lost) = (id, false));
         } else {
+            for earlier in &read {
+                self.change(*earlier, |write| write.has_successor = true);
+            }
             self.writes.push(Write {
                 id,
                 last: id,
@@ -96,6 +101,7 @@ impl Oracle {
                 dot,
                 deletes: version.is_tombstone(),
                 read: read.into(),
+                has_successor: false,
                 acknowledged: false,
                 lost: false,
                 before: None,
@@ -166,6 +172,10 @@ impl Oracle {
     pub(super) fn knows(&self, later: Number, earlier: Number) -> bool {
         if later <= earlier {
             return later == earlier;
+        }
+        // No client reads a tombstone that was dropped beside a value. A search for it would visit every later write.
+        if !self.write(earlier).is_some_and(|write| write.has_successor) {
+            return false;
         }
         // A write has a higher number than all that its client had read. So the search can skip all
         // writes before `earlier`.

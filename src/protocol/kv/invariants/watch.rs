@@ -114,7 +114,7 @@ impl Watch<'_> {
         }
         if self.all.respects(&truth.dropped, after, write, false) {
             if is_deletion {
-                remember(&mut self.all.truth(key).dropped, &[write]);
+                self.on_drop(key, write);
             }
             return;
         }
@@ -136,6 +136,18 @@ impl Watch<'_> {
             self.name(write)
         );
         self.report(SIBLINGS, key, write, text);
+    }
+
+    /// A node has dropped a tombstone beside a value. No later write replaces such a deletion, so the checker
+    /// stops tracking it when it leaves the list of dropped ones.
+    fn on_drop(&mut self, key: &Key, deletion: Number) {
+        let truth = self.all.truth(key);
+        let oldest = truth.dropped.first().copied();
+        remember(&mut truth.dropped, &[deletion]);
+        if let Some(forgotten) = oldest.filter(|oldest| !truth.dropped.contains(oldest)) {
+            truth.acknowledged.retain(|write| *write != forgotten);
+            truth.confirmed.retain(|write| *write != forgotten);
+        }
     }
 
     /// No version has replaced another one of the same node.
