@@ -105,7 +105,7 @@ function follow(tell) {
     clearTimeout(settling);
     settling = setTimeout(rebuild, SETTLE_MS);
   };
-  for (const folder of ["www", "src", "modules", join("tests", "scenarios")]) watchTree(folder, heed);
+  for (const folder of ["www", "exercises", "src", "macros", "modules", join("tests", "scenarios")]) watchTree(folder, heed);
   watch(".", (_event, name) => heed(name ?? ""));
 }
 
@@ -121,4 +121,4 @@ const isRust = (/** @type {string} */ path) => /\.rs$|(^|[\\/])Cargo\.(toml|lock
 /** What editors leave beside a file that they save is not part of the page. Their other files and folders have no ending. */
 const concerns = (/** @type {string} */ path) =>
   !/(^|[\\/])(pkg[\\/]|\.)|~$|\.sw.$|\.tmp$/.test(path) &&
-  (isRust(path) || /^(www|tests)[\\/].*\.\w+$/.test(path));
+  (isRust(path) || /^(www|exercises|tests)[\\/].*\.\w+$/.test(path));

@@ -13,6 +13,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             .web(true)?
             .input_path(&module)
             .remove_name_section(true)
+            .demangle(false) // the names are removed anyway
             .remove_producers_section(true)
             .typescript(true)
             .omit_default_module_path(false) // so that JavaScript finds the module beside itself
