@@ -77,6 +77,12 @@ pub fn describe_facts(input: TokenStream) -> TokenStream {
     finish(facts(&parse_macro_input!(input)))
 }
 
+/// Stands in for the derive of `schemars` in wasm, where no schema is made. It accepts the same attributes.
+#[proc_macro_derive(NoSchema, attributes(schemars))]
+pub fn no_schema(_: TokenStream) -> TokenStream {
+    TokenStream::new()
+}
+
 fn finish(made: Result<Tokens>) -> TokenStream {
     made.unwrap_or_else(Error::into_compile_error).into()
 }

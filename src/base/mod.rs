@@ -14,6 +14,8 @@ mod locate;
 mod monitor;
 mod protocol;
 pub mod quorum;
+#[cfg(feature = "runs")]
+mod schema;
 mod seq;
 mod setup;
 mod time;
@@ -38,6 +40,8 @@ pub use invalid::Misfit;
 pub use invalid::{InvalidValue, join};
 pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
+#[cfg(feature = "runs")]
+pub(crate) use schema::{Schema, schema};
 pub use seq::Seq;
 #[allow(deprecated)]
 pub use setup::Ground;

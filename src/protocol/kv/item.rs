@@ -6,15 +6,15 @@ use super::siblings::Siblings;
 use super::value::{Key, Value, is_valid_key};
 use super::vector::{Dot, VersionVector};
 use super::version::{Version, WriteId};
+use crate::base::Schema;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The causal context: what a client has read of a key, and sends along when it writes.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvContext"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "KvContext")]
 #[serde(deny_unknown_fields)]
 pub struct Context {
     /// The key.
@@ -35,16 +35,12 @@ impl Context {
 }
 
 /// A key with its versions, as it is stored, sent and compared. It never changes, so it can be shared.
-#[derive(Debug)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    schemars(
-        rename = "StoredItem",
-        with = "ItemRecord",
-        description = "A key with the versions that stand. A version without a value is a tombstone; it \
-                   has a dot, or a clock of its own, or neither, as the option `clocks` says."
-    )
+#[derive(Debug, Schema)]
+#[schemars(
+    rename = "StoredItem",
+    with = "ItemRecord",
+    description = "A key with the versions that stand. A version without a value is a tombstone; it \
+               has a dot, or a clock of its own, or neither, as the option `clocks` says."
 )]
 pub struct Item {
     position: u64,
@@ -173,8 +169,7 @@ impl fmt::Display for Item {
 }
 
 /// An item as JSON.
-#[derive(Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Serialize, Schema)]
 struct ItemRecord<'a> {
     key: &'a str,
     clock: VersionVector,
@@ -182,13 +177,12 @@ struct ItemRecord<'a> {
     conflict: bool,
 }
 
-#[derive(Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(inline))]
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
 struct VersionRecord<'a> {
     id: WriteId,
     value: Option<&'a Value>,
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Option<String>"))]
+    #[schemars(with = "Option<String>")]
     dot: Option<Dot>,
     clock: Option<&'a VersionVector>,
     read: &'a [WriteId],

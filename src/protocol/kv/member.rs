@@ -2,7 +2,7 @@
 //! 1998 for the heartbeats).
 
 use super::vector::COUNTER_MAX;
-use crate::base::{Digest, Micros, NodeId};
+use crate::base::{Digest, Micros, NodeId, Schema};
 use serde::Serialize;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -13,9 +13,8 @@ pub const MEMBERS_MAX: usize = 512;
 /// A node's heartbeat counter. Other nodes spread it by gossip, and see from it that the node is
 /// alive. A message with data names the receiver's newest heartbeat that the sender knows. From
 /// that, the receiver knows how old the message can be.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBeat"))]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
+#[schemars(rename = "KvBeat")]
 pub struct Beat {
     /// When the node's present disk was empty, by its own clock.
     #[serde(rename = "born_ms")]
@@ -35,9 +34,8 @@ impl fmt::Display for Beat {
 }
 
 /// What is known of one node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvMember"))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Schema)]
+#[schemars(rename = "KvMember")]
 pub struct Member {
     /// The node.
     pub node: NodeId,
@@ -81,9 +79,8 @@ impl Member {
 }
 
 /// A node's table of all members.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvTable"))]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvTable")]
 #[serde(transparent)]
 pub struct Table {
     /// Sorted by node.

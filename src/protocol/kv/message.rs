@@ -7,7 +7,7 @@ use super::op::Op;
 use super::options::Clocks;
 use super::value::{Key, is_valid_key};
 use super::vector::COUNTER_MAX;
-use crate::base::{DescribeMessages, NodeId, RequestId};
+use crate::base::{DescribeMessages, NodeId, RequestId, Schema};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
@@ -19,9 +19,8 @@ pub(super) const LIST_MAX: usize = 64;
 pub(super) const HOPS_MAX: u8 = 4;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvMessage"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[schemars(rename = "KvMessage")]
 #[serde(untagged)]
 pub enum Message {
     /// Forwards a request to a node that keeps the key.
@@ -126,9 +125,8 @@ pub enum Message {
 }
 
 /// A client's request on its way to a node that keeps the key.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvForward"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvForward")]
 pub struct Forward {
     /// The client's request.
     pub id: RequestId,
@@ -141,9 +139,8 @@ pub struct Forward {
 }
 
 /// Versions to be stored for a coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvStore"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvStore")]
 pub struct Store {
     /// The coordinator's number of the call.
     pub call: u64,
@@ -156,9 +153,8 @@ pub struct Store {
 }
 
 /// Versions that are sent outside a client's request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvParcel"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvParcel")]
 pub struct Parcel {
     /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
@@ -167,9 +163,8 @@ pub struct Parcel {
 }
 
 /// Parts of the ring that two nodes compare further.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBranches"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvBranches")]
 pub struct Branches {
     /// The digest of the sender's ring.
     pub ring: Bits,
@@ -178,22 +173,20 @@ pub struct Branches {
 }
 
 /// A part of the ring and the sums of its parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBranch"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvBranch")]
 pub struct Branch {
     /// The part.
     #[serde(serialize_with = "as_text")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "String"))]
+    #[schemars(with = "String")]
     pub part: Part,
     /// The sums.
     pub sums: [Bits; FAN],
 }
 
 /// All that a node holds in parts of the ring.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvLeaves"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvLeaves")]
 pub struct Leaves {
     /// The digest of the sender's ring.
     pub ring: Bits,
@@ -202,22 +195,20 @@ pub struct Leaves {
 }
 
 /// What a node holds in a part of the ring: position and digest of each item.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvLeaf"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvLeaf")]
 pub struct Leaf {
     /// The part.
     #[serde(serialize_with = "as_text")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "String"))]
+    #[schemars(with = "String")]
     pub part: Part,
     /// Position and digest of each item, in order.
     pub held: Vec<(Bits, Bits)>,
 }
 
 /// Versions that the receiver lacks, and what the sender lacks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvEntries"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvEntries")]
 pub struct Entries {
     /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
@@ -228,9 +219,8 @@ pub struct Entries {
 }
 
 /// A tombstone that a node wants to remove.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvGrave"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvGrave")]
 pub struct Grave {
     /// The digest of the ring whose nodes vote.
     pub ring: Bits,
@@ -244,9 +234,8 @@ pub struct Grave {
 
 /// A digest, a sum of digests or a position on the ring, in hexadecimal.
 // In JSON it is a text, since JavaScript's numbers cannot hold all 64 bits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvBits", with = "String"))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Schema)]
+#[schemars(rename = "KvBits", with = "String")]
 pub struct Bits(pub u64);
 
 impl fmt::Display for Bits {

@@ -5,16 +5,15 @@ use super::siblings::SIBLINGS_MAX;
 use super::value::{KEY_MAX, Key, VALUE_MAX, Value};
 use super::vector::Dot;
 use super::version::WriteId;
-use crate::base::{NodeId, counted};
+use crate::base::{NodeId, Schema, counted};
 use serde::de::{self, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::sync::Arc;
 
 /// What a client asks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvStoreOp"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "KvStoreOp")]
 #[serde(rename_all = "snake_case")]
 pub enum Op {
     /// Writes a value: `[key, value]`, or `[key, value, context]`.
@@ -58,15 +57,14 @@ impl Op {
 }
 
 /// A write.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema)]
+#[schemars(
     rename = "StorePut",
     with = "(Key, Value, Option<Context>)",
     extend("items" = false, "minItems" = 2),
     description = "A key, a value, and what the write knows: left out, what its client read last; \
                    null, nothing."
-))]
+)]
 pub struct Put {
     /// The key.
     pub key: Key,
@@ -77,15 +75,14 @@ pub struct Put {
 }
 
 /// A deletion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema)]
+#[schemars(
     rename = "StoreDelete",
     with = "(Key, Option<Context>)",
     extend("items" = false, "minItems" = 1),
     description = "A key, and what the deletion knows: left out, what its client read last; null, \
                    nothing."
-))]
+)]
 pub struct Delete {
     /// The key.
     pub key: Key,
@@ -210,9 +207,8 @@ impl fmt::Display for Op {
 }
 
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvReply"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvReply")]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
     /// W nodes have stored the write. The client gets its new context.
@@ -228,9 +224,8 @@ pub enum Reply {
 }
 
 /// What a read found.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvFound"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvFound")]
 pub struct Found {
     /// The values: none where there is nothing or it was deleted, several where they conflict.
     pub values: Arc<[Value]>,
@@ -243,23 +238,21 @@ pub struct Found {
 }
 
 /// A version that a read found.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvFoundVersion"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvFoundVersion")]
 pub struct FoundVersion {
     /// Which write made it.
     pub id: WriteId,
     /// Its value; null where it was a deletion.
     pub value: Option<Value>,
     /// Its dot, where versions have one.
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Option<String>"))]
+    #[schemars(with = "Option<String>")]
     pub dot: Option<Dot>,
 }
 
 /// Why something cannot be done.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvRefusal"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "KvRefusal")]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// The key is empty.

@@ -1,12 +1,11 @@
 //! The options of the store, and its mutants: the store with one rule left out.
 
-use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits};
+use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, Schema, beyond_limits};
 use serde::{Deserialize, Serialize};
 
 /// The options of the store, with the defaults of a small cluster on a local network.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvOptions"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "KvOptions")]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// How many nodes store each key. They are the next N nodes clockwise on the ring.
@@ -166,10 +165,19 @@ fn too_short(option: &str, span: Micros, least: Micros) -> Option<InvalidValue> 
 
 /// The kind of clock that orders versions.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvClocks"))]
+#[schemars(rename = "KvClocks")]
 #[serde(rename_all = "snake_case")]
 pub enum Clocks {
     /// Each version has a name: the node that accepted it, and its number there.
@@ -189,10 +197,19 @@ pub enum Clocks {
 
 /// How the store resolves concurrent versions.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvResolver"))]
+#[schemars(rename = "KvResolver")]
 #[serde(rename_all = "snake_case")]
 pub enum Resolver {
     /// A read returns all of them, and the client has to resolve the conflict.
@@ -215,9 +232,10 @@ pub enum Resolver {
 }
 
 /// The store with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvMutant"))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
+#[schemars(rename = "KvMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// If only the receiving node had a write, that write is lost.

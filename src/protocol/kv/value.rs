@@ -1,5 +1,6 @@
 //! Keys and values. A value is a whole number, a text, a set of those, or a record of those.
 
+use crate::base::Schema;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::Value as Json;
 use std::fmt;
@@ -20,10 +21,9 @@ pub(super) fn is_valid_key(key: &str) -> bool {
 }
 
 /// A value. A list in JSON is a set: its items are sorted, and none is there twice.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
 #[serde(untagged)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(
+#[schemars(
     rename = "StoredValue",
     with = "Json",
     extend("anyOf" = [
@@ -32,7 +32,7 @@ pub(super) fn is_valid_key(key: &str) -> bool {
         { "type": "object", "additionalProperties": { "type": ["integer", "string"] } }
     ]),
     description = "A whole number, a text, a set of those (a list), or a record of those."
-))]
+)]
 pub enum Value {
     /// A whole number.
     Number(i64),

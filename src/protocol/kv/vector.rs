@@ -6,7 +6,7 @@
 //! them". A write needs that if its client has not read everything (Preguiça, Baquero, Almeida,
 //! Fonte and Gonçalves, *Dotted Version Vectors: Logical Clocks for Optimistic Replication*, 2010).
 
-use crate::base::{ClientId, Micros, NodeId};
+use crate::base::{ClientId, Micros, NodeId, Schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -107,14 +107,13 @@ pub enum Causality {
 }
 
 /// For each actor, how many of its writes are known. An actor without an entry counts 0.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Schema)]
+#[schemars(
     with = "BTreeMap<String, u64>",
     extend("additionalProperties" = { "type": "integer", "minimum": 0, "maximum": COUNTER_MAX }),
     description = "How many writes of each actor are known. An actor is a node, `node@born_ms` after \
                    it lost its disk, or `c` and a client's number."
-))]
+)]
 pub struct VersionVector {
     /// Sorted by actor; no counter is 0.
     entries: Vec<(Actor, u64)>,

@@ -1,22 +1,18 @@
 //! One version of a value, and the write that made it.
 
 use super::value::Value;
-use crate::base::{Digest, Micros, NodeId, RequestId};
+use crate::base::{Digest, Micros, NodeId, RequestId, Schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// Identifies a write independently of all vectors, for readers and for checkers. Ordered by
 /// timestamp, which decides if the last writer wins.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    schemars(
-        with = "String",
-        description = "Which write: its \
-    request, the node that took it, and that node's clock in milliseconds, as in `c0#1@2/12.345`."
-    )
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Schema)]
+#[schemars(
+    with = "String",
+    description = "Which write: its \
+request, the node that took it, and that node's clock in milliseconds, as in `c0#1@2/12.345`."
 )]
 pub struct WriteId {
     /// The time by the clock of the node that accepted it.

@@ -6,7 +6,7 @@ use super::state::{Call, CallKind, Kv};
 use super::value::Value;
 use super::vector::VersionVector;
 use super::version::WriteId;
-use crate::base::{DescribeChoices, NodeId};
+use crate::base::{DescribeChoices, NodeId, Schema};
 use serde::Serialize;
 
 /// The most keys that a view shows.
@@ -15,9 +15,8 @@ const KEYS_SHOWN: usize = 48;
 const TOKENS_SHOWN: usize = 1_024;
 
 /// A node in full.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "KvView")]
 pub struct View {
     /// Its role's name.
     pub role: &'static str,
@@ -50,9 +49,8 @@ pub struct View {
 }
 
 /// A key as a node stores it.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvKeyView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "KvKeyView")]
 pub struct KeyView {
     /// The key.
     pub key: String,
@@ -73,9 +71,8 @@ pub struct KeyView {
 }
 
 /// A current version.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvVersionView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "KvVersionView")]
 pub struct VersionView {
     /// Which write made it.
     pub id: WriteId,
@@ -96,9 +93,8 @@ pub struct VersionView {
 }
 
 /// A request that a node coordinates.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "KvCallView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "KvCallView")]
 pub struct CallView {
     /// The client.
     pub client: u32,

@@ -10,7 +10,7 @@ use super::op::LockOp;
 use super::options::{Mutant, Options};
 use super::session::Session;
 use super::table::LockTable;
-use crate::base::{ClientId, Micros};
+use crate::base::{ClientId, Micros, Schema};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -156,9 +156,8 @@ impl Clocks {
 }
 
 /// A leader's clock and its deadlines.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockDials"))]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Schema)]
+#[schemars(rename = "LockDials")]
 pub struct Dials {
     /// The time of the leader's last input.
     #[serde(rename = "now_ms")]
@@ -170,9 +169,8 @@ pub struct Dials {
 }
 
 /// A client's deadline, by the leader's clock.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockDial"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "LockDial")]
 pub struct Dial {
     /// The client.
     pub client: ClientId,

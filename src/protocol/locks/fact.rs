@@ -1,16 +1,15 @@
 //! The facts that the lock table reports.
 
 use super::op::{Mode, write_cycle};
-use crate::base::{Class, ClientId, DescribeFacts, FactInfo};
+use crate::base::{Class, ClientId, DescribeFacts, FactInfo, Schema};
 use crate::protocol::machine;
 use serde::Serialize;
 use std::sync::Arc;
 
 /// A fact of the lock manager. Every replica reports it when it applies the entry. The page shows
 /// only the leader's facts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockFact"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
+#[schemars(rename = "LockFact")]
 #[serde(rename_all = "snake_case")]
 pub enum Fact {
     /// A client starts a session.
@@ -122,8 +121,7 @@ pub enum Fact {
 }
 
 /// Why a wait ended without a grant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum WaitEnd {
     /// The request's timeout has passed.

@@ -1,6 +1,6 @@
 //! The requests and responses of the lock manager.
 
-use crate::base::{ClientId, Micros, counted};
+use crate::base::{ClientId, Micros, Schema, counted};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display};
 use std::sync::Arc;
@@ -13,9 +13,8 @@ pub const TTL_MAX: Micros = Micros::from_ms(3_600_000);
 pub const COUNT_MAX: u32 = 1_000;
 
 /// The mode in which a client holds a lock.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockMode"))]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "LockMode")]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
     /// Only one client holds the lock.
@@ -33,9 +32,8 @@ impl Mode {
 }
 
 /// The parameters of a request for a lock.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockTerms"))]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "LockTerms")]
 #[serde(default, deny_unknown_fields)]
 pub struct Terms {
     /// The lock mode.
@@ -50,8 +48,7 @@ pub struct Terms {
 }
 
 /// A client's request, or a timeout that the leader proposes.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum LockOp {
     /// Asks for a lock, and waits in its queue if necessary: `{ "acquire": ["a", { … }] }`.
@@ -141,9 +138,8 @@ impl Display for LockOp {
 }
 
 /// Why the lock manager refuses a request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockError"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "LockError")]
 #[serde(rename_all = "snake_case")]
 pub enum Error {
     /// Another client holds the lock, and this one did not want to wait.
@@ -233,9 +229,8 @@ pub(super) fn write_cycle(cycle: &[ClientId], f: &mut dyn fmt::Write) -> fmt::Re
 }
 
 /// The result of inspecting a lock.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockSeen"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "LockSeen")]
 pub struct Seen {
     /// Who holds it.
     pub holders: Vec<ClientId>,
@@ -244,8 +239,7 @@ pub struct Seen {
 }
 
 /// A response of the lock manager.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum LockOutput {
     /// The client holds the lock.

@@ -1,14 +1,13 @@
 //! The lock manager's options, and its mutants: each leaves out one rule.
 
 use super::op::TTL_MAX;
-use crate::base::{DescribeChoices, DescribeOptions, Micros, OptionInfo};
+use crate::base::{DescribeChoices, DescribeOptions, Micros, OptionInfo, Schema};
 use crate::protocol::machine::Switches;
 use serde::{Deserialize, Serialize};
 
 /// The options of the lock manager. In a scenario they are in `options.machine`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockOptions"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "LockOptions")]
 #[describe(under = "machine")]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
@@ -70,9 +69,18 @@ impl Switches for Options {
 
 /// Which client the service refuses to break a deadlock.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Victim {
     /// Older sessions keep waiting.
@@ -88,9 +96,10 @@ pub enum Victim {
 }
 
 /// The lock manager with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockMutant"))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
+#[schemars(rename = "LockMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// A client that was paused past its lease overwrites what the next holder wrote.

@@ -3,7 +3,7 @@
 use super::op::Mode;
 use super::session::Waiter;
 use super::table::{Lock, LockTable};
-use crate::base::{ClientId, Micros};
+use crate::base::{ClientId, Micros, Schema, schema};
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,8 +12,7 @@ use std::sync::Arc;
 const SHOWN: usize = 256;
 
 /// The lock table.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct LockTableView {
     /// The newest fencing token.
     pub token: u64,
@@ -33,8 +32,7 @@ pub struct LockTableView {
 }
 
 /// A lock.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct LockView {
     /// Its name.
     pub name: Arc<str>,
@@ -47,8 +45,7 @@ pub struct LockView {
 }
 
 /// A client that holds a lock.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct HolderView {
     /// The client.
     pub client: ClientId,
@@ -61,8 +58,7 @@ pub struct HolderView {
 }
 
 /// A client in a queue.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct WaiterView {
     /// The client.
     pub client: ClientId,
@@ -75,9 +71,8 @@ pub struct WaiterView {
 }
 
 /// A client's session.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "LockSessionView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "LockSessionView")]
 pub struct SessionView {
     /// The client.
     pub client: ClientId,
@@ -95,8 +90,7 @@ pub struct SessionView {
 }
 
 /// A protected resource.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct ResourceView {
     /// Its name.
     pub name: Arc<str>,
@@ -107,8 +101,7 @@ pub struct ResourceView {
 }
 
 /// An edge of the wait-for graph.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct WaitView {
     /// The waiting client.
     pub from: ClientId,
@@ -219,12 +212,4 @@ impl Serialize for LockTable {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for LockTable {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        LockTableView::schema_name()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        LockTableView::json_schema(generator)
-    }
-}
+schema!(LockTable as "LockTableView" like LockTableView);

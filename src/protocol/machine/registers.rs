@@ -1,15 +1,14 @@
 //! The default state machine: named registers, each of which holds a whole number or nothing.
 
 use super::traits::{Answer, NoFact, StateMachine, Step};
-use crate::base::{ClientId, Draws, Micros, RequestId};
+use crate::base::{ClientId, Draws, Micros, RequestId, Schema, schema};
 use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
 /// An operation on one register.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum KvOp {
     /// Writes a value.
@@ -67,23 +66,14 @@ impl Serialize for KvOutput {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for KvOutput {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "KvOutput".into()
-    }
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({
-            "description": "`\"ok\"` of a write; the value or null of a read; whether a \
-                            compare-and-swap was done.",
-            "anyOf": [{ "const": "ok" }, { "type": ["integer", "null"] }, { "type": "boolean" }]
-        })
-    }
-}
+schema!(KvOutput as "KvOutput" {
+    "description": "`\"ok\"` of a write; the value or null of a read; whether a \
+                    compare-and-swap was done.",
+    "anyOf": [{ "const": "ok" }, { "type": ["integer", "null"] }, { "type": "boolean" }]
+});
 
 /// Registers by name. A clone shares them until one of the two is changed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(transparent)]
 pub struct KvMachine {
     registers: Arc<BTreeMap<Arc<str>, i64>>,

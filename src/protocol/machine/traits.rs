@@ -2,7 +2,7 @@
 
 use crate::base::{
     Class, ClientId, Draws, FactInfo, InvalidValue, Micros, NodeId, OptionInfo, Pace, RequestId,
-    TestSetup, Violation, mutants_of,
+    Schema, TestSetup, Violation, mutants_of,
 };
 use serde::{Serialize, de::DeserializeOwned};
 use std::fmt::{Debug, Display};
@@ -186,8 +186,7 @@ pub trait Fact: Clone + PartialEq + Eq + Hash + Debug + Serialize + Described + 
 }
 
 /// The facts of a machine that reports none.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 pub enum NoFact {}
 
 impl Fact for NoFact {

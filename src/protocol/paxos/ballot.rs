@@ -1,6 +1,6 @@
 //! Ballots, and sets of acceptors.
 
-use crate::base::NodeId;
+use crate::base::{NodeId, schema};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -59,19 +59,11 @@ impl Serialize for Ballot {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Ballot {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosBallot".into()
-    }
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({
-            "description": "A ballot's round and node, `\"4.2\"`; null for none.",
-            "type": ["string", "null"],
-            "pattern": "^[1-9][0-9]*\\.[0-9]+$"
-        })
-    }
-}
+schema!(Ballot as "PaxosBallot" {
+    "description": "A ballot's round and node, `\"4.2\"`; null for none.",
+    "type": ["string", "null"],
+    "pattern": "^[1-9][0-9]*\\.[0-9]+$"
+});
 
 /// A set of nodes, such as the acceptors that have voted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -133,15 +125,7 @@ impl Serialize for Voters {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Voters {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosVoters".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        Vec::<NodeId>::json_schema(generator)
-    }
-}
+schema!(Voters as "PaxosVoters" like Vec<NodeId>);
 
 #[cfg(test)]
 mod tests {

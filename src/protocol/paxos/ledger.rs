@@ -2,7 +2,7 @@
 //! slots.
 
 use super::value::Value;
-use crate::base::Seq;
+use crate::base::{Seq, schema};
 use crate::protocol::machine::{KvMachine, Replicated};
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
@@ -29,25 +29,16 @@ impl Serialize for Snapshot {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Snapshot {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosSnapshot".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        let machine = generator.subschema_for::<KvMachine>();
-        schemars::json_schema!({
-            "description": "The state in place of the slots up to `slot`.",
-            "type": "object",
-            "properties": {
-                "slot": { "type": "integer", "minimum": 1 },
-                "machine": machine,
-                "sessions": { "type": "integer", "minimum": 0 }
-            },
-            "required": ["slot", "machine", "sessions"]
-        })
-    }
-}
+schema!(Snapshot as "PaxosSnapshot" with machine: KvMachine {
+    "description": "The state in place of the slots up to `slot`.",
+    "type": "object",
+    "properties": {
+        "slot": { "type": "integer", "minimum": 1 },
+        "machine": machine,
+        "sessions": { "type": "integer", "minimum": 0 }
+    },
+    "required": ["slot", "machine", "sessions"]
+});
 
 /// The values that a node knows to be chosen. They survive a crash (Parliament, 2.1: the ledger is
 /// written with indelible ink).

@@ -3,14 +3,13 @@
 use super::ballot::Ballot;
 use super::ledger::Snapshot;
 use super::value::{Value, Values};
-use crate::base::DescribeMessages;
+use crate::base::{DescribeMessages, Schema, schema};
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMessage"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[schemars(rename = "PaxosMessage")]
 #[serde(untagged)]
 pub enum Message {
     /// In phase 1, the proposer asks the acceptors to promise its ballot.
@@ -100,9 +99,8 @@ pub enum Message {
 }
 
 /// An acceptor's promise, with its reports on the requested slots.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosPromise"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosPromise")]
 pub struct Promise {
     /// The ballot that is promised.
     pub ballot: Ballot,
@@ -137,20 +135,11 @@ impl Serialize for Reports {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Reports {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosReports".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        Vec::<Report>::json_schema(generator)
-    }
-}
+schema!(Reports as "PaxosReports" like Vec<Report>);
 
 /// What an acceptor reports about a slot.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosReport"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosReport")]
 pub struct Report {
     /// The slot.
     pub slot: u64,
@@ -163,9 +152,8 @@ pub struct Report {
 }
 
 /// A proposer's values for slots that follow each other.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosAccept"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosAccept")]
 pub struct Accept {
     /// The ballot.
     pub ballot: Ballot,

@@ -3,14 +3,13 @@
 use super::ballot::{Ballot, Voters};
 use super::message::Promise;
 use super::value::Value;
-use crate::base::{Class, DescribeFacts, Micros, NodeId, RequestId};
+use crate::base::{Class, DescribeFacts, Micros, NodeId, RequestId, Schema};
 use serde::Serialize;
 
 /// A fact that a node reports. Only the monitor sees quiet facts. The page shows some facts only in
 /// single-decree Paxos, where there are few of them.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMilestone"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
+#[schemars(rename = "PaxosMilestone")]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// As proposer it begins phase 1 of a ballot (Simple, 2.2).

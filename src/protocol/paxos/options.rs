@@ -1,15 +1,14 @@
 //! The settings of a scenario, and the mutants: Paxos with one rule left out.
 
 use crate::base::{
-    DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits, quorum::majority,
+    DescribeChoices, DescribeOptions, InvalidValue, Micros, Schema, beyond_limits, quorum::majority,
 };
 use crate::protocol::election::invalid_timeout;
 use serde::{Deserialize, Serialize};
 
 /// The options of Paxos, with the defaults of a small cluster on a local network.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosOptions"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "PaxosOptions")]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// One value for the whole run, or one command for each slot of a log.
@@ -185,10 +184,19 @@ impl Options {
 
 /// What is decided.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMode"))]
+#[schemars(rename = "PaxosMode")]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
     /// Each slot of the log gets a command, and every node executes the commands in order.
@@ -206,10 +214,19 @@ pub enum Mode {
 
 /// The nodes to which acceptors send their votes.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosLearning"))]
+#[schemars(rename = "PaxosLearning")]
 #[serde(rename_all = "snake_case")]
 pub enum Learning {
     /// This takes fewer messages, but the other nodes learn the value later.
@@ -223,10 +240,19 @@ pub enum Learning {
 
 /// How a read is answered.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosReads"))]
+#[schemars(rename = "PaxosReads")]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
     /// The leader gives the read a slot of the log, like a write.
@@ -243,9 +269,10 @@ pub enum Reads {
 }
 
 /// Paxos with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMutant"))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
+#[schemars(rename = "PaxosMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// Two proposers can use the same ballot and propose two values in it.

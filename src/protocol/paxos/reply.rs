@@ -1,7 +1,7 @@
 //! What clients ask, and how nodes answer them.
 
 use super::value::Value;
-use crate::base::{InvalidValue, NodeId};
+use crate::base::{InvalidValue, NodeId, Schema};
 use crate::protocol::machine::{KvOp, KvOutput};
 use serde::de::{self, Unexpected};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -9,9 +9,8 @@ use std::fmt;
 use std::sync::Arc;
 
 /// What a client asks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosOp"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosOp")]
 #[serde(untagged)]
 pub enum Op {
     /// Single-decree: propose this text, and say what is chosen.
@@ -21,9 +20,8 @@ pub enum Op {
 }
 
 /// A text to be decided on.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosPropose"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "PaxosPropose")]
 #[serde(deny_unknown_fields)]
 pub struct Propose {
     /// The text.

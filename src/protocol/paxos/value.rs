@@ -1,6 +1,6 @@
 //! What is chosen: a text in single-decree Paxos, a command of the machine in Multi-Paxos.
 
-use crate::base::{Digest, RequestId};
+use crate::base::{Digest, RequestId, schema};
 use crate::protocol::machine::KvOp;
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -92,15 +92,7 @@ impl Serialize for Value {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Value {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosValue".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        String::json_schema(generator)
-    }
-}
+schema!(Value as "PaxosValue" like String);
 
 /// The values of consecutive slots. Several messages share them. Only invalid messages have none.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -159,12 +151,4 @@ impl Serialize for Values {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Values {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PaxosValues".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        Vec::<String>::json_schema(generator)
-    }
-}
+schema!(Values as "PaxosValues" like Vec<String>);

@@ -7,7 +7,7 @@ use super::proposer::{Attempt, Phase, ReportedVote};
 use super::record::Notes;
 use super::state::{Paxos, RoleName};
 use super::value::Value;
-use crate::base::{Micros, NodeId};
+use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::KvMachine;
 use serde::Serialize;
 
@@ -15,9 +15,8 @@ use serde::Serialize;
 const SLOTS_SHOWN: u64 = 64;
 
 /// A node in full.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosView")]
 pub struct View {
     /// Whether one value is decided, or many.
     pub mode: Mode,
@@ -66,9 +65,8 @@ pub struct View {
 }
 
 /// A value that was accepted.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosVoteView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosVoteView")]
 pub struct VoteView {
     /// The ballot.
     pub ballot: Ballot,
@@ -77,9 +75,8 @@ pub struct VoteView {
 }
 
 /// A proposer at work.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosProposerView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosProposerView")]
 pub struct ProposerView {
     /// 1 or 2.
     pub phase: u8,
@@ -102,9 +99,8 @@ pub struct ProposerView {
 }
 
 /// A reported vote whose value a proposer must adopt (P2c).
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosMustView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosMustView")]
 pub struct MustView {
     /// What it must propose.
     pub value: Value,
@@ -115,9 +111,8 @@ pub struct MustView {
 }
 
 /// What a node did in a ballot.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosBallotView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosBallotView")]
 pub struct BallotView {
     /// The ballot.
     pub ballot: Ballot,
@@ -136,9 +131,8 @@ pub struct BallotView {
 }
 
 /// A slot of Multi-Paxos.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PaxosSlotView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosSlotView")]
 pub struct SlotView {
     /// Its number.
     pub slot: u64,

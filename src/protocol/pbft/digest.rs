@@ -1,5 +1,6 @@
 //! SHA-256 digests of values, the same on every machine.
 
+use crate::base::schema;
 use serde::{Serialize, Serializer};
 use sha2::Digest as _;
 use std::fmt;
@@ -57,19 +58,11 @@ impl Serialize for Digest {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Digest {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "ShortDigest".into()
-    }
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({
-            "description": "The first eight hexadecimal digits of a SHA-256 digest, or `null` for \
-                            the null request.",
-            "type": "string"
-        })
-    }
-}
+schema!(Digest as "ShortDigest" {
+    "description": "The first eight hexadecimal digits of a SHA-256 digest, or `null` for \
+                    the null request.",
+    "type": "string"
+});
 
 /// SHA-256 as a [`Hasher`], so that a digest covers what `derive(Hash)` writes.
 #[derive(Clone, Default)]

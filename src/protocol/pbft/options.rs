@@ -2,7 +2,9 @@
 
 use super::keys::{KeyRing, Keys};
 use super::proof::Authentication;
-use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, NodeId, beyond_limits};
+use crate::base::{
+    DescribeChoices, DescribeOptions, InvalidValue, Micros, NodeId, Schema, beyond_limits,
+};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -14,9 +16,8 @@ pub(super) const REPLICAS_MAX: usize = 31;
 pub(super) const NUMBER_MAX: u64 = (1 << 53) - 1;
 
 /// The options of PBFT, with the defaults of a small cluster on a local network.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PbftOptions"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "PbftOptions")]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// A signature convinces every replica that sees it. A MAC convinces only one receiver and costs
@@ -138,8 +139,9 @@ impl Options {
 }
 
 /// PBFT with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// A request can be executed although the next primary never hears of it. So its number can go

@@ -1,15 +1,24 @@
 //! What proves who sent something.
 
-use crate::base::{ClientId, DescribeChoices, NodeId};
+use crate::base::{ClientId, DescribeChoices, NodeId, Schema};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// What proves who said something.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Authentication {
     /// A replica can show a message to others, and they can check who sent it.

@@ -3,7 +3,7 @@
 use super::digest::{Digest, Sha};
 use super::keys::{KeyRing, Keys};
 use super::proof::{Party, Proof};
-use crate::base::NodeId;
+use crate::base::{NodeId, schema};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -82,27 +82,19 @@ impl Serialize for Seal {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Seal {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Seal".into()
-    }
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({
-            "description": "Who is said to have said it, and whether the proof holds.",
-            "type": "object",
-            "properties": {
-                "kind": { "enum": ["none", "Ed25519", "HMAC-SHA256"] },
-                "sender": { "type": "integer" },
-                "client": { "type": "integer" },
-                "proof": { "type": "string" },
-                "fails_for": { "type": "array", "items": { "type": "integer" } },
-                "holds": { "type": "boolean" }
-            },
-            "required": ["kind", "proof"]
-        })
-    }
-}
+schema!(Seal as "Seal" {
+    "description": "Who is said to have said it, and whether the proof holds.",
+    "type": "object",
+    "properties": {
+        "kind": { "enum": ["none", "Ed25519", "HMAC-SHA256"] },
+        "sender": { "type": "integer" },
+        "client": { "type": "integer" },
+        "proof": { "type": "string" },
+        "fails_for": { "type": "array", "items": { "type": "integer" } },
+        "holds": { "type": "boolean" }
+    },
+    "required": ["kind", "proof"]
+});
 
 /// Content that can be sealed.
 pub trait Body: Hash {

@@ -5,7 +5,7 @@ use super::digest::Digest;
 use super::message::{Message, Phase, Shown};
 use super::slot::Slot;
 use super::state::{Pbft, RoleName};
-use crate::base::NodeId;
+use crate::base::{NodeId, Schema};
 use crate::protocol::machine::KvMachine;
 use serde::Serialize;
 
@@ -13,9 +13,8 @@ use serde::Serialize;
 const NUMBERS_SHOWN: u64 = 24;
 
 /// A node in full.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PbftView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PbftView")]
 pub struct View {
     /// Its role's name.
     pub role: &'static str,
@@ -62,8 +61,7 @@ pub struct View {
 }
 
 /// One number of a log.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct SlotView {
     /// The number.
     pub seq: u64,
@@ -90,8 +88,7 @@ pub struct SlotView {
 }
 
 /// A checkpoint.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct CheckpointView {
     /// The number.
     pub seq: u64,
@@ -104,9 +101,8 @@ pub struct CheckpointView {
 }
 
 /// A client's newest operation.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "PbftSessionView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PbftSessionView")]
 pub struct SessionView {
     /// The client.
     pub client: u32,

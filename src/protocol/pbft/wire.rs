@@ -5,7 +5,7 @@ use super::message::{
     Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, Shown, ViewChange, Vote,
 };
 use super::options::{NUMBER_MAX, REPLICAS_MAX};
-use crate::base::{Cost, DescribeMessages, Wire};
+use crate::base::{Cost, DescribeMessages, Wire, schema};
 use serde::{Serialize, Serializer};
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
@@ -245,21 +245,12 @@ impl Serialize for Message {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl schemars::JsonSchema for Message {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "PbftMessage".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        let auth = generator.subschema_for::<super::seal::Seal>();
-        schemars::json_schema!({
-            "description": "What a message says, by its kind, and who is said to have sent it.",
-            "type": "object",
-            "properties": { "auth": auth },
-            "required": ["auth"]
-        })
-    }
-}
+schema!(Message as "PbftMessage" with auth: super::seal::Seal {
+    "description": "What a message says, by its kind, and who is said to have sent it.",
+    "type": "object",
+    "properties": { "auth": auth },
+    "required": ["auth"]
+});
 
 impl Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

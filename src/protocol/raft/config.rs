@@ -1,13 +1,12 @@
 //! The members of the cluster, and what a majority of them is (section 6).
 
-use crate::base::{NodeId, quorum::majority};
+use crate::base::{NodeId, Schema, quorum::majority};
 use serde::Serialize;
 use std::fmt;
 
 /// A configuration. While members change there are two sets of voters, and every decision takes
 /// a majority of each (joint consensus, section 6).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Schema)]
 pub struct Config {
     /// The voters. While the configuration is joint: the new voters (C_new).
     pub voters: Vec<NodeId>,

@@ -4,7 +4,7 @@
 //! to here" (the log matching property, section 5.3) is one comparison.
 
 use super::config::Config;
-use crate::base::{Digest, RequestId, Seq};
+use crate::base::{Digest, RequestId, Schema, Seq, schema};
 use crate::protocol::machine::INTERNAL;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
@@ -13,8 +13,7 @@ use std::sync::Arc;
 
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
 /// last entries: the later term first, then the longer log.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
 pub struct Position {
     /// The term of the entry; 0 before the first one.
     pub term: u64,
@@ -112,27 +111,18 @@ impl<O: Display> Serialize for Entry<O> {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl<O> schemars::JsonSchema for Entry<O> {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Entry".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        let request = generator.subschema_for::<Option<RequestId>>();
-        schemars::json_schema!({
-            "description": "An entry of the log: its term, its kind, what it says in words, and \
-                            the client's request that it stands for.",
-            "type": "object",
-            "properties": {
-                "term": { "type": "integer", "minimum": 1 },
-                "kind": { "enum": ["noop", "command", "config"] },
-                "text": { "type": "string" },
-                "request": request
-            },
-            "required": ["term", "kind", "text", "request"]
-        })
-    }
-}
+schema!(Entry<O> as "Entry" with request: Option<RequestId> {
+    "description": "An entry of the log: its term, its kind, what it says in words, and \
+                    the client's request that it stands for.",
+    "type": "object",
+    "properties": {
+        "term": { "type": "integer", "minimum": 1 },
+        "kind": { "enum": ["noop", "command", "config"] },
+        "text": { "type": "string" },
+        "request": request
+    },
+    "required": ["term", "kind", "text", "request"]
+});
 
 /// An entry in a log.
 #[derive(Debug)]

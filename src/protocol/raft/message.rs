@@ -2,7 +2,7 @@
 
 use super::config::Config;
 use super::log::{Entry, Payload, Position};
-use crate::base::{DescribeMessages, Draws, NodeId, Wire};
+use crate::base::{DescribeMessages, Draws, NodeId, Schema, Wire, schema};
 use crate::protocol::machine::{Replicated, StateMachine};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
@@ -17,12 +17,8 @@ pub(super) const MAX: u64 = (1 << 53) - 1;
 pub(super) const BATCH_MAX: usize = 10_000;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    schemars(rename = "RaftMessage", bound = "M: StateMachine")
-)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[schemars(rename = "RaftMessage", bound = "M: StateMachine")]
 #[serde(untagged, bound = "")]
 pub enum Message<M: StateMachine> {
     /// A node asks whether it could win an election.
@@ -78,8 +74,7 @@ pub enum Message<M: StateMachine> {
 }
 
 /// A candidate's request for a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 pub struct Ask {
     /// The candidate's term; in a PreVote the one it would campaign in.
     pub term: u64,
@@ -90,8 +85,7 @@ pub struct Ask {
 }
 
 /// A voter's answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 pub struct Vote {
     /// The voter's term; in a granted PreVote the term that was asked for.
     pub term: u64,
@@ -100,9 +94,8 @@ pub struct Vote {
 }
 
 /// A leader's entries, or its heartbeat.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(bound = ""))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(bound = "")]
 #[serde(bound = "O: Display")]
 pub struct Append<O> {
     /// The leader's term.
@@ -118,8 +111,7 @@ pub struct Append<O> {
 }
 
 /// A follower's answer to entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 pub struct AppendReply {
     /// The follower's term.
     pub term: u64,
@@ -130,8 +122,7 @@ pub struct AppendReply {
 }
 
 /// Whether a follower accepted entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendResult {
     /// The follower's log is the leader's up to an index.
@@ -206,15 +197,7 @@ impl<O: Display> Serialize for Batch<O> {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl<O> schemars::JsonSchema for Batch<O> {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Entries".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        Vec::<Entry<O>>::json_schema(generator)
-    }
-}
+schema!(Batch<O> as "Entries" like Vec<Entry<O>>);
 
 /// The state in place of the log up to an index (section 7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -240,26 +223,15 @@ impl<M: StateMachine> Serialize for Snapshot<M> {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-impl<M: StateMachine> schemars::JsonSchema for Snapshot<M> {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Snapshot".into()
-    }
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        let last = generator.subschema_for::<Position>();
-        let config = generator.subschema_for::<Config>();
-        let machine = generator.subschema_for::<M>();
-        schemars::json_schema!({
-            "description": "The state in place of the log up to `last`.",
-            "type": "object",
-            "properties": {
-                "last": last, "config": config, "machine": machine,
-                "sessions": { "type": "integer", "minimum": 0 }
-            },
-            "required": ["last", "config", "machine", "sessions"]
-        })
-    }
-}
+schema!(Snapshot<M: StateMachine> as "Snapshot" with last: Position, config: Config, machine: M {
+    "description": "The state in place of the log up to `last`.",
+    "type": "object",
+    "properties": {
+        "last": last, "config": config, "machine": machine,
+        "sessions": { "type": "integer", "minimum": 0 }
+    },
+    "required": ["last", "config", "machine", "sessions"]
+});
 
 impl<M: StateMachine> Message<M> {
     /// The term in the message.

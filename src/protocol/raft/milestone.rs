@@ -1,16 +1,15 @@
 //! The facts that a node reports.
 
 use super::config::Config;
-use crate::base::{Class, DescribeFacts, NodeId, RequestId};
+use crate::base::{Class, DescribeFacts, NodeId, RequestId, Schema};
 use crate::protocol::machine::{Fact, NoFact};
 use serde::Serialize;
 use std::fmt::Write;
 use std::sync::Arc;
 
 /// A fact that a node reports. Only the monitor sees the quiet ones.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(bound = "F: Fact"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
+#[schemars(bound = "F: Fact")]
 #[serde(rename_all = "snake_case", bound = "F: Fact")]
 pub enum Milestone<F = NoFact> {
     /// It asks whether it could win an election, and keeps its term (thesis, 9.6).
@@ -182,8 +181,7 @@ pub enum Milestone<F = NoFact> {
 }
 
 /// Why a leader stepped down.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum StepDown {
     /// It heard of a later term (section 5.1).
@@ -195,8 +193,7 @@ pub enum StepDown {
 }
 
 /// Why a node may answer a read without a log entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadRight {
     /// A majority has confirmed the leader since the reads arrived (thesis, 6.4).

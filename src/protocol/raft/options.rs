@@ -1,7 +1,7 @@
 //! Raft's options, and its mutants: each leaves out one rule.
 
 use crate::base::{
-    DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, beyond_limits,
+    DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, Schema, beyond_limits,
 };
 use crate::protocol::election::invalid_timeout;
 use crate::protocol::machine::Switches;
@@ -9,12 +9,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// The options of Raft, with the defaults of a small cluster on a local network.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    schemars(rename = "RaftOptions", bound = "O: Switches", transform = without_nulls)
-)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "RaftOptions", bound = "O: Switches", transform = without_nulls)]
 #[serde(default, deny_unknown_fields, bound = "O: Switches")]
 pub struct Options<O = ()> {
     /// A follower that hears from no leader for this long starts an election. Each node draws its
@@ -204,9 +200,18 @@ impl<O: Switches> Options<O> {
 
 /// How a read is answered.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    DescribeChoices,
+    Schema,
 )]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
     /// Before the leader answers, a majority must confirm that it still leads.
@@ -232,8 +237,9 @@ pub enum Reads {
 }
 
 /// Raft with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// An entry of an older term counts as committed once a majority has it. A later leader can

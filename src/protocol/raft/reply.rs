@@ -1,13 +1,12 @@
 //! The requests of clients and administrators, and the responses.
 
-use crate::base::{InvalidValue, NodeId};
+use crate::base::{InvalidValue, NodeId, Schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt::{self, Display};
 
 /// What a client asks: an operation of the state machine, or a change of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "RaftOp"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "RaftOp")]
 #[serde(untagged)]
 pub enum Op<O> {
     /// An operation of the replicated state machine.
@@ -27,8 +26,7 @@ impl<O> Op<O> {
 }
 
 /// A change of the cluster that a client asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Admin {
     /// The leader hands over to a node (thesis, 3.10).

@@ -4,7 +4,7 @@ use super::config::{Config, quorum};
 use super::options::Mutant;
 use super::peer::{Mode, Peer};
 use super::state::{Raft, Role, RoleName};
-use crate::base::{Micros, NodeId};
+use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::StateMachine;
 use serde::Serialize;
 
@@ -12,15 +12,11 @@ use serde::Serialize;
 const ENTRIES_SHOWN: u64 = 64;
 
 /// A node in full.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    schemars(
-        rename = "RaftView",
-        bound = "M: StateMachine",
-        transform = super::options::without_nulls
-    )
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(
+    rename = "RaftView",
+    bound = "M: StateMachine",
+    transform = super::options::without_nulls
 )]
 #[serde(bound = "")]
 pub struct View<M: StateMachine> {
@@ -61,8 +57,7 @@ pub struct View<M: StateMachine> {
 }
 
 /// A node's log.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct LogView {
     /// Index of the first entry held.
     pub first: u64,
@@ -77,8 +72,7 @@ pub struct LogView {
 }
 
 /// An entry of a log.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct EntryView {
     /// Its index.
     pub index: u64,
@@ -91,8 +85,7 @@ pub struct EntryView {
 }
 
 /// An election, or the question whether one could be won.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct ElectionView {
     /// Who said yes.
     pub granted: Vec<NodeId>,
@@ -103,8 +96,7 @@ pub struct ElectionView {
 }
 
 /// What a leader knows of another node.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct PeerView {
     /// The node.
     pub node: NodeId,
@@ -123,8 +115,7 @@ pub struct PeerView {
 }
 
 /// A client's newest operation.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct SessionView {
     /// The client.
     pub client: u32,

@@ -1,6 +1,6 @@
 //! Names of replicas, and edits as text and JSON. The types of [`crate::text`] have no JSON form.
 
-use crate::base::{Micros, NodeId};
+use crate::base::{Micros, NodeId, Schema};
 use crate::text::{Edit, ElementId, ReplicaId, Version, What};
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -32,9 +32,8 @@ fn shown_id(id: ElementId) -> String {
 }
 
 /// An edit as it is shown.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceEdit"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequenceEdit")]
 pub struct EditView {
     /// Its first operation: the author's name and a number, as in `2:14`.
     pub id: String,
@@ -103,9 +102,8 @@ pub(super) fn shown<S: Serializer>(edits: &[Edit], serializer: S) -> Result<S::O
 }
 
 /// One entry of a version vector.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceEntry"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequenceEntry")]
 pub struct Entry {
     /// The replica's name.
     pub name: String,

@@ -1,23 +1,22 @@
 //! What nodes send each other.
 
 use super::edits::{Line, Vector, shown, shown_version};
-use crate::base::{DescribeMessages, Wire};
+use crate::base::{DescribeMessages, Schema, Wire};
 use crate::text::{Edit, Version};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceMessage"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[schemars(rename = "SequenceMessage")]
 #[serde(rename_all = "snake_case")]
 pub enum Message {
     /// The edits that a node has just made.
     #[describe("edits")]
     Edits(
         #[serde(serialize_with = "shown")]
-        #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::EditView>"))]
+        #[schemars(with = "Vec<super::edits::EditView>")]
         Arc<[Edit]>,
     ),
     /// The edits that a node knows, to ask for those it is missing.
@@ -26,7 +25,7 @@ pub enum Message {
     #[describe("compare")]
     Summary(
         #[serde(serialize_with = "shown_version")]
-        #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::Entry>"))]
+        #[schemars(with = "Vec<super::edits::Entry>")]
         Arc<Version>,
     ),
     /// The missing edits, and those that this node knows.
@@ -36,23 +35,22 @@ pub enum Message {
     #[describe("repair")]
     Repair(
         #[serde(serialize_with = "shown")]
-        #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::EditView>"))]
+        #[schemars(with = "Vec<super::edits::EditView>")]
         Arc<[Edit]>,
     ),
 }
 
 /// The sender's version, and the edits that the receiver is missing.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceSummary"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "SequenceSummary")]
 pub struct Summary {
     /// The sender's version vector.
     #[serde(serialize_with = "shown_version")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::Entry>"))]
+    #[schemars(with = "Vec<super::edits::Entry>")]
     pub version: Version,
     /// The edits that the receiver is missing.
     #[serde(serialize_with = "shown")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "Vec<super::edits::EditView>"))]
+    #[schemars(with = "Vec<super::edits::EditView>")]
     pub edits: Vec<Edit>,
 }
 

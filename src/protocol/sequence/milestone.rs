@@ -1,7 +1,7 @@
 //! The facts that a node reports.
 
 use super::edits::shown;
-use crate::base::{Class, DescribeFacts, NodeId, RequestId, counted};
+use crate::base::{Class, DescribeFacts, NodeId, RequestId, Schema, counted};
 use crate::text::{Edit, Patch};
 use serde::Serialize;
 use std::fmt;
@@ -91,9 +91,8 @@ pub enum Way {
 }
 
 /// One change of the visible text: `text` replaces `deleted` letters at index `at`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceChange"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "SequenceChange")]
 pub struct Change {
     /// The index in letters, after the earlier changes are applied.
     pub at: u32,

@@ -1,6 +1,6 @@
 //! The requests of clients, and the responses.
 
-use crate::base::counted;
+use crate::base::{Schema, counted};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::fmt;
 use std::sync::Arc;
@@ -12,9 +12,8 @@ pub const TEXT_MAX: usize = 256;
 pub(super) const DOCUMENT_MAX: usize = 100_000;
 
 /// A client's request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceOp"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "SequenceOp")]
 #[serde(rename_all = "snake_case")]
 pub enum Op {
     /// Inserts a text.
@@ -30,9 +29,8 @@ pub enum Op {
 }
 
 /// An insertion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceInsert"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "SequenceInsert")]
 #[serde(deny_unknown_fields)]
 pub struct Insert {
     /// The index, from 0 to the length of the text. The client's cursor when left out; it starts at
@@ -41,14 +39,13 @@ pub struct Insert {
     pub at: Option<u32>,
     /// The text: 1 to 256 letters.
     #[serde(deserialize_with = "short_text")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(with = "String", length(min = 1, max = 256)))]
+    #[schemars(with = "String", length(min = 1, max = 256))]
     pub text: Arc<str>,
 }
 
 /// A deletion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceDelete"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[schemars(rename = "SequenceDelete")]
 #[serde(deny_unknown_fields)]
 pub struct Delete {
     /// The index of the first letter. When left out, up to `len` letters before the client's cursor
@@ -57,7 +54,7 @@ pub struct Delete {
     pub at: Option<u32>,
     /// How many letters, at least 1.
     #[serde(deserialize_with = "at_least_one")]
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(range(min = 1)))]
+    #[schemars(range(min = 1))]
     pub len: u32,
 }
 
@@ -96,9 +93,8 @@ impl fmt::Display for Op {
 }
 
 /// A node's response.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceReply"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "SequenceReply")]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
     /// The operation has succeeded.
@@ -115,9 +111,8 @@ pub enum Reply {
 }
 
 /// Why an operation is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceRefusal"))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "SequenceRefusal")]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// It reaches beyond the text.

@@ -1,13 +1,12 @@
 //! The options of the replicated text, and its mutants: each leaves out one rule.
 
-use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, beyond_limits};
+use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, Micros, Schema, beyond_limits};
 use crate::text::Omission;
 use serde::{Deserialize, Serialize};
 
 /// The options of the replicated text.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceOptions"))]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
+#[schemars(rename = "SequenceOptions")]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// A node sends each edit to all others as soon as it is made. When this is off, edits spread only
@@ -66,9 +65,10 @@ impl Options {
 }
 
 /// The replicated text with one rule left out. Each variant says what goes wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceMutant"))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
+)]
+#[schemars(rename = "SequenceMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// Copies that receive the edits in different orders show different texts.

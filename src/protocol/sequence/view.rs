@@ -2,7 +2,7 @@
 
 use super::edits::{Entry, entries, node_of, shown_name};
 use super::state::Sequence;
-use crate::base::{DescribeChoices, NodeId};
+use crate::base::{DescribeChoices, NodeId, Schema};
 use crate::text::Element;
 use serde::Serialize;
 
@@ -10,9 +10,8 @@ use serde::Serialize;
 const LETTERS_SHOWN: usize = 4_000;
 
 /// A node in full.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceView"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequenceView")]
 pub struct View {
     /// Its role's name.
     pub role: &'static str,
@@ -43,9 +42,8 @@ pub struct View {
 }
 
 /// Adjacent letters with the same author and visibility, which the same nodes know.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceRun"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequenceRun")]
 pub struct Run {
     /// The identity of its first letter: the author's name and a number.
     pub id: String,
@@ -60,9 +58,8 @@ pub struct Run {
 }
 
 /// What a node knows about another node.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequencePeer"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequencePeer")]
 pub struct Peer {
     /// The other node.
     pub node: NodeId,
@@ -75,9 +72,8 @@ pub struct Peer {
 }
 
 /// A client's cursor.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "SequenceCaret"))]
+#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
+#[schemars(rename = "SequenceCaret")]
 pub struct Caret {
     /// The client.
     pub client: u32,
