@@ -3,13 +3,14 @@
 
 mod marks;
 mod names;
+mod text;
 
 use marks::{Marks, help_of, paragraph};
 use names::{renamed, snake_case};
 use proc_macro::TokenStream;
 use proc_macro2::{Ident, TokenStream as Tokens};
 use quote::quote;
-use syn::{Data, DataEnum, DeriveInput, Error, Expr, Fields, Lit, Result, parse_macro_input};
+use syn::{Data, DataEnum, DeriveInput, Error, Fields, Lit, Result, parse_macro_input};
 
 /// Makes of a struct of options the table `DESCRIBED`, which has an `OptionInfo` for each field with a label.
 ///
@@ -23,6 +24,9 @@ use syn::{Data, DataEnum, DeriveInput, Error, Expr, Fields, Lit, Result, parse_m
 /// The type of the field says what it takes. `from` and `to` narrow that down, `unit` names what a plain number
 /// counts. A group goes on until a field names another. `name` is the option's place in a scenario's `options` where
 /// the field's own name is not; `#[describe(under = "machine")]` on the struct says where all its fields stand.
+///
+/// If a field has a `default`, the derive also implements `Default`. The other fields get the default of their type.
+/// `bound` on the struct is a bound of that implementation.
 #[proc_macro_derive(DescribeOptions, attributes(describe))]
 pub fn describe_options(input: TokenStream) -> TokenStream {
     finish(options(&parse_macro_input!(input)))
@@ -72,9 +76,39 @@ pub fn describe_messages(input: TokenStream) -> TokenStream {
 ///
 /// The word is the fact's class. `name` is its kind where the variant's own name is not. A field whose name says enough
 /// needs no comment.
-#[proc_macro_derive(DescribeFacts, attributes(describe))]
+///
+/// If the variants have sentences, the derive also implements `Milestone`. `#[sentence(…)]` takes the arguments of
+/// `format!`, which can name the fields and `node`, or an expression that gives the text. `#[predicate(…)]` is a
+/// sentence without its first words, "Node 2".
+///
+/// ```text
+/// #[predicate(if index == first, "commits entry {index}")]
+/// #[predicate("commits entries {first} to {index}")]
+/// ```
+///
+/// `kind` and `class` in `#[describe(…)]` are expressions, for a fact whose fields decide these. On the enum, `bound` is
+/// a bound of the implementation, and the word `machine` implements a state machine's `Fact` instead.
+#[proc_macro_derive(DescribeFacts, attributes(describe, sentence, predicate))]
 pub fn describe_facts(input: TokenStream) -> TokenStream {
     finish(facts(&parse_macro_input!(input)))
+}
+
+/// Implements `Display` from `#[display(…)]` on a struct or on each variant. The attribute takes the arguments of
+/// `format!`, which can name the fields. Those of a tuple are `_0`, `_1` and so on.
+#[proc_macro_derive(Display, attributes(display))]
+pub fn display(input: TokenStream) -> TokenStream {
+    finish(text::display(&parse_macro_input!(input)))
+}
+
+/// Implements `Serialize` with the text that `Display` writes.
+#[proc_macro_derive(SerializeDisplay)]
+pub fn serialize_display(input: TokenStream) -> TokenStream {
+    let items = quote! {
+        fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            serializer.collect_str(self)
+        }
+    };
+    implement_where(&parse_macro_input!(input), &quote!(::serde::Serialize), None, &items).into()
 }
 
 /// Stands in for the derive of `schemars` in wasm, where no schema is made. It accepts the same attributes.
@@ -93,11 +127,14 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
     };
     let mut marks = Marks::of(&input.attrs)?;
     let under = marks.take_text("under")?.map_or(String::new(), |it| it + ".");
+    let bound = marks.take("bound");
     marks.finish()?;
+    let mut defaults = Vec::new();
     let mut group = String::new();
     let mut infos = Vec::new();
     for field in &data.fields {
         let mut marks = Marks::of(&field.attrs)?;
+        defaults.push(marks.take("default"));
         let Some(label) = marks.label.take() else {
             marks.finish()?;
             continue;
@@ -141,20 +178,24 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
             const DESCRIBED: &'static [::synod::base::OptionInfo] = Self::DESCRIBED;
         },
     );
-    Ok(quote!(#inner #table))
+    let default = defaults.iter().any(Option::is_some).then(|| {
+        let names = data.fields.iter().map(|field| &field.ident);
+        let values = defaults.into_iter().map(|it| it.unwrap_or(quote!(Default::default())));
+        let items = quote!(fn default() -> Self { Self { #(#names: #values),* } });
+        implement_where(input, &quote!(::core::default::Default), bound, &items)
+    });
+    Ok(quote!(#inner #table #default))
 }
 
 /// A limit as a field of `OptionInfo`.
-fn limit(end: &Tokens, value: &Expr) -> Tokens {
+fn limit(end: &Tokens, value: &Tokens) -> Tokens {
     // Written as a whole number it is no `f64` yet.
-    let value = match value {
-        Expr::Lit(literal) => match &literal.lit {
-            Lit::Int(whole) => {
-                whole.base10_digits().parse::<f64>().map_or(quote!(#value), |value| quote!(#value))
-            }
-            _ => quote!(#value),
-        },
-        _ => quote!((#value) as f64),
+    let value = match syn::parse2(value.clone()) {
+        Ok(Lit::Int(whole)) => {
+            whole.base10_digits().parse::<f64>().map_or(quote!(#value), |value| quote!(#value))
+        }
+        Ok(_) => quote!(#value),
+        Err(_) => quote!((#value) as f64),
     };
     quote!(#end: ::core::option::Option::Some(#value),)
 }
@@ -216,7 +257,7 @@ fn kinds(input: &DeriveInput, place: &Tokens) -> Tokens {
 
 fn facts(input: &DeriveInput) -> Result<Tokens> {
     let data = variants(input)?;
-    let mut infos = Vec::new();
+    let (mut infos, mut kinds, mut classes) = (Vec::new(), Tokens::new(), Tokens::new());
     for variant in &data.variants {
         let mut marks = Marks::of(&variant.attrs)?;
         let Some(class) = marks.word.take() else {
@@ -225,6 +266,9 @@ fn facts(input: &DeriveInput) -> Result<Tokens> {
         };
         let key = snake_case(&variant.ident.to_string());
         let name = marks.take_text("name")?.unwrap_or_else(|| key.clone());
+        let pattern = text::pattern(variant);
+        kinds.extend(marks.take("kind").map(|kind| quote!(#pattern => #kind,)));
+        classes.extend(marks.take("class").map(|class| quote!(#pattern => #class,)));
         marks.finish()?;
         // The page does not list quiet facts.
         let is_quiet = class == "Quiet";
@@ -265,7 +309,49 @@ fn facts(input: &DeriveInput) -> Result<Tokens> {
             const FACTS: &'static [::synod::base::FactInfo] = Self::FACTS;
         },
     );
-    Ok(quote!(#inner #table))
+    let milestone = milestone(input, &kinds, &classes)?;
+    Ok(quote!(#inner #table #milestone))
+}
+
+/// The implementation of `Milestone`, if the facts have sentences. `kinds` and `classes` are match arms.
+fn milestone(input: &DeriveInput, kinds: &Tokens, classes: &Tokens) -> Result<Tokens> {
+    let sentences: Tokens =
+        variants(input)?.variants.iter().map(text::sentences).collect::<Result<_>>()?;
+    if sentences.is_empty() && kinds.is_empty() && classes.is_empty() {
+        return Ok(Tokens::new());
+    }
+    let mut marks = Marks::of(&input.attrs)?;
+    let of_machine = marks.word.take_if(|word| *word == "machine").is_some();
+    let bound = marks.take("bound");
+    marks.finish()?;
+    let mut items = quote! {
+        fn kind(&self) -> &'static str {
+            match self { #kinds _ => self.info().name }
+        }
+        fn class(&self) -> ::synod::base::Class {
+            use ::synod::base::Class::*;
+            match self { #classes _ => self.info().class }
+        }
+    };
+    let name = if of_machine {
+        items.extend(quote! {
+            const FACTS: &'static [::synod::base::FactInfo] = Self::FACTS;
+            fn sentence(&self) -> String {
+                match self { #sentences }
+            }
+        });
+        quote!(::synod::protocol::machine::Fact)
+    } else {
+        let with_subject = text::with_subject();
+        items.extend(quote! {
+            fn sentence(&self, node: ::synod::base::NodeId) -> String {
+                #with_subject
+                match self { #sentences }
+            }
+        });
+        quote!(::synod::base::Milestone)
+    };
+    Ok(implement_where(input, &name, bound, &items))
 }
 
 fn variants(input: &DeriveInput) -> Result<&DataEnum> {
@@ -330,10 +416,22 @@ fn within(input: &DeriveInput, items: &Tokens) -> Tokens {
 
 /// The implementation of a trait of `synod::base` with these items.
 fn implement(input: &DeriveInput, name: &Tokens, items: &Tokens) -> Tokens {
+    implement_where(input, &quote!(::synod::base::#name), None, items)
+}
+
+/// The implementation of any trait, with `bound` in addition to the type's own bounds.
+fn implement_where(
+    input: &DeriveInput,
+    path: &Tokens,
+    bound: Option<Tokens>,
+    items: &Tokens,
+) -> Tokens {
     let (ident, (parameters, arguments, bounds)) = (&input.ident, input.generics.split_for_impl());
+    let bounds = bounds.into_iter().flat_map(|bounds| &bounds.predicates);
     quote! {
         #[automatically_derived]
-        impl #parameters ::synod::base::#name for #ident #arguments #bounds {
+        #[allow(unused_variables)]
+        impl #parameters #path for #ident #arguments where #(#bounds,)* #bound {
             #items
         }
     }

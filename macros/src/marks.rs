@@ -1,6 +1,6 @@
 //! What stands beside an item: `#[describe(…)]`, and its doc comment.
 
-use proc_macro2::Ident;
+use proc_macro2::{Ident, TokenStream as Tokens, TokenTree};
 use quote::ToTokens;
 use syn::parse::{Parse, ParseStream};
 use syn::{Attribute, Error, Expr, Lit, LitStr, Meta, Result, Token};
@@ -12,7 +12,7 @@ pub struct Marks {
     pub label: Option<LitStr>,
     /// A word that stands alone.
     pub word: Option<Ident>,
-    values: Vec<(Ident, Expr)>,
+    values: Vec<(Ident, Tokens)>,
 }
 
 impl Marks {
@@ -23,7 +23,7 @@ impl Marks {
     }
 
     /// The value of that name.
-    pub fn take(&mut self, name: &str) -> Option<Expr> {
+    pub fn take(&mut self, name: &str) -> Option<Tokens> {
         let place = self.values.iter().position(|(known, _)| known == name)?;
         Some(self.values.remove(place).1)
     }
@@ -32,9 +32,9 @@ impl Marks {
     pub fn take_text(&mut self, name: &str) -> Result<Option<String>> {
         match self.take(name) {
             None => Ok(None),
-            Some(value) => match text_of(&value) {
-                Some(text) => Ok(Some(text)),
-                None => Err(Error::new_spanned(value, "a text is expected here")),
+            Some(value) => match syn::parse2::<LitStr>(value.clone()) {
+                Ok(text) => Ok(Some(text.value())),
+                Err(_) => Err(Error::new_spanned(value, "a text is expected here")),
             },
         }
     }
@@ -58,7 +58,7 @@ impl Parse for Marks {
             } else {
                 let name: Ident = input.parse()?;
                 if input.parse::<Option<Token![=]>>()?.is_some() {
-                    marks.values.push((name, input.parse()?));
+                    marks.values.push((name, until_comma(input)?));
                 } else {
                     marks.word = Some(name);
                 }
@@ -69,6 +69,15 @@ impl Parse for Marks {
         }
         Ok(marks)
     }
+}
+
+/// The tokens before the next comma. The compiler checks them where they are used.
+pub fn until_comma(input: ParseStream) -> Result<Tokens> {
+    let mut tokens = Tokens::new();
+    while !input.is_empty() && !input.peek(Token![,]) {
+        tokens.extend([input.parse::<TokenTree>()?]);
+    }
+    Ok(tokens)
 }
 
 /// The first paragraph of the doc comment of `item`, in one line.

@@ -46,5 +46,7 @@ pub use seq::Seq;
 #[allow(deprecated)]
 pub use setup::Ground;
 pub use setup::{Hardships, Pace, TestSetup};
+#[doc(hidden)]
+pub use synod_macros::{Display, SerializeDisplay};
 pub use time::Micros;
 pub use words::{counted, plain_words};

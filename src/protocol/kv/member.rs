@@ -2,9 +2,8 @@
 //! 1998 for the heartbeats).
 
 use super::vector::COUNTER_MAX;
-use crate::base::{Digest, Micros, NodeId, Schema};
+use crate::base::{Digest, Display, Micros, NodeId, Schema};
 use serde::Serialize;
-use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// The most nodes in a table.
@@ -13,24 +12,18 @@ pub const MEMBERS_MAX: usize = 512;
 /// A node's heartbeat counter. Other nodes spread it by gossip, and see from it that the node is
 /// alive. A message with data names the receiver's newest heartbeat that the sender knows. From
 /// that, the receiver knows how old the message can be.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema, Display,
+)]
 #[schemars(rename = "KvBeat")]
+#[display(if *born > Micros::ZERO, "{count}@{born}")]
+#[display("{count}")]
 pub struct Beat {
     /// When the node's present disk was empty, by its own clock.
     #[serde(rename = "born_ms")]
     pub born: Micros,
     /// The number of heartbeats since then.
     pub count: u64,
-}
-
-impl fmt::Display for Beat {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.count)?;
-        if self.born > Micros::ZERO {
-            write!(f, "@{}", self.born)?;
-        }
-        Ok(())
-    }
 }
 
 /// What is known of one node.

@@ -7,7 +7,7 @@ use super::op::Op;
 use super::options::Clocks;
 use super::value::{Key, is_valid_key};
 use super::vector::COUNTER_MAX;
-use crate::base::{DescribeMessages, NodeId, RequestId, Schema};
+use crate::base::{DescribeMessages, Display, NodeId, RequestId, Schema, SerializeDisplay};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
@@ -234,21 +234,12 @@ pub struct Grave {
 
 /// A digest, a sum of digests or a position on the ring, in hexadecimal.
 // In JSON it is a text, since JavaScript's numbers cannot hold all 64 bits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Schema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Schema, Display, SerializeDisplay,
+)]
 #[schemars(rename = "KvBits", with = "String")]
+#[display("{_0:016x}")]
 pub struct Bits(pub u64);
-
-impl fmt::Display for Bits {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:016x}", self.0)
-    }
-}
-
-impl Serialize for Bits {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
-    }
-}
 
 fn as_text<S: serde::Serializer>(part: &Part, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(part)

@@ -4,7 +4,7 @@ use super::item::{Context, Item};
 use super::value::{Key, Value};
 use super::vector::Dot;
 use super::version::{Version, WriteId};
-use crate::base::{Class, DescribeFacts, NodeId, RequestId, counted};
+use crate::base::{DescribeFacts, NodeId, RequestId, counted};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -14,6 +14,8 @@ use std::sync::Arc;
 pub enum Milestone {
     /// As coordinator it takes a write (Dynamo, section 4.5).
     #[describe(Step)]
+    #[predicate(if version.is_tombstone(), "deletes {} as {dot}", item.key())]
+    #[predicate("writes {} = {version} as {dot}", item.key())]
     Wrote {
         /// The new version.
         version: Arc<Version>,
@@ -26,6 +28,7 @@ pub enum Milestone {
     },
     /// It receives new versions.
     #[describe(Step)]
+    #[predicate("{} {} from node {from}: {}", way.verb(), item.key(), held(item))]
     Took {
         /// The sender.
         from: NodeId,
@@ -40,12 +43,15 @@ pub enum Milestone {
     ///
     /// The store has no leaders, so the timeline uses that mark for conflicts.
     #[describe(Leadership)]
+    #[predicate("has conflicting versions of {}: {}", item.key(), held(item))]
     Conflict {
         /// What it holds.
         item: Arc<Item>,
     },
     /// The last writer wins: it drops a write with an older timestamp.
     #[describe(Step)]
+    #[predicate("drops the write {} to {key}: its timestamp is {} (node {}), and the other write \
+        has {} (node {})", lost.request, lost.at, lost.node, winner.at, winner.node)]
     Overtaken {
         /// The key.
         key: Key,
@@ -56,6 +62,8 @@ pub enum Milestone {
     },
     /// As coordinator it tells a client that its write is stored.
     #[describe(Decision)]
+    #[predicate("confirms client {}'s write to {key} after {}",
+        request.client, counted(*copies, "confirmation"))]
     Acknowledged {
         /// The request.
         request: RequestId,
@@ -68,6 +76,8 @@ pub enum Milestone {
     },
     /// As coordinator it answers a read.
     #[describe(Step)]
+    #[predicate("answers client {}'s read of {key} from {}: {}",
+        request.client, counted(*copies, "node"), found(item.as_deref(), values))]
     Answered {
         /// The request.
         request: RequestId,
@@ -82,6 +92,8 @@ pub enum Milestone {
     },
     /// As coordinator it gives up waiting for enough answers.
     #[describe(Step)]
+    #[predicate("has {have} of the {} that client {}'s request for {key} needs, and gives up",
+        counted(*need, "answer"), request.client)]
     QuorumMissed {
         /// The request.
         request: RequestId,
@@ -94,6 +106,7 @@ pub enum Milestone {
     },
     /// It sends the merged versions of a read to a node that was missing some.
     #[describe(Step)]
+    #[predicate("sends node {to} the versions of {key} that it is missing")]
     Repaired {
         /// The key.
         key: Key,
@@ -102,6 +115,7 @@ pub enum Milestone {
     },
     /// It stands in for another node (Dynamo, section 4.6).
     #[describe(Step)]
+    #[predicate("stores {key} for node {owner}, which seems to be down")]
     Hinted {
         /// The key.
         key: Key,
@@ -110,6 +124,7 @@ pub enum Milestone {
     },
     /// It has handed over what it kept for another node, or keeps no longer.
     #[describe(Step)]
+    #[predicate("hands {key} over to node {to}")]
     HandedOver {
         /// The key.
         key: Key,
@@ -118,6 +133,8 @@ pub enum Milestone {
     },
     /// It has compared what it keeps with another node, and got from it what it lacked.
     #[describe(Step)]
+    #[predicate("compares its data with node {with} and gets {} that differed",
+        counted(*keys, "key"))]
     Synced {
         /// The other node.
         with: NodeId,
@@ -126,18 +143,23 @@ pub enum Milestone {
     },
     /// It suspects that a node is down.
     #[describe(Step)]
+    #[predicate("has not heard from node {node}, and treats it as down")]
     Suspected {
         /// The node.
         node: NodeId,
     },
     /// It hears from a suspected node again.
     #[describe(Step)]
+    #[predicate("hears from node {node} again")]
     Trusted {
         /// The node.
         node: NodeId,
     },
     /// It learns that the ring has changed.
     #[describe(Change)]
+    #[predicate(if *moving == 0, "learns that the ring now has {}", listed(members))]
+    #[predicate("learns that the ring now has {}, and has {} to hand over",
+        listed(members), counted(*moving, "key"))]
     RingChanged {
         /// Who belongs to it.
         members: Arc<[NodeId]>,
@@ -146,9 +168,11 @@ pub enum Milestone {
     },
     /// It has left, and has handed over all that it had.
     #[describe(Change)]
+    #[predicate("has handed over all its keys, and has left the ring")]
     Emptied,
     /// It starts with an empty disk, under a new name.
     #[describe(Change)]
+    #[predicate("starts with an empty disk, and numbers its writes under the name {name}")]
     Reborn {
         /// The name under which its writes count.
         name: String,
@@ -157,12 +181,14 @@ pub enum Milestone {
     },
     /// It removes a tombstone, since no node can have the deleted value.
     #[describe(Step)]
+    #[predicate("removes the tombstone of {}", item.key())]
     Reaped {
         /// What it held.
         item: Arc<Item>,
     },
     /// As coordinator it begins a read.
     #[describe(Quiet)]
+    #[predicate("begins client {}'s read of {key}", request.client)]
     Asked {
         /// The request.
         request: RequestId,
@@ -171,6 +197,7 @@ pub enum Milestone {
     },
     /// It is sent versions that change nothing.
     #[describe(Quiet)]
+    #[predicate("already knew everything that it was sent about {}", item.key())]
     Knew {
         /// What it holds.
         item: Arc<Item>,
@@ -179,6 +206,7 @@ pub enum Milestone {
     },
     /// It no longer keeps a key that it has handed over.
     #[describe(Quiet)]
+    #[predicate("no longer stores {}", item.key())]
     Dropped {
         /// What it held.
         item: Arc<Item>,
@@ -213,91 +241,14 @@ impl Way {
     }
 }
 
-impl crate::base::Milestone for Milestone {
-    fn kind(&self) -> &'static str {
-        self.info().name
-    }
-
-    fn class(&self) -> Class {
-        self.info().class
-    }
-
-    #[allow(clippy::too_many_lines)] // one sentence for each fact
-    fn sentence(&self, node: NodeId) -> String {
-        let predicate = match self {
-            Milestone::Wrote { version, dot, item, .. } => match version.value() {
-                Some(value) => format!("writes {} = {value} as {dot}", item.key()),
-                None => format!("deletes {} as {dot}", item.key()),
-            },
-            Milestone::Took { from, way, item, .. } => {
-                format!("{} {} from node {from}: {}", way.verb(), item.key(), held(item))
-            }
-            Milestone::Conflict { item } => {
-                format!("has conflicting versions of {}: {}", item.key(), held(item))
-            }
-            Milestone::Overtaken { key, lost, winner } => format!(
-                "drops the write {} to {key}: its timestamp is {} (node {}), and the other write has {} \
-                 (node {})",
-                lost.request, lost.at, lost.node, winner.at, winner.node
-            ),
-            Milestone::Acknowledged { request: RequestId { client, .. }, key, copies, .. } => {
-                let copies = counted(*copies, "confirmation");
-                format!("confirms client {client}'s write to {key} after {copies}")
-            }
-            Milestone::Answered { request, key, item, values, copies } => {
-                let found = match (item, &values[..]) {
-                    (None, _) => "nothing".to_owned(),
-                    // A resolver made this value. It may be different from all versions.
-                    (Some(item), [value]) if item.is_conflict() => {
-                        format!("{value}, merged from {}", held(item))
-                    }
-                    (Some(item), _) => held(item),
-                };
-                let (client, nodes) = (request.client, counted(*copies, "node"));
-                format!("answers client {client}'s read of {key} from {nodes}: {found}")
-            }
-            Milestone::QuorumMissed { request: RequestId { client, .. }, key, have, need } => {
-                let need = counted(*need, "answer");
-                format!(
-                    "has {have} of the {need} that client {client}'s request for {key} needs, and gives up"
-                )
-            }
-            Milestone::Repaired { key, to } => {
-                format!("sends node {to} the versions of {key} that it is missing")
-            }
-            Milestone::Hinted { key, owner } => {
-                format!("stores {key} for node {owner}, which seems to be down")
-            }
-            Milestone::HandedOver { key, to } => format!("hands {key} over to node {to}"),
-            Milestone::Synced { with, keys } => {
-                let keys = counted(*keys, "key");
-                format!("compares its data with node {with} and gets {keys} that differed")
-            }
-            Milestone::Suspected { node } => {
-                format!("has not heard from node {node}, and treats it as down")
-            }
-            Milestone::Trusted { node } => format!("hears from node {node} again"),
-            Milestone::RingChanged { members, moving: 0 } => {
-                format!("learns that the ring now has {}", listed(members))
-            }
-            Milestone::RingChanged { members, moving } => {
-                let (members, keys) = (listed(members), counted(*moving, "key"));
-                format!("learns that the ring now has {members}, and has {keys} to hand over")
-            }
-            Milestone::Emptied => "has handed over all its keys, and has left the ring".to_owned(),
-            Milestone::Reborn { name, .. } => {
-                format!("starts with an empty disk, and numbers its writes under the name {name}")
-            }
-            Milestone::Reaped { item } => format!("removes the tombstone of {}", item.key()),
-            Milestone::Asked { request, key } => {
-                format!("begins client {}'s read of {key}", request.client)
-            }
-            Milestone::Knew { item, .. } => {
-                format!("already knew everything that it was sent about {}", item.key())
-            }
-            Milestone::Dropped { item } => format!("no longer stores {}", item.key()),
-        };
-        format!("Node {node} {predicate}")
+fn found(item: Option<&Item>, values: &[Value]) -> String {
+    match (item, values) {
+        (None, _) => "nothing".to_owned(),
+        // A resolver made this value. It may be different from all versions.
+        (Some(item), [value]) if item.is_conflict() => {
+            format!("{value}, merged from {}", held(item))
+        }
+        (Some(item), _) => held(item),
     }
 }
 

@@ -5,28 +5,34 @@ use super::siblings::SIBLINGS_MAX;
 use super::value::{KEY_MAX, Key, VALUE_MAX, Value};
 use super::vector::Dot;
 use super::version::WriteId;
-use crate::base::{NodeId, Schema, counted};
+use crate::base::{Display, NodeId, Schema, counted};
 use serde::de::{self, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::sync::Arc;
 
 /// What a client asks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[schemars(rename = "KvStoreOp")]
 #[serde(rename_all = "snake_case")]
 pub enum Op {
     /// Writes a value: `[key, value]`, or `[key, value, context]`.
+    #[display("put {} {}{}", _0.key, _0.value, _0.basis)]
     Put(Put),
     /// Reads all versions of a key, and the context to write with.
+    #[display("get {_0}")]
     Get(Key),
     /// Deletes a value: `[key]`, or `[key, context]`.
+    #[display("delete {}{}", _0.key, _0.basis)]
     Delete(Delete),
     /// Adds a node to the ring.
+    #[display("join node {_0}")]
     Join(NodeId),
     /// Lets a node leave the ring. It hands over its keys.
+    #[display("leave node {_0}")]
     Leave(NodeId),
     /// Removes a node that will not return. The others go on without it, and nobody waits for it.
+    #[display("remove node {_0}")]
     Remove(NodeId),
 }
 
@@ -91,14 +97,17 @@ pub struct Delete {
 }
 
 /// The versions that a write has read, and therefore replaces.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Display)]
 pub enum Basis {
     /// Those that its client read last. In JSON, the context is left out.
     #[default]
+    #[display("")]
     LastRead,
     /// None, whatever its client has read. In JSON, the context is `null`.
+    #[display(" (blind)")]
     Nothing,
     /// Those of this context.
+    #[display(" after reading {}", _0.clock)]
     Context(Arc<Context>),
 }
 
@@ -107,16 +116,6 @@ impl Serialize for Basis {
         match self {
             Basis::Context(context) => context.serialize(serializer),
             Basis::LastRead | Basis::Nothing => serializer.serialize_none(),
-        }
-    }
-}
-
-impl fmt::Display for Basis {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Basis::LastRead => Ok(()),
-            Basis::Nothing => f.write_str(" (blind)"),
-            Basis::Context(context) => write!(f, " after reading {}", context.clock),
         }
     }
 }
@@ -193,33 +192,25 @@ impl<'de> Deserialize<'de> for Delete {
     }
 }
 
-impl fmt::Display for Op {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Op::Put(Put { key, value, basis }) => write!(f, "put {key} {value}{basis}"),
-            Op::Get(key) => write!(f, "get {key}"),
-            Op::Delete(Delete { key, basis }) => write!(f, "delete {key}{basis}"),
-            Op::Join(node) => write!(f, "join node {node}"),
-            Op::Leave(node) => write!(f, "leave node {node}"),
-            Op::Remove(node) => write!(f, "remove node {node}"),
-        }
-    }
-}
-
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvReply")]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
     /// W nodes have stored the write. The client gets its new context.
+    #[display("ok")]
     Stored(Arc<Context>),
     /// What a read found.
+    #[display("{_0}")]
     Found(Arc<Found>),
     /// The requested change of the ring is done.
+    #[display("ok")]
     Changed,
     /// This node cannot coordinate requests. The client must ask another one.
+    #[display("ask another node")]
     AskAnother,
     /// It cannot be done, and nothing was changed.
+    #[display("refused: {_0}")]
     Refused(Refusal),
 }
 
@@ -251,32 +242,43 @@ pub struct FoundVersion {
 }
 
 /// Why something cannot be done.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvRefusal")]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// The key is empty.
+    #[display("the key is empty")]
     EmptyKey,
     /// The key is too long: how many bytes it has.
+    #[display("the key has {_0} bytes, and the limit is {KEY_MAX}")]
     KeyTooLong(usize),
     /// The value is too long: how many bytes it takes.
+    #[display("the value has {_0} bytes, and the limit is {VALUE_MAX}")]
     ValueTooLong(usize),
     /// The context belongs to another key.
+    #[display("the context belongs to another key, {_0}")]
     ForeignContext(Key),
     /// The context claims writes that this node has not made.
+    #[display("the context names writes that this node never made")]
     UnknownContext,
     /// There is nothing to delete: its client has read nothing of the key, and this node knows
     /// nothing of it either.
+    #[display("there is no key {_0}")]
     UnknownKey(Key),
     /// The key has reached the limit of concurrent versions.
+    #[display("the key already has {SIBLINGS_MAX} conflicting versions")]
     TooManyVersions,
     /// The node is not a member.
+    #[display("node {_0} is not a member")]
     NoMember(NodeId),
     /// So many members must stay for reads and writes to be possible.
+    #[display("at least {} must remain", counted(*_0, "member"))]
     MustStay(u32),
     /// The table of members is full.
+    #[display("there are too many members")]
     TooManyMembers,
     /// The node was removed. It can join again once it is back and has deleted what it had.
+    #[display("node {_0} was removed and has not restarted since")]
     Removed(NodeId),
 }
 
@@ -298,47 +300,6 @@ impl Refusal {
         }
         let foreign = context.filter(|context| context.key != *key)?;
         Some(Refusal::ForeignContext(Arc::clone(&foreign.key)))
-    }
-}
-
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Refusal::EmptyKey => f.write_str("the key is empty"),
-            Refusal::KeyTooLong(bytes) => {
-                write!(f, "the key has {bytes} bytes, and the limit is {KEY_MAX}")
-            }
-            Refusal::ValueTooLong(bytes) => {
-                write!(f, "the value has {bytes} bytes, and the limit is {VALUE_MAX}")
-            }
-            Refusal::ForeignContext(of) => write!(f, "the context belongs to another key, {of}"),
-            Refusal::UnknownContext => {
-                f.write_str("the context names writes that this node never made")
-            }
-            Refusal::UnknownKey(key) => write!(f, "there is no key {key}"),
-            Refusal::TooManyVersions => {
-                write!(f, "the key already has {SIBLINGS_MAX} conflicting versions")
-            }
-            Refusal::NoMember(node) => write!(f, "node {node} is not a member"),
-            Refusal::MustStay(count) => {
-                write!(f, "at least {} must remain", counted(*count, "member"))
-            }
-            Refusal::TooManyMembers => f.write_str("there are too many members"),
-            Refusal::Removed(node) => {
-                write!(f, "node {node} was removed and has not restarted since")
-            }
-        }
-    }
-}
-
-impl fmt::Display for Reply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reply::Stored(_) | Reply::Changed => f.write_str("ok"),
-            Reply::Found(found) => fmt::Display::fmt(&**found, f),
-            Reply::AskAnother => f.write_str("ask another node"),
-            Reply::Refused(why) => write!(f, "refused: {why}"),
-        }
     }
 }
 

@@ -11,105 +11,83 @@ pub struct Options {
     /// How many nodes store each key. They are the next N nodes clockwise on the ring.
     ///
     /// Dynamo, section 4.3.
-    #[describe("N, copies of each key", group = "Quorums", from = 1, to = 101)]
+    #[describe("N, copies of each key", group = "Quorums", from = 1, to = 101, default = 3)]
     pub n: u32,
     /// How many of the N nodes must respond before the client gets the value.
     ///
     /// Section 4.5.
-    #[describe("R, responses for a read", from = 1, to = 101)]
+    #[describe("R, responses for a read", from = 1, to = 101, default = 2)]
     pub r: u32,
     /// How many of the N nodes must store a write before the client gets its confirmation.
     ///
     /// Section 4.5.
-    #[describe("W, copies of a write", from = 1, to = 101)]
+    #[describe("W, copies of a write", from = 1, to = 101, default = 2)]
     pub w: u32,
     /// If a node seems to be down, the next node on the ring takes writes for it and delivers them
     /// later (hinted handoff).
     ///
     /// Section 4.6. Then `r + w > n` promises nothing.
-    #[describe("Sloppy quorum")]
+    #[describe("Sloppy quorum", default = true)]
     pub sloppy: bool,
     /// Dotted vectors identify each single write. Plain vectors with one entry per node keep
     /// versions that were already replaced. Plain vectors with one entry per client grow, and lose
     /// a write if a client reuses a number.
-    #[describe("Versions compared by", group = "Versions")]
+    #[describe("Versions compared by", group = "Versions", default = Clocks::Dvv)]
     pub clocks: Clocks,
     /// How the store handles several versions of one key. “Last writer wins” looks only at the
     /// timestamps.
-    #[describe("Conflicts")]
+    #[describe("Conflicts", default = Resolver::Siblings)]
     pub resolver: Resolver,
     /// How many entries a plain version vector may have. Longer ones are cut, and then some
     /// versions look concurrent that are not. 0 means no limit.
     ///
     /// Section 4.4.
-    #[describe("Largest plain vector", to = 1_000)]
+    #[describe("Largest plain vector", to = 1_000, default = 0)]
     pub vector_limit: u32,
     /// If a read finds that a replica is missing versions, the replica gets them.
     ///
     /// Section 5.
-    #[describe("Read repair", group = "Repair")]
+    #[describe("Read repair", group = "Repair", default = true)]
     pub read_repair: bool,
     /// How often a node compares its data with another node (anti-entropy). 0 means never.
     ///
     /// Section 4.7.
-    #[describe("Comparison interval")]
+    #[describe("Comparison interval", default = Micros::from_ms(400))]
     #[serde(rename = "anti_entropy_ms")]
     pub anti_entropy: Micros,
     /// How long the nodes keep the tombstone of a deleted key at least. They also refuse data
     /// messages that are older than this.
     ///
     /// It is counted from when everybody has the tombstone.
-    #[describe("Tombstone lifetime", from = 2)]
+    #[describe("Tombstone lifetime", from = 2, default = Micros::from_ms(2_000))]
     #[serde(rename = "grace_ms")]
     pub grace: Micros,
     /// How many places (virtual nodes) each node has on the ring. More places spread the keys more
     /// evenly.
     ///
     /// Section 4.2.
-    #[describe("Places on the ring", group = "Ring and time", from = 1, to = 128)]
+    #[describe("Places on the ring", group = "Ring and time", from = 1, to = 128, default = 8)]
     pub virtual_nodes: u32,
     /// How often a node tells another node that it is up, and which nodes it knows.
     ///
     /// Section 4.8.1.
-    #[describe("Heartbeat interval", from = 1, to = 500_000_000)]
+    #[describe("Heartbeat interval", from = 1, to = 500_000_000, default = Micros::from_ms(100))]
     #[serde(rename = "gossip_ms")]
     pub gossip: Micros,
     /// If the others have not heard from a node for this long, they treat it as down.
     ///
     /// Section 4.8.3.
-    #[describe("Failure timeout", from = 2)]
+    #[describe("Failure timeout", from = 2, default = Micros::from_ms(500))]
     #[serde(rename = "suspect_ms")]
     pub suspect: Micros,
     /// How long a coordinator waits for the replicas. After half of that time, it asks other nodes
     /// to take their place.
-    #[describe("Coordinator timeout", from = 1, to = 999_999_999)]
+    #[describe("Coordinator timeout", from = 1, to = 999_999_999, default = Micros::from_ms(200))]
     #[serde(rename = "patience_ms")]
     pub patience: Micros,
     /// Leave out one rule of the store, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
     pub mutant: Option<Mutant>,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            n: 3,
-            r: 2,
-            w: 2,
-            sloppy: true,
-            clocks: Clocks::Dvv,
-            resolver: Resolver::Siblings,
-            vector_limit: 0,
-            read_repair: true,
-            anti_entropy: Micros::from_ms(400),
-            grace: Micros::from_ms(2_000),
-            virtual_nodes: 8,
-            gossip: Micros::from_ms(100),
-            suspect: Micros::from_ms(500),
-            patience: Micros::from_ms(200),
-            mutant: None,
-        }
-    }
 }
 
 impl Options {

@@ -6,7 +6,7 @@
 //! them". A write needs that if its client has not read everything (Preguiça, Baquero, Almeida,
 //! Fonte and Gonçalves, *Dotted Version Vectors: Logical Clocks for Optimistic Replication*, 2010).
 
-use crate::base::{ClientId, Micros, NodeId, Schema};
+use crate::base::{ClientId, Display, Micros, NodeId, Schema, SerializeDisplay};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -73,24 +73,13 @@ impl fmt::Debug for Actor {
 }
 
 /// One single write: the actor that counted it, and its number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display, SerializeDisplay)]
+#[display("{actor}:{counter}")]
 pub struct Dot {
     /// The actor that counted it.
     pub actor: Actor,
     /// Its number, from 1.
     pub counter: u64,
-}
-
-impl fmt::Display for Dot {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}", self.actor, self.counter)
-    }
-}
-
-impl Serialize for Dot {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
-    }
 }
 
 /// How two versions are related (Lamport 1978: happened before, or neither).

@@ -1,19 +1,33 @@
 //! One version of a value, and the write that made it.
 
 use super::value::Value;
-use crate::base::{Digest, Micros, NodeId, RequestId, Schema};
-use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use crate::base::{Digest, Display, Micros, NodeId, RequestId, Schema, SerializeDisplay};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// Identifies a write independently of all vectors, for readers and for checkers. Ordered by
 /// timestamp, which decides if the last writer wins.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Schema)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Schema,
+    Display,
+    SerializeDisplay,
+)]
 #[schemars(
     with = "String",
     description = "Which write: its \
 request, the node that took it, and that node's clock in milliseconds, as in `c0#1@2/12.345`."
 )]
+#[display("{request}@{node}/{at}")]
 pub struct WriteId {
     /// The time by the clock of the node that accepted it.
     pub at: Micros,
@@ -21,13 +35,6 @@ pub struct WriteId {
     pub node: NodeId,
     /// The client's request.
     pub request: RequestId,
-}
-
-impl fmt::Display for WriteId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let WriteId { at, node, request } = self;
-        write!(f, "{request}@{node}/{at}")
-    }
 }
 
 impl WriteId {
@@ -41,12 +48,6 @@ impl WriteId {
             node: NodeId(node.parse().ok()?),
             request: RequestId { client: client.parse().ok()?, serial: serial.parse().ok()? },
         })
-    }
-}
-
-impl Serialize for WriteId {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

@@ -1,8 +1,7 @@
 //! The facts that the lock table reports.
 
-use super::op::{Mode, write_cycle};
-use crate::base::{Class, ClientId, DescribeFacts, FactInfo, Schema};
-use crate::protocol::machine;
+use super::op::{Cycle, Mode};
+use crate::base::{ClientId, DescribeFacts, Display, Schema};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -11,15 +10,20 @@ use std::sync::Arc;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
 #[schemars(rename = "LockFact")]
 #[serde(rename_all = "snake_case")]
+#[describe(machine)]
 pub enum Fact {
     /// A client starts a session.
     #[describe(Quiet, name = "session_opened")]
+    #[sentence("Client {client} starts a session")]
     Opened {
         /// The client.
         client: ClientId,
     },
     /// A client waits for a lock.
     #[describe(Step)]
+    #[sentence(if *upgrade, "Client {client} waits for lock {lock}, to be its only holder")]
+    #[sentence(if *mode == Mode::Shared, "Client {client} waits for lock {lock} to share it")]
+    #[sentence("Client {client} waits for lock {lock}")]
     Queued {
         /// The lock.
         lock: Arc<str>,
@@ -34,6 +38,8 @@ pub enum Fact {
     },
     /// A client gets a lock, or upgrades a shared lock.
     #[describe(Decision)]
+    #[sentence("Lock {lock} is granted to client {client}{}, token {token}",
+        if *mode == Mode::Shared { " to share" } else { "" })]
     Granted {
         /// The lock.
         lock: Arc<str>,
@@ -48,6 +54,7 @@ pub enum Fact {
     },
     /// A client acquires a lock that it already holds.
     #[describe(Step)]
+    #[sentence("Client {client} now holds lock {lock} {count} times")]
     Reentered {
         /// The lock.
         lock: Arc<str>,
@@ -58,6 +65,12 @@ pub enum Fact {
     },
     /// A client releases a lock once.
     #[describe(Step)]
+    #[sentence(if *left > 0,
+        "Client {client} releases lock {lock}, but still holds it {}", times(*left))]
+    #[sentence(if by.is_none(), "Client {client} loses lock {lock} with its session")]
+    #[sentence(if *by == Some(*client), "Client {client} releases lock {lock}")]
+    #[sentence("Client {} releases lock {lock}, which client {client} holds",
+        by.unwrap_or(*client))]
     Released {
         /// The lock.
         lock: Arc<str>,
@@ -70,6 +83,7 @@ pub enum Fact {
     },
     /// A client stops waiting without getting the lock.
     #[describe(Step)]
+    #[sentence("Client {client} no longer waits for lock {lock}: {why}")]
     WaitEnded {
         /// The lock.
         lock: Arc<str>,
@@ -82,6 +96,7 @@ pub enum Fact {
     },
     /// Clients wait for each other in a cycle.
     #[describe(Change)]
+    #[sentence("Deadlock: {}. Victim: client {victim}", Cycle(cycle))]
     Deadlock {
         /// The cycle, from the client whose request closed it.
         cycle: Arc<[ClientId]>,
@@ -90,12 +105,17 @@ pub enum Fact {
     },
     /// A session expires because its client did not renew it in time.
     #[describe(Change)]
+    #[sentence(
+        "The session of client {client} has expired: the service did not hear from it in \
+        time"
+    )]
     Expired {
         /// The client.
         client: ClientId,
     },
     /// A protected resource accepts a write.
     #[describe(Step)]
+    #[sentence("Client {client} writes {value} to {resource} under token {token}")]
     Written {
         /// The resource.
         resource: Arc<str>,
@@ -108,6 +128,10 @@ pub enum Fact {
     },
     /// A protected resource refuses a write.
     #[describe(Change)]
+    #[sentence(
+        "Resource {resource} refuses the write of client {client}: its token {token} is \
+        older than {newest}"
+    )]
     WriteRefused {
         /// The resource.
         resource: Arc<str>,
@@ -121,92 +145,23 @@ pub enum Fact {
 }
 
 /// Why a wait ended without a grant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum WaitEnd {
     /// The request's timeout has passed.
+    #[display("the wait timed out")]
     TimedOut,
     /// The client is the victim of a deadlock.
+    #[display("it is the victim of a deadlock")]
     Deadlock,
     /// The client's session expired.
+    #[display("its session has expired")]
     Expired,
     /// The client has sent another request.
+    #[display("it has sent another request")]
     GivenUp,
 }
 
-impl machine::Fact for Fact {
-    const FACTS: &'static [FactInfo] = Fact::FACTS;
-
-    fn kind(&self) -> &'static str {
-        self.info().name
-    }
-
-    fn class(&self) -> Class {
-        self.info().class
-    }
-
-    #[allow(clippy::too_many_lines)] // one arm a fact, each a sentence
-    fn sentence(&self) -> String {
-        match self {
-            Fact::Opened { client } => format!("Client {client} starts a session"),
-            Fact::Queued { lock, client, mode, upgrade, .. } => {
-                let what = match (mode, upgrade) {
-                    (_, true) => ", to be its only holder",
-                    (Mode::Shared, false) => " to share it",
-                    (Mode::Exclusive, false) => "",
-                };
-                format!("Client {client} waits for lock {lock}{what}")
-            }
-            Fact::Granted { lock, client, token, mode, .. } => {
-                let how = match mode {
-                    Mode::Exclusive => "",
-                    Mode::Shared => " to share",
-                };
-                format!("Lock {lock} is granted to client {client}{how}, token {token}")
-            }
-            Fact::Reentered { lock, client, count } => {
-                format!("Client {client} now holds lock {lock} {count} times")
-            }
-            Fact::Released { lock, client, left, by } => released(lock, *client, *left, *by),
-            Fact::WaitEnded { lock, client, why, .. } => {
-                let why = match why {
-                    WaitEnd::TimedOut => "the wait timed out",
-                    WaitEnd::Deadlock => "it is the victim of a deadlock",
-                    WaitEnd::Expired => "its session has expired",
-                    WaitEnd::GivenUp => "it has sent another request",
-                };
-                format!("Client {client} no longer waits for lock {lock}: {why}")
-            }
-            Fact::Deadlock { cycle, victim } => {
-                let mut text = "Deadlock: ".to_owned();
-                // Writing to a `String` cannot fail.
-                let _ = write_cycle(cycle, &mut text);
-                format!("{text}. Victim: client {victim}")
-            }
-            Fact::Expired { client } => {
-                format!(
-                    "The session of client {client} has expired: the service did not hear from it in time"
-                )
-            }
-            Fact::Written { resource, client, token, value } => {
-                format!("Client {client} writes {value} to {resource} under token {token}")
-            }
-            Fact::WriteRefused { resource, client, token, newest } => format!(
-                "Resource {resource} refuses the write of client {client}: its token {token} is \
-                 older than {newest}"
-            ),
-        }
-    }
-}
-
-fn released(lock: &str, client: ClientId, left: u32, by: Option<ClientId>) -> String {
-    match (left, by) {
-        (0, None) => format!("Client {client} loses lock {lock} with its session"),
-        (0, Some(by)) if by == client => format!("Client {client} releases lock {lock}"),
-        (0, Some(by)) => format!("Client {by} releases lock {lock}, which client {client} holds"),
-        (left, _) => {
-            let times = if left == 1 { "once" } else { "several times" };
-            format!("Client {client} releases lock {lock}, but still holds it {times}")
-        }
-    }
+fn times(count: u32) -> &'static str {
+    if count == 1 { "once" } else { "several times" }
 }

@@ -1,8 +1,8 @@
 //! The requests and responses of the lock manager.
 
-use crate::base::{ClientId, Micros, Schema, counted};
+use crate::base::{ClientId, Display, Micros, Schema, counted};
 use serde::{Deserialize, Serialize};
-use std::fmt::{self, Display};
+use std::fmt;
 use std::sync::Arc;
 
 /// The longest name of a lock or a resource, in bytes.
@@ -110,7 +110,7 @@ impl LockOp {
     }
 }
 
-impl Display for LockOp {
+impl fmt::Display for LockOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let asked = |f: &mut fmt::Formatter<'_>, verb: &str, name: &str, terms: &Terms| {
             write!(f, "{verb} {name}")?;
@@ -138,94 +138,86 @@ impl Display for LockOp {
 }
 
 /// Why the lock manager refuses a request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "LockError")]
 #[serde(rename_all = "snake_case")]
 pub enum Error {
     /// Another client holds the lock, and this one did not want to wait.
+    #[display("another client holds it")]
     Busy,
     /// The request's timeout has passed.
+    #[display("timed out")]
     TimedOut,
     /// Each of these clients waits for the next, and the last for the first. The refused client
     /// keeps its locks.
+    #[display("deadlock: {}", Cycle(_0))]
     Deadlock(Arc<[ClientId]>),
     /// The session has expired, and the client has lost its locks. Acquiring a lock starts a new
     /// session.
+    #[display("the session has expired")]
     Expired,
     /// The client has no session yet: it has acquired nothing.
+    #[display("there is no session")]
     NoSession,
     /// Nobody holds a lock of that name.
+    #[display("no client holds it")]
     NotHeld,
     /// Another client holds the lock.
+    #[display("client {holder} holds it")]
     NotHolder {
         /// One of the holders.
         holder: ClientId,
     },
     /// The client holds it under another token.
+    #[display("it is held under token {token}")]
     OtherToken {
         /// That token.
         token: u64,
     },
     /// The resource has seen a greater token.
+    #[display("token {newest} was already seen")]
     OldToken {
         /// The newest token that it has seen.
         newest: u64,
     },
     /// A write without a token: tokens begin with 1.
+    #[display("tokens begin with 1")]
     NoToken,
     /// The client has already acquired the lock too often.
+    #[display("it is already held {COUNT_MAX} times")]
     TooDeep,
     /// A name must have 1 to 64 bytes.
+    #[display("a name of {bytes} bytes; 1 to {NAME_MAX} are allowed")]
     BadName {
         /// The length of the name.
         bytes: u64,
     },
     /// A time to live must be more than zero and at most an hour.
+    #[display("a lease cannot last {} ms", ttl.as_ms())]
     BadTtl {
         /// The requested time.
         #[serde(rename = "ttl_ms")]
         ttl: Micros,
     },
     /// Only the leader may propose this operation.
+    #[display("clients cannot request that")]
     NotForClients,
 }
 
-impl Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Error::Busy => f.write_str("another client holds it"),
-            Error::TimedOut => f.write_str("timed out"),
-            Error::Deadlock(cycle) => {
-                f.write_str("deadlock: ")?;
-                write_cycle(cycle, f)
-            }
-            Error::Expired => f.write_str("the session has expired"),
-            Error::NoSession => f.write_str("there is no session"),
-            Error::NotHeld => f.write_str("no client holds it"),
-            Error::NotHolder { holder } => write!(f, "client {holder} holds it"),
-            Error::OtherToken { token } => write!(f, "it is held under token {token}"),
-            Error::OldToken { newest } => write!(f, "token {newest} was already seen"),
-            Error::NoToken => f.write_str("tokens begin with 1"),
-            Error::TooDeep => write!(f, "it is already held {COUNT_MAX} times"),
-            Error::BadName { bytes } => {
-                write!(f, "a name of {bytes} bytes; 1 to {NAME_MAX} are allowed")
-            }
-            Error::BadTtl { ttl } => write!(f, "a lease cannot last {} ms", ttl.as_ms()),
-            Error::NotForClients => f.write_str("clients cannot request that"),
-        }
-    }
-}
-
 /// "client 1 waits for 2, 2 for 3, 3 for 1".
-pub(super) fn write_cycle(cycle: &[ClientId], f: &mut dyn fmt::Write) -> fmt::Result {
-    for (place, client) in cycle.iter().enumerate() {
-        let next = cycle[(place + 1) % cycle.len()];
-        match place {
-            0 => write!(f, "client {client} waits for {next}")?,
-            _ => write!(f, ", {client} for {next}")?,
+pub(super) struct Cycle<'a>(pub &'a [ClientId]);
+
+impl fmt::Display for Cycle<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (place, client) in self.0.iter().enumerate() {
+            let next = self.0[(place + 1) % self.0.len()];
+            match place {
+                0 => write!(f, "client {client} waits for {next}")?,
+                _ => write!(f, ", {client} for {next}")?,
+            }
         }
+        Ok(())
     }
-    Ok(())
 }
 
 /// The result of inspecting a lock.
@@ -239,10 +231,12 @@ pub struct Seen {
 }
 
 /// A response of the lock manager.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum LockOutput {
     /// The client holds the lock.
+    #[display(if *count == 1, "granted {lock}, token {token}")]
+    #[display("granted {lock}, token {token}, {count} times")]
     Granted {
         /// The lock.
         lock: Arc<str>,
@@ -260,6 +254,8 @@ pub enum LockOutput {
         session: u64,
     },
     /// The client has released the lock once.
+    #[display(if *left == 0, "released {lock}")]
+    #[display("released {lock}, held {}", counted(*left, "time"))]
     Released {
         /// The lock.
         lock: Arc<str>,
@@ -267,6 +263,7 @@ pub enum LockOutput {
         left: u32,
     },
     /// The session is renewed.
+    #[display("renewed for {} ms", ttl.as_ms())]
     Renewed {
         /// How long the session lasts without another request.
         #[serde(rename = "ttl_ms")]
@@ -275,11 +272,14 @@ pub enum LockOutput {
         session: u64,
     },
     /// The resource has accepted the write.
+    #[display("written under token {token}")]
     Written {
         /// The token.
         token: u64,
     },
     /// The content of the resource.
+    #[display(if value.is_none(), "nothing")]
+    #[display("{} (token {token})", value.unwrap_or_default())]
     Value {
         /// The value; null for nothing.
         value: Option<i64>,
@@ -287,36 +287,12 @@ pub enum LockOutput {
         token: u64,
     },
     /// The holders and the queue of a lock.
+    #[display("held by {}, {} waiting", _0.holders.len(), _0.queue.len())]
     Lock(Arc<Seen>),
     /// The request is refused.
+    #[display("refused: {_0}")]
     Refused(Error),
     /// The output of the leader's own entries. No client receives it.
+    #[display("noted")]
     Noted,
-}
-
-impl Display for LockOutput {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            LockOutput::Granted { lock, token, count, .. } => {
-                write!(f, "granted {lock}, token {token}")?;
-                match count {
-                    1 => Ok(()),
-                    count => write!(f, ", {count} times"),
-                }
-            }
-            LockOutput::Released { lock, left: 0 } => write!(f, "released {lock}"),
-            LockOutput::Released { lock, left } => {
-                write!(f, "released {lock}, held {}", counted(*left, "time"))
-            }
-            LockOutput::Renewed { ttl, .. } => write!(f, "renewed for {} ms", ttl.as_ms()),
-            LockOutput::Written { token } => write!(f, "written under token {token}"),
-            LockOutput::Value { value: Some(value), token } => write!(f, "{value} (token {token})"),
-            LockOutput::Value { value: None, .. } => f.write_str("nothing"),
-            LockOutput::Lock(seen) => {
-                write!(f, "held by {}, {} waiting", seen.holders.len(), seen.queue.len())
-            }
-            LockOutput::Refused(error) => write!(f, "refused: {error}"),
-            LockOutput::Noted => f.write_str("noted"),
-        }
-    }
 }

@@ -13,22 +13,23 @@ use serde::{Deserialize, Serialize};
 pub struct Options {
     /// How long a session lasts after the client's last message. A client may ask for a different
     /// time.
-    #[describe("Time to live", group = "Sessions and tokens", from = 0.001, to = TTL_MAX.0 / 1_000)]
+    #[describe("Time to live", group = "Sessions and tokens", from = 0.001, to = TTL_MAX.0 / 1_000,
+        default = Micros::from_ms(1_000))]
     #[serde(rename = "ttl_ms")]
     pub ttl: Micros,
     /// A protected resource refuses any token older than the newest it has seen.
-    #[describe("Fencing")]
+    #[describe("Fencing", default = true)]
     pub fencing: bool,
     /// A client stops using a lock when its clock says that the lease may have ended. This relies on
     /// accurate clocks.
-    #[describe("Clients check their lease")]
+    #[describe("Clients check their lease", default = true)]
     pub check_lease: bool,
     /// Whenever a client starts to wait, the service looks for a cycle in the wait-for graph.
-    #[describe("Detect deadlocks", group = "Deadlocks")]
+    #[describe("Detect deadlocks", group = "Deadlocks", default = true)]
     pub detect: bool,
     /// Which client the service refuses to break a deadlock. That client keeps the locks that it
     /// holds.
-    #[describe("Deadlock victim")]
+    #[describe("Deadlock victim", default = Victim::Youngest)]
     pub victim: Victim,
     /// Leave out one rule of the lock manager, to see what the rule is for.
     ///
@@ -36,19 +37,6 @@ pub struct Options {
     #[describe("Break a rule", group = "Rules", name = "mutant")]
     #[serde(skip_serializing)]
     pub mutant: Option<Mutant>,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            ttl: Micros::from_ms(1_000),
-            fencing: true,
-            check_lease: true,
-            detect: true,
-            victim: Victim::Youngest,
-            mutant: None,
-        }
-    }
 }
 
 impl Options {

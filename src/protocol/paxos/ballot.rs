@@ -1,13 +1,13 @@
 //! Ballots, and sets of acceptors.
 
-use crate::base::{NodeId, schema};
+use crate::base::{Display, NodeId, schema};
 use serde::{Serialize, Serializer};
-use std::fmt;
 
 /// The number of a ballot: a round and the proposer's node, compared as a pair. So two proposers
 /// never share a ballot (Parliament, 2.2: "a ballot number is a pair consisting of an integer and a
 /// priest's name, using a lexicographical ordering").
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[display("{round}.{node}")]
 pub struct Ballot {
     /// The round, from 1. Only [`Ballot::NONE`] has round 0.
     pub round: u32,
@@ -40,12 +40,6 @@ impl Ballot {
             return 0;
         }
         u64::from(self.round) * 1_002 + u64::from(self.node.0) + 1
-    }
-}
-
-impl fmt::Display for Ballot {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.round, self.node)
     }
 }
 

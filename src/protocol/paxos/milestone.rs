@@ -3,7 +3,7 @@
 use super::ballot::{Ballot, Voters};
 use super::message::Promise;
 use super::value::Value;
-use crate::base::{Class, DescribeFacts, Micros, NodeId, RequestId, Schema};
+use crate::base::{DescribeFacts, Micros, NodeId, RequestId, Schema};
 use serde::Serialize;
 
 /// A fact that a node reports. Only the monitor sees quiet facts. The page shows some facts only in
@@ -14,12 +14,14 @@ use serde::Serialize;
 pub enum Milestone {
     /// As proposer it begins phase 1 of a ballot (Simple, 2.2).
     #[describe(Leadership)]
+    #[predicate("prepares ballot {ballot}")]
     Prepared {
         /// The ballot.
         ballot: Ballot,
     },
     /// As acceptor it promises a ballot (Simple, 2.2).
     #[describe(Step)]
+    #[predicate("promises ballot {ballot} and reports {}", reported(*slots, report.as_ref()))]
     Promised {
         /// The ballot.
         ballot: Ballot,
@@ -31,6 +33,7 @@ pub enum Milestone {
     },
     /// As acceptor it refuses a ballot (Simple, 2.2).
     #[describe(Step)]
+    #[predicate("refuses ballot {ballot}: it has promised ballot {promised}")]
     Refused {
         /// The ballot.
         ballot: Ballot,
@@ -39,6 +42,7 @@ pub enum Milestone {
     },
     /// As proposer of single-decree Paxos it begins phase 2 of a ballot (Simple, 2.2).
     #[describe(Step)]
+    #[sentence(proposes(node, *ballot, value, *bound))]
     Proposed {
         /// The ballot.
         ballot: Ballot,
@@ -50,6 +54,8 @@ pub enum Milestone {
     },
     /// As proposer it has heard of a later ballot, and waits before it tries again (Simple, 2.4).
     #[describe(Step)]
+    #[predicate("gives up ballot {ballot} and waits {:.1} ms before it tries a higher one",
+        wait.as_ms())]
     BackedOff {
         /// Its own ballot.
         ballot: Ballot,
@@ -57,7 +63,8 @@ pub enum Milestone {
         wait: Micros,
     },
     /// As acceptor it accepts a proposal (Simple, 2.2).
-    #[describe(Step)]
+    #[describe(Step, class = if *alone { Step } else { Quiet })]
+    #[predicate("accepts {value} in ballot {ballot}")]
     Accepted {
         /// The slot.
         slot: u64,
@@ -70,6 +77,8 @@ pub enum Milestone {
     },
     /// As learner of single-decree Paxos it has counted a quorum (Simple, 2.3).
     #[describe(Decision, name = "chosen")]
+    #[predicate("counts {value} as chosen in ballot {ballot}: {} {} accepted it",
+        voters.words(), if voters.len() == 1 { "has" } else { "have" })]
     ValueChosen {
         /// The ballot.
         ballot: Ballot,
@@ -80,6 +89,8 @@ pub enum Milestone {
     },
     /// As learner of Multi-Paxos it has counted a quorum for some slots (Simple, 2.3).
     #[describe(Decision)]
+    #[sentence(if first == last, "Slot {first} is chosen")]
+    #[sentence("Slots {} are chosen", range(*first, *last))]
     Chosen {
         /// The first of them.
         first: u64,
@@ -89,7 +100,8 @@ pub enum Milestone {
         ballot: Ballot,
     },
     /// As learner it knows what is chosen for a slot.
-    #[describe(Step)]
+    #[describe(Step, class = if *alone { Step } else { Quiet })]
+    #[predicate("concludes that {value} is chosen")]
     Learned {
         /// The slot.
         slot: u64,
@@ -100,6 +112,8 @@ pub enum Milestone {
     },
     /// It has done phase 1 for all slots, and leads (Simple, section 3).
     #[describe(Leadership)]
+    #[predicate("leads with ballot {ballot}, promised by {}{}",
+        promised.words(), again(*first, *last))]
     Elected {
         /// Its ballot.
         ballot: Ballot,
@@ -112,6 +126,7 @@ pub enum Milestone {
     },
     /// It no longer leads.
     #[describe(Leadership)]
+    #[predicate("stops leading with ballot {ballot}: it has heard of ballot {later}")]
     SteppedDown {
         /// The ballot that it led with.
         ballot: Ballot,
@@ -120,18 +135,25 @@ pub enum Milestone {
     },
     /// As new leader, it fills an empty slot with a no-op (Simple, section 3).
     #[describe(Step)]
+    #[predicate("fills the gap at slot {slot} with a no-op")]
     GapFilled {
         /// The slot.
         slot: u64,
     },
     /// It answers a read by its lease (Live, 5.2).
     #[describe(Step)]
+    #[predicate(
+        "answers a read from its state after slot {slot}, because its lease still runs by \
+        its own clock"
+    )]
     ReadServed {
         /// The last slot that its state holds.
         slot: u64,
     },
     /// It skips a command that has already run.
     #[describe(Step)]
+    #[predicate("skips slot {slot}: operation {} of client {} has already run",
+        request.serial, request.client)]
     DuplicateSkipped {
         /// The command.
         request: RequestId,
@@ -140,12 +162,14 @@ pub enum Milestone {
     },
     /// It replaces the beginning of its log with a snapshot (Live, 5.5).
     #[describe(Change)]
+    #[predicate("replaces its log up to slot {slot} with a snapshot")]
     SnapshotTaken {
         /// The last slot that the snapshot covers.
         slot: u64,
     },
     /// It installs another node's snapshot (Live, 5.5).
     #[describe(Change)]
+    #[predicate("installs a snapshot, which covers the log up to slot {slot}")]
     SnapshotInstalled {
         /// The last slot that the snapshot covers.
         slot: u64,
@@ -154,6 +178,7 @@ pub enum Milestone {
     },
     /// A client asks it for something that it is going to propose.
     #[describe(Quiet)]
+    #[predicate("gets a request from client {}", request.client)]
     Asked {
         /// The request.
         request: RequestId,
@@ -162,6 +187,7 @@ pub enum Milestone {
     },
     /// It has executed a slot.
     #[describe(Quiet)]
+    #[predicate("executes slot {slot}")]
     Executed {
         /// The slot.
         slot: u64,
@@ -170,6 +196,7 @@ pub enum Milestone {
     },
     /// It tells a client that its command is done.
     #[describe(Quiet)]
+    #[predicate("tells client {} that slot {slot} is done", request.client)]
     Acknowledged {
         /// The command.
         request: RequestId,
@@ -192,97 +219,6 @@ impl Milestone {
     }
 }
 
-impl crate::base::Milestone for Milestone {
-    fn kind(&self) -> &'static str {
-        self.info().name
-    }
-
-    fn class(&self) -> Class {
-        match self {
-            Milestone::Accepted { alone: false, .. } | Milestone::Learned { alone: false, .. } => {
-                Class::Quiet
-            }
-            _ => self.info().class,
-        }
-    }
-
-    #[allow(clippy::too_many_lines)] // one arm a fact, each a sentence
-    fn sentence(&self, node: NodeId) -> String {
-        match self {
-            Milestone::Prepared { ballot } => format!("Node {node} prepares ballot {ballot}"),
-            Milestone::Promised { ballot, slots, report } => format!(
-                "Node {node} promises ballot {ballot} and reports {}",
-                reported(*slots, report.as_ref())
-            ),
-            Milestone::Refused { ballot, promised } => {
-                format!("Node {node} refuses ballot {ballot}: it has promised ballot {promised}")
-            }
-            Milestone::Proposed { ballot, value, bound: None } => {
-                format!("Node {node} proposes {value}, its own value, in ballot {ballot}")
-            }
-            Milestone::Proposed { ballot, value, bound: Some((at, acceptor)) } => format!(
-                "Node {node} adopts {value} in ballot {ballot}: acceptor {acceptor} accepted \
-                 it in ballot {at}"
-            ),
-            Milestone::BackedOff { ballot, wait } => format!(
-                "Node {node} gives up ballot {ballot} and waits {:.1} ms before it tries a higher one",
-                wait.as_ms()
-            ),
-            Milestone::Accepted { ballot, value, .. } => {
-                format!("Node {node} accepts {value} in ballot {ballot}")
-            }
-            Milestone::ValueChosen { ballot, value, voters } => {
-                let have = if voters.len() == 1 { "has" } else { "have" };
-                format!(
-                    "Node {node} counts {value} as chosen in ballot {ballot}: {} {have} accepted it",
-                    voters.words()
-                )
-            }
-            Milestone::Chosen { first, last, .. } => {
-                let is = if first == last { "is" } else { "are" };
-                capital(&format!("{} {is} chosen", slots(*first, *last)))
-            }
-            Milestone::Learned { value, .. } => {
-                format!("Node {node} concludes that {value} is chosen")
-            }
-            Milestone::Elected { ballot, promised, first, last } => format!(
-                "Node {node} leads with ballot {ballot}, promised by {}{}",
-                promised.words(),
-                again(*first, *last)
-            ),
-            Milestone::SteppedDown { ballot, later } => format!(
-                "Node {node} stops leading with ballot {ballot}: it has heard of ballot {later}"
-            ),
-            Milestone::GapFilled { slot } => {
-                format!("Node {node} fills the gap at slot {slot} with a no-op")
-            }
-            Milestone::ReadServed { slot } => {
-                format!(
-                    "Node {node} answers a read from its state after slot {slot}, because its \
-                     lease still runs by its own clock"
-                )
-            }
-            Milestone::DuplicateSkipped { request, slot } => format!(
-                "Node {node} skips slot {slot}: operation {} of client {} has already run",
-                request.serial, request.client
-            ),
-            Milestone::SnapshotTaken { slot } => {
-                format!("Node {node} replaces its log up to slot {slot} with a snapshot")
-            }
-            Milestone::SnapshotInstalled { slot, .. } => {
-                format!("Node {node} installs a snapshot, which covers the log up to slot {slot}")
-            }
-            Milestone::Asked { request, .. } => {
-                format!("Node {node} gets a request from client {}", request.client)
-            }
-            Milestone::Executed { slot, .. } => format!("Node {node} executes slot {slot}"),
-            Milestone::Acknowledged { request, slot, .. } => {
-                format!("Node {node} tells client {} that slot {slot} is done", request.client)
-            }
-        }
-    }
-}
-
 fn reported(slots: usize, report: Option<&(Ballot, Value)>) -> String {
     match (slots, report) {
         (_, Some((ballot, value))) if ballot.is_none() => format!("that {value} is chosen"),
@@ -294,25 +230,31 @@ fn reported(slots: usize, report: Option<&(Ballot, Value)>) -> String {
 }
 
 fn again(first: u64, last: u64) -> String {
-    if last < first {
-        return String::new();
-    }
-    format!("; it finishes {}", slots(first, last))
-}
-
-/// "slot 3", "slots 3 and 4", "slots 3 to 7".
-fn slots(first: u64, last: u64) -> String {
-    match last.saturating_sub(first) {
-        0 => format!("slot {first}"),
-        1 => format!("slots {first} and {last}"),
-        _ => format!("slots {first} to {last}"),
+    match last.checked_sub(first) {
+        None => String::new(),
+        Some(0) => format!("; it finishes slot {first}"),
+        Some(_) => format!("; it finishes slots {}", range(first, last)),
     }
 }
 
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    let first = letters.next().map(|letter| letter.to_ascii_uppercase());
-    first.into_iter().chain(letters).collect()
+/// "3 and 4", "3 to 7".
+fn range(first: u64, last: u64) -> String {
+    format!("{first} {} {last}", if last.saturating_sub(first) == 1 { "and" } else { "to" })
+}
+
+fn proposes(
+    node: NodeId,
+    ballot: Ballot,
+    value: &Value,
+    bound: Option<(Ballot, NodeId)>,
+) -> String {
+    let Some((at, acceptor)) = bound else {
+        return format!("Node {node} proposes {value}, its own value, in ballot {ballot}");
+    };
+    format!(
+        "Node {node} adopts {value} in ballot {ballot}: acceptor {acceptor} accepted \
+         it in ballot {at}"
+    )
 }
 
 #[cfg(test)]

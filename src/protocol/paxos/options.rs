@@ -12,104 +12,82 @@ use serde::{Deserialize, Serialize};
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// One value for the whole run, or one command for each slot of a log.
-    #[describe("What is decided", group = "Roles")]
+    #[describe("What is decided", group = "Roles", default = Mode::Multi)]
     pub mode: Mode,
     /// This many nodes, counted from node 0, are acceptors. The others only propose and learn. 0
     /// makes every node an acceptor.
-    #[describe("Acceptors", to = 101)]
+    #[describe("Acceptors", to = 101, default = 0)]
     pub acceptors: u16,
     /// If acceptors send their votes to every node, all nodes learn the value sooner. But this
     /// takes more messages.
     ///
     /// Simple, section 2.3.
-    #[describe("Acceptors send their votes to")]
+    #[describe("Acceptors send their votes to", default = Learning::Proposer)]
     pub learners: Learning,
     /// The quorum of phase 1. 0 stands for a majority of the acceptors.
-    #[describe("Promises needed", group = "Quorums", to = 101)]
+    #[describe("Promises needed", group = "Quorums", to = 101, default = 0)]
     pub phase1_quorum: u16,
     /// The quorum of phase 2. The two quorums together must be larger than the number of acceptors.
     ///
     /// 0 stands for a majority here too.
-    #[describe("Votes needed", to = 101)]
+    #[describe("Votes needed", to = 101, default = 0)]
     pub phase2_quorum: u16,
     /// Quorums may then be so small that they share no acceptor, and two values can be chosen.
-    #[describe("Allow quorums that do not overlap")]
+    #[describe("Allow quorums that do not overlap", default = false)]
     pub unsafe_quorums: bool,
     /// Single-decree: a proposer that has no quorum after this time tries a higher ballot.
-    #[describe("Ballot timeout", group = "Ballots", from = 0.001)]
+    #[describe("Ballot timeout", group = "Ballots", from = 0.001, default = Micros::from_ms(100))]
     #[serde(rename = "ballot_timeout_ms")]
     pub ballot_timeout: Micros,
     /// A proposer that hears of a later ballot waits a random time. Without this, two proposers can
     /// block each other forever.
     ///
     /// Simple, section 2.4.
-    #[describe("Wait after a refusal")]
+    #[describe("Wait after a refusal", default = true)]
     pub back_off: bool,
     /// The first wait is a random time from this range. The range doubles with each further wait.
     ///
     /// Up to sixteen times.
-    #[describe("First wait after a refusal")]
+    #[describe("First wait after a refusal", default = [10, 60].map(Micros::from_ms))]
     #[serde(rename = "back_off_ms")]
     pub back_off_span: [Micros; 2],
     /// If an acceptor gets a second request for the ballot that it promised last, it promises that
     /// ballot again.
     ///
     /// So a promise that was lost or doubled does no harm (Parliament, 2.3).
-    #[describe("Promise again")]
+    #[describe("Promise again", default = true)]
     pub repromise: bool,
     /// Single-decree: how often a node that does not know the chosen value asks another node. 0 means
     /// never.
-    #[describe("Time between questions")]
+    #[describe("Time between questions", default = Micros::from_ms(300))]
     #[serde(rename = "ask_ms")]
     pub ask: Micros,
     /// Multi-Paxos: a node that hears from no leader for a random time from this range tries to
     /// take over.
-    #[describe("Election timeout", group = "Leader and log", from = 0.002)]
+    #[describe("Election timeout", group = "Leader and log", from = 0.002,
+        default = [150, 300].map(Micros::from_ms))]
     #[serde(rename = "election_timeout_ms")]
     pub election_timeout: [Micros; 2],
     /// Multi-Paxos: how often a leader sends a message to each other node, even if there is nothing
     /// new.
-    #[describe("Heartbeat interval", from = 0.001, to = 999_999_999.999)]
+    #[describe("Heartbeat interval", from = 0.001, to = 999_999_999.999,
+        default = Micros::from_ms(50))]
     #[serde(rename = "heartbeat_ms")]
     pub heartbeat: Micros,
     /// Multi-Paxos: after this many slots, a node replaces them with a snapshot of its state. 0
     /// keeps the whole log.
-    #[describe("Slots between snapshots")]
+    #[describe("Slots between snapshots", default = 0)]
     pub snapshot_every: u32,
     /// Multi-Paxos: how the leader answers a read (get).
-    #[describe("Reads")]
+    #[describe("Reads", default = Reads::Log)]
     pub reads: Reads,
     /// How far any clock may run fast or slow, in parts per million. The lease is shortened by about
     /// twice that.
-    #[describe("Assumed clock drift", unit = "ppm", to = 500_000)]
+    #[describe("Assumed clock drift", unit = "ppm", to = 500_000, default = 0)]
     pub lease_drift_ppm: u32,
     /// Leave out one rule of the protocol, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
     pub mutant: Option<Mutant>,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            mode: Mode::Multi,
-            acceptors: 0,
-            learners: Learning::Proposer,
-            phase1_quorum: 0,
-            phase2_quorum: 0,
-            unsafe_quorums: false,
-            ballot_timeout: Micros::from_ms(100),
-            back_off: true,
-            back_off_span: [Micros::from_ms(10), Micros::from_ms(60)],
-            repromise: true,
-            ask: Micros::from_ms(300),
-            election_timeout: [Micros::from_ms(150), Micros::from_ms(300)],
-            heartbeat: Micros::from_ms(50),
-            snapshot_every: 0,
-            reads: Reads::Log,
-            lease_drift_ppm: 0,
-            mutant: None,
-        }
-    }
 }
 
 impl Options {

@@ -1,8 +1,8 @@
 //! What is chosen: a text in single-decree Paxos, a command of the machine in Multi-Paxos.
 
-use crate::base::{Digest, RequestId, schema};
+use crate::base::{Digest, RequestId, SerializeDisplay, schema};
 use crate::protocol::machine::KvOp;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -31,7 +31,7 @@ struct Body {
 
 /// A value that can be proposed. Values are compared by their digests, and clones share their
 /// content.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, SerializeDisplay)]
 pub struct Value(Arc<Body>);
 
 impl Value {
@@ -86,16 +86,11 @@ impl fmt::Display for Value {
     }
 }
 
-impl Serialize for Value {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
-    }
-}
-
 schema!(Value as "PaxosValue" like String);
 
 /// The values of consecutive slots. Several messages share them. Only invalid messages have none.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Values(Arc<[Value]>);
 
 impl Values {
@@ -142,12 +137,6 @@ pub(super) fn fmt_list<T: fmt::Display>(
     match items.len().saturating_sub(shown) {
         0 => f.write_str("]"),
         more => write!(f, ", {more} more]"),
-    }
-}
-
-impl Serialize for Values {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.iter())
     }
 }
 

@@ -1,13 +1,12 @@
 //! SHA-256 digests of values, the same on every machine.
 
-use crate::base::schema;
-use serde::{Serialize, Serializer};
+use crate::base::{SerializeDisplay, schema};
 use sha2::Digest as _;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// A SHA-256 digest. JSON and text show its first eight hexadecimal digits.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, SerializeDisplay)]
 pub struct Digest(pub [u8; 32]);
 
 impl Digest {
@@ -49,12 +48,6 @@ impl fmt::Display for Digest {
 impl fmt::Debug for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
-    }
-}
-
-impl Serialize for Digest {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

@@ -6,7 +6,7 @@ use super::keys::Keys;
 use super::proof::Party;
 use super::request::{Request, digest_of};
 use super::seal::{Body, Sealed};
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, SerializeDisplay};
 use crate::protocol::machine::{KvMachine, Replicated};
 use serde::{Serialize, Serializer, ser::SerializeMap, ser::SerializeStruct};
 use std::fmt::{self, Display};
@@ -288,7 +288,8 @@ impl Body for Note {
 }
 
 /// A message between replicas. Copies share the content.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
 pub enum Message {
     /// A backup passes a client's request on to the primary (section 4.4).
     Relay(Arc<Request>),
@@ -341,6 +342,7 @@ impl Message {
 }
 
 /// Shows a request, or the null request, as text.
+#[derive(SerializeDisplay)]
 pub(super) struct Shown<'a>(pub Option<&'a Request>);
 
 impl Display for Shown<'_> {
@@ -352,11 +354,5 @@ impl Display for Shown<'_> {
             }
             None => f.write_str("nothing"),
         }
-    }
-}
-
-impl Serialize for Shown<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }

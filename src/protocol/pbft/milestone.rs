@@ -1,17 +1,20 @@
 //! The facts that a replica reports.
 
 use super::digest::Digest;
-use crate::base::{Class, DescribeFacts, NodeId, RequestId, counted};
+use crate::base::{DescribeFacts, NodeId, RequestId, counted};
 use crate::protocol::machine::KvOutput;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A fact that a node reports. Only the monitor sees the quiet ones.
+/// A fact that a node reports. Only the monitor sees the quiet ones. Of the facts that every
+/// replica reports, the timeline marks only those of the primary.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// As primary it gives a number to a request (section 4.2).
     #[describe(Step)]
+    #[predicate("gives number {seq} in view {view} to operation {} of client {}",
+        request.serial, request.client)]
     Ordered {
         /// The view.
         view: u64,
@@ -22,6 +25,7 @@ pub enum Milestone {
     },
     /// It has prepared a request: nobody else can prepare another there (section 4.2).
     #[describe(Step)]
+    #[sentence("Request number {seq} of view {view} is prepared at node {node}")]
     Prepared {
         /// The view.
         view: u64,
@@ -31,7 +35,8 @@ pub enum Milestone {
         digest: Digest,
     },
     /// A request is committed at it: every later view will have it there (section 4.2).
-    #[describe(Decision)]
+    #[describe(Decision, class = if *primary { Decision } else { Step })]
+    #[sentence("Request number {seq} is committed at node {node}")]
     Committed {
         /// The view.
         view: u64,
@@ -44,6 +49,7 @@ pub enum Milestone {
     },
     /// It learns that a replica has another request for a number.
     #[describe(Step)]
+    #[predicate("hears from node {by} that number {seq} of view {view} belongs to another request")]
     Conflict {
         /// The view.
         view: u64,
@@ -54,6 +60,8 @@ pub enum Milestone {
     },
     /// It skips a request that it has already executed (section 4.1).
     #[describe(Step)]
+    #[predicate("skips number {seq}: operation {} of client {} has already been executed",
+        request.serial, request.client)]
     DuplicateSkipped {
         /// The request.
         request: RequestId,
@@ -62,12 +70,15 @@ pub enum Milestone {
     },
     /// It leaves its view and asks for another (section 4.4).
     #[describe(Leadership)]
+    #[predicate("leaves its view and asks for view {view}")]
     ViewChangeStarted {
         /// The view it wants.
         view: u64,
     },
     /// A view begins for it (section 4.4).
-    #[describe(Leadership)]
+    #[describe(Leadership, class = if *primary { Leadership } else { Step })]
+    #[predicate(if *primary, "begins view {view} as its primary{}", kept(*chosen, *nulls))]
+    #[predicate("enters view {view}{}", kept(*chosen, *nulls))]
     ViewEntered {
         /// The view.
         view: u64,
@@ -80,6 +91,10 @@ pub enum Milestone {
     },
     /// It refuses a new view that does not follow from what its view changes show (section 4.4).
     #[describe(Leadership)]
+    #[predicate(
+        "refuses to enter view {view}: the new view from node {by} does not match the view \
+        changes"
+    )]
     NewViewRefused {
         /// The view.
         view: u64,
@@ -87,7 +102,8 @@ pub enum Milestone {
         by: NodeId,
     },
     /// A checkpoint becomes stable, and it deletes the log up to there (section 4.3).
-    #[describe(Change)]
+    #[describe(Change, class = if *primary { Change } else { Step })]
+    #[predicate("has a stable checkpoint at number {seq}, and deletes its log up to there")]
     Stable {
         /// The checkpoint.
         seq: u64,
@@ -98,6 +114,7 @@ pub enum Milestone {
     },
     /// It copies a state that enough other replicas have confirmed.
     #[describe(Change)]
+    #[predicate("copies the state after number {seq} from node {from}")]
     StateFetched {
         /// The checkpoint.
         seq: u64,
@@ -108,9 +125,11 @@ pub enum Milestone {
     },
     /// It has executed a sequence number.
     #[describe(Quiet)]
+    #[predicate("executes number {}", _0.seq)]
     Executed(Arc<Execution>),
     /// It has taken a checkpoint.
     #[describe(Quiet)]
+    #[predicate("takes a checkpoint at number {seq}")]
     CheckpointTaken {
         /// The checkpoint.
         seq: u64,
@@ -119,6 +138,7 @@ pub enum Milestone {
     },
     /// It misbehaves from now on.
     #[describe(Quiet)]
+    #[predicate("starts to misbehave")]
     Misbehaves,
 }
 
@@ -133,73 +153,6 @@ pub struct Execution {
     pub request: Option<RequestId>,
     /// The result. `None` if the request was executed before, or is the null request.
     pub result: Option<KvOutput>,
-}
-
-impl crate::base::Milestone for Milestone {
-    fn kind(&self) -> &'static str {
-        self.info().name
-    }
-
-    fn class(&self) -> Class {
-        match self {
-            // Each replica reports these. The timeline marks only those of the primary.
-            Milestone::Committed { primary: false, .. }
-            | Milestone::ViewEntered { primary: false, .. }
-            | Milestone::Stable { primary: false, .. } => Class::Step,
-            _ => self.info().class,
-        }
-    }
-
-    fn sentence(&self, node: NodeId) -> String {
-        match self {
-            Milestone::Ordered { view, seq, request } => format!(
-                "Node {node} gives number {seq} in view {view} to operation {} of client {}",
-                request.serial, request.client
-            ),
-            Milestone::Prepared { view, seq, .. } => {
-                format!("Request number {seq} of view {view} is prepared at node {node}")
-            }
-            Milestone::Committed { seq, .. } => {
-                format!("Request number {seq} is committed at node {node}")
-            }
-            Milestone::Conflict { view, seq, by } => format!(
-                "Node {node} hears from node {by} that number {seq} of view {view} belongs to \
-                 another request"
-            ),
-            Milestone::DuplicateSkipped { request, seq } => format!(
-                "Node {node} skips number {seq}: operation {} of client {} has already been executed",
-                request.serial, request.client
-            ),
-            Milestone::ViewChangeStarted { view } => {
-                format!("Node {node} leaves its view and asks for view {view}")
-            }
-            Milestone::ViewEntered { view, primary, chosen, nulls } => {
-                let what = kept(*chosen, *nulls);
-                match primary {
-                    true => format!("Node {node} begins view {view} as its primary{what}"),
-                    false => format!("Node {node} enters view {view}{what}"),
-                }
-            }
-            Milestone::NewViewRefused { view, by } => format!(
-                "Node {node} refuses to enter view {view}: the new view from node {by} does not \
-                 match the view changes"
-            ),
-            Milestone::Stable { seq, .. } => format!(
-                "Node {node} has a stable checkpoint at number {seq}, and deletes its log up to \
-                 there"
-            ),
-            Milestone::StateFetched { seq, from, .. } => {
-                format!("Node {node} copies the state after number {seq} from node {from}")
-            }
-            Milestone::Executed(execution) => {
-                format!("Node {node} executes number {}", execution.seq)
-            }
-            Milestone::CheckpointTaken { seq, .. } => {
-                format!("Node {node} takes a checkpoint at number {seq}")
-            }
-            Milestone::Misbehaves => format!("Node {node} starts to misbehave"),
-        }
-    }
 }
 
 /// ", with 2 numbers kept and 1 left empty".

@@ -22,31 +22,31 @@ pub(super) const NUMBER_MAX: u64 = (1 << 53) - 1;
 pub struct Options {
     /// A signature convinces every replica that sees it. A MAC convinces only one receiver and costs
     /// far less. Without signatures, view changes work differently.
-    #[describe("Authentication", group = "Messages")]
+    #[describe("Authentication", group = "Messages", default = Authentication::Signatures)]
     pub auth: Authentication,
     /// How long a backup waits for a request to be executed before it asks for another primary. The
     /// timeout doubles with each further view that fails.
     ///
     /// Section 4.5.2.
-    #[describe("View-change timeout", group = "Time", from = 1)]
+    #[describe("View-change timeout", group = "Time", from = 1, default = Micros::from_ms(300))]
     #[serde(rename = "view_timeout_ms")]
     pub view_timeout: Micros,
     /// After this long without progress, a replica tells the others what it has, so that they send
     /// the rest.
     ///
     /// Castro and Liskov 2002, on retransmission.
-    #[describe("Ask again after", from = 1)]
+    #[describe("Ask again after", from = 1, default = Micros::from_ms(150))]
     #[serde(rename = "status_ms")]
     pub status: Micros,
     /// A replica takes a checkpoint each time it has executed this many requests (K in the 2002
     /// paper).
     ///
     /// Section 4.3.
-    #[describe("Checkpoint interval", group = "Log", from = 1, to = 1_000)]
+    #[describe("Checkpoint interval", group = "Log", from = 1, to = 1_000, default = 10)]
     pub checkpoint_interval: u32,
     /// How many requests the primary may order beyond the last stable checkpoint (k in the 1999
     /// paper, L in 2002). It must be at least the checkpoint interval.
-    #[describe("Window", from = 1, to = 2_000)]
+    #[describe("Window", from = 1, to = 2_000, default = 20)]
     pub window: u32,
     /// Replicas answer a read without ordering it first, and the client waits until a quorum gives
     /// the same reply. That takes two message delays instead of five.
@@ -54,7 +54,7 @@ pub struct Options {
     /// Writes then need a quorum of answers too (section 5.1). Where a liar answers wrongly and an
     /// honest replica lags, a client may wait for a quorum in vain (Berger, Reiser and Bessani,
     /// *Making Reads in BFT State Machine Replication Fast, Linearizable, and Live*, 2021).
-    #[describe("Fast reads")]
+    #[describe("Fast reads", default = false)]
     pub read_only: bool,
     /// Each of these replicas also runs on a second node. The two copies share a key, and together
     /// they count as one faulty replica.
@@ -68,22 +68,6 @@ pub struct Options {
     /// The keys of the run, which follow from its seed.
     #[serde(skip)]
     pub keys: KeyRing,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            auth: Authentication::Signatures,
-            view_timeout: Micros::from_ms(300),
-            status: Micros::from_ms(150),
-            checkpoint_interval: 10,
-            window: 20,
-            read_only: false,
-            twins: Vec::new(),
-            mutant: None,
-            keys: KeyRing::default(),
-        }
-    }
 }
 
 impl Options {

@@ -9,12 +9,12 @@ use crate::base::{NodeId, RequestId};
 use crate::protocol::machine::{KvOp, KvOutput};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 use std::sync::Arc;
 
 /// REQUEST (section 4.1): an operation, its timestamp, the client, and the client's proof. The
 /// client's serial number is the timestamp.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     id: RequestId,
     op: KvOp,
@@ -85,13 +85,6 @@ impl Request {
     }
 }
 
-impl Hash for Request {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.id, &self.op).hash(state);
-        self.seal.hash(state);
-    }
-}
-
 impl Serialize for Request {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut record = serializer.serialize_struct("Request", 4)?;
@@ -104,7 +97,7 @@ impl Serialize for Request {
 }
 
 /// REPLY (section 4.1).
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Hash)]
 pub struct Answer {
     /// The replica's view, from which the client learns the primary.
     pub view: u64,
@@ -122,25 +115,13 @@ impl Body for Answer {
     const KIND: u8 = 9;
 }
 
-impl Hash for Answer {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.view, self.id.client, self.id.serial).hash(state);
-        (self.result, self.read_only).hash(state);
-    }
-}
-
 /// A reply as the client receives it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Reply(pub Arc<Sealed<Answer>>);
 
 impl Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Display::fmt(&self.0.body().result, f)
-    }
-}
-
-impl Serialize for Reply {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.0.serialize(serializer)
     }
 }

@@ -6,7 +6,6 @@ use super::message::{
 };
 use super::options::{NUMBER_MAX, REPLICAS_MAX};
 use crate::base::{Cost, DescribeMessages, Wire, schema};
-use serde::{Serialize, Serializer};
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 
@@ -226,21 +225,6 @@ impl Hash for Message {
             Message::NewView(sealed) => sealed.hash(state),
             Message::State(sealed) => sealed.hash(state),
             Message::Note(sealed) => sealed.hash(state),
-        }
-    }
-}
-
-impl Serialize for Message {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Message::Relay(request) => request.serialize(serializer),
-            Message::PrePrepare(sealed) => sealed.serialize(serializer),
-            Message::Vote(sealed) => sealed.serialize(serializer),
-            Message::Checkpoint(sealed) => sealed.serialize(serializer),
-            Message::ViewChange(sealed) => sealed.serialize(serializer),
-            Message::NewView(sealed) => sealed.serialize(serializer),
-            Message::State(sealed) => sealed.serialize(serializer),
-            Message::Note(sealed) => sealed.serialize(serializer),
         }
     }
 }

@@ -4,7 +4,7 @@
 //! to here" (the log matching property, section 5.3) is one comparison.
 
 use super::config::Config;
-use crate::base::{Digest, RequestId, Schema, Seq, schema};
+use crate::base::{Digest, Display, RequestId, Schema, Seq, schema};
 use crate::protocol::machine::INTERNAL;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
@@ -13,18 +13,15 @@ use std::sync::Arc;
 
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
 /// last entries: the later term first, then the longer log.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema, Display,
+)]
+#[display("{index}/{term}")]
 pub struct Position {
     /// The term of the entry; 0 before the first one.
     pub term: u64,
     /// Its index; 0 before the first one.
     pub index: u64,
-}
-
-impl Display for Position {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.index, self.term)
-    }
 }
 
 /// The content of an entry.

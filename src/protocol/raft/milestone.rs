@@ -1,25 +1,28 @@
 //! The facts that a node reports.
 
 use super::config::Config;
-use crate::base::{Class, DescribeFacts, NodeId, RequestId, Schema};
+use crate::base::{DescribeFacts, Display, NodeId, RequestId, Schema};
 use crate::protocol::machine::{Fact, NoFact};
 use serde::Serialize;
-use std::fmt::Write;
 use std::sync::Arc;
 
 /// A fact that a node reports. Only the monitor sees the quiet ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
 #[schemars(bound = "F: Fact")]
 #[serde(rename_all = "snake_case", bound = "F: Fact")]
+#[describe(bound = F: Fact)]
 pub enum Milestone<F = NoFact> {
     /// It asks whether it could win an election, and keeps its term (thesis, 9.6).
     #[describe(Leadership)]
+    #[predicate("asks whether it could win an election in term {term}")]
     PreCampaigned {
         /// The term it would campaign in.
         term: u64,
     },
     /// It stands for election (section 5.2).
     #[describe(Leadership)]
+    #[predicate(if *transfer, "asks for votes in term {term}, as the leader told it to")]
+    #[predicate("asks for votes in term {term}")]
     Campaigned {
         /// The term it stands in.
         term: u64,
@@ -28,6 +31,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It votes for another node (section 5.2).
     #[describe(Step)]
+    #[predicate("votes for node {candidate} in term {term}")]
     Voted {
         /// The term.
         term: u64,
@@ -36,6 +40,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It leads (section 5.2).
     #[describe(Leadership)]
+    #[predicate("is elected leader of term {term} with {}", votes_of(votes, node))]
     Elected {
         /// The term it leads.
         term: u64,
@@ -44,6 +49,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It no longer leads.
     #[describe(Leadership)]
+    #[predicate("steps down as leader of term {term}: {reason}")]
     SteppedDown {
         /// The term that it led.
         term: u64,
@@ -52,6 +58,8 @@ pub enum Milestone<F = NoFact> {
     },
     /// As leader it commits all entries up to one (sections 5.3 and 5.4).
     #[describe(Decision)]
+    #[predicate(if index == first, "commits entry {index}")]
+    #[predicate("commits entries {first} to {index}")]
     Committed {
         /// The last entry committed.
         index: u64,
@@ -62,6 +70,8 @@ pub enum Milestone<F = NoFact> {
     },
     /// It removes entries that conflict with the leader's log (section 5.3).
     #[describe(Step)]
+    #[predicate(if from == to, "removes entry {from}, which conflicts with the leader's")]
+    #[predicate("removes entries {from} to {to}, which conflict with the leader's")]
     Truncated {
         /// The first entry removed.
         from: u64,
@@ -70,12 +80,14 @@ pub enum Milestone<F = NoFact> {
     },
     /// It replaces the beginning of its log with a snapshot (section 7).
     #[describe(Change)]
+    #[predicate("replaces its log up to entry {index} with a snapshot")]
     SnapshotTaken {
         /// The last entry that the snapshot covers.
         index: u64,
     },
     /// It installs the leader's snapshot (section 7).
     #[describe(Change)]
+    #[predicate("installs the leader's snapshot, which covers the log up to entry {index}")]
     SnapshotInstalled {
         /// The last entry that the snapshot covers.
         index: u64,
@@ -86,6 +98,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// As leader it puts a new configuration into the log; it is in effect at once (section 6).
     #[describe(Change)]
+    #[predicate("adds a new configuration to its log as entry {index}: {config}")]
     ConfigAppended {
         /// The log index.
         index: u64,
@@ -94,6 +107,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// As leader it has committed a configuration (section 6).
     #[describe(Change)]
+    #[sentence("The new configuration is committed: {config}")]
     ConfigCommitted {
         /// The log index.
         index: u64,
@@ -102,6 +116,9 @@ pub enum Milestone<F = NoFact> {
     },
     /// It answers reads without a log entry.
     #[describe(Step)]
+    #[predicate(if *count == 1,
+        "answers a read from its state after entry {index}{}", right.text())]
+    #[predicate("answers {count} reads from its state after entry {index}{}", right.text())]
     ReadsServed {
         /// How many.
         count: u32,
@@ -112,18 +129,22 @@ pub enum Milestone<F = NoFact> {
     },
     /// As leader it hands over (thesis, 3.10).
     #[describe(Leadership)]
+    #[predicate("hands its leadership over to node {to}")]
     TransferStarted {
         /// The receiver.
         to: NodeId,
     },
     /// It gives up handing over (thesis, 3.10).
     #[describe(Leadership)]
+    #[predicate("gives up the handover to node {to}, and continues to lead")]
     TransferAborted {
         /// The receiver.
         to: NodeId,
     },
     /// It skips a command that has already run (section 8).
     #[describe(Step)]
+    #[predicate("skips entry {index}: operation {} of client {} has already run",
+        request.serial, request.client)]
     DuplicateSkipped {
         /// The command.
         request: RequestId,
@@ -132,6 +153,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It has added an entry to its log.
     #[describe(Quiet)]
+    #[predicate("adds entry {index} of term {term} to its log")]
     Appended {
         /// The log index.
         index: u64,
@@ -142,6 +164,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It has applied an entry to its state.
     #[describe(Quiet)]
+    #[predicate("applies entry {index}")]
     Applied {
         /// The log index.
         index: u64,
@@ -152,6 +175,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It tells a client that its command is carried out.
     #[describe(Quiet)]
+    #[predicate("tells client {} that entry {index} is done", request.client)]
     Acknowledged {
         /// The command.
         request: RequestId,
@@ -161,7 +185,8 @@ pub enum Milestone<F = NoFact> {
         chain: u64,
     },
     /// Its state machine reports a fact. The page shows only the leader's.
-    #[describe(Quiet)]
+    #[describe(Quiet, kind = fact.kind(), class = if *told { fact.class() } else { Quiet })]
+    #[sentence(fact.sentence())]
     Machine {
         /// The entry that caused it.
         index: u64,
@@ -172,6 +197,8 @@ pub enum Milestone<F = NoFact> {
     },
     /// It removes entries that do not conflict. Only a mutant does so.
     #[describe(Step, name = "truncated")]
+    #[predicate(if from == to, "removes entry {from}, although nothing conflicts with it")]
+    #[predicate("removes entries {from} to {to}, although nothing conflicts with them")]
     CutShort {
         /// The first entry removed.
         from: u64,
@@ -181,14 +208,17 @@ pub enum Milestone<F = NoFact> {
 }
 
 /// Why a leader stepped down.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum StepDown {
     /// It heard of a later term (section 5.1).
+    #[display("it has heard of term {_0}")]
     LaterTerm(u64),
     /// It heard no majority for an election timeout (thesis, 6.2).
+    #[display("it has not heard from a majority for an election timeout")]
     NoQuorum,
     /// It is not in the committed configuration (section 6).
+    #[display("it is no longer a member")]
     Removed,
 }
 
@@ -202,121 +232,6 @@ pub enum ReadRight {
     Lease,
     /// The node answers without any check.
     Local,
-}
-
-impl<F: Fact> crate::base::Milestone for Milestone<F> {
-    fn kind(&self) -> &'static str {
-        match self {
-            Milestone::Machine { fact, .. } => fact.kind(),
-            _ => self.info().name,
-        }
-    }
-
-    fn class(&self) -> Class {
-        match self {
-            Milestone::Machine { fact, told: true, .. } => fact.class(),
-            _ => self.info().class,
-        }
-    }
-
-    #[allow(clippy::too_many_lines)] // one arm a fact, each a sentence
-    fn sentence(&self, node: NodeId) -> String {
-        match self {
-            Milestone::PreCampaigned { term } => {
-                format!("Node {node} asks whether it could win an election in term {term}")
-            }
-            Milestone::Campaigned { term, transfer } => {
-                let why = if *transfer { ", as the leader told it to" } else { "" };
-                format!("Node {node} asks for votes in term {term}{why}")
-            }
-            Milestone::Voted { term, candidate } => {
-                format!("Node {node} votes for node {candidate} in term {term}")
-            }
-            Milestone::Elected { term, votes } => format!(
-                "Node {node} is elected leader of term {term} with {}",
-                votes_of(votes, node)
-            ),
-            Milestone::SteppedDown { term, reason } => {
-                format!("Node {node} steps down as leader of term {term}{}", reason.text())
-            }
-            Milestone::Committed { index, first, .. } if index == first => {
-                format!("Node {node} commits entry {index}")
-            }
-            Milestone::Committed { index, first, .. } => {
-                format!("Node {node} commits entries {first} to {index}")
-            }
-            Milestone::Truncated { from, to } if from == to => {
-                format!("Node {node} removes entry {from}, which conflicts with the leader's")
-            }
-            Milestone::Truncated { from, to } => format!(
-                "Node {node} removes entries {from} to {to}, which conflict with the leader's"
-            ),
-            Milestone::CutShort { from, to } if from == to => {
-                format!("Node {node} removes entry {from}, although nothing conflicts with it")
-            }
-            Milestone::CutShort { from, to } => {
-                format!(
-                    "Node {node} removes entries {from} to {to}, although nothing conflicts with them"
-                )
-            }
-            Milestone::SnapshotTaken { index } => {
-                format!("Node {node} replaces its log up to entry {index} with a snapshot")
-            }
-            Milestone::SnapshotInstalled { index, .. } => {
-                format!(
-                    "Node {node} installs the leader's snapshot, which covers the log up to entry {index}"
-                )
-            }
-            Milestone::ConfigAppended { index, config } => {
-                format!(
-                    "Node {node} adds a new configuration to its log as entry {index}: {config}"
-                )
-            }
-            Milestone::ConfigCommitted { config, .. } => {
-                format!("The new configuration is committed: {config}")
-            }
-            Milestone::ReadsServed { count, index, right } => {
-                let reads = match count {
-                    1 => "a read".to_owned(),
-                    count => format!("{count} reads"),
-                };
-                format!(
-                    "Node {node} answers {reads} from its state after entry {index}{}",
-                    right.text()
-                )
-            }
-            Milestone::TransferStarted { to } => {
-                format!("Node {node} hands its leadership over to node {to}")
-            }
-            Milestone::TransferAborted { to } => {
-                format!("Node {node} gives up the handover to node {to}, and continues to lead")
-            }
-            Milestone::DuplicateSkipped { request, index } => format!(
-                "Node {node} skips entry {index}: operation {} of client {} has already run",
-                request.serial, request.client
-            ),
-            Milestone::Appended { index, term, .. } => {
-                format!("Node {node} adds entry {index} of term {term} to its log")
-            }
-            Milestone::Applied { index, .. } => format!("Node {node} applies entry {index}"),
-            Milestone::Acknowledged { request, index, .. } => {
-                format!("Node {node} tells client {} that entry {index} is done", request.client)
-            }
-            Milestone::Machine { fact, .. } => fact.sentence(),
-        }
-    }
-}
-
-impl StepDown {
-    fn text(self) -> String {
-        match self {
-            StepDown::LaterTerm(term) => format!(": it has heard of term {term}"),
-            StepDown::NoQuorum => {
-                ": it has not heard from a majority for an election timeout".into()
-            }
-            StepDown::Removed => ": it is no longer a member".into(),
-        }
-    }
 }
 
 impl ReadRight {
@@ -336,13 +251,8 @@ fn votes_of(votes: &[NodeId], own: NodeId) -> String {
         [] => "no vote".into(),
         [only] => format!("a vote from {only}"),
         [rest @ .., last] => {
-            let mut text = String::from("votes from ");
-            for (place, node) in rest.iter().enumerate() {
-                let comma = if place == 0 { "" } else { ", " };
-                let _ = write!(text, "{comma}{node}");
-            }
-            let _ = write!(text, " and {last}");
-            text
+            let rest: Vec<String> = rest.iter().map(NodeId::to_string).collect();
+            format!("votes from {} and {last}", rest.join(", "))
         }
     }
 }

@@ -12,78 +12,81 @@ use serde_json::{Value, json};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
 #[schemars(rename = "RaftOptions", bound = "O: Switches", transform = without_nulls)]
 #[serde(default, deny_unknown_fields, bound = "O: Switches")]
+#[describe(bound = O: Switches)]
 pub struct Options<O = ()> {
     /// A follower that hears from no leader for this long starts an election. Each node draws its
     /// own random time from the range, so that they rarely start together.
     ///
     /// Section 5.2.
-    #[describe("Election timeout", group = "Elections", from = 0.002)]
+    #[describe("Election timeout", group = "Elections", from = 0.002,
+        default = [150, 300].map(Micros::from_ms))]
     #[serde(rename = "election_timeout_ms")]
     pub election_timeout: [Micros; 2],
     /// How often a leader sends a message to each follower, even if there is nothing new. Keep it
     /// well below the election timeout.
-    #[describe("Heartbeat interval", from = 0.001, to = 999_999_999.999)]
+    #[describe("Heartbeat interval", from = 0.001, to = 999_999_999.999,
+        default = Micros::from_ms(50))]
     #[serde(rename = "heartbeat_ms")]
     pub heartbeat: Micros,
     /// Before a node raises its term, it asks the others whether it could win. So a node that was
     /// cut off does not unseat the leader when it returns.
     ///
     /// Thesis, section 9.6.
-    #[describe("Pre-vote")]
+    #[describe("Pre-vote", default = false)]
     pub pre_vote: bool,
     /// A leader that loses contact with a majority steps down. Nodes that still hear from a leader
     /// ignore vote requests.
     ///
     /// Both go by the shortest election timeout (thesis, sections 6.2 and 4.2.3).
-    #[describe("Check quorum")]
+    #[describe("Check quorum", default = false)]
     pub check_quorum: bool,
     /// Nodes that still hear from a leader ignore vote requests. Check quorum and leases switch
     /// this on too.
     ///
     /// So a removed node or one that returns cannot depose it (section 6, thesis 4.2.3).
-    #[describe("Protect the leader")]
+    #[describe("Protect the leader", default = true)]
     pub protect_leader: bool,
     /// A new leader first adds an empty entry (a no-op) to its log. When it commits that entry, it
     /// also commits all entries of older terms.
     ///
     /// Section 8.
-    #[describe("No-op on election")]
+    #[describe("No-op on election", default = true)]
     pub no_op: bool,
     /// The largest number of entries that a leader sends in one AppendEntries message.
-    #[describe("Entries per message", group = "Log", from = 1, to = 10_000)]
+    #[describe("Entries per message", group = "Log", from = 1, to = 10_000, default = 64)]
     pub batch: u32,
     /// How many AppendEntries messages a leader sends to one follower before it waits for a
     /// response.
     ///
     /// Thesis, section 10.2.1.
-    #[describe("Messages in flight", from = 1, to = 1_000)]
+    #[describe("Messages in flight", from = 1, to = 1_000, default = 8)]
     pub window: u32,
     /// A follower whose log conflicts with the leader's says where the conflicting term begins.
     /// Without this, the leader goes back one entry at a time.
     ///
     /// End of section 5.3.
-    #[describe("Fast log repair")]
+    #[describe("Fast log repair", default = true)]
     pub fast_backtrack: bool,
     /// After this many entries, a node replaces them with a snapshot of its state. 0 keeps the
     /// whole log.
     ///
     /// Section 7.
-    #[describe("Entries between snapshots")]
+    #[describe("Entries between snapshots", default = 0)]
     pub snapshot_every: u32,
     /// The nodes remember each client's latest request, so a retry has no second effect. Without
     /// sessions, a retried request may run twice.
     ///
     /// Each client's last reply is part of the replicated state (section 8).
-    #[describe("Client sessions", group = "Retries and reads")]
+    #[describe("Client sessions", group = "Retries and reads", default = true)]
     pub sessions: bool,
     /// How a node answers a read (get).
-    #[describe("Reads")]
+    #[describe("Reads", default = Reads::ReadIndex)]
     pub reads: Reads,
     /// How far any clock may run fast or slow, in parts per million. The lease is shortened by about
     /// twice that.
     ///
     /// Thesis, section 6.4.1.
-    #[describe("Assumed clock drift", unit = "ppm", to = 500_000)]
+    #[describe("Assumed clock drift", unit = "ppm", to = 500_000, default = 0)]
     pub lease_drift_ppm: u32,
     /// Leave out one rule of the protocol, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
@@ -105,28 +108,6 @@ pub(super) fn without_nulls(schema: &mut schemars::Schema) {
     let fields = schema.get_mut("properties").and_then(|it| it.as_object_mut());
     if let Some(fields) = fields {
         fields.retain(|_, field| field["type"] != "null");
-    }
-}
-
-impl<O: Switches> Default for Options<O> {
-    fn default() -> Options<O> {
-        Options {
-            election_timeout: [Micros::from_ms(150), Micros::from_ms(300)],
-            heartbeat: Micros::from_ms(50),
-            pre_vote: false,
-            check_quorum: false,
-            protect_leader: true,
-            no_op: true,
-            batch: 64,
-            window: 8,
-            fast_backtrack: true,
-            snapshot_every: 0,
-            sessions: true,
-            reads: Reads::ReadIndex,
-            lease_drift_ppm: 0,
-            mutant: None,
-            machine: O::default(),
-        }
     }
 }
 

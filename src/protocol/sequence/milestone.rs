@@ -1,10 +1,9 @@
 //! The facts that a node reports.
 
 use super::edits::shown;
-use crate::base::{Class, DescribeFacts, NodeId, RequestId, Schema, counted};
+use crate::base::{DescribeFacts, Display, NodeId, RequestId, Schema, counted};
 use crate::text::{Edit, Patch};
 use serde::Serialize;
-use std::fmt;
 use std::sync::Arc;
 
 /// A fact that a node reports.
@@ -13,6 +12,7 @@ use std::sync::Arc;
 pub enum Milestone {
     /// It edits its text for a client.
     #[describe(Decision)]
+    #[sentence(wrote(node, *how, changes))]
     Wrote {
         /// The request.
         request: RequestId,
@@ -26,6 +26,9 @@ pub enum Milestone {
     },
     /// It applies new edits from another node.
     #[describe(Step)]
+    #[predicate("receives {} {} node {from}: {}{}", counted(*edits, "edit"),
+        if *way == Way::Push { "from" } else { "that it was missing, from" },
+        list(changes), still_waiting(*waiting))]
     Took {
         /// The sender.
         from: NodeId,
@@ -40,6 +43,8 @@ pub enum Milestone {
     },
     /// Edits wait, because edits that they build on are missing.
     #[describe(Step)]
+    #[predicate("receives an edit from node {from} that builds on one it does not have yet: {} {}",
+        counted(*waiting, "edit"), if *waiting == 1 { "waits" } else { "wait" })]
     Waits {
         /// The sender.
         from: NodeId,
@@ -48,6 +53,7 @@ pub enum Milestone {
     },
     /// It and another node have found that they know the same edits.
     #[describe(Step)]
+    #[predicate("and node {with} know the same {}", counted(*edits, "edit"))]
     Even {
         /// The other node.
         with: NodeId,
@@ -56,12 +62,14 @@ pub enum Milestone {
     },
     /// It starts with an empty disk, under a new name.
     #[describe(Change)]
+    #[predicate("starts with an empty disk, and numbers its edits under the name {name}")]
     Reborn {
         /// The name.
         name: String,
     },
     /// It receives edits that it has.
     #[describe(Quiet)]
+    #[predicate("receives edits from node {from} that it already has")]
     Knew {
         /// The sender.
         from: NodeId,
@@ -91,8 +99,11 @@ pub enum Way {
 }
 
 /// One change of the visible text: `text` replaces `deleted` letters at index `at`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "SequenceChange")]
+#[display(if *deleted == 0, "“{text}” at {at}")]
+#[display(if text.is_empty(), "{} deleted at {at}", counted(*deleted, "letter"))]
+#[display("{deleted} at {at} become “{text}”")]
 pub struct Change {
     /// The index in letters, after the earlier changes are applied.
     pub at: u32,
@@ -112,16 +123,6 @@ impl Change {
     }
 }
 
-impl fmt::Display for Change {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.deleted, self.text.is_empty()) {
-            (0, _) => write!(f, "“{}” at {}", self.text, self.at),
-            (n, true) => write!(f, "{} deleted at {}", counted(n, "letter"), self.at),
-            (n, false) => write!(f, "{n} at {} become “{}”", self.at, self.text),
-        }
-    }
-}
-
 /// A few changes in words.
 fn list(changes: &[Change]) -> String {
     const SHOWN: usize = 3;
@@ -136,57 +137,20 @@ fn list(changes: &[Change]) -> String {
     words.join(", ")
 }
 
-impl crate::base::Milestone for Milestone {
-    fn kind(&self) -> &'static str {
-        self.info().name
-    }
-
-    fn class(&self) -> Class {
-        self.info().class
-    }
-
-    fn sentence(&self, node: NodeId) -> String {
-        match self {
-            Milestone::Wrote { how, changes, .. } => match (how, &changes[..]) {
-                (How::Insert, [change]) => {
-                    format!("Node {node} writes “{}” at {}", change.text, change.at)
-                }
-                (How::Delete, [change]) => {
-                    let letters = counted(change.deleted, "letter");
-                    format!("Node {node} deletes {letters} at {}", change.at)
-                }
-                _ => format!("Node {node} undoes an edit: {}", list(changes)),
-            },
-            Milestone::Took { from, way, edits, changes, waiting } => {
-                let edits = counted(*edits, "edit");
-                let found = match way {
-                    Way::Push => "from",
-                    Way::Repair => "that it was missing, from",
-                };
-                let waits = match waiting {
-                    0 => String::new(),
-                    1 => "; 1 edit still waits".to_owned(),
-                    n => format!("; {n} edits still wait"),
-                };
-                let list = list(changes);
-                format!("Node {node} receives {edits} {found} node {from}: {list}{waits}")
-            }
-            Milestone::Waits { from, waiting } => format!(
-                "Node {node} receives an edit from node {from} that builds on one it does not have yet: {} {}",
-                counted(*waiting, "edit"),
-                if *waiting == 1 { "waits" } else { "wait" }
-            ),
-            Milestone::Even { with, edits } => {
-                format!("Node {node} and node {with} know the same {}", counted(*edits, "edit"))
-            }
-            Milestone::Reborn { name } => {
-                format!(
-                    "Node {node} starts with an empty disk, and numbers its edits under the name {name}"
-                )
-            }
-            Milestone::Knew { from } => {
-                format!("Node {node} receives edits from node {from} that it already has")
-            }
+fn wrote(node: NodeId, how: How, changes: &[Change]) -> String {
+    match (how, changes) {
+        (How::Insert, [Change { at, text, .. }]) => format!("Node {node} writes “{text}” at {at}"),
+        (How::Delete, [Change { at, deleted, .. }]) => {
+            format!("Node {node} deletes {} at {at}", counted(*deleted, "letter"))
         }
+        _ => format!("Node {node} undoes an edit: {}", list(changes)),
+    }
+}
+
+fn still_waiting(edits: u32) -> String {
+    match edits {
+        0 => String::new(),
+        1 => "; 1 edit still waits".to_owned(),
+        n => format!("; {n} edits still wait"),
     }
 }

@@ -1,6 +1,6 @@
 //! The requests of clients, and the responses.
 
-use crate::base::{Schema, counted};
+use crate::base::{Display, Schema, counted};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::fmt;
 use std::sync::Arc;
@@ -93,11 +93,12 @@ impl fmt::Display for Op {
 }
 
 /// A node's response.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "SequenceReply")]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
     /// The operation has succeeded.
+    #[display("done: {}, cursor at {cursor}", counted(*len, "letter"))]
     Done {
         /// How long the node's text is now.
         len: u32,
@@ -105,17 +106,20 @@ pub enum Reply {
         cursor: u32,
     },
     /// The text.
+    #[display("“{_0}”")]
     Text(Arc<str>),
     /// The operation is refused, and has had no effect.
+    #[display("refused: {_0}")]
     Refused(Refusal),
 }
 
 /// Why an operation is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "SequenceRefusal")]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// It reaches beyond the text.
+    #[display("the edit reaches to {end}, but the text ends at {len}")]
     BeyondEnd {
         /// The end of the requested range.
         end: u64,
@@ -123,28 +127,6 @@ pub enum Refusal {
         len: u32,
     },
     /// The document has reached its size limit.
+    #[display("the document is full")]
     Full,
-}
-
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Refusal::BeyondEnd { end, len } => {
-                write!(f, "the edit reaches to {end}, but the text ends at {len}")
-            }
-            Refusal::Full => write!(f, "the document is full"),
-        }
-    }
-}
-
-impl fmt::Display for Reply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reply::Done { len, cursor } => {
-                write!(f, "done: {}, cursor at {cursor}", counted(*len, "letter"))
-            }
-            Reply::Text(text) => write!(f, "“{text}”"),
-            Reply::Refused(why) => write!(f, "refused: {why}"),
-        }
-    }
 }

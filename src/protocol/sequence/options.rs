@@ -11,23 +11,17 @@ use serde::{Deserialize, Serialize};
 pub struct Options {
     /// A node sends each edit to all others as soon as it is made. When this is off, edits spread only
     /// by comparing.
-    #[describe("Send edits at once", group = "How edits travel")]
+    #[describe("Send edits at once", group = "How edits travel", default = true)]
     pub push: bool,
     /// How often a node compares its version vector with another node's. 0 means never.
     ///
     /// It takes the other nodes in turn (Demers et al. 1987).
-    #[describe("Comparison interval")]
+    #[describe("Comparison interval", default = Micros::from_ms(300))]
     #[serde(rename = "anti_entropy_ms")]
     pub anti_entropy: Micros,
     /// Leave out one rule of the protocol, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
     pub mutant: Option<Mutant>,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options { push: true, anti_entropy: Micros::from_ms(300), mutant: None }
-    }
 }
 
 impl Options {
