@@ -3,6 +3,8 @@
 //! `protocol`, `sim` and `check` depend on this layer and not on each other.
 
 mod chance;
+#[cfg_attr(not(feature = "hunt"), allow(unused))] // only `hunt` has all protocols
+pub(crate) mod checks;
 mod conduct;
 mod core;
 mod core_of;

@@ -23,13 +23,7 @@ use std::sync::Arc;
 use watch::Watch;
 
 impl Monitor<Kv> for Invariants {
-    const NAMES: &'static [&'static str] = &[
-        "acknowledged is never lost",
-        "exactness of siblings",
-        "strong convergence",
-        "quorum intersection",
-        "finality of deletion",
-    ];
+    const NAMES: &'static [&'static str] = watch::PROPERTIES;
 
     const TALLIES: &'static [&'static str] = counts::NAMES;
 
@@ -48,13 +42,9 @@ impl Monitor<Kv> for Invariants {
                 watch.on_write(version, *dot, context.as_deref(), item);
             }
             Milestone::Took { item, sent, .. } => {
-                let sent = watch.all.numbers(sent);
-                watch.on_merge(item, &sent, true);
+                watch.on_merge(item, &watch.all.numbers(sent), true)
             }
-            Milestone::Knew { item, sent } => {
-                let sent = watch.all.numbers(sent);
-                watch.on_merge(item, &sent, false);
-            }
+            Milestone::Knew { item, sent } => watch.on_merge(item, &watch.all.numbers(sent), false),
             Milestone::Dropped { item } => watch.on_release(item),
             Milestone::Reaped { item } => watch.on_reap(item),
             Milestone::Acknowledged { request, key, write, .. } => {

@@ -10,6 +10,7 @@ use super::op::LockOp;
 use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle};
 use super::table::LockTable;
 use super::timeouts::WaitTimeouts;
+use crate::base::checks::{of_node, partition_point, report};
 use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::Watch;
 
@@ -44,77 +45,45 @@ pub struct LockWatch {
     first: NodeId,
     oracle: Oracle,
     timeouts: WaitTimeouts,
-    broken: Vec<Broken>,
     /// Violations by clients that are not reported yet.
     by_clients: Vec<Broken>,
 }
 
 impl LockWatch {
     fn progress_of(&mut self, node: NodeId) -> &mut Progress {
-        if self.progress.len() <= node.index() {
-            self.progress.resize(node.index() + 1, Progress::Starting);
-        }
-        &mut self.progress[node.index()]
+        of_node(&mut self.progress, node)
     }
 
     /// The position of the first fact of entry `index` or a later entry.
     fn first_of(&self, index: u64) -> u64 {
-        let (mut low, mut high) = (self.reports.start(), self.reports.end());
-        while low < high {
-            let middle = low.midpoint(high);
-            if self.reports.at(middle).is_some_and(|reports| reports.index < index) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        low
+        let is_earlier = |place| self.reports.at(place).is_some_and(|first| first.index < index);
+        partition_point(self.reports.start()..self.reports.end(), is_earlier)
     }
 
-    /// Reports that the facts of `node` differ from those of `first`.
-    fn report_divergence(
-        &mut self,
-        node: NodeId,
-        first: NodeId,
-        text: String,
-        found: &mut Vec<Violation>,
-    ) {
+    /// Reports that an entry has other effects on `node` than where it was applied `first`.
+    fn diverges(&mut self, node: NodeId, first: NodeId, what: String, found: &mut Vec<Violation>) {
         *self.progress_of(node) = Progress::Diverged;
-        let mut nodes = vec![node, first];
-        nodes.dedup();
-        report(&mut vec![(AGREE, text)], &nodes, found);
+        let than = if first == node { "before".to_owned() } else { format!("on node {first}") };
+        report(found, AGREE, &[node, first], format!("On node {node}, {what} than {than}"));
     }
 
     /// Reports the pending violations of `node` and of clients.
     fn report(&mut self, node: NodeId, found: &mut Vec<Violation>) {
-        report(&mut self.by_clients, &[], found);
-        report(&mut self.broken, &[node], found);
+        self.by_clients.drain(..).for_each(|(which, text)| report(found, which, &[], text));
+        self.oracle.broken.drain(..).for_each(|(which, text)| report(found, which, &[node], text));
     }
 
     /// A node begins to apply an entry. The facts of the newest entry are complete once another
     /// node or a later entry follows, so the oracle can then check them as a whole.
     fn begin_entry(&mut self, node: NodeId, index: u64, found: &mut Vec<Violation>) {
         if index > self.index || node != self.first {
-            self.oracle.check_entry(&mut self.broken);
+            self.oracle.check_entry();
             self.report(self.first, found);
         }
         if index > self.index {
             (self.index, self.first) = (index, node);
         }
     }
-}
-
-fn report(broken: &mut Vec<Broken>, nodes: &[NodeId], found: &mut Vec<Violation>) {
-    found.extend(broken.drain(..).map(|(invariant, text)| Violation {
-        invariant,
-        nodes: nodes.to_vec(),
-        text,
-    }));
-}
-
-/// The words for the earlier report by `other`, in a sentence about `node`.
-fn earlier(node: NodeId, other: NodeId) -> String {
-    if other == node { "before".to_owned() } else { format!("on node {other}") }
 }
 
 impl Watch<LockTable> for LockWatch {
@@ -127,12 +96,8 @@ impl Watch<LockTable> for LockWatch {
                 if let Some(&first) = self.reports.at(place)
                     && first.index < index
                 {
-                    let text = format!(
-                        "On node {node}, entry {} has fewer effects than {}",
-                        first.index,
-                        earlier(node, first.node)
-                    );
-                    self.report_divergence(node, first.node, text, found);
+                    let what = format!("entry {} has fewer effects", first.index);
+                    self.diverges(node, first.node, what, found);
                 }
             }
             Progress::Diverged => {}
@@ -145,7 +110,7 @@ impl Watch<LockTable> for LockWatch {
                      passed by the clock of the leader, node {node}",
                     timeout.as_ms()
                 );
-                self.broken.push((ENDS, text));
+                self.oracle.broken.push((ENDS, text));
             }
         }
         self.report(node, found);
@@ -161,16 +126,13 @@ impl Watch<LockTable> for LockWatch {
                 *self.progress_of(node) = Progress::At(place + 1);
             }
             Some(&first) => {
-                let text = format!(
-                    "On node {node}, entry {index} has a different effect than {}",
-                    earlier(node, first.node)
-                );
-                self.report_divergence(node, first.node, text, found);
+                let what = format!("entry {index} has a different effect");
+                self.diverges(node, first.node, what, found);
             }
             None => {
                 self.reports.push(FirstReport { index, digest, node });
                 *self.progress_of(node) = Progress::At(place + 1);
-                self.oracle.take(fact, &mut self.broken);
+                self.oracle.take(fact);
                 self.timeouts.take(fact);
             }
         }

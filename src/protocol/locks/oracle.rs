@@ -4,42 +4,28 @@
 use super::fact::Fact;
 use super::op::Mode;
 use crate::base::ClientId;
+use crate::base::checks::numbered;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// A violation: the property's index in [`NAMES`], and a sentence.
 pub(super) type Broken = (usize, String);
 
-pub(super) const ONE_HOLDER: usize = 0;
-pub(super) const AT_RESOURCE: usize = 1;
-pub(super) const TOKENS_GROW: usize = 2;
-pub(super) const IN_ORDER: usize = 3;
-pub(super) const NOT_LOST: usize = 4;
-pub(super) const ONCE: usize = 5;
-pub(super) const LIVING: usize = 6;
-pub(super) const LEASE_LASTS: usize = 7;
-pub(super) const BY_HOLDER: usize = 8;
-pub(super) const REAL: usize = 9;
-pub(super) const RESOLVED: usize = 10;
-pub(super) const AGREE: usize = 11;
-pub(super) const ENDS: usize = 12;
-
-/// The properties, in the order of the numbers above.
-pub(super) const NAMES: &[&str] = &[
-    "one holder at a time",
-    "mutual exclusion at the resource",
-    "tokens grow",
-    "first come, first served",
-    "no grant is lost",
-    "a request waits once",
-    "no grant to an expired session",
-    "a lease lasts while its holder trusts it",
-    "only holders release",
-    "deadlocks are real",
-    "no deadlock outlives its detection",
-    "replicas agree",
-    "every waiter ends",
-];
+numbered!(pub(super) NAMES {
+    ONE_HOLDER = "one holder at a time",
+    AT_RESOURCE = "mutual exclusion at the resource",
+    TOKENS_GROW = "tokens grow",
+    IN_ORDER = "first come, first served",
+    NOT_LOST = "no grant is lost",
+    ONCE = "a request waits once",
+    LIVING = "no grant to an expired session",
+    LEASE_LASTS = "a lease lasts while its holder trusts it",
+    BY_HOLDER = "only holders release",
+    REAL = "deadlocks are real",
+    RESOLVED = "no deadlock outlives its detection",
+    AGREE = "replicas agree",
+    ENDS = "every waiter ends",
+});
 
 #[derive(Clone, Debug, Default)]
 struct Held {
@@ -73,11 +59,13 @@ pub(super) struct Oracle {
     queued: Vec<ClientId>,
     /// The clients whose sessions the current entry has ended.
     gone: Vec<ClientId>,
+    /// The violations that are not reported yet.
+    pub broken: Vec<Broken>,
 }
 
 impl Oracle {
     /// Checks the next fact, and applies it to the model.
-    pub fn take(&mut self, fact: &Fact, broken: &mut Vec<Broken>) {
+    pub fn take(&mut self, fact: &Fact) {
         match fact {
             Fact::Opened { client } => {
                 self.expired.remove(client);
@@ -87,32 +75,21 @@ impl Oracle {
                 self.gone.push(*client);
             }
             Fact::Queued { lock, client, serial, mode, upgrade } => {
-                self.queue(lock, (*client, *serial, *mode), *upgrade, broken)
+                self.queue(lock, (*client, *serial, *mode), *upgrade)
             }
             Fact::Granted { lock, client, serial, token, mode } => {
                 let held = Held { client: *client, mode: *mode, token: *token };
-                self.grant(lock, held, *serial, broken);
+                self.grant(lock, held, *serial);
             }
-            Fact::Reentered { .. } => {}
-            Fact::Released { lock, client, left, by } => {
-                self.release(lock, *client, *left, *by, broken)
-            }
+            Fact::Released { lock, client, left, by } => self.release(lock, *client, *left, *by),
             Fact::WaitEnded { lock, client, serial, .. } => self.leave(lock, *client, *serial),
-            Fact::Deadlock { cycle, victim } => self.check_deadlock(cycle, *victim, broken),
-            Fact::Written { resource, client, token, .. } => {
-                self.write(resource, *client, *token, broken)
-            }
-            Fact::WriteRefused { .. } => {}
+            Fact::Deadlock { cycle, victim } => self.check_deadlock(cycle, *victim),
+            Fact::Written { resource, client, token, .. } => self.write(resource, *client, *token),
+            Fact::Reentered { .. } | Fact::WriteRefused { .. } => {}
         }
     }
 
-    fn queue(
-        &mut self,
-        lock: &Arc<str>,
-        waiter: (ClientId, u64, Mode),
-        upgrade: bool,
-        broken: &mut Vec<Broken>,
-    ) {
+    fn queue(&mut self, lock: &Arc<str>, waiter: (ClientId, u64, Mode), upgrade: bool) {
         let client = waiter.0;
         let known = self.locks.entry(Arc::clone(lock)).or_default();
         if upgrade {
@@ -125,7 +102,7 @@ impl Oracle {
             let text = format!(
                 "Client {client} waits for lock {lock} while it still waits for lock {other}"
             );
-            broken.push((ONCE, text));
+            self.broken.push((ONCE, text));
         }
         self.touched.insert(Arc::clone(lock));
         self.queued.push(client);
@@ -145,7 +122,7 @@ impl Oracle {
         }
     }
 
-    fn grant(&mut self, lock: &Arc<str>, held: Held, serial: u64, broken: &mut Vec<Broken>) {
+    fn grant(&mut self, lock: &Arc<str>, held: Held, serial: u64) {
         let Held { client, mode, token } = held;
         if token <= self.token {
             let text = format!(
@@ -153,13 +130,13 @@ impl Oracle {
                  was already granted",
                 self.token
             );
-            broken.push((TOKENS_GROW, text));
+            self.broken.push((TOKENS_GROW, text));
         }
         self.token = self.token.max(token);
         if self.expired.contains(&client) {
             let text =
                 format!("Lock {lock} is granted to client {client}, whose session has expired");
-            broken.push((LIVING, text));
+            self.broken.push((LIVING, text));
         }
         let known = self.locks.entry(Arc::clone(lock)).or_default();
         let shares = known.holders.iter().any(|held| held.client == client);
@@ -170,33 +147,24 @@ impl Oracle {
                 "Lock {lock} is granted to client {client}, although client {first} has waited \
                  for it for longer"
             );
-            broken.push((IN_ORDER, text));
+            self.broken.push((IN_ORDER, text));
         }
         let other =
             known.holders.iter().find(|other| other.client != client && mode.conflicts(other.mode));
-        if let Some(other) = other {
-            let text = format!(
-                "Lock {lock} is granted to client {client} while client {} holds it",
-                other.client
-            );
-            broken.push((ONE_HOLDER, text));
+        if let Some(Held { client: other, .. }) = other {
+            let text =
+                format!("Lock {lock} is granted to client {client} while client {other} holds it");
+            self.broken.push((ONE_HOLDER, text));
         }
         known.holders.retain(|held| held.client != client);
         known.holders.push(held);
         self.leave(lock, client, serial);
     }
 
-    fn release(
-        &mut self,
-        lock: &Arc<str>,
-        client: ClientId,
-        left: u32,
-        by: Option<ClientId>,
-        broken: &mut Vec<Broken>,
-    ) {
+    fn release(&mut self, lock: &Arc<str>, client: ClientId, left: u32, by: Option<ClientId>) {
         if let Some(by) = by.filter(|by| *by != client) {
             let text = format!("Client {by} releases lock {lock}, which client {client} holds");
-            broken.push((BY_HOLDER, text));
+            self.broken.push((BY_HOLDER, text));
         }
         self.touched.insert(Arc::clone(lock));
         let Some(known) = self.locks.get_mut(lock).filter(|_| left == 0) else {
@@ -228,13 +196,7 @@ impl Oracle {
 
     /// Checks a write. It counts only if the service granted its token to this client, and the
     /// client has not released it. A write with an invented token says nothing about the lock.
-    fn write(
-        &mut self,
-        resource: &Arc<str>,
-        client: ClientId,
-        token: u64,
-        broken: &mut Vec<Broken>,
-    ) {
+    fn write(&mut self, resource: &Arc<str>, client: ClientId, token: u64) {
         let mut lost = self.lost.get(&client).into_iter().flatten();
         let lost = lost.find(|(old, _)| *old == token).map(|(_, lock)| lock);
         let holds = |known: &Known| {
@@ -257,7 +219,7 @@ impl Oracle {
                  {}",
                 newest.1, newest.0
             );
-            broken.push((AT_RESOURCE, text));
+            self.broken.push((AT_RESOURCE, text));
         }
         if lost.is_none() && token > newest.0 {
             *newest = (token, client);
@@ -297,7 +259,7 @@ impl Oracle {
         false
     }
 
-    fn check_deadlock(&self, cycle: &[ClientId], victim: ClientId, broken: &mut Vec<Broken>) {
+    fn check_deadlock(&mut self, cycle: &[ClientId], victim: ClientId) {
         for (place, client) in cycle.iter().enumerate() {
             let next = cycle[(place + 1) % cycle.len()];
             if !self.waited_for(*client).contains(&next) {
@@ -305,14 +267,14 @@ impl Oracle {
                     "The service reports a deadlock that does not exist, and refuses client \
                      {victim}: client {client} does not wait for client {next}"
                 );
-                return broken.push((REAL, text));
+                return self.broken.push((REAL, text));
             }
         }
     }
 
     /// Checks the state after an entry: no client waits for a free lock, in a deadlock, or without
     /// a session.
-    pub fn check_entry(&mut self, broken: &mut Vec<Broken>) {
+    pub fn check_entry(&mut self) {
         for lock in std::mem::take(&mut self.touched) {
             let Some(known) = self.locks.get(&lock) else {
                 continue;
@@ -323,7 +285,7 @@ impl Oracle {
                     let text = format!(
                         "Client {client} waits for lock {lock}, although it could have the lock"
                     );
-                    broken.push((NOT_LOST, text));
+                    self.broken.push((NOT_LOST, text));
                 }
             } else if known.holders.is_empty() {
                 self.locks.remove(&lock);
@@ -335,7 +297,7 @@ impl Oracle {
                     "Client {client} is in a deadlock that the service has not found: the clients \
                      that it waits for also wait for it"
                 );
-                broken.push((RESOLVED, text));
+                self.broken.push((RESOLVED, text));
             }
         }
         for client in std::mem::take(&mut self.gone) {
@@ -343,7 +305,7 @@ impl Oracle {
                 let text = format!(
                     "Client {client} still waits for lock {lock}, although its session has expired"
                 );
-                broken.push((ENDS, text));
+                self.broken.push((ENDS, text));
             }
         }
     }

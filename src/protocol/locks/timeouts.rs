@@ -123,10 +123,7 @@ impl WaitTimeouts {
             return Vec::new();
         }
         let mut found = Vec::new();
-        while let Some(&(place, checked)) = self.proposed.front() {
-            if place > index {
-                break;
-            }
+        while let Some(&(place, checked)) = self.proposed.front().filter(|it| it.0 <= index) {
             self.proposed.pop_front();
             if place < index {
                 continue;
@@ -134,9 +131,7 @@ impl WaitTimeouts {
             self.waits.retain(|client, wait| {
                 let over = matches!(wait.end, End::At(end) if end <= checked);
                 if over {
-                    let serial = wait.serial;
-                    let client = *client;
-                    found.push((RequestId { client, serial }, wait.timeout));
+                    found.push((RequestId { client: *client, serial: wait.serial }, wait.timeout));
                 }
                 !over
             });

@@ -7,18 +7,21 @@ use super::ballot::{Ballot, Voters};
 use super::milestone::Milestone;
 use super::state::Paxos;
 use super::value::{Command, Value};
-use crate::base::{ClientId, Monitor, NodeId, RequestId, Seq, Violation};
+use crate::base::checks::{numbered, of_index, of_node, report};
+use crate::base::{ClientId, Display, Monitor, NodeId, RequestId, Seq, Violation};
 use std::collections::{BTreeMap, BTreeSet};
 
-const ONLY_PROPOSED: usize = 0;
-const ONE_VALUE: usize = 1;
-const LEARNT_IS_CHOSEN: usize = 2;
-const PROMISES: usize = 3;
-const CHOSEN_STAYS: usize = 4;
-const LEARNERS_AGREE: usize = 5;
-const NOTHING_LOST: usize = 6;
-const ONE_A_BALLOT: usize = 7;
-const SAME_ORDER: usize = 8;
+numbered!(PROPERTIES {
+    ONLY_PROPOSED = "only proposed values chosen",
+    ONE_VALUE = "at most one value chosen",
+    LEARNT_IS_CHOSEN = "only chosen values learnt",
+    PROMISES = "a promise is never broken",
+    CHOSEN_STAYS = "a chosen value never changes",
+    LEARNERS_AGREE = "learners agree",
+    NOTHING_LOST = "acknowledged is never lost",
+    ONE_A_BALLOT = "one value to a ballot",
+    SAME_ORDER = "the same commands in the same order",
+});
 
 /// A ballot above all that nodes use.
 const HIGHEST: Ballot = Ballot { round: u32::MAX, node: NodeId(u16::MAX) };
@@ -58,6 +61,16 @@ struct Progress {
     diverged: bool,
 }
 
+/// The node and the slot of a milestone. As text, it names the slot only in Multi-Paxos.
+#[derive(Clone, Copy, Display)]
+#[display(if core.is_single(), "")]
+#[display(" for slot {slot}")]
+struct Site<'a> {
+    node: NodeId,
+    core: &'a Paxos,
+    slot: u64,
+}
+
 /// The checker of a whole run.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
@@ -74,17 +87,7 @@ pub struct Invariants {
 }
 
 impl Monitor<Paxos> for Invariants {
-    const NAMES: &'static [&'static str] = &[
-        "only proposed values chosen",
-        "at most one value chosen",
-        "only chosen values learnt",
-        "a promise is never broken",
-        "a chosen value never changes",
-        "learners agree",
-        "acknowledged is never lost",
-        "one value to a ballot",
-        "the same commands in the same order",
-    ];
+    const NAMES: &'static [&'static str] = PROPERTIES;
 
     fn observe(
         &mut self,
@@ -93,6 +96,7 @@ impl Monitor<Paxos> for Invariants {
         milestone: &Milestone,
         found: &mut Vec<Violation>,
     ) {
+        let at = |slot: &u64| Site { node, core, slot: *slot };
         match milestone {
             Milestone::Asked { request, digest } => {
                 if core.options.is_single() {
@@ -107,10 +111,10 @@ impl Monitor<Paxos> for Invariants {
                 *promised = (*ballot).max(*promised);
             }
             Milestone::Accepted { slot, ballot, value, .. } => {
-                self.accepts(node, core, (*slot, *ballot, value), found)
+                self.accepts(at(slot), *ballot, value, found)
             }
             Milestone::Learned { slot, value, .. } => {
-                self.learns(node, core, *slot, value, found);
+                self.learns(at(slot), value, found);
             }
             Milestone::Executed { slot, chain } => self.executes(node, *slot, *chain, found),
             Milestone::SnapshotTaken { slot } => {
@@ -122,7 +126,7 @@ impl Monitor<Paxos> for Invariants {
                 self.compares(node, *slot, *chain, found);
             }
             Milestone::Acknowledged { request, slot, digest } => {
-                self.acknowledges(node, *request, (*slot, *digest), found)
+                self.acknowledges(at(slot), *request, *digest, found)
             }
             _ => {}
         }
@@ -148,32 +152,15 @@ impl Monitor<Paxos> for Invariants {
 }
 
 impl Invariants {
-    fn slot(&mut self, slot: u64) -> Option<&mut Slot> {
-        // Nodes use slots in order, so a slot far beyond the known ones is a mistake.
-        if slot > self.slots.end().saturating_add(1 << 20) {
-            return None;
-        }
-        while self.slots.end() <= slot {
-            self.slots.push(Slot::default());
-        }
-        self.slots.at_mut(slot)
-    }
-
-    fn accepts(
-        &mut self,
-        node: NodeId,
-        core: &Paxos,
-        (slot, ballot, value): (u64, Ballot, &Value),
-        found: &mut Vec<Violation>,
-    ) {
+    fn accepts(&mut self, site: Site, ballot: Ballot, value: &Value, found: &mut Vec<Violation>) {
+        let Site { node, core, slot } = site;
         // P1a (Simple, 2.2): "an acceptor can accept a proposal numbered n iff it has not responded
         // to a prepare request having a number greater than n". Only this breaks a promise.
         let promised = *of_node(&mut self.promised, node);
         if ballot < promised {
             let text = format!(
-                "Node {node} accepts {value} in ballot {ballot}{}, although it has promised ballot \
-                 {promised}",
-                for_slot(core, slot)
+                "Node {node} accepts {value} in ballot {ballot}{site}, although it has promised \
+                 ballot {promised}"
             );
             report(found, PROMISES, &[node], text);
         }
@@ -181,9 +168,8 @@ impl Invariants {
         let differs = |(_, digest): (Ballot, u64)| digest != value.digest();
         if self.accepted(slot, ballot, ballot).any(differs) {
             let text = format!(
-                "Node {node} accepts {value} in ballot {ballot}{}, but another value was already \
-                 accepted in that ballot",
-                for_slot(core, slot)
+                "Node {node} accepts {value} in ballot {ballot}{site}, but another value was already \
+                 accepted in that ballot"
             );
             report(found, ONE_A_BALLOT, &[node], text);
         }
@@ -191,16 +177,15 @@ impl Invariants {
             return;
         };
         let [_, quorum] = core.quorums();
-        let Some(known) = self.slot(slot) else {
+        let Some(known) = of_index(&mut self.slots, slot) else {
             return;
         };
         match &known.chosen {
             Some((_, chosen)) if chosen == value => {}
             Some((at, chosen)) if voters.len() >= quorum => {
                 let text = format!(
-                    "Two values are chosen{}: {chosen} in ballot {at}, and {value} in ballot \
-                     {ballot}",
-                    for_slot(core, slot)
+                    "Two values are chosen{site}: {chosen} in ballot {at}, and {value} in ballot \
+                     {ballot}"
                 );
                 let first = (slot, *at, chosen.digest());
                 let nodes = self.voted(first).chain(voters.nodes()).collect::<Vec<_>>();
@@ -210,24 +195,22 @@ impl Invariants {
             // proposal issued by any proposer has value v".
             Some((at, chosen)) if ballot > *at => {
                 let text = format!(
-                    "Node {node} accepts {value} in ballot {ballot}{}, although {chosen} was \
-                     chosen in ballot {at}",
-                    for_slot(core, slot)
+                    "Node {node} accepts {value} in ballot {ballot}{site}, although {chosen} was \
+                     chosen in ballot {at}"
                 );
                 report(found, CHOSEN_STAYS, &[node], text);
             }
             None if voters.len() >= quorum => {
                 known.chosen = Some((ballot, value.clone()));
-                self.was_proposed(core, (slot, value, voters), found);
+                self.was_proposed(site, value, voters, found);
                 // P2b holds for what was accepted before the choice too.
                 let mut above = self.accepted(slot, ballot, HIGHEST);
                 if let Some((other, digest)) =
                     above.find(|(at, digest)| *at > ballot && differs((*at, *digest)))
                 {
                     let text = format!(
-                        "{value} is chosen in ballot {ballot}{}, although another value was \
-                         accepted in ballot {other}",
-                        for_slot(core, slot)
+                        "{value} is chosen in ballot {ballot}{site}, although another value was \
+                         accepted in ballot {other}"
                     );
                     let others = self.voted((slot, other, digest));
                     let nodes: Vec<NodeId> = others.chain(voters.nodes()).collect();
@@ -258,7 +241,7 @@ impl Invariants {
 
     /// Counts a vote; returns everybody who has voted for that value in that ballot.
     fn vote(&mut self, node: NodeId, (slot, ballot, digest): (u64, Ballot, u64)) -> Option<Voters> {
-        let latest = &mut self.slot(slot)?.latest;
+        let latest = &mut of_index(&mut self.slots, slot)?.latest;
         if (latest.ballot, latest.digest) == (ballot, digest) {
             latest.voters.insert(node);
             return Some(latest.voters);
@@ -278,14 +261,9 @@ impl Invariants {
     }
 
     /// Only a value that a client has proposed can be chosen, or a no-op in a gap of the log.
-    fn was_proposed(
-        &self,
-        core: &Paxos,
-        (slot, value, voters): (u64, &Value, Voters),
-        found: &mut Vec<Violation>,
-    ) {
+    fn was_proposed(&self, site: Site, value: &Value, voters: Voters, found: &mut Vec<Violation>) {
         let proposed = match value.command() {
-            Command::Noop => !core.options.is_single(),
+            Command::Noop => !site.core.options.is_single(),
             Command::Text(_) => self.texts.contains(&value.digest()),
             Command::Machine { id, .. } => {
                 let newest = self.requests.get(&id.client);
@@ -293,48 +271,32 @@ impl Invariants {
             }
         };
         if !proposed {
-            let where_ = for_slot(core, slot);
-            let text = format!("{value} is chosen{where_}, but no client has proposed it");
+            let text = format!("{value} is chosen{site}, but no client has proposed it");
             let nodes: Vec<NodeId> = voters.nodes().collect();
             report(found, ONLY_PROPOSED, &nodes, text);
         }
     }
 
-    fn learns(
-        &mut self,
-        node: NodeId,
-        core: &Paxos,
-        slot: u64,
-        value: &Value,
-        found: &mut Vec<Violation>,
-    ) {
-        let Some(known) = self.slot(slot) else {
+    fn learns(&mut self, site: Site, value: &Value, found: &mut Vec<Violation>) {
+        let Site { node, slot, .. } = site;
+        let Some(known) = of_index(&mut self.slots, slot) else {
             return;
         };
-        match &known.chosen {
-            Some((_, chosen)) if chosen == value => {}
-            Some((ballot, chosen)) => {
-                let text = format!(
-                    "Node {node} learns {value}{}, although {chosen} was chosen in ballot {ballot}",
-                    for_slot(core, slot)
-                );
-                report(found, LEARNT_IS_CHOSEN, &[node], text);
-            }
-            None => {
-                let text = format!(
-                    "Node {node} learns {value}{}, but no quorum has accepted it in one ballot",
-                    for_slot(core, slot)
-                );
-                report(found, LEARNT_IS_CHOSEN, &[node], text);
-            }
+        if known.chosen.as_ref().is_none_or(|(_, chosen)| chosen != value) {
+            let why = match &known.chosen {
+                Some((ballot, chosen)) => {
+                    format!("although {chosen} was chosen in ballot {ballot}")
+                }
+                None => "but no quorum has accepted it in one ballot".to_owned(),
+            };
+            let text = format!("Node {node} learns {value}{site}, {why}");
+            report(found, LEARNT_IS_CHOSEN, &[node], text);
         }
         match &known.learned {
             Some((first, by)) if first != value => {
                 let who = if *by == node { "it".to_owned() } else { format!("node {node}") };
-                let text = format!(
-                    "Node {by} has learnt {first}{}, and now {who} learns {value}",
-                    for_slot(core, slot)
-                );
+                let text =
+                    format!("Node {by} has learnt {first}{site}, and now {who} learns {value}");
                 report(found, LEARNERS_AGREE, &[*by, node], text);
             }
             Some(_) => {}
@@ -343,7 +305,7 @@ impl Invariants {
         if let Some((digest, request)) = known.acknowledged
             && digest != value.digest()
         {
-            lost(found, &[node], slot, request);
+            lost(found, site, request);
         }
     }
 
@@ -369,7 +331,7 @@ impl Invariants {
 
     /// Two nodes that have executed the same slots have executed the same commands.
     fn compares(&mut self, node: NodeId, slot: u64, chain: u64, found: &mut Vec<Violation>) {
-        let Some(known) = self.slot(slot) else {
+        let Some(known) = of_index(&mut self.slots, slot) else {
             return;
         };
         let (first, by) = *known.chain.get_or_insert((chain, node));
@@ -386,58 +348,23 @@ impl Invariants {
     }
 
     /// The value of an acknowledged request is the one that is chosen for its slot.
-    fn acknowledges(
-        &mut self,
-        node: NodeId,
-        request: RequestId,
-        (slot, digest): (u64, u64),
-        found: &mut Vec<Violation>,
-    ) {
-        let Some(known) = self.slot(slot) else {
-            return;
-        };
-        known.acknowledged.get_or_insert((digest, request));
+    fn acknowledges(&mut self, site: Site, id: RequestId, digest: u64, found: &mut Vec<Violation>) {
+        let Some(known) = of_index(&mut self.slots, site.slot) else { return };
+        known.acknowledged.get_or_insert((digest, id));
         let differs = |value: &Value| value.digest() != digest;
         let learned = known.learned.as_ref().is_some_and(|(it, _)| differs(it));
         let chosen = known.chosen.as_ref().is_some_and(|(_, it)| differs(it));
         if learned || chosen {
-            lost(found, &[node], slot, request);
+            lost(found, site, id);
         }
     }
 }
 
-/// What a list holds for a node.
-fn of_node<T: Copy + Default>(nodes: &mut Vec<T>, node: NodeId) -> &mut T {
-    if nodes.len() <= node.index() {
-        nodes.resize(node.index() + 1, T::default());
-    }
-    &mut nodes[node.index()]
-}
-
-/// " for slot 7" in Multi-Paxos, and nothing in single-decree Paxos.
-fn for_slot(core: &Paxos, slot: u64) -> String {
-    if core.options.is_single() {
-        return String::new();
-    }
-    format!(" for slot {slot}")
-}
-
-fn lost(found: &mut Vec<Violation>, nodes: &[NodeId], slot: u64, request: RequestId) {
+fn lost(found: &mut Vec<Violation>, Site { node, slot, .. }: Site, request: RequestId) {
+    let RequestId { client, serial } = request;
     let text = format!(
-        "Client {} was told that its operation {} is done as slot {slot}, but another value is \
-         chosen or learnt there",
-        request.client, request.serial
+        "Client {client} was told that its operation {serial} is done as slot {slot}, but another \
+         value is chosen or learnt there"
     );
-    report(found, NOTHING_LOST, nodes, text);
-}
-
-/// Reports a violation. Each of `nodes` is named once, although a node may disagree with itself.
-fn report(found: &mut Vec<Violation>, invariant: usize, nodes: &[NodeId], text: String) {
-    let mut distinct: Vec<NodeId> = Vec::with_capacity(nodes.len());
-    for node in nodes {
-        if !distinct.contains(node) {
-            distinct.push(*node);
-        }
-    }
-    found.push(Violation { invariant, nodes: distinct, text });
+    report(found, NOTHING_LOST, &[node], text);
 }

@@ -6,25 +6,23 @@ use super::milestone::{Execution, Milestone};
 use super::replicas::Replicas;
 use super::request::{Reply, Request, Stamp};
 use super::state::Pbft;
+use crate::base::checks::{numbered, report};
 use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::{KvOp, KvOutput};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-const AGREEMENT: usize = 0;
-const STATE_AGREEMENT: usize = 1;
-const AUTHENTICITY: usize = 2;
-const AT_MOST_ONCE: usize = 3;
-const CERTIFICATES: usize = 4;
-const REPLIES: usize = 5;
+numbered!(PROPERTIES {
+    AGREEMENT = "agreement",
+    STATE_AGREEMENT = "state agreement",
+    AUTHENTICITY = "request authenticity",
+    AT_MOST_ONCE = "at-most-once execution",
+    CERTIFICATES = "certificate validity",
+    REPLIES = "reply correctness",
+});
 
-/// What correct replicas executed at a number.
-#[derive(Clone, Copy, Debug, Default)]
-struct Executed {
-    digest: Digest,
-    by: NodeId,
-    is_executed: bool,
-}
+/// A number and a view.
+type Place = (u64, u64);
 
 /// A client's operation.
 #[derive(Clone, Copy, Debug, Default)]
@@ -51,11 +49,11 @@ pub struct Invariants {
     faulty: Replicas,
     /// Nodes that have lost their disk, and so do not know what they promised.
     amnesiac: Vec<NodeId>,
-    executed: Seq<Executed>,
+    /// For each number, what was executed first, and by which replica.
+    executed: Seq<Option<(Digest, NodeId)>>,
     /// For each client, by serial number.
     operations: Vec<Seq<Operation>>,
-    /// By number and view.
-    prepared: BTreeMap<(u64, u64), PreparedBy>,
+    prepared: BTreeMap<Place, PreparedBy>,
     /// The state at each checkpoint, the first replica that had it, and all that had it.
     states: BTreeMap<u64, (Digest, NodeId, Replicas)>,
     /// The newest operation of each client that each node has executed.
@@ -66,14 +64,7 @@ pub struct Invariants {
 const REMEMBERED: u64 = 4_000;
 
 impl Monitor<Pbft> for Invariants {
-    const NAMES: &'static [&'static str] = &[
-        "agreement",
-        "state agreement",
-        "request authenticity",
-        "at-most-once execution",
-        "certificate validity",
-        "reply correctness",
-    ];
+    const NAMES: &'static [&'static str] = PROPERTIES;
 
     fn observe(
         &mut self,
@@ -139,7 +130,7 @@ impl Monitor<Pbft> for Invariants {
         let operations = self.operations.iter().map(|seq| seq.len() % 256);
         size_of::<Self>()
             + operations.sum::<usize>() * size_of::<Operation>()
-            + self.executed.len() % 256 * size_of::<Executed>()
+            + self.executed.len() % 256 * size_of::<Option<(Digest, NodeId)>>()
             + self.prepared.len() * 80
             + self.states.len() * 64
             + self.newest.len() * 24
@@ -162,16 +153,13 @@ impl Invariants {
     fn check_execution(&mut self, node: NodeId, execution: &Execution, found: &mut Vec<Violation>) {
         let &Execution { seq, digest, request, result } = execution;
         while self.executed.end() <= seq {
-            self.executed.push(Executed::default());
+            self.executed.push(None);
         }
         if let Some(known) = self.executed.at_mut(seq) {
-            if !known.is_executed {
-                (known.digest, known.by, known.is_executed) = (digest, node, true);
-            } else if known.digest != digest {
-                let what =
-                    format!("different requests as number {seq}: {} and {digest}", known.digest);
-                let does = ["executes two", "execute"];
-                contradict(found, AGREEMENT, [known.by, node], does, &what);
+            let (first, by) = *known.get_or_insert((digest, node));
+            if first != digest {
+                let what = format!("different requests as number {seq}: {first} and {digest}");
+                contradict(found, AGREEMENT, [by, node], ["executes two", "execute"], &what);
             }
         }
         let Some(id) = request else {
@@ -211,10 +199,11 @@ impl Invariants {
     fn check_prepared(
         &mut self,
         who: NodeId,
-        (seq, view): (u64, u64),
+        at: Place,
         digest: Digest,
         found: &mut Vec<Violation>,
     ) {
+        let (seq, view) = at;
         let known = self.prepared.entry((seq, view)).or_insert(PreparedBy {
             digest,
             first: who,
@@ -239,13 +228,8 @@ impl Invariants {
     /// A request that is committed at a correct replica "will commit locally at f + 1 or more
     /// non-faulty replicas eventually", since as many have prepared it (section 4.2). So every
     /// quorum of a view change includes one of them.
-    fn check_committed(
-        &self,
-        core: &Pbft,
-        (seq, view): (u64, u64),
-        digest: Digest,
-        found: &mut Vec<Violation>,
-    ) {
+    fn check_committed(&self, core: &Pbft, at: Place, digest: Digest, found: &mut Vec<Violation>) {
+        let (seq, view) = at;
         let known = self.prepared.get(&(seq, view));
         if known.is_some_and(|known| known.digest != digest) {
             // This was reported when the request was prepared.
@@ -339,8 +323,4 @@ fn contradict(
         let text = format!("Nodes {one} and {other} {} {what}", does[1]);
         report(found, invariant, &[one, other], text);
     }
-}
-
-fn report(found: &mut Vec<Violation>, invariant: usize, nodes: &[NodeId], text: String) {
-    found.push(Violation { invariant, nodes: nodes.to_vec(), text });
 }

@@ -6,17 +6,20 @@
 use super::milestone::Milestone;
 use super::reply::{Op, Reply};
 use super::state::Raft;
+use crate::base::checks::{numbered, of_index, of_node, report};
 use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::{StateMachine, Watch};
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
-const ELECTION_SAFETY: usize = 0;
-const LEADER_APPEND_ONLY: usize = 1;
-const LOG_MATCHING: usize = 2;
-const LEADER_COMPLETENESS: usize = 3;
-const STATE_MACHINE_SAFETY: usize = 4;
-const NOTHING_LOST: usize = 5;
+numbered!(PROPERTIES {
+    ELECTION_SAFETY = "election safety",
+    LEADER_APPEND_ONLY = "leader append-only",
+    LOG_MATCHING = "log matching",
+    LEADER_COMPLETENESS = "leader completeness",
+    STATE_MACHINE_SAFETY = "state machine safety",
+    NOTHING_LOST = "acknowledged is never lost",
+});
 
 /// What the monitor knows about one index in the logs of all nodes.
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,11 +38,11 @@ struct Known {
     is_applied: bool,
 }
 
-/// The newest entry that is known to be committed.
+/// An entry of a log.
 #[derive(Clone, Copy, Debug, Default)]
-struct Decided {
+struct Entry {
     index: u64,
-    /// The term of the leader that committed it, which may be later than the entry's own term.
+    /// For a committed entry: the term of the leader that committed it, which may be later than its own.
     term: u64,
     chain: u64,
 }
@@ -58,7 +61,7 @@ struct Elected {
 const ELECTED_MOST: usize = 64;
 
 /// How many properties are Raft's own. Those of the state machine come after them.
-const OWN: usize = 6;
+const OWN: usize = PROPERTIES.len();
 
 /// The largest number of properties, of Raft and a state machine together.
 const MOST: usize = 32;
@@ -69,23 +72,9 @@ struct Names<M>(PhantomData<M>);
 impl<M: StateMachine> Names<M> {
     const JOINED: &'static [&'static str; MOST] = &{
         let mut joined = [""; MOST];
-        let own = [
-            "election safety",
-            "leader append-only",
-            "log matching",
-            "leader completeness",
-            "state machine safety",
-            "acknowledged is never lost",
-        ];
-        let mut place = 0;
-        while place < OWN {
-            joined[place] = own[place];
-            place += 1;
-        }
-        while place < OWN + M::Watch::NAMES.len() {
-            joined[place] = M::Watch::NAMES[place - OWN];
-            place += 1;
-        }
+        let (own, rest) = joined.split_at_mut(OWN);
+        own.copy_from_slice(PROPERTIES);
+        rest.split_at_mut(M::Watch::NAMES.len()).0.copy_from_slice(M::Watch::NAMES);
         joined
     };
     const ALL: &'static [&'static str] = Self::JOINED.split_at(OWN + M::Watch::NAMES.len()).0;
@@ -109,9 +98,9 @@ struct LogWatch {
     /// Entries of other terms at an index. Only indexes at which logs differed are listed.
     others: BTreeMap<(u64, u64), (u64, NodeId)>,
     /// The newest entry that was committed in each term.
-    committed: BTreeMap<u64, Decided>,
+    committed: BTreeMap<u64, Entry>,
     /// The newest entry that clients know to be done, by term.
-    acknowledged: BTreeMap<u64, (RequestId, Decided)>,
+    acknowledged: BTreeMap<u64, (RequestId, Entry)>,
     /// The leaders of the latest terms.
     elected: BTreeMap<u64, Elected>,
     /// Up to where each node has applied its log since it started.
@@ -166,7 +155,7 @@ impl<M: StateMachine> Monitor<Raft<M>> for Invariants<M::Watch> {
 
     fn crashed(&mut self, node: NodeId, _disk_lost: bool) {
         // After a restart it applies its log again from its snapshot. That is no step back.
-        *self.log.applied_mut(node) = 0;
+        *of_node(&mut self.log.applied, node) = 0;
         self.machine.crashed(node);
     }
 }
@@ -187,20 +176,20 @@ impl LogWatch {
         found: &mut Vec<Violation>,
     ) {
         match milestone {
-            Milestone::Appended { index, term, chain } => {
+            &Milestone::Appended { index, term, chain } => {
                 // Only the leader of a term writes entries of that term. So an entry reveals a second leader.
-                if core.is_leader() && *term == core.term() {
-                    self.leads(node, *term, found);
+                if core.is_leader() && term == core.term() {
+                    self.leads(node, term, found);
                 }
-                self.matches(node, *index, *term, *chain, found);
+                self.matches(node, Entry { index, term, chain }, found);
             }
-            Milestone::Applied { index, term, chain } => {
-                *self.applied_mut(node) = *index;
-                self.agrees(node, *index, *term, *chain, found);
+            &Milestone::Applied { index, term, chain } => {
+                *of_node(&mut self.applied, node) = index;
+                self.agrees(node, Entry { index, term, chain }, found);
             }
             Milestone::Acknowledged { request, index, chain } => {
                 let (index, term, chain) = (*index, core.term(), *chain);
-                self.acknowledges(node, *request, Decided { index, term, chain }, found);
+                self.acknowledges(node, *request, Entry { index, term, chain }, found);
             }
             Milestone::Elected { term, .. } => {
                 self.leads(node, *term, found);
@@ -210,7 +199,7 @@ impl LogWatch {
             Milestone::Committed { index, .. } => {
                 if let Some(chain) = core.chain_at(*index) {
                     let (index, term) = (*index, core.term());
-                    self.commits(node, Decided { index, term, chain }, found);
+                    self.commits(node, Entry { index, term, chain }, found);
                 }
             }
             Milestone::Truncated { from, .. } | Milestone::CutShort { from, .. }
@@ -219,8 +208,8 @@ impl LogWatch {
                 let text = format!("Node {node} removes entry {from} of its log while it leads");
                 report(found, LEADER_APPEND_ONLY, &[node], text);
             }
-            Milestone::SnapshotInstalled { index, term, chain } => {
-                self.goes_on_from(node, *index, *term, *chain, found);
+            &Milestone::SnapshotInstalled { index, term, chain } => {
+                self.goes_on_from(node, Entry { index, term, chain }, found);
             }
             _ => {}
         }
@@ -245,28 +234,10 @@ impl LogWatch {
         }
     }
 
-    #[inline]
-    fn known_at(&mut self, index: u64) -> Option<&mut Known> {
-        // Logs grow by one entry at a time, so an index far beyond the known ones is invalid.
-        if index > self.known.end().saturating_add(1 << 20) {
-            return None;
-        }
-        while self.known.end() <= index {
-            self.known.push(Known::default());
-        }
-        self.known.at_mut(index)
-    }
-
     /// Log matching: two entries of the same index and term have the same log before them.
-    fn matches(
-        &mut self,
-        node: NodeId,
-        index: u64,
-        term: u64,
-        chain: u64,
-        found: &mut Vec<Violation>,
-    ) {
-        let Some(known) = self.known_at(index) else {
+    fn matches(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+        let Entry { index, term, chain } = entry;
+        let Some(known) = of_index(&mut self.known, index) else {
             return;
         };
         if known.term == 0 {
@@ -290,23 +261,10 @@ impl LogWatch {
         }
     }
 
-    fn applied_mut(&mut self, node: NodeId) -> &mut u64 {
-        if self.applied.len() <= node.index() {
-            self.applied.resize(node.index() + 1, 0);
-        }
-        &mut self.applied[node.index()]
-    }
-
     /// State machine safety: no two nodes apply different entries at one index.
-    fn agrees(
-        &mut self,
-        node: NodeId,
-        index: u64,
-        term: u64,
-        chain: u64,
-        found: &mut Vec<Violation>,
-    ) {
-        let Some(known) = self.known_at(index) else {
+    fn agrees(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+        let Entry { index, term, chain } = entry;
+        let Some(known) = of_index(&mut self.known, index) else {
             return;
         };
         if !known.is_applied {
@@ -332,15 +290,9 @@ impl LogWatch {
     }
 
     /// A node that installs a snapshot has applied all entries of the snapshot, and does not go back.
-    fn goes_on_from(
-        &mut self,
-        node: NodeId,
-        index: u64,
-        term: u64,
-        chain: u64,
-        found: &mut Vec<Violation>,
-    ) {
-        let before = std::mem::replace(self.applied_mut(node), index);
+    fn goes_on_from(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+        let index = entry.index;
+        let before = std::mem::replace(of_node(&mut self.applied, node), index);
         if index < before {
             let text = format!(
                 "Node {node} has applied entry {before}, and goes back to a snapshot that ends \
@@ -348,7 +300,7 @@ impl LogWatch {
             );
             report(found, STATE_MACHINE_SAFETY, &[node], text);
         }
-        self.agrees(node, index, term, chain, found);
+        self.agrees(node, entry, found);
     }
 
     /// Leader completeness: the leaders of all later terms have every committed entry, and every entry of
@@ -360,13 +312,15 @@ impl LogWatch {
         core: &Raft<M>,
         found: &mut Vec<Violation>,
     ) {
-        let lacks = |decided: &Decided| {
+        let lacks = |decided: &Entry| {
             decided.index >= core.log().base().index
                 && core.chain_at(decided.index) != Some(decided.chain)
         };
+        // The leader of that term has committed the missing entry.
+        let with_leader = |term: &u64| [node, self.leaders.get(term).copied().unwrap_or(node)];
         let lower = self.committed.range(..term);
         if let Some((_, committed)) = lower.rev().find(|(_, decided)| lacks(decided)) {
-            let Decided { index, term: of, .. } = committed;
+            let Entry { index, term: of, .. } = committed;
             // It has another entry at that index, so the index is not missing.
             let text = match core.chain_at(*index) {
                 None => format!(
@@ -377,7 +331,7 @@ impl LogWatch {
                      committed in term {of}"
                 ),
             };
-            report(found, LEADER_COMPLETENESS, &self.with_leader(node, *of), text);
+            report(found, LEADER_COMPLETENESS, &with_leader(of), text);
         }
         let lower = self.acknowledged.range(..term);
         if let Some((of, (request, decided))) = lower.rev().find(|(_, (_, decided))| lacks(decided))
@@ -387,15 +341,8 @@ impl LogWatch {
                  {term}, does not have it as entry {}",
                 request.client, request.serial, decided.index
             );
-            report(found, NOTHING_LOST, &self.with_leader(node, *of), text);
+            report(found, NOTHING_LOST, &with_leader(of), text);
         }
-    }
-
-    /// `node`, and the leader of `term`, which committed the missing entry.
-    fn with_leader(&self, node: NodeId, term: u64) -> Vec<NodeId> {
-        let leader = self.leaders.get(&term).copied();
-        let other = leader.filter(|leader| *leader != node);
-        [node].into_iter().chain(other).collect()
     }
 
     /// Remembers a leader's log, so that it can be compared with entries that are committed later in an
@@ -411,25 +358,19 @@ impl LogWatch {
     }
 
     /// Leader completeness again, because the leader of a later term may be elected already.
-    fn commits(&mut self, node: NodeId, decided: Decided, found: &mut Vec<Violation>) {
-        let Decided { index, term, chain } = decided;
+    fn commits(&mut self, node: NodeId, decided: Entry, found: &mut Vec<Violation>) {
+        let Entry { index, term, chain } = decided;
         for (higher, leader) in self.elected.range(term + 1..) {
             let Some(place) = index.checked_sub(leader.first) else {
                 continue;
             };
             if leader.chains.get(place as usize) != Some(&chain) {
                 let other = leader.node;
-                let text = if other == node {
-                    format!(
-                        "Node {node} commits entry {index} in term {term}, but did not have it \
-                         when it was elected leader of term {higher}"
-                    )
-                } else {
-                    format!(
-                        "Node {node} commits entry {index} in term {term}, but node {other} did \
-                         not have it when it was elected leader of term {higher}"
-                    )
-                };
+                let who = if other == node { String::new() } else { format!("node {other} ") };
+                let text = format!(
+                    "Node {node} commits entry {index} in term {term}, but {who}did not have it \
+                     when it was elected leader of term {higher}"
+                );
                 report(found, LEADER_COMPLETENESS, &[other, node], text);
                 break;
             }
@@ -445,11 +386,11 @@ impl LogWatch {
         &mut self,
         node: NodeId,
         request: RequestId,
-        decided: Decided,
+        decided: Entry,
         found: &mut Vec<Violation>,
     ) {
-        let Decided { index, chain, .. } = decided;
-        let Some(known) = self.known_at(index) else {
+        let Entry { index, chain, .. } = decided;
+        let Some(known) = of_index(&mut self.known, index) else {
             return;
         };
         if known.is_applied && known.applied != chain {
@@ -467,11 +408,4 @@ impl LogWatch {
             *newest = (request, decided);
         }
     }
-}
-
-/// Reports a violation with the nodes that are involved, each named once.
-fn report(found: &mut Vec<Violation>, invariant: usize, nodes: &[NodeId], text: String) {
-    let mut nodes = nodes.to_vec();
-    nodes.dedup();
-    found.push(Violation { invariant, nodes, text });
 }

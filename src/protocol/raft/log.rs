@@ -4,6 +4,7 @@
 //! to here" (the log matching property, section 5.3) is one comparison.
 
 use super::config::Config;
+use crate::base::checks::partition_point;
 use crate::base::{Digest, Display, RequestId, Schema, Seq, schema};
 use crate::protocol::machine::INTERNAL;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
@@ -254,16 +255,8 @@ impl<O> Log<O> {
     /// The first index in `low..=high` whose term is at least `term`, or `high + 1`. Terms never
     /// decrease along a log, so this is a binary search.
     fn first_with_term(&self, term: u64, low: u64, high: u64) -> u64 {
-        let (mut low, mut high) = (low, high.saturating_add(1));
-        while low < high {
-            let middle = low + (high - low) / 2;
-            if self.term_at(middle).is_some_and(|found| found >= term) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        low
+        let is_earlier = |index| self.term_at(index).is_none_or(|found| found < term);
+        partition_point(low..high.saturating_add(1), is_earlier)
     }
 
     /// The first index held of the term of the entry at `index`.

@@ -4,18 +4,21 @@ use super::edits::{Vector, shown_name};
 use super::milestone::{Change, How, Milestone};
 use super::oracle::{Oracle, nth};
 use super::state::Sequence;
+use crate::base::checks::numbered;
 use crate::base::{Monitor, NodeId, Violation, counted};
 use crate::text::{Edit, Element, ElementId, Version, What};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-const SAME: usize = 0;
-const EXACT: usize = 1;
-const DELETIONS: usize = 2;
-const INSERTIONS: usize = 3;
-const ORDER: usize = 4;
-const NAMES_ONCE: usize = 5;
-const CHANGES: usize = 6;
+numbered!(PROPERTIES {
+    SAME = "strong eventual consistency",
+    EXACT = "exactness of versions",
+    DELETIONS = "intention of deletions",
+    INSERTIONS = "intention of insertions",
+    ORDER = "maximal non-interleaving",
+    NAMES_ONCE = "uniqueness of names",
+    CHANGES = "changes as told",
+});
 
 /// The last observed state of a node.
 #[derive(Clone, Debug, Default)]
@@ -42,15 +45,7 @@ pub struct Invariants {
 }
 
 impl Monitor<Sequence> for Invariants {
-    const NAMES: &'static [&'static str] = &[
-        "strong eventual consistency",
-        "exactness of versions",
-        "intention of deletions",
-        "intention of insertions",
-        "maximal non-interleaving",
-        "uniqueness of names",
-        "changes as told",
-    ];
+    const NAMES: &'static [&'static str] = PROPERTIES;
 
     const TALLIES: &'static [&'static str] = &["edits that came early", "edits that came again"];
 
@@ -109,8 +104,9 @@ impl Watch<'_> {
         }
     }
 
-    fn report_here(&mut self, invariant: usize, text: String) {
-        self.report(invariant, vec![self.node], text);
+    /// Reports a violation by this node alone. The sentence begins with the node, and `what` follows.
+    fn report_here(&mut self, invariant: usize, what: String) {
+        self.report(invariant, vec![self.node], format!("Node {} {what}", self.node));
     }
 
     /// Intention preservation: the edits that a node sends refer to the letters that its client saw
@@ -128,31 +124,26 @@ impl Watch<'_> {
                 let left = at.checked_sub(1).and_then(|at| seen.nth(at));
                 if sent_origin(edits, &before.version) != Some(left) {
                     let text = format!(
-                        "Node {} writes “{}” at {at}, but sends the others a different place",
-                        self.node, change.text
+                        "writes “{}” at {at}, but sends the others a different place",
+                        change.text
                     );
                     self.report_here(INSERTIONS, text);
                 }
             }
             _ => {
-                let seen: Vec<ElementId> = seen.skip(at).take(change.deleted as usize).collect();
-                let targets = edits.iter().flat_map(|edit| {
-                    let target = match &edit.what {
-                        What::Delete { target, backwards } => Some((*target, *backwards)),
-                        _ => None,
-                    };
-                    (known_of(edit, &before.version)..edit.len).filter_map(move |n| {
-                        target.map(|(target, backwards)| nth(target, backwards, n))
-                    })
-                });
-                let mut targets: Vec<ElementId> = targets.collect();
-                let mut expected = seen;
+                let mut expected: Vec<_> = seen.skip(at).take(change.deleted as usize).collect();
+                let mut targets = Vec::new();
+                for edit in edits {
+                    if let What::Delete { target, backwards } = edit.what {
+                        let new = known_of(edit, &before.version)..edit.len;
+                        targets.extend(new.map(|n| nth(target, backwards, n)));
+                    }
+                }
                 targets.sort();
                 expected.sort();
                 if targets != expected {
                     let text = format!(
-                        "Node {} deletes {} at {at}, but tells the others to delete different letters",
-                        self.node,
+                        "deletes {} at {at}, but tells the others to delete different letters",
                         counted(change.deleted, "letter")
                     );
                     self.report_here(DELETIONS, text);
@@ -170,10 +161,8 @@ impl Watch<'_> {
         }
         if let Some(ElementId { replica, seq }) = twice {
             let name = shown_name(replica);
-            let text = format!(
-                "Node {} gives its edit the number {name}:{seq}, which another edit already has",
-                self.node
-            );
+            let text =
+                format!("gives its edit the number {name}:{seq}, which another edit already has");
             self.report_here(NAMES_ONCE, text);
             self.all.ambiguous = true;
         }
@@ -188,12 +177,8 @@ impl Watch<'_> {
         let expected = self.all.oracle.text(&version);
         let held = Arc::new(Held { wrong: expected != text || before.wrong, version, text });
         if apply_changes(changes, &before.text).as_ref() != Some(&held.text) {
-            let text = format!(
-                "Node {} reports changes that do not turn “{}” into “{}”",
-                self.node,
-                short(&before.text),
-                short(&held.text)
-            );
+            let (old, new) = (short(&before.text), short(&held.text));
+            let text = format!("reports changes that do not turn “{old}” into “{new}”");
             self.report_here(CHANGES, text);
         }
         self.check_convergence(&held);
@@ -210,12 +195,9 @@ impl Watch<'_> {
         let beyond = |(name, count): &(_, u32)| *count > self.all.oracle.count(*name);
         if let Some((name, count)) = held.version.iter().find(beyond) {
             let made = self.all.oracle.count(name);
-            let text = format!(
-                "Node {} claims to know {} of replica {}, which has made only {made}",
-                self.node,
-                counted(count, "operation"),
-                shown_name(name)
-            );
+            let (known, name) = (counted(count, "operation"), shown_name(name));
+            let text =
+                format!("claims to know {known} of replica {name}, which has made only {made}");
             self.report_here(EXACT, text);
         }
     }
@@ -245,12 +227,9 @@ impl Watch<'_> {
             ORDER,
             "letters that were inserted at the same time are in a different order".to_owned(),
         ));
-        let text = format!(
-            "Node {} shows “{}”, but the edits that it knows give “{}”: {what}",
-            self.node,
-            short(&held.text),
-            short(expected)
-        );
+        let (shown, expected) = (short(&held.text), short(expected));
+        let text =
+            format!("shows “{shown}”, but the edits that it knows give “{expected}”: {what}");
         self.report_here(invariant, text);
     }
 

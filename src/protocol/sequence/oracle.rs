@@ -104,7 +104,7 @@ impl Oracle {
                 twice = twice.or((!same).then_some(id));
                 continue;
             }
-            let made = self.make(edit, n, id, scalar, version);
+            let made = self.make(edit, n, scalar, version);
             let list = self.made.entry(id.replica).or_default();
             list.resize(id.seq as usize, Made::Nothing);
             list.push(made);
@@ -128,14 +128,8 @@ impl Oracle {
         }
     }
 
-    fn make(
-        &mut self,
-        edit: &Edit,
-        n: u32,
-        id: ElementId,
-        scalar: char,
-        version: &Version,
-    ) -> Made {
+    fn make(&mut self, edit: &Edit, n: u32, scalar: char, version: &Version) -> Made {
+        let id = ElementId { seq: edit.id.seq + n, ..edit.id };
         match &edit.what {
             What::Insert { left, right, .. } => {
                 let before = ElementId { seq: id.seq.saturating_sub(1), ..id };
@@ -157,11 +151,8 @@ impl Oracle {
                 let made = self.made.get(&id.replica);
                 if let Some(Made::Deleted(number)) = made.and_then(|made| made.get(seq as usize)) {
                     let deletions = &mut self.letters[*number as usize].deletions;
-                    let taken = deletions.iter_mut().find(|deletion| {
-                        let theirs = deletion.id;
-                        (theirs.replica, theirs.seq) == (id.replica, seq)
-                    });
-                    if let Some(deletion) = taken {
+                    let undone = ElementId { seq, ..id };
+                    if let Some(deletion) = deletions.iter_mut().find(|it| it.id == undone) {
                         deletion.undone_by = deletion.undone_by.or(Some(id.seq));
                     }
                 }
@@ -249,15 +240,18 @@ impl Oracle {
     /// The letters that are visible at `version`, in order.
     pub fn visible<'a>(&'a self, version: &'a Version) -> impl Iterator<Item = u32> + 'a {
         let seen = |number: &u32| {
-            let letter = self.letter(*number);
-            knows(version, letter.id) && !is_deleted(letter, version)
+            let ElementId { replica, seq } = self.letter(*number).id;
+            seq < version.of(replica) && !self.is_deleted(*number, version)
         };
         self.order.iter().copied().filter(seen)
     }
 
     /// Whether a letter is deleted at `version`.
     pub fn is_deleted(&self, number: u32, version: &Version) -> bool {
-        is_deleted(self.letter(number), version)
+        self.letter(number).deletions.iter().any(|deletion| {
+            let known = version.of(deletion.id.replica);
+            deletion.id.seq < known && deletion.undone_by.is_none_or(|seq| seq >= known)
+        })
     }
 
     /// The text at `version`.
@@ -270,18 +264,6 @@ impl Oracle {
     pub fn weight(&self) -> usize {
         self.letters.len() * (size_of::<Letter>() + 24)
     }
-}
-
-fn is_deleted(letter: &Letter, version: &Version) -> bool {
-    let mut deletions = letter.deletions.iter();
-    deletions.any(|deletion| {
-        let known = version.of(deletion.id.replica);
-        deletion.id.seq < known && deletion.undone_by.is_none_or(|seq| seq >= known)
-    })
-}
-
-fn knows(version: &Version, id: ElementId) -> bool {
-    id.seq < version.of(id.replica)
 }
 
 /// The `n`-th element that a deletion deletes.

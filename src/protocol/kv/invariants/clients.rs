@@ -3,7 +3,7 @@
 
 use super::super::item::Context;
 use super::super::value::Key;
-use super::counts::Count;
+use super::counts;
 use super::oracle::Number;
 use super::state::{Invariants, Waiting};
 use crate::base::ClientId;
@@ -36,7 +36,7 @@ impl Invariants {
         context: &Context,
         waiting: &Waiting,
     ) {
-        self.counts.add(Count::Reads);
+        self.counts.add(counts::READS);
         let Some(truth) = self.keys.get(&context.key).map(Arc::clone) else {
             return;
         };
@@ -65,13 +65,14 @@ impl Invariants {
         let orders: Vec<_> = orders.collect();
         let counts = &mut self.counts;
         if is_stale {
-            counts.add(Count::StaleReads);
+            counts.add(counts::STALE_READS);
         }
-        counts.add_guarantee(sees_own, [Count::OwnWriteSeen, Count::OwnWriteMissed]);
-        counts.add_guarantee(goes_on, [Count::ReadForward, Count::ReadBackward]);
+        counts.add_guarantee(sees_own, [counts::OWN_WRITE_SEEN, counts::OWN_WRITE_MISSED]);
+        counts.add_guarantee(goes_on, [counts::READ_FORWARD, counts::READ_BACKWARD]);
         for (after_write, after_read) in orders {
-            counts.add_guarantee(after_write, [Count::WritesInOrder, Count::WritesOutOfOrder]);
-            counts.add_guarantee(after_read, [Count::WriteAfterRead, Count::WriteBeforeRead]);
+            counts
+                .add_guarantee(after_write, [counts::WRITES_IN_ORDER, counts::WRITES_OUT_OF_ORDER]);
+            counts.add_guarantee(after_read, [counts::WRITE_AFTER_READ, counts::WRITE_BEFORE_READ]);
         }
         self.truth(&context.key).sessions.entry(client).or_default().read = heads;
     }

@@ -1,7 +1,7 @@
 //! Which writes still have a copy, or were replaced by one that has.
 
 use super::super::value::Key;
-use super::counts::Count;
+use super::counts;
 use super::oracle::Number;
 use super::state::Invariants;
 use crate::base::NodeId;
@@ -60,7 +60,7 @@ impl Invariants {
         }
         let all = lost.len();
         lost.retain(|write| *write >= self.lost_until);
-        (lost.len()..all).for_each(|_| self.counts.add(Count::LostWithDisk));
+        (lost.len()..all).for_each(|_| self.counts.add(counts::LOST_WITH_DISK));
         lost
     }
 }

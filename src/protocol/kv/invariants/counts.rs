@@ -1,49 +1,34 @@
 //! What is counted but not promised: stale reads, and the four session guarantees within a key
 //! (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994).
 
-/// What is counted. If a guarantee can hold or be broken, the two counts stand side by side.
-#[derive(Clone, Copy)]
-pub(super) enum Count {
-    Reads,
-    StaleReads,
-    OwnWriteSeen,
-    OwnWriteMissed,
-    ReadForward,
-    ReadBackward,
-    WritesInOrder,
-    WritesOutOfOrder,
-    WriteAfterRead,
-    WriteBeforeRead,
-    LostToTimestamp,
-    LostWithDisk,
-}
+use crate::base::checks::numbered;
 
-/// The names that reports show, in the order of [`Count`].
-pub(super) const NAMES: &[&str] = &[
-    "reads",
-    "stale reads",
-    "own writes seen",
-    "own writes missed",
-    "reads gone on",
-    "reads gone back",
-    "writes in their order",
-    "writes out of order",
-    "writes after what was read",
-    "writes before what was read",
-    "writes lost to a later timestamp",
-    "writes lost with a disk",
-];
+// If a guarantee can hold or be broken, the two counts stand side by side.
+numbered!(pub(super) NAMES {
+    READS = "reads",
+    STALE_READS = "stale reads",
+    OWN_WRITE_SEEN = "own writes seen",
+    OWN_WRITE_MISSED = "own writes missed",
+    READ_FORWARD = "reads gone on",
+    READ_BACKWARD = "reads gone back",
+    WRITES_IN_ORDER = "writes in their order",
+    WRITES_OUT_OF_ORDER = "writes out of order",
+    WRITE_AFTER_READ = "writes after what was read",
+    WRITE_BEFORE_READ = "writes before what was read",
+    LOST_TO_TIMESTAMP = "writes lost to a later timestamp",
+    LOST_WITH_DISK = "writes lost with a disk",
+});
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counts([u64; NAMES.len()]);
 
 impl Counts {
-    pub(super) fn add(&mut self, count: Count) {
-        self.0[count as usize] += 1;
+    pub(super) fn add(&mut self, count: usize) {
+        self.0[count] += 1;
     }
 
     /// Counts whether a guarantee was kept, if there was something to keep.
-    pub(super) fn add_guarantee(&mut self, kept: Option<bool>, [yes, no]: [Count; 2]) {
+    pub(super) fn add_guarantee(&mut self, kept: Option<bool>, [yes, no]: [usize; 2]) {
         if let Some(kept) = kept {
             self.add(if kept { yes } else { no });
         }

@@ -6,6 +6,7 @@
 use super::super::vector::{Dot, VersionVector};
 use super::super::version::{Version, WriteId};
 use crate::base::Seq;
+use crate::base::checks::{of_node, partition_point};
 use std::sync::Arc;
 
 /// The number of a write, in the order in which nodes accepted them.
@@ -110,11 +111,7 @@ impl Oracle {
         if dot.actor.node().is_some() {
             self.used.raise(dot.actor, dot.counter);
         }
-        let node = id.node.index();
-        if self.by_node.len() <= node {
-            self.by_node.resize_with(node + 1, Seq::default);
-        }
-        self.by_node[node].push((id, number));
+        of_node(&mut self.by_node, id.node).push((id, number));
         number
     }
 
@@ -138,15 +135,8 @@ impl Oracle {
     /// The number of a write.
     pub(super) fn number(&self, id: WriteId) -> Option<Number> {
         let accepted = self.by_node.get(id.node.index())?;
-        let (mut low, mut high) = (0, accepted.end());
-        while low < high {
-            let middle = low + (high - low) / 2;
-            if accepted.at(middle)?.0.at < id.at {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
+        let is_earlier = |place| accepted.at(place).is_some_and(|(known, _)| known.at < id.at);
+        let low = partition_point(0..accepted.end(), is_earlier);
         let mut same_time =
             accepted.range(low, accepted.end()).take_while(|(known, _)| known.at == id.at);
         same_time.find(|(known, _)| *known == id).map(|(_, number)| *number)

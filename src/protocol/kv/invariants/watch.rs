@@ -4,17 +4,20 @@ use super::super::item::{Context, Item};
 use super::super::value::Key;
 use super::super::vector::Dot;
 use super::super::version::{Version, WriteId};
-use super::counts::Count;
+use super::counts;
 use super::oracle::Number;
 use super::state::{Held, Invariants};
+use crate::base::checks::numbered;
 use crate::base::{NodeId, RequestId, Violation};
 use std::sync::Arc;
 
-const NOTHING_LOST: usize = 0;
-const SIBLINGS: usize = 1;
-const SAME: usize = 2;
-const QUORUMS: usize = 3;
-const DELETED: usize = 4;
+numbered!(pub(super) PROPERTIES {
+    NOTHING_LOST = "acknowledged is never lost",
+    SIBLINGS = "exactness of siblings",
+    SAME = "strong convergence",
+    QUORUMS = "quorum intersection",
+    DELETED = "finality of deletion",
+});
 
 /// How many deletions the checker remembers for each key.
 const DELETIONS_MAX: usize = 64;
@@ -128,7 +131,7 @@ impl Watch<'_> {
         }
         self.all.oracle.change(write, |write| write.lost = true);
         if self.all.lww && self.all.sees(after, write, true) {
-            return self.all.counts.add(Count::LostToTimestamp);
+            return self.all.counts.add(counts::LOST_TO_TIMESTAMP);
         }
         let text = format!(
             "Node {} no longer has {} to {key}, although no client that had read it has replaced it",
@@ -155,11 +158,9 @@ impl Watch<'_> {
         for other in after.iter().copied().filter(|other| *other != head) {
             let (old, new) = (head.min(other), head.max(other));
             if self.all.oracle.knows(new, old) {
+                let (node, older, newer) = (self.node, self.name(old), self.name(new));
                 let text = format!(
-                    "Node {} still has {} to {key}, although {} has replaced it",
-                    self.node,
-                    self.name(old),
-                    self.name(new)
+                    "Node {node} still has {older} to {key}, although {newer} has replaced it"
                 );
                 self.report(SIBLINGS, key, old, text);
             }
