@@ -51,15 +51,7 @@ pub trait Protocol: Clone + Default + Serialize + 'static {
     const NODES_MIN: usize = 1;
     /// Which faults the properties withstand, beside crashes, pauses and a bad network. By default
     /// clocks and timers may do what they like, as in an asynchronous system.
-    const WITHSTANDS: Hardships = Hardships {
-        jumps: true,
-        drift_ppm: 100_000,
-        timers: true,
-        disk_loss: false,
-        liars: 0,
-        membership: false,
-        clients: false,
-    };
+    const WITHSTANDS: Hardships = Hardships::ASYNCHRONOUS;
 
     /// The node starts: for the first time, or after a crash with what its disk kept.
     fn start(&mut self, _node: &mut Node<Self>) {}

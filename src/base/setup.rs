@@ -24,6 +24,19 @@ pub struct Hardships {
     pub clients: bool,
 }
 
+impl Hardships {
+    /// Clocks may jump and drift by a tenth, and timers may fire early, as in an asynchronous system.
+    pub const ASYNCHRONOUS: Hardships = Hardships {
+        jumps: true,
+        drift_ppm: 100_000,
+        timers: true,
+        disk_loss: false,
+        liars: 0,
+        membership: false,
+        clients: false,
+    };
+}
+
 /// The cluster, the options and the allowed faults of one run of a hunt: see [`Core::ground`].
 ///
 /// [`Core::ground`]: super::Core::ground

@@ -42,11 +42,8 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
         workload: rng.one(&[0, 0, 1, 2, 3]),
         hardships: Hardships {
             disk_loss: own == Some(Mutant::ReusedReplicaId) || rng.coin(),
-            jumps: true,
-            drift_ppm: 100_000,
-            timers: true,
             membership: own == Some(Mutant::NoHandover) || rng.coin(),
-            ..Hardships::default()
+            ..Hardships::ASYNCHRONOUS
         },
         ..TestSetup::default()
     };

@@ -4,8 +4,6 @@
 use super::options::Mutant;
 use crate::base::{Draws, Hardships, Micros, Pace, TestSetup, named};
 
-/// How much clocks may gain or lose at most, in parts per million. Leases allow for as much.
-const DRIFT_PPM: u32 = 100_000;
 /// Indexes into the core's list of workloads.
 const REGISTER: usize = 0;
 const PROPOSALS: usize = 4;
@@ -57,12 +55,7 @@ fn single_decree(own: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup 
     let mut setup = TestSetup {
         nodes: rng.one(sizes),
         workload: PROPOSALS,
-        hardships: Hardships {
-            jumps: true,
-            drift_ppm: DRIFT_PPM,
-            timers: true,
-            ..Hardships::default()
-        },
+        hardships: Hardships::ASYNCHRONOUS,
         ..TestSetup::default()
     };
     setup.set("mode", "single");
@@ -102,12 +95,7 @@ fn multi(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     let mut setup = TestSetup {
         nodes: if lease { 3 } else { rng.one(&[3, 4, 5]) },
         workload: REGISTER,
-        hardships: Hardships {
-            jumps: reads != "lease",
-            drift_ppm: DRIFT_PPM,
-            timers: true,
-            ..Hardships::default()
-        },
+        hardships: Hardships { jumps: reads != "lease", ..Hardships::ASYNCHRONOUS },
         ..TestSetup::default()
     };
     setup.of_time = lease;
@@ -117,7 +105,7 @@ fn multi(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     setup.set("repromise", rng.coin());
     setup.set("learners", rng.one(&["proposer", "everybody"]));
     setup.set("reads", reads);
-    setup.set("lease_drift_ppm", DRIFT_PPM);
+    setup.set("lease_drift_ppm", setup.hardships.drift_ppm);
     setup.set("snapshot_every", rng.one(&[0, 3, 20]));
     if rng.between(0, 3) == 0 {
         check_response_time(&mut setup, rng);

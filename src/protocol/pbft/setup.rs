@@ -36,11 +36,8 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
     let mut setup = TestSetup {
         nodes: replicas + twins.len() as u16,
         hardships: Hardships {
-            jumps: true,
-            drift_ppm: 100_000,
-            timers: true,
             liars: faults - (twins.len() as u16).min(faults),
-            ..Hardships::default()
+            ..Hardships::ASYNCHRONOUS
         },
         lying: (!twins.is_empty()).then_some(("twins", twins.len() as u16)),
         conducts,

@@ -16,31 +16,28 @@ pub(super) fn setup<M: StateMachine>(
 ) -> TestSetup {
     let own = named(&Mutant::ALL, mutant).filter(|_| M::Options::mutants().is_empty());
     let mut setup = switches(own, rng);
-    match pace {
-        Pace::Natural => {}
-        Pace::ByHand => {
-            setup.nodes = match own {
-                Some(Mutant::HalfQuorum | Mutant::VotesNotVoters) => rng.one(&[4, 5]),
-                Some(Mutant::EarlySingleChange) => 4,
-                _ => 3,
-            };
-            setup.set("election_timeout_ms", vec![100_000, 120_000]);
-            setup.set("heartbeat_ms", 90_000);
-            // A hunt that fires timers itself fires them early.
-            let reads = setup.options.get("reads").and_then(Value::as_str);
-            if reads == Some("lease") {
-                setup.set("reads", "read_index");
-                setup.hardships.timers = true;
-            }
-            // Sometimes add options that only make elections take longer.
-            for option in ["pre_vote", "check_quorum"] {
-                let on = rng.between(0, 3) == 0;
-                setup.set(option, on);
-            }
-            // With such long timeouts every node always hears from a leader.
-            setup.set("protect_leader", false);
-            setup.patience = Micros::ZERO;
+    if pace == Pace::ByHand {
+        setup.nodes = match own {
+            Some(Mutant::HalfQuorum | Mutant::VotesNotVoters) => rng.one(&[4, 5]),
+            Some(Mutant::EarlySingleChange) => 4,
+            _ => 3,
+        };
+        setup.set("election_timeout_ms", vec![100_000, 120_000]);
+        setup.set("heartbeat_ms", 90_000);
+        // A hunt that fires timers itself fires them early.
+        let reads = setup.options.get("reads").and_then(Value::as_str);
+        if reads == Some("lease") {
+            setup.set("reads", "read_index");
+            setup.hardships.timers = true;
         }
+        // Sometimes add options that only make elections take longer.
+        for option in ["pre_vote", "check_quorum"] {
+            let on = rng.between(0, 3) == 0;
+            setup.set(option, on);
+        }
+        // With such long timeouts every node always hears from a leader.
+        setup.set("protect_leader", false);
+        setup.patience = Micros::ZERO;
     }
     M::ground(mutant, pace, rng, &mut setup);
     setup

@@ -24,10 +24,7 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
         },
         hardships: Hardships {
             disk_loss: own == Some(Mutant::ReusedName) || rng.coin(),
-            jumps: true,
-            drift_ppm: 100_000,
-            timers: true,
-            ..Hardships::default()
+            ..Hardships::ASYNCHRONOUS
         },
         tail: Micros::from_ms(400),
         ..TestSetup::default()
