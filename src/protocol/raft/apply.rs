@@ -33,16 +33,11 @@ impl<M: StateMachine> Raft<M> {
             self.applied = index;
             out.milestone(Milestone::Applied { index, term: entry.term(), chain });
             match entry.payload() {
-                Payload::Noop => {}
                 Payload::Command { id, op } => self.apply_command(index, chain, *id, op, out),
-                Payload::Config(config) => {
-                    if self.is_leader() {
-                        out.milestone(Milestone::ConfigCommitted {
-                            index,
-                            config: Arc::clone(config),
-                        });
-                    }
+                Payload::Config(config) if self.is_leader() => {
+                    out.milestone(Milestone::ConfigCommitted { index, config: Arc::clone(config) });
                 }
+                Payload::Config(_) | Payload::Noop => {}
             }
         }
         self.snapshot_if_due(out);

@@ -4,8 +4,8 @@ use super::config::{Config, quorum};
 use super::message::{Ask, MAX, Message, Vote};
 use super::milestone::Milestone;
 use super::options::Mutant;
-use super::state::{Ballot, Raft, Role};
-use crate::base::{Context, Effects, NodeId};
+use super::state::{Ballot, Outbox, Raft, Role};
+use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
 
 impl Ballot {
@@ -30,53 +30,48 @@ impl Ballot {
 
 impl<M: StateMachine> Raft<M> {
     /// The election timer: no leader was heard, and no vote granted, for an election timeout.
-    pub(super) fn on_election_timeout(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<M>) {
         if self.is_leader() {
             return;
         }
         // A node that the newest configuration leaves out asks first in any case: the others may
         // have gone on without it, and it must not disturb them (thesis, 4.2.3).
         if self.options.pre_vote || !self.config().votes(self.id) {
-            self.pre_campaign(ctx, out);
+            self.pre_campaign(out);
         } else {
-            self.campaign(false, ctx, out);
+            self.campaign(false, out);
         }
     }
 
     /// TimeoutNow (thesis, 3.10): as if the election timer had gone off.
-    pub(super) fn on_timeout_now(
-        &mut self,
-        from: NodeId,
-        term: u64,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_timeout_now(&mut self, from: NodeId, term: u64, out: &mut Outbox<M>) {
         if term < self.disk.term {
             return out.ignore("a handover from an older term");
         }
         if self.is_leader() || self.leader.is_some_and(|leader| leader != from) {
             return out.ignore("a handover from a node that does not lead");
         }
-        self.campaign(true, ctx, out);
+        self.campaign(true, out);
     }
 
     /// Thesis, 9.6: asks whether an election could be won, before the term is raised.
-    fn pre_campaign(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    fn pre_campaign(&mut self, out: &mut Outbox<M>) {
         if !self.may_stand() || self.disk.term >= MAX {
             return;
         }
         self.leader = None;
         self.role = Role::PreCandidate(Box::new(Ballot::own(self.id, self.config())));
-        self.arm_election(ctx, out);
+        self.arm_election(out);
         let term = self.disk.term + 1;
         out.milestone(Milestone::PreCampaigned { term });
-        self.ask_voters(Message::PreVote, term, false, out);
-        self.count_votes(ctx, out);
+        let ask = Ask { term, last: self.disk.log.last(), transfer: false };
+        self.ask_voters(Message::PreVote, ask, out);
+        self.count_votes(out);
     }
 
     /// Section 5.2: "to begin an election, a follower increments its current term and transitions
     /// to candidate state. It then votes for itself and issues RequestVote RPCs in parallel".
-    pub(super) fn campaign(&mut self, transfer: bool, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn campaign(&mut self, transfer: bool, out: &mut Outbox<M>) {
         if !self.may_stand() || self.disk.term >= MAX {
             return;
         }
@@ -84,21 +79,15 @@ impl<M: StateMachine> Raft<M> {
         self.disk.vote = Some(self.id);
         self.leader = None;
         self.role = Role::Candidate(Box::new(Ballot::own(self.id, self.config())));
-        self.arm_election(ctx, out);
+        self.arm_election(out);
         let term = self.disk.term;
         out.milestone(Milestone::Campaigned { term, transfer });
-        self.ask_voters(Message::RequestVote, term, transfer, out);
-        self.count_votes(ctx, out);
+        let ask = Ask { term, last: self.disk.log.last(), transfer };
+        self.ask_voters(Message::RequestVote, ask, out);
+        self.count_votes(out);
     }
 
-    fn ask_voters(
-        &self,
-        question: impl Fn(Ask) -> Message<M>,
-        term: u64,
-        transfer: bool,
-        out: &mut Effects<Self>,
-    ) {
-        let ask = Ask { term, last: self.disk.log.last(), transfer };
+    fn ask_voters(&self, question: impl Fn(Ask) -> Message<M>, ask: Ask, out: &mut Effects<Self>) {
         let config = self.config();
         for node in config.everybody() {
             if node != self.id && config.votes(node) {
@@ -107,14 +96,7 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    pub(super) fn on_vote(
-        &mut self,
-        from: NodeId,
-        vote: Vote,
-        pre: bool,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_vote(&mut self, from: NodeId, vote: Vote, pre: bool, out: &mut Outbox<M>) {
         let repeats = self.is(Mutant::VotesNotVoters);
         let knows = self.config().votes(from);
         let ballot = match &mut self.role {
@@ -136,19 +118,19 @@ impl<M: StateMachine> Raft<M> {
             return out.ignore("a vote that is already counted");
         }
         side.push(from);
-        self.count_votes(ctx, out);
+        self.count_votes(out);
     }
 
-    fn count_votes(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    fn count_votes(&mut self, out: &mut Outbox<M>) {
         let half = self.is(Mutant::HalfQuorum);
         let config = self.config();
         match &self.role {
             Role::Candidate(ballot) if ballot.wins(config, half) => {
                 let votes = ballot.granted.clone();
-                self.become_leader(votes, ctx, out);
+                self.become_leader(votes, out);
             }
             Role::PreCandidate(ballot) if ballot.wins(config, half) => {
-                self.campaign(false, ctx, out);
+                self.campaign(false, out);
             }
             _ => {}
         }

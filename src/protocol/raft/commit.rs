@@ -2,14 +2,13 @@
 
 use super::milestone::Milestone;
 use super::options::Mutant;
-use super::state::{Raft, Role};
-use crate::base::{Context, Effects};
+use super::state::{Outbox, Raft, Role};
 use crate::protocol::machine::StateMachine;
 
 impl<M: StateMachine> Raft<M> {
     /// The commit rule: "if there exists an N such that N > commitIndex, a majority
     /// of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N" (figure 2).
-    pub(super) fn advance_commit(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn advance_commit(&mut self, out: &mut Outbox<M>) {
         let half = self.is(Mutant::HalfQuorum);
         let Role::Leader(leader) = &mut self.role else {
             return;
@@ -33,7 +32,7 @@ impl<M: StateMachine> Raft<M> {
         out.milestone(Milestone::Committed { index: reached, term, first });
         self.apply_committed(out);
         self.admit_reads(out);
-        self.continue_change(ctx, out);
+        self.continue_change(out);
     }
 
     /// Whether an entry of the leader's own term is committed. Only then does it know the newest commit

@@ -4,8 +4,8 @@ use super::log::{Log, Position};
 use super::message::{Append, AppendReply, AppendResult, Ask, Message, Snapshot, Vote};
 use super::milestone::Milestone;
 use super::options::Mutant;
-use super::state::{Raft, Role};
-use crate::base::{Context, Effects, NodeId};
+use super::state::{Outbox, Raft, Role};
+use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
 
@@ -23,13 +23,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// RequestVote (figure 2): "1. reply false if term < currentTerm; 2. if votedFor is null or
     /// candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote".
-    pub(super) fn on_request_vote(
-        &mut self,
-        from: NodeId,
-        ask: Ask,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_request_vote(&mut self, from: NodeId, ask: Ask, out: &mut Outbox<M>) {
         let free = self.disk.vote.is_none_or(|candidate| candidate == from);
         let granted =
             ask.term == self.disk.term && free && !self.is_leader() && self.up_to_date(ask.last);
@@ -39,7 +33,7 @@ impl<M: StateMachine> Raft<M> {
                 out.milestone(Milestone::Voted { term: ask.term, candidate: from });
             }
             // Figure 2, followers: an election begins "without [...] granting vote to candidate".
-            self.arm_election(ctx, out);
+            self.arm_election(out);
         }
         let vote = Vote { term: self.disk.term, granted };
         out.send(from, Message::RequestVoteReply(vote));
@@ -55,20 +49,14 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// AppendEntries (figure 2).
-    pub(super) fn on_append(
-        &mut self,
-        from: NodeId,
-        append: &Append<M::Op>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_append(&mut self, from: NodeId, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let late = append.term < self.disk.term;
         // 1. "Reply false if term < currentTerm." The answer tells the sender of the later term.
         if late && !self.is(Mutant::NoTermCheck) {
             out.ignore("entries from a leader of an older term");
             return self.refuse(from, append, Position::default(), out);
         }
-        if !late && !self.accept_leader(from, ctx, out) {
+        if !late && !self.accept_leader(from, out) {
             return;
         }
         // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches
@@ -79,7 +67,7 @@ impl<M: StateMachine> Raft<M> {
             let conflict = conflict_at(log, prev.index, self.options.fast_backtrack);
             return self.refuse(from, append, conflict, out);
         }
-        self.append_entries(append, ctx, out);
+        self.append_entries(append, out);
         let mut matched = prev.index.saturating_add(append.entries.len() as u64);
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
         // new entry)." Later entries may come from another leader.
@@ -93,16 +81,13 @@ impl<M: StateMachine> Raft<M> {
         if self.is(Mutant::MatchOwnLast) {
             matched = self.disk.log.last_index();
         }
-        let reply = AppendReply {
-            term: append.term,
-            round: append.round,
-            result: AppendResult::Accepted { matched },
-        };
+        let result = AppendResult::Accepted { matched };
+        let reply = AppendReply { term: append.term, round: append.round, result };
         out.send(from, Message::AppendEntriesReply(reply));
     }
 
     /// Accepts `from` as the leader of the current term. Returns false if that is impossible.
-    fn accept_leader(&mut self, from: NodeId, ctx: &mut Context, out: &mut Effects<Self>) -> bool {
+    fn accept_leader(&mut self, from: NodeId, out: &mut Outbox<M>) -> bool {
         if self.is_leader() || self.leader.is_some_and(|leader| leader != from) {
             out.ignore("a second leader of the same term");
             return false;
@@ -113,36 +98,19 @@ impl<M: StateMachine> Raft<M> {
         }
         self.leader = Some(from);
         self.heard = Some(self.now);
-        self.arm_election(ctx, out);
+        self.arm_election(out);
         true
     }
 
-    fn refuse(
-        &self,
-        to: NodeId,
-        append: &Append<M::Op>,
-        conflict: Position,
-        out: &mut Effects<Self>,
-    ) {
-        let reply = AppendReply {
-            term: self.disk.term,
-            round: append.round,
-            result: AppendResult::Refused {
-                prev: append.prev.index,
-                last: self.disk.log.last_index(),
-                conflict,
-            },
-        };
+    fn refuse(&self, to: NodeId, append: &Append<M::Op>, conflict: Position, out: &mut Outbox<M>) {
+        let last = self.disk.log.last_index();
+        let result = AppendResult::Refused { prev: append.prev.index, last, conflict };
+        let reply = AppendReply { term: self.disk.term, round: append.round, result };
         out.send(to, Message::AppendEntriesReply(reply));
     }
 
     /// Rules 3 and 4 of AppendEntries.
-    fn append_entries(
-        &mut self,
-        append: &Append<M::Op>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    fn append_entries(&mut self, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let base = self.disk.log.base().index;
         let mut index = append.prev.index;
         let had_vote = self.config().votes(self.id);
@@ -152,7 +120,7 @@ impl<M: StateMachine> Raft<M> {
                 let term = self.disk.log.term_at(at);
                 term.is_some_and(|term| term != entry.term())
             });
-            self.truncate_from(index.max(base).saturating_add(1), conflict, ctx, out);
+            self.truncate_from(index.max(base).saturating_add(1), conflict, out);
         }
         for entry in append.entries.as_slice() {
             index += 1;
@@ -164,7 +132,7 @@ impl<M: StateMachine> Raft<M> {
             // append must not remove entries that this node has acknowledged since.
             match self.disk.log.term_at(index) {
                 Some(term) if term == entry.term() => continue,
-                Some(_) => self.truncate_from(index, true, ctx, out),
+                Some(_) => self.truncate_from(index, true, out),
                 None => {}
             }
             // 4. "Append any new entries not already in the log."
@@ -175,18 +143,12 @@ impl<M: StateMachine> Raft<M> {
         // A configuration takes effect when it is in the log (section 6). A learner has no election
         // timer. It needs one when it gets its vote, because voters stand for election (section 5.2).
         if !had_vote && self.config().votes(self.id) {
-            self.arm_election(ctx, out);
+            self.arm_election(out);
         }
     }
 
     /// Removes the entries from `from` on, and the configurations among them (section 6).
-    fn truncate_from(
-        &mut self,
-        from: u64,
-        conflict: bool,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    fn truncate_from(&mut self, from: u64, conflict: bool, out: &mut Outbox<M>) {
         let to = self.disk.log.last_index();
         if from > to {
             return;
@@ -202,7 +164,7 @@ impl<M: StateMachine> Raft<M> {
         }
         if self.configs.len() < known {
             // The node may have its vote again, and then needs an election timer.
-            self.arm_election(ctx, out);
+            self.arm_election(out);
         }
     }
 
@@ -212,14 +174,13 @@ impl<M: StateMachine> Raft<M> {
         from: NodeId,
         term: u64,
         snapshot: &Arc<Snapshot<M>>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
+        out: &mut Outbox<M>,
     ) {
         if term < self.disk.term {
             out.ignore("a snapshot from a leader of an older term");
             return self.answer_snapshot(from, 0, out);
         }
-        if !self.accept_leader(from, ctx, out) {
+        if !self.accept_leader(from, out) {
             return;
         }
         // This node has already committed these entries, and its state must not go back.
@@ -242,7 +203,7 @@ impl<M: StateMachine> Raft<M> {
         self.commit = index;
         self.applied = index;
         out.milestone(Milestone::SnapshotInstalled { index, term, chain: snapshot.chain });
-        self.arm_election(ctx, out);
+        self.arm_election(out);
         self.answer_snapshot(from, index, out);
     }
 

@@ -5,7 +5,7 @@ use super::message::{Ask, Message};
 use super::milestone::Milestone;
 use super::options::Options;
 use super::reply::{Admin, Op, Reply};
-use super::state::{Disk, Raft, RoleName, Timer};
+use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
@@ -53,18 +53,19 @@ impl<M: StateMachine> Core for Raft<M> {
         ctx: &mut Context,
         out: &mut Effects<Self>,
     ) -> Self {
-        Raft::start(options, disk, ctx, out)
+        Raft::start(options, disk, &mut Outbox { effects: out, ctx })
     }
 
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         self.now = ctx.now;
+        let out = &mut Outbox { effects: out, ctx };
         match input {
-            Input::Message { from, message } => self.on_message(from, message, ctx, out),
-            Input::Timer(Timer::Election) => self.on_election_timeout(ctx, out),
-            Input::Timer(Timer::Heartbeat) => self.on_heartbeat(ctx, out),
-            Input::Timer(Timer::Quorum) => self.on_quorum_check(ctx, out),
+            Input::Message { from, message } => self.on_message(from, message, out),
+            Input::Timer(Timer::Election) => self.on_election_timeout(out),
+            Input::Timer(Timer::Heartbeat) => self.on_heartbeat(out),
+            Input::Timer(Timer::Quorum) => self.on_quorum_check(out),
             Input::Timer(Timer::Transfer) => self.on_transfer_timeout(out),
-            Input::Request { id, op, .. } => self.on_request(id, op, ctx, out),
+            Input::Request { id, op, .. } => self.on_request(id, op, out),
             // Raft does not define faulty behaviour.
             Input::Conduct(_) => {}
         }
@@ -164,13 +165,7 @@ impl<M: StateMachine> Core for Raft<M> {
 }
 
 impl<M: StateMachine> Raft<M> {
-    fn on_message(
-        &mut self,
-        from: NodeId,
-        message: Message<M>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    fn on_message(&mut self, from: NodeId, message: Message<M>, out: &mut Outbox<M>) {
         if from == self.id {
             return out.ignore("a message from itself");
         }
@@ -190,7 +185,7 @@ impl<M: StateMachine> Raft<M> {
                 {
                     return out.ignore("a later term from a node that is not a member");
                 }
-                _ => self.adopt(message.term(), ctx, out),
+                _ => self.adopt(message.term(), out),
             },
             Ordering::Less => match &message {
                 Message::RequestVoteReply(_)
@@ -204,18 +199,18 @@ impl<M: StateMachine> Raft<M> {
         }
         match message {
             Message::PreVote(ask) => self.on_pre_vote(from, ask, out),
-            Message::PreVoteReply(vote) => self.on_vote(from, vote, true, ctx, out),
-            Message::RequestVote(ask) => self.on_request_vote(from, ask, ctx, out),
-            Message::RequestVoteReply(vote) => self.on_vote(from, vote, false, ctx, out),
-            Message::AppendEntries(append) => self.on_append(from, &append, ctx, out),
-            Message::AppendEntriesReply(reply) => self.on_append_reply(from, reply, ctx, out),
+            Message::PreVoteReply(vote) => self.on_vote(from, vote, true, out),
+            Message::RequestVote(ask) => self.on_request_vote(from, ask, out),
+            Message::RequestVoteReply(vote) => self.on_vote(from, vote, false, out),
+            Message::AppendEntries(append) => self.on_append(from, &append, out),
+            Message::AppendEntriesReply(reply) => self.on_append_reply(from, reply, out),
             Message::InstallSnapshot { term, snapshot } => {
-                self.on_snapshot(from, term, &snapshot, ctx, out);
+                self.on_snapshot(from, term, &snapshot, out);
             }
             Message::InstallSnapshotReply { matched, .. } => {
-                self.on_snapshot_reply(from, matched, ctx, out);
+                self.on_snapshot_reply(from, matched, out);
             }
-            Message::TimeoutNow { term } => self.on_timeout_now(from, term, ctx, out),
+            Message::TimeoutNow { term } => self.on_timeout_now(from, term, out),
         }
     }
 

@@ -8,19 +8,14 @@ use super::milestone::{Milestone, StepDown};
 use super::options::{Mutant, Reads};
 use super::peer::Peer;
 use super::replicate::NodeParts;
-use super::state::{Raft, Role, Timer};
-use crate::base::{Context, Effects, NodeId};
+use super::state::{Outbox, Raft, Role, Timer};
+use crate::base::{Effects, NodeId};
 use crate::protocol::machine::{INTERNAL, StateMachine};
 use std::sync::Arc;
 
 impl<M: StateMachine> Raft<M> {
     /// The node has won an election (section 5.2).
-    pub(super) fn become_leader(
-        &mut self,
-        votes: Vec<NodeId>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn become_leader(&mut self, votes: Vec<NodeId>, out: &mut Outbox<M>) {
         let last = self.disk.log.last_index();
         let leader = Leader::new(self.id, self.config(), last);
         self.role = Role::Leader(Box::new(leader));
@@ -40,7 +35,7 @@ impl<M: StateMachine> Raft<M> {
             self.begin_round();
         }
         self.send_to_all(true, out);
-        self.advance_commit(ctx, out);
+        self.advance_commit(out);
         self.count_round(out);
     }
 
@@ -53,38 +48,29 @@ impl<M: StateMachine> Raft<M> {
         index
     }
 
+    /// The leader's own state, and what it reads of the rest when it sends messages.
+    #[inline]
+    fn as_leader(&mut self) -> Option<(&mut Leader<M>, NodeParts<'_, M>)> {
+        let Raft { role: Role::Leader(leader), disk, options, .. } = self else { return None };
+        Some((leader, NodeParts { disk, commit: self.commit, options, now: self.now }))
+    }
+
     /// Sends all peers the entries that their windows allow. With `force` each gets at least a heartbeat.
     pub(super) fn send_to_all(&mut self, force: bool, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let parts = NodeParts {
-            disk: &self.disk,
-            commit: self.commit,
-            options: &self.options,
-            now: self.now,
-        };
+        let Some((leader, parts)) = self.as_leader() else { return };
         for place in 0..leader.peers.len() {
             leader.send_entries(place, &parts, force, out);
         }
     }
 
     fn send_to(&mut self, place: usize, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let parts = NodeParts {
-            disk: &self.disk,
-            commit: self.commit,
-            options: &self.options,
-            now: self.now,
-        };
+        let Some((leader, parts)) = self.as_leader() else { return };
         leader.send_entries(place, &parts, false, out);
     }
 
     /// The heartbeat timer has fired. The leader sends to all nodes "to prevent election timeouts" (section
     /// 5.2), and repeats appends and snapshots that may be lost.
-    pub(super) fn on_heartbeat(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<M>) {
         if !self.is_leader() {
             return;
         }
@@ -95,13 +81,13 @@ impl<M: StateMachine> Raft<M> {
         }
         self.propose_due(out);
         self.send_to_all(true, out);
-        self.advance_commit(ctx, out);
+        self.advance_commit(out);
         self.count_round(out);
     }
 
     /// The quorum timer has fired. A leader that has had no response from a majority for an election timeout steps
     /// down, so that its clients look for another leader (thesis, 6.2).
-    pub(super) fn on_quorum_check(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn on_quorum_check(&mut self, out: &mut Outbox<M>) {
         let half = self.is(Mutant::HalfQuorum);
         let Role::Leader(leader) = &mut self.role else {
             return;
@@ -111,15 +97,14 @@ impl<M: StateMachine> Raft<M> {
             return out.set_timer(Timer::Quorum, self.options.election_timeout[1]);
         }
         self.leader = None;
-        self.follow(self.disk.term, StepDown::NoQuorum, ctx, out);
+        self.follow(self.disk.term, StepDown::NoQuorum, out);
     }
 
     pub(super) fn on_append_reply(
         &mut self,
         from: NodeId,
         reply: AppendReply,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
+        out: &mut Outbox<M>,
     ) {
         let Role::Leader(leader) = &mut self.role else {
             return out.ignore("this node is no longer the leader");
@@ -150,12 +135,11 @@ impl<M: StateMachine> Raft<M> {
             AppendResult::Accepted { matched } => {
                 let commit = leader.rounds.commit_known(reply.round, matched);
                 peer.commit = peer.commit.max(commit);
-                leader.peers[place].on_accepted(matched, self.now);
-                self.after_match(place, ctx, out);
+                peer.on_accepted(matched, self.now);
+                self.after_match(place, out);
             }
             AppendResult::Refused { prev, last, conflict } => {
                 let fast = self.options.fast_backtrack;
-                let peer = &mut leader.peers[place];
                 if peer.on_refused((prev, last, conflict), &self.disk.log, fast) {
                     self.send_to(place, out);
                 }
@@ -166,13 +150,7 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    pub(super) fn on_snapshot_reply(
-        &mut self,
-        from: NodeId,
-        matched: u64,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_snapshot_reply(&mut self, from: NodeId, matched: u64, out: &mut Outbox<M>) {
         let Role::Leader(leader) = &mut self.role else {
             return out.ignore("this node is no longer the leader");
         };
@@ -185,18 +163,18 @@ impl<M: StateMachine> Raft<M> {
         leader.peers[place].heard = Some(self.now);
         leader.peers[place].active = true;
         leader.peers[place].on_accepted(matched, self.now);
-        self.after_match(place, ctx, out);
+        self.after_match(place, out);
     }
 
     /// A peer has accepted entries. The leader may now commit them, send more, promote a learner that has
     /// caught up, or hand over to a successor that has.
-    fn after_match(&mut self, place: usize, ctx: &mut Context, out: &mut Effects<Self>) {
+    fn after_match(&mut self, place: usize, out: &mut Outbox<M>) {
         let Role::Leader(leader) = &self.role else {
             return;
         };
         // Entries up to the commit index commit nothing new.
         if leader.peers[place].matched > self.commit {
-            self.advance_commit(ctx, out);
+            self.advance_commit(out);
         }
         let Role::Leader(leader) = &self.role else {
             return;
@@ -207,7 +185,7 @@ impl<M: StateMachine> Raft<M> {
         };
         self.send_to(place, out);
         self.hand_over_if_ready(node, out);
-        self.promote_if_caught_up(node, ctx, out);
+        self.promote_if_caught_up(node, out);
     }
 
     /// Proposes the commands that are due by the leader's clock, such as the end of a session.

@@ -230,7 +230,7 @@ impl<O> Log<O> {
             Some(slot) if !self.slots.is_empty() => slot.chain,
             _ => self.base_chain,
         };
-        let chain = chain(before, entry.term, entry.digest);
+        let chain = Digest::of(&(before, entry.term, entry.digest));
         let index = self.slots.end();
         self.slots.push(Slot { term: entry.term, chain, entry });
         (index, chain)
@@ -271,15 +271,6 @@ impl<O> Log<O> {
         let next = self.first_with_term(term.saturating_add(1), self.base.index, high);
         next.checked_sub(1).filter(|index| *index >= self.base.index)
     }
-}
-
-/// The digest of a log that ends in an entry, given that of the log before it.
-fn chain(before: u64, term: u64, entry: u64) -> u64 {
-    let mut digest = Digest::default();
-    digest.write_u64(before);
-    digest.write_u64(term);
-    digest.write_u64(entry);
-    digest.finish()
 }
 
 #[cfg(test)]

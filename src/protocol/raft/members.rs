@@ -10,20 +10,14 @@ use super::log::Payload;
 use super::milestone::{Milestone, StepDown};
 use super::options::Mutant;
 use super::reply::{Admin, Reply};
-use super::state::{Raft, Role};
-use crate::base::{Context, Effects, NodeId, RequestId};
+use super::state::{Outbox, Raft, Role};
+use crate::base::{Effects, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
 
 impl<M: StateMachine> Raft<M> {
     /// A client asks for a change of the cluster.
-    pub(super) fn on_admin(
-        &mut self,
-        id: RequestId,
-        admin: Admin,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_admin(&mut self, id: RequestId, admin: Admin, out: &mut Outbox<M>) {
         let Role::Leader(leader) = &self.role else {
             return out.reply(id, Reply::NotLeader(self.known_leader()));
         };
@@ -31,25 +25,18 @@ impl<M: StateMachine> Raft<M> {
         match admin {
             Admin::Transfer(to) => self.on_transfer(id, to, out),
             _ if transferring => out.reply(id, Reply::NotLeader(None)),
-            Admin::Add(node) => self.on_change(id, node, true, ctx, out),
-            Admin::Remove(node) => self.on_change(id, node, false, ctx, out),
+            Admin::Add(node) => self.on_change(id, node, true, out),
+            Admin::Remove(node) => self.on_change(id, node, false, out),
         }
     }
 
-    fn on_change(
-        &mut self,
-        id: RequestId,
-        node: NodeId,
-        votes: bool,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    fn on_change(&mut self, id: RequestId, node: NodeId, votes: bool, out: &mut Outbox<M>) {
         let config = Arc::clone(self.config());
         let settled = self.config_index() <= self.commit && !config.is_joint();
         let change = MemberChange { request: id, node, votes };
         if self.is(Mutant::EarlySingleChange) && settled && config.votes(node) != votes {
             self.wait_for_change(change, out);
-            return self.write_config(config.with_voter(node, votes), ctx, out);
+            return self.write_config(config.with_voter(node, votes), out);
         }
         if settled && change.is_done(&config) {
             return out.reply(id, Reply::Changed);
@@ -66,7 +53,7 @@ impl<M: StateMachine> Raft<M> {
         // Until the leader has committed an entry of its own term, it may not know of a change that its
         // predecessor has committed (the flaw found in 2015).
         if !self.knows_commit() {
-            self.write_own_entry(ctx, out);
+            self.write_own_entry(out);
             return out.reply(id, Reply::NotLeader(None));
         }
         let next = config.with_voter(node, votes);
@@ -76,21 +63,21 @@ impl<M: StateMachine> Raft<M> {
         self.wait_for_change(change, out);
         if votes {
             // Thesis 4.2.1: a new voter without the log would delay commitment, so it first gets the log.
-            self.write_config(config.with_learner(node), ctx, out);
+            self.write_config(config.with_learner(node), out);
         } else if config.votes(node) {
-            self.write_config(config.joint_with(next), ctx, out);
+            self.write_config(config.joint_with(next), out);
         } else {
-            self.write_config(next, ctx, out);
+            self.write_config(next, out);
         }
     }
 
     /// Writes an entry of the leader's own term, unless there is one. A membership change needs it, and
     /// without the option `no_op` nothing else may write one.
-    fn write_own_entry(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    fn write_own_entry(&mut self, out: &mut Outbox<M>) {
         if self.disk.log.last().term != self.disk.term {
             self.append_own(Payload::Noop, out);
             self.send_to_all(false, out);
-            self.advance_commit(ctx, out);
+            self.advance_commit(out);
         }
     }
 
@@ -120,7 +107,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Writes a configuration into the log. It takes effect at once (section 6).
-    fn write_config(&mut self, config: Config, ctx: &mut Context, out: &mut Effects<Self>) {
+    fn write_config(&mut self, config: Config, out: &mut Outbox<M>) {
         let config = Arc::new(config);
         let before = self.disk.log.last_index();
         let index = self.append_own(Payload::Config(Arc::clone(&config)), out);
@@ -131,16 +118,11 @@ impl<M: StateMachine> Raft<M> {
             leader.apply_config(own, &config, before);
         }
         self.send_to_all(false, out);
-        self.advance_commit(ctx, out);
+        self.advance_commit(out);
     }
 
     /// Starts to give a learner its vote, by C_old,new, once its log reaches the commit index.
-    pub(super) fn promote_if_caught_up(
-        &mut self,
-        node: NodeId,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn promote_if_caught_up(&mut self, node: NodeId, out: &mut Outbox<M>) {
         let config = self.config();
         if !config.learners.contains(&node)
             || config.is_joint()
@@ -156,19 +138,19 @@ impl<M: StateMachine> Raft<M> {
         let matched = leader.peer(node).map_or(0, |peer| peer.matched);
         if leader.transfer.is_none() && caught_up(matched) {
             let next = config.joint_with(config.with_voter(node, true));
-            self.write_config(next, ctx, out);
+            self.write_config(next, out);
         }
     }
 
     /// Takes the next step of a membership change once the last step is committed. A new leader continues the change
     /// of its predecessor after it has committed an entry of its own term.
-    pub(super) fn continue_change(&mut self, ctx: &mut Context, out: &mut Effects<Self>) {
+    pub(super) fn continue_change(&mut self, out: &mut Outbox<M>) {
         if self.config_index() > self.commit || !self.knows_commit() || !self.is_leader() {
             return;
         }
         let config = Arc::clone(self.config());
         if config.is_joint() {
-            return self.write_config(config.without_outgoing(), ctx, out);
+            return self.write_config(config.without_outgoing(), out);
         }
         self.answer_changes(&config, out);
         if !config.votes(self.id) {
@@ -177,10 +159,10 @@ impl<M: StateMachine> Raft<M> {
             // learner.
             self.send_to_all(true, out);
             self.leader = None;
-            return self.follow(self.disk.term, StepDown::Removed, ctx, out);
+            return self.follow(self.disk.term, StepDown::Removed, out);
         }
         if let Some(node) = config.learners.first().copied() {
-            self.promote_if_caught_up(node, ctx, out);
+            self.promote_if_caught_up(node, out);
         }
     }
 }

@@ -362,8 +362,57 @@ impl<M: StateMachine> Wire for Message<M> {
         matches!(self, Message::AppendEntries(append) if append.entries.is_empty())
     }
 
+    /// A message that breaks one rule of `Message::fault`, and is plausible otherwise.
     fn garbage(rng: &mut Draws) -> Message<M> {
-        garbage(rng)
+        let term = rng.between(1, 9);
+        let index = rng.between(1, 40);
+        let huge = rng.between(MAX + 1, u64::MAX);
+        let at = |term, index| Position { term, index };
+        let ask = |term, last| Ask { term, last, transfer: index.is_multiple_of(2) };
+        let append = |prev, terms: &[u64]| {
+            let entry = |term: &u64| Arc::new(Entry::new(*term, Payload::Noop));
+            Message::AppendEntries(Append {
+                term,
+                round: 0,
+                prev,
+                commit: index,
+                entries: terms.iter().map(entry).collect(),
+            })
+        };
+        let reply = |result| Message::AppendEntriesReply(AppendReply { term, round: 0, result });
+        match rng.between(0, 15) {
+            0 => Message::RequestVote(ask(0, at(0, 0))),
+            1 => Message::RequestVote(ask(huge, at(term, index))),
+            2 => Message::RequestVote(ask(term, at(term + index, index))),
+            3 => Message::PreVote(ask(term + 9, at(term, huge))),
+            4 => Message::PreVoteReply(Vote { term: 0, granted: true }),
+            5 => Message::RequestVoteReply(Vote { term: huge, granted: true }),
+            6 => append(at(term + 1, index), &[]),
+            7 => append(at(0, index), &[term]),
+            8 => append(at(1, huge), &[term]),
+            9 => append(at(term, index), &[term, term - 1]),
+            10 => append(at(term, index), &[term + index]),
+            11 => reply(AppendResult::Accepted { matched: huge }),
+            12 => reply(AppendResult::Refused {
+                prev: index,
+                last: index,
+                conflict: at(term, index + 1),
+            }),
+            13 => Message::InstallSnapshotReply { term, matched: huge },
+            14 => Message::TimeoutNow { term: 0 },
+            _ => Message::InstallSnapshot {
+                term,
+                snapshot: Arc::new(Snapshot {
+                    last: at(term, index),
+                    chain: huge,
+                    config: Arc::new(Config {
+                        voters: vec![NodeId(1), NodeId(1)],
+                        ..Config::default()
+                    }),
+                    state: Replicated::default(),
+                }),
+            },
+        }
     }
 }
 
@@ -424,57 +473,6 @@ impl AppendReply {
             0 => Ok(()),
             round => write!(f, " round={round}"),
         }
-    }
-}
-
-/// A message that breaks one rule of [`Message::fault`], and is plausible otherwise.
-fn garbage<M: StateMachine>(rng: &mut Draws) -> Message<M> {
-    let term = rng.between(1, 9);
-    let index = rng.between(1, 40);
-    let huge = rng.between(MAX + 1, u64::MAX);
-    let at = |term, index| Position { term, index };
-    let ask = |term, last| Ask { term, last, transfer: index.is_multiple_of(2) };
-    let append = |prev, terms: &[u64]| {
-        let entry = |term: &u64| Arc::new(Entry::new(*term, Payload::Noop));
-        Message::AppendEntries(Append {
-            term,
-            round: 0,
-            prev,
-            commit: index,
-            entries: terms.iter().map(entry).collect(),
-        })
-    };
-    let reply = |result| Message::AppendEntriesReply(AppendReply { term, round: 0, result });
-    match rng.between(0, 15) {
-        0 => Message::RequestVote(ask(0, at(0, 0))),
-        1 => Message::RequestVote(ask(huge, at(term, index))),
-        2 => Message::RequestVote(ask(term, at(term + index, index))),
-        3 => Message::PreVote(ask(term + 9, at(term, huge))),
-        4 => Message::PreVoteReply(Vote { term: 0, granted: true }),
-        5 => Message::RequestVoteReply(Vote { term: huge, granted: true }),
-        6 => append(at(term + 1, index), &[]),
-        7 => append(at(0, index), &[term]),
-        8 => append(at(1, huge), &[term]),
-        9 => append(at(term, index), &[term, term - 1]),
-        10 => append(at(term, index), &[term + index]),
-        11 => reply(AppendResult::Accepted { matched: huge }),
-        12 => {
-            reply(AppendResult::Refused { prev: index, last: index, conflict: at(term, index + 1) })
-        }
-        13 => Message::InstallSnapshotReply { term, matched: huge },
-        14 => Message::TimeoutNow { term: 0 },
-        _ => Message::InstallSnapshot {
-            term,
-            snapshot: Arc::new(Snapshot {
-                last: at(term, index),
-                chain: huge,
-                config: Arc::new(Config {
-                    voters: vec![NodeId(1), NodeId(1)],
-                    ..Config::default()
-                }),
-                state: Replicated::default(),
-            }),
-        },
     }
 }
 

@@ -6,35 +6,24 @@
 //! wait for the next.
 
 use super::milestone::{Milestone, ReadRight};
-use super::options::Mutant;
+use super::options::{Mutant, Reads};
 use super::reply::Reply;
 use super::rounds::Read;
-use super::state::{Raft, Role};
+use super::state::{Outbox, Raft, Role};
 use crate::base::{Effects, Micros, RequestId};
 use crate::protocol::machine::StateMachine;
 
 impl<M: StateMachine> Raft<M> {
     /// A leader's read: answered under its lease, or after the next round.
-    pub(super) fn on_read(
-        &mut self,
-        id: RequestId,
-        op: M::Op,
-        by_lease: bool,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_read(&mut self, id: RequestId, op: M::Op, out: &mut Outbox<M>) {
+        let by_lease = self.options.reads == Reads::Lease;
         let knows = self.knows_commit() || self.is(Mutant::ReadBeforeCommit);
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
         let holds = |until: Micros| self.now < until;
         if by_lease && knows && leader.rounds.lease_until.is_some_and(holds) {
-            let output = self.state.machine.query(&op);
-            out.milestone(Milestone::ReadsServed {
-                count: 1,
-                index: self.applied,
-                right: ReadRight::Lease,
-            });
-            return out.reply(id, Reply::Done(output));
+            return self.read_now(id, &op, ReadRight::Lease, out);
         }
         if leader.rounds.reads.iter().any(|read| read.id == id) {
             return out.ignore("a read that is already waiting");
@@ -44,6 +33,12 @@ impl<M: StateMachine> Raft<M> {
         let round = knows.then_some(leader.rounds.begun + 1);
         leader.rounds.reads.push_back(Read { id, op, round });
         self.begin_round_for_reads(out);
+    }
+
+    /// Answers a read from this node's state, without a round.
+    pub(super) fn read_now(&self, id: RequestId, op: &M::Op, by: ReadRight, out: &mut Outbox<M>) {
+        out.milestone(Milestone::ReadsServed { count: 1, index: self.applied, right: by });
+        out.reply(id, Reply::Done(self.state.machine.query(op)));
     }
 
     /// The leader now knows how far the log is committed: reads that waited for that can be

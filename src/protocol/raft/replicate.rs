@@ -33,11 +33,14 @@ impl<M: StateMachine> Leader<M> {
         loop {
             let peer = &mut self.peers[place];
             let room = match peer.mode {
-                Mode::Snapshot { .. } => {
-                    if force {
-                        self.send_during_snapshot(place, parts, out);
+                Mode::Snapshot { .. } if !force => return,
+                // After an election timeout the snapshot may be lost. Until then a heartbeat is enough.
+                Mode::Snapshot { sent, .. } => {
+                    if parts.now.since(sent) >= parts.options.election_timeout[1] {
+                        return self.send_snapshot(place, parts, out);
                     }
-                    return;
+                    return out
+                        .send(peer.node, self.append(Position::default(), Batch::EMPTY, parts));
                 }
                 Mode::Probe { waiting } => force || !waiting,
                 Mode::Replicate => peer.in_flight.len() < window,
@@ -50,11 +53,8 @@ impl<M: StateMachine> Leader<M> {
             let Some(term) = parts.disk.log.term_at(index) else {
                 return self.send_snapshot(place, parts, out);
             };
-            let to = if new {
-                last.min(index.saturating_add(u64::from(parts.options.batch)))
-            } else {
-                index
-            };
+            let count = u64::from(parts.options.batch);
+            let to = if new { last.min(index.saturating_add(count)) } else { index };
             match &mut peer.mode {
                 Mode::Probe { waiting } => *waiting = true,
                 _ if new => {
@@ -65,8 +65,7 @@ impl<M: StateMachine> Leader<M> {
             }
             let (node, probing) = (peer.node, peer.mode != Mode::Replicate);
             let entries = self.batch(&parts.disk.log, index + 1, to);
-            let prev = Position { term, index };
-            self.send_append(node, prev, entries, parts, out);
+            out.send(node, self.append(Position { term, index }, entries, parts));
             if probing {
                 return;
             }
@@ -86,40 +85,9 @@ impl<M: StateMachine> Leader<M> {
         self.cache.2.clone()
     }
 
-    fn send_append(
-        &self,
-        to: NodeId,
-        prev: Position,
-        entries: Batch<M::Op>,
-        parts: &NodeParts<M>,
-        out: &mut Effects<Raft<M>>,
-    ) {
-        let append = Append {
-            term: parts.disk.term,
-            round: self.rounds.token,
-            prev,
-            commit: parts.commit,
-            entries,
-        };
-        out.send(to, Message::AppendEntries(append));
-    }
-
-    /// Sends a heartbeat without entries, or the snapshot again if it was sent longer than an election
-    /// timeout ago.
-    fn send_during_snapshot(
-        &mut self,
-        place: usize,
-        parts: &NodeParts<M>,
-        out: &mut Effects<Raft<M>>,
-    ) {
-        let peer = &self.peers[place];
-        if let Mode::Snapshot { sent, .. } = peer.mode
-            && parts.now.since(sent) >= parts.options.election_timeout[1]
-        {
-            return self.send_snapshot(place, parts, out);
-        }
-        let node = peer.node;
-        self.send_append(node, Position::default(), Batch::EMPTY, parts, out);
+    fn append(&self, prev: Position, entries: Batch<M::Op>, parts: &NodeParts<M>) -> Message<M> {
+        let (term, round) = (parts.disk.term, self.rounds.token);
+        Message::AppendEntries(Append { term, round, prev, commit: parts.commit, entries })
     }
 
     /// Sends the snapshot, because the log no longer has the entries that the peer needs (section 7).

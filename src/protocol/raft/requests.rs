@@ -1,36 +1,24 @@
 //! Clients' requests (section 8).
 
 use super::log::Payload;
-use super::milestone::{Milestone, ReadRight};
+use super::milestone::ReadRight;
 use super::options::Reads;
 use super::reply::{Op, Reply};
-use super::state::{Raft, Role};
-use crate::base::{Context, Effects, RequestId};
+use super::state::{Outbox, Raft, Role};
+use crate::base::RequestId;
 use crate::protocol::machine::StateMachine;
 
 impl<M: StateMachine> Raft<M> {
-    pub(super) fn on_request(
-        &mut self,
-        id: RequestId,
-        op: Op<M::Op>,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) {
+    pub(super) fn on_request(&mut self, id: RequestId, op: Op<M::Op>, out: &mut Outbox<M>) {
         let op = match op {
-            Op::Admin(admin) => return self.on_admin(id, admin, ctx, out),
+            Op::Admin(admin) => return self.on_admin(id, admin, out),
             Op::Machine(op) => op,
         };
         let reads = self.options.reads;
         let is_read = M::is_read(&op);
         if is_read && reads == Reads::Local {
             // Not linearizable: this node may be deposed, or behind.
-            let output = self.state.machine.query(&op);
-            out.milestone(Milestone::ReadsServed {
-                count: 1,
-                index: self.applied,
-                right: ReadRight::Local,
-            });
-            return out.reply(id, Reply::Done(output));
+            return self.read_now(id, &op, ReadRight::Local, out);
         }
         let Role::Leader(leader) = &mut self.role else {
             // Section 8: "the server will reject the client's request and supply information
@@ -38,7 +26,7 @@ impl<M: StateMachine> Raft<M> {
             return out.reply(id, Reply::NotLeader(self.known_leader()));
         };
         if is_read && matches!(reads, Reads::ReadIndex | Reads::Lease) {
-            return self.on_read(id, op, reads == Reads::Lease, out);
+            return self.on_read(id, op, out);
         }
         if leader.transfer.is_some() {
             return out.reply(id, Reply::NotLeader(None));
@@ -62,6 +50,6 @@ impl<M: StateMachine> Raft<M> {
         }
         self.append_own(Payload::Command { id, op }, out);
         self.send_to_all(false, out);
-        self.advance_commit(ctx, out);
+        self.advance_commit(out);
     }
 }

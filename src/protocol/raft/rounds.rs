@@ -56,14 +56,4 @@ impl<M: StateMachine> Rounds<M> {
     pub(super) fn commit_known(&self, round: u64, matched: u64) -> u64 {
         if round == self.token { self.commit.min(matched) } else { 0 }
     }
-
-    pub(super) fn end_lease(&mut self) {
-        self.lease_until = None;
-    }
-
-    /// Ends the lease for the rest of the term.
-    pub(super) fn disable_lease(&mut self) {
-        self.lease_until = None;
-        self.lease_disabled = true;
-    }
 }

@@ -8,6 +8,7 @@ use super::milestone::{Milestone, StepDown};
 use super::options::{Mutant, Options, Reads};
 use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId};
 use crate::protocol::machine::{Replicated, StateMachine};
+use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
 /// What survives a crash (figure 2, "persistent state on all servers"; section 7).
@@ -105,26 +106,45 @@ pub struct Raft<M: StateMachine> {
     pub(super) state: Replicated<M>,
 }
 
+/// The effects of one input, with the context from which election timeouts are drawn.
+pub(super) struct Outbox<'a, 'c, M: StateMachine> {
+    pub effects: &'a mut Effects<Raft<M>>,
+    pub ctx: &'a mut Context<'c>,
+}
+
+impl<M: StateMachine> Deref for Outbox<'_, '_, M> {
+    type Target = Effects<Raft<M>>;
+
+    fn deref(&self) -> &Self::Target {
+        self.effects
+    }
+}
+
+impl<M: StateMachine> DerefMut for Outbox<'_, '_, M> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        self.effects
+    }
+}
+
 impl<M: StateMachine> Raft<M> {
     pub(super) fn start(
         options: &Arc<Options<M::Options>>,
         disk: Disk<M>,
-        ctx: &mut Context,
-        out: &mut Effects<Raft<M>>,
+        out: &mut Outbox<M>,
     ) -> Raft<M> {
         let base = disk.log.base().index;
         let (state, config) = match &disk.snapshot {
             Some(snapshot) => (snapshot.restored(&options.machine), Arc::clone(&snapshot.config)),
             // A node that joins later begins without a configuration. It learns the members from the log.
-            None => (Replicated::default(), Arc::new(Config::of(ctx.members))),
+            None => (Replicated::default(), Arc::new(Config::of(out.ctx.members))),
         };
         let mut raft = Raft {
-            id: ctx.id,
+            id: out.ctx.id,
             options: Arc::clone(options),
             role: Role::Follower,
             leader: None,
             heard: None,
-            now: ctx.now,
+            now: out.ctx.now,
             commit: base,
             applied: base,
             configs: vec![(base, config)],
@@ -137,9 +157,9 @@ impl<M: StateMachine> Raft<M> {
         // The node may have forgotten a leader whose lease relies on it. So it waits as if it had just
         // heard from that leader (thesis, 6.4.1).
         if options.reads == Reads::Lease && raft.disk.term > 0 {
-            raft.heard = Some(ctx.now);
+            raft.heard = Some(out.ctx.now);
         }
-        raft.arm_election(ctx, out);
+        raft.arm_election(out);
         raft
     }
 
@@ -266,13 +286,14 @@ impl<M: StateMachine> Raft<M> {
     /// Sets the election timer to a new random timeout (section 5.2). A node that does not stand for
     /// election has no such timer.
     #[inline]
-    pub(super) fn arm_election(&mut self, ctx: &mut Context, out: &mut Effects<Raft<M>>) {
+    pub(super) fn arm_election(&mut self, out: &mut Outbox<M>) {
         if !self.may_stand() {
             return;
         }
         let [low, high] = self.options.election_timeout;
         let high = if self.is(Mutant::NoRandomTimeout) { low } else { high };
-        out.set_timer(Timer::Election, ctx.between(low, high));
+        let timeout = out.ctx.between(low, high);
+        out.set_timer(Timer::Election, timeout);
     }
 
     /// Whether the node has heard from a leader within the minimum election timeout. A leader counts as its own.
@@ -284,7 +305,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Adopts a later term (section 5.1: "if one server's current term is smaller than the
     /// other's, then it updates its current term to the larger value").
-    pub(super) fn adopt(&mut self, term: u64, ctx: &mut Context, out: &mut Effects<Raft<M>>) {
+    pub(super) fn adopt(&mut self, term: u64, out: &mut Outbox<M>) {
         let led = self.disk.term;
         self.disk.term = term;
         self.disk.vote = None;
@@ -292,19 +313,13 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         self.leader = None;
-        self.follow(led, StepDown::LaterTerm(term), ctx, out);
+        self.follow(led, StepDown::LaterTerm(term), out);
     }
 
     /// Becomes a follower (section 5.1: "if a candidate or leader discovers that its term is out
     /// of date, it immediately reverts to follower state"). `led` is the term of the
     /// leadership that ends.
-    pub(super) fn follow(
-        &mut self,
-        led: u64,
-        reason: StepDown,
-        ctx: &mut Context,
-        out: &mut Effects<Raft<M>>,
-    ) {
+    pub(super) fn follow(&mut self, led: u64, reason: StepDown, out: &mut Outbox<M>) {
         let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) else {
             return;
         };
@@ -316,7 +331,7 @@ impl<M: StateMachine> Raft<M> {
         // As a leader it had no election timer. Without one it would never stand for election again, and
         // a cluster of such nodes would stop.
         if !self.is(Mutant::NoRearm) {
-            self.arm_election(ctx, out);
+            self.arm_election(out);
         }
     }
 

@@ -31,7 +31,7 @@ impl<M: StateMachine> Raft<M> {
         }
         leader.transfer = Some(Transfer { to, request, sent: false });
         // A lease is no longer safe, because every voter will accept the successor's election.
-        leader.rounds.end_lease();
+        leader.rounds.lease_until = None;
         out.milestone(Milestone::TransferStarted { to });
         out.set_timer(Timer::Transfer, self.options.election_timeout[1]);
         self.hand_over_if_ready(to, out);
@@ -58,7 +58,8 @@ impl<M: StateMachine> Raft<M> {
             // TimeoutNow is valid during the whole term, even if it arrives late and the transfer has been
             // aborted. From this moment on the voters may elect another leader at any time, which a lease
             // (thesis, 6.4.1) assumes to be impossible.
-            leader.rounds.disable_lease();
+            leader.rounds.lease_until = None;
+            leader.rounds.lease_disabled = true;
             out.send(node, Message::TimeoutNow { term });
         }
     }
