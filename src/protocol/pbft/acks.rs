@@ -13,6 +13,9 @@ use crate::base::NodeId;
 /// One replica can acknowledge at most this many view changes of another at a time.
 const ACKS_KEPT: usize = 8;
 
+/// Names a view change: its view, its sender and its digest.
+type ChangeId = (u64, NodeId, Digest);
+
 impl Pbft {
     /// With MACs: tells the primary of the new view that this view change has arrived.
     pub(super) fn acknowledge(&self, change: &Sealed<ViewChange>, out: &mut Outbox) {
@@ -33,14 +36,7 @@ impl Pbft {
     }
 
     /// VIEW-CHANGE-ACK.
-    pub(super) fn on_ack(
-        &mut self,
-        from: NodeId,
-        view: u64,
-        of: NodeId,
-        digest: Digest,
-        out: &mut Outbox,
-    ) {
+    pub(super) fn on_ack(&mut self, from: NodeId, (view, of, digest): ChangeId, out: &mut Outbox) {
         if view < self.disk.view || from == of || self.options.auth != Authentication::Macs {
             return out.ignore("an acknowledgement that is not needed");
         }
@@ -72,14 +68,7 @@ impl Pbft {
 
     /// Another replica asks whether a view change that is part of a new view has arrived here too.
     /// Its sender may have sent a later one since. So those that began the present view count too.
-    pub(super) fn on_query(
-        &self,
-        from: NodeId,
-        view: u64,
-        of: NodeId,
-        digest: Digest,
-        out: &mut Outbox,
-    ) {
+    pub(super) fn on_query(&self, from: NodeId, (view, of, digest): ChangeId, out: &mut Outbox) {
         let begun = self.disk.new_view.iter().flat_map(|sealed| &sealed.body().changes);
         let mut received = begun.chain(self.changes.iter().flatten());
         let has = received.any(|change| change.sender() == of && change.content() == digest);

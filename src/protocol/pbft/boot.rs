@@ -56,7 +56,7 @@ impl Pbft {
     fn resume(&mut self, out: &mut Outbox) {
         let slots = self.disk.slots.iter();
         let requests: Vec<Arc<Request>> =
-            slots.filter_map(|slot| slot.pre_prepare.as_ref()?.body().request.clone()).collect();
+            slots.filter_map(|slot| slot.request().cloned()).collect();
         requests.iter().for_each(|request| self.expect_execution(request, out));
         for (&seq, &(digest, _)) in self.disk.checkpoints.range(self.low() + 1..) {
             let own = Arc::new(self.seal(Checkpoint { seq, digest }));

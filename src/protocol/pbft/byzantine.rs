@@ -89,8 +89,7 @@ impl Outbox<'_> {
     pub fn faulty_repetition(&self, replica: &Pbft, after: RequestId) -> Option<Arc<Request>> {
         self.liar.as_ref().filter(|liar| liar.does(Way::Replay))?;
         let slots = replica.disk.slots.iter().rev();
-        let mut requests =
-            slots.filter_map(|slot| slot.pre_prepare.as_ref()?.body().request.clone());
+        let mut requests = slots.filter_map(|slot| slot.request().cloned());
         requests.find(|request| request.id() != after)
     }
 

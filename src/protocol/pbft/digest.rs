@@ -79,9 +79,6 @@ impl Hasher for Sha {
     fn write(&mut self, bytes: &[u8]) {
         self.0.update(bytes);
     }
-    fn write_u8(&mut self, n: u8) {
-        self.write(&[n]);
-    }
     fn write_u16(&mut self, n: u16) {
         self.write(&n.to_le_bytes());
     }

@@ -13,7 +13,6 @@ use crate::protocol::machine::KvOp;
 use std::sync::Arc;
 
 /// A message that is malformed or has no valid proof.
-#[allow(clippy::too_many_lines)] // one arm for each error
 pub(super) fn garbage(rng: &mut Draws) -> Message {
     let view = rng.between(0, 5);
     let seq = rng.between(1, 30);
@@ -22,12 +21,9 @@ pub(super) fn garbage(rng: &mut Draws) -> Message {
     let digest = Digest::of(&rng.bits());
     let vote = |sender, phase, view, seq| {
         let vote = Vote { phase, view, seq, digest };
-        Message::Vote(Arc::new(Sealed::bare(sender, vote)))
+        Message::Vote(Sealed::bare(sender, vote))
     };
-    let order = |view, seq| {
-        let order = PrePrepare { view, seq, digest, request: None };
-        Arc::new(Sealed::bare(sender, order))
-    };
+    let order = |view, seq| Sealed::bare(sender, PrePrepare { view, seq, digest, request: None });
     let change = |view, claims: &[(u64, u64)]| {
         let claim =
             |&(view, seq): &(u64, u64)| Claim { seq, view, digest, request: None, proof: None };
@@ -39,9 +35,9 @@ pub(super) fn garbage(rng: &mut Draws) -> Message {
             prepared: claims.iter().map(claim).collect(),
             pre_prepared: Vec::new(),
         };
-        Arc::new(Sealed::bare(sender, change))
+        Sealed::bare(sender, change)
     };
-    let note = |note| Message::Note(Arc::new(Sealed::bare(sender, note)));
+    let note = |note| Message::Note(Sealed::bare(sender, note));
     match rng.between(0, 13) {
         0 => vote(NodeId(200), Phase::Prepare, view, seq),
         1 => vote(sender, Phase::Prepare, huge, seq),
@@ -52,15 +48,12 @@ pub(super) fn garbage(rng: &mut Draws) -> Message {
         6 => Message::ViewChange(change(0, &[])),
         7 => Message::ViewChange(change(view + 1, &[(view + 1, seq)])),
         8 => Message::ViewChange(change(9, &[(1, 4), (1, 3)])),
-        9 => Message::NewView(Arc::new(Sealed::bare(
-            sender,
-            NewView {
-                view: view + 1,
-                changes: vec![change(view + 1, &[]); 200],
-                pre_prepares: vec![order(view + 1, seq)],
-            },
-        ))),
-        10 => Message::Checkpoint(Arc::new(Sealed::bare(sender, Checkpoint { seq: 0, digest }))),
+        9 => {
+            let view = view + 1;
+            let (changes, pre_prepares) = (vec![change(view, &[]); 200], vec![order(view, seq)]);
+            Message::NewView(Sealed::bare(sender, NewView { view, changes, pre_prepares }))
+        }
+        10 => Message::Checkpoint(Sealed::bare(sender, Checkpoint { seq: 0, digest })),
         11 => note(Note::Ack { view, of: NodeId(99), digest }),
         12 => note(Note::Fetch { seq }),
         _ => {

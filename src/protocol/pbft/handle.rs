@@ -1,10 +1,10 @@
 //! The entry point of PBFT. Every input arrives here. Before a replica processes a message, it
 //! checks who sent it.
 
-use super::client;
+use super::client::{self, Memory};
 use super::conduct::Way;
 use super::invariants::Invariants;
-use super::message::{Message, Note, Phase};
+use super::message::{Message, Note};
 use super::milestone::Milestone;
 use super::options::{Mutant, Options, REPLICAS_MAX};
 use super::outbox::Outbox;
@@ -29,7 +29,7 @@ impl Core for Pbft {
     type Timer = Timer;
     type Op = KvOp;
     type Reply = Reply;
-    type Memory = client::Memory;
+    type Memory = Memory;
     type Stamp = Stamp;
     type Milestone = Milestone;
     type View = View;
@@ -96,21 +96,15 @@ impl Core for Pbft {
         view::weight(self)
     }
 
-    fn workload(
-        workload: usize,
-        _: &client::Memory,
-        client: ClientId,
-        n: u64,
-        rng: &mut Draws,
-    ) -> KvOp {
+    fn workload(workload: usize, _: &Memory, client: ClientId, n: u64, rng: &mut Draws) -> KvOp {
         KvMachine::workload(workload, &(), client, n, rng)
     }
 
-    fn asks(options: &Options, memory: &client::Memory, op: &KvOp, nodes: usize) -> Target {
+    fn asks(options: &Options, memory: &Memory, op: &KvOp, nodes: usize) -> Target {
         client::asks(options, memory, op, nodes)
     }
 
-    fn stamp(options: &Options, _: &client::Memory, id: RequestId, op: &KvOp) -> Stamp {
+    fn stamp(options: &Options, _: &Memory, id: RequestId, op: &KvOp) -> Stamp {
         // If the run has no keys yet, nobody checks this stamp, so any keys will do.
         Request::stamp(&options.keys(1), id, op)
     }
@@ -121,7 +115,7 @@ impl Core for Pbft {
 
     fn judge(
         options: &Options,
-        memory: &mut client::Memory,
+        memory: &mut Memory,
         id: RequestId,
         replies: &[(NodeId, Reply)],
         nodes: usize,
@@ -189,10 +183,7 @@ impl Pbft {
         match message {
             Message::Relay(request) => self.on_relay(request, out),
             Message::PrePrepare(sealed) => self.on_pre_prepare(sealed, out),
-            Message::Vote(sealed) => match sealed.body().phase {
-                Phase::Prepare => self.on_prepare(sealed, out),
-                Phase::Commit => self.on_commit(sealed, out),
-            },
+            Message::Vote(sealed) => self.on_vote(sealed, out),
             Message::Checkpoint(sealed) => self.on_checkpoint(sealed, out),
             Message::ViewChange(sealed) => self.on_view_change(sealed, out),
             Message::NewView(sealed) => self.on_new_view(sealed, out),
@@ -203,8 +194,8 @@ impl Pbft {
 
     fn on_note(&mut self, from: NodeId, note: Note, out: &mut Outbox) {
         match note {
-            Note::Ack { view, of, digest } => self.on_ack(from, view, of, digest, out),
-            Note::Query { view, of, digest } => self.on_query(from, view, of, digest, out),
+            Note::Ack { view, of, digest } => self.on_ack(from, (view, of, digest), out),
+            Note::Query { view, of, digest } => self.on_query(from, (view, of, digest), out),
             Note::Status { view, active, stable, executed } => {
                 self.on_status(from, view, active, stable, executed, out)
             }

@@ -6,7 +6,7 @@ use super::keys::Keys;
 use super::proof::Party;
 use super::request::{Request, digest_of};
 use super::seal::{Body, Sealed};
-use crate::base::{NodeId, RequestId, SerializeDisplay};
+use crate::base::{NodeId, SerializeDisplay};
 use crate::protocol::machine::{KvMachine, Replicated};
 use serde::{Serialize, Serializer, ser::SerializeMap, ser::SerializeStruct};
 use std::fmt::{self, Display};
@@ -348,10 +348,7 @@ pub(super) struct Shown<'a>(pub Option<&'a Request>);
 impl Display for Shown<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            Some(request) => {
-                let RequestId { client, serial } = request.id();
-                write!(f, "{} (c{client}#{serial})", request.op())
-            }
+            Some(request) => write!(f, "{} ({})", request.op(), request.id()),
             None => f.write_str("nothing"),
         }
     }

@@ -1,7 +1,7 @@
 //! How a view begins (section 4.4). The new primary derives its first pre-prepares from the view
 //! changes, and every backup checks them.
 
-use super::message::{Checkpoint, Message, NewView, Note, Phase, ViewChange};
+use super::message::{Checkpoint, Message, NewView, Note, ViewChange};
 use super::milestone::Milestone;
 use super::options::Mutant;
 use super::outbox::Outbox;
@@ -213,10 +213,7 @@ impl Pbft {
                 later if later.epoch() > epoch => self.early.push(later),
                 old if old.epoch() < epoch => {}
                 Message::PrePrepare(sealed) => self.on_pre_prepare(sealed, out),
-                Message::Vote(sealed) => match sealed.body().phase {
-                    Phase::Prepare => self.on_prepare(sealed, out),
-                    Phase::Commit => self.on_commit(sealed, out),
-                },
+                Message::Vote(sealed) => self.on_vote(sealed, out),
                 _ => {}
             }
         }

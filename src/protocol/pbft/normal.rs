@@ -36,11 +36,7 @@ impl Pbft {
     }
 
     pub(super) fn has_number(&self, id: RequestId) -> bool {
-        self.disk.slots.iter().any(|slot| {
-            let sealed = slot.pre_prepare.as_ref();
-            let request = sealed.and_then(|sealed| sealed.body().request.as_ref());
-            request.is_some_and(|request| request.id() == id)
-        })
+        self.disk.slots.iter().any(|slot| slot.request().is_some_and(|it| it.id() == id))
     }
 
     /// Assigns the next number to a request (section 4.2).
@@ -153,43 +149,27 @@ impl Pbft {
         }
     }
 
-    /// PREPARE (section 4.2).
-    pub(super) fn on_prepare(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) {
-        let Vote { view, seq, .. } = *sealed.body();
-        if sealed.sender() == self.primary_of(view) {
+    /// PREPARE or COMMIT (section 4.2).
+    pub(super) fn on_vote(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) {
+        let Vote { phase, view, seq, digest } = *sealed.body();
+        let sender = sealed.sender();
+        if phase == Phase::Prepare && sender == self.primary_of(view) {
             return out.ignore("a prepare from the primary, which should send none");
         }
-        if self.add_vote(sealed, out) {
-            self.check_prepared(seq, out);
-        }
-    }
-
-    /// COMMIT (section 4.2).
-    pub(super) fn on_commit(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) {
-        let seq = sealed.body().seq;
-        if self.add_vote(sealed, out) {
-            self.check_committed(seq, out);
-        }
-    }
-
-    /// Adds another replica's vote to the log. Returns whether the vote is current and new.
-    fn add_vote(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) -> bool {
-        let Vote { view, seq, digest, .. } = *sealed.body();
         if !self.is_current(view, seq, Message::Vote(Arc::clone(&sealed)), out) {
-            return false;
+            return;
         }
-        let sender = sealed.sender();
-        let Some(slot) = self.slot_mut(seq) else {
-            return false;
-        };
+        let Some(slot) = self.slot_mut(seq) else { return };
         if !slot.add_vote(sealed) {
-            out.ignore("a vote that this node already has");
-            return false;
+            return out.ignore("a vote that this node already has");
         }
         if slot.digest().is_some_and(|own| own != digest) {
             self.report_conflict(seq, sender, out);
         }
-        true
+        match phase {
+            Phase::Prepare => self.check_prepared(seq, out),
+            Phase::Commit => self.check_committed(seq, out),
+        }
     }
 
     /// Whether a vote counts for a request. Section 4.2: it has to name the same digest.
@@ -296,7 +276,7 @@ impl Pbft {
             out.milestone(Milestone::DuplicateSkipped { request: id, seq });
         }
         if let Outcome::New(result) | Outcome::Repeated(result) = outcome {
-            self.answer(id, result, false, out);
+            self.reply(id, result, false, out);
         }
         self.forget_executed();
     }

@@ -9,7 +9,8 @@ use super::proof::Party;
 use super::request::{Answer, Reply, Request};
 use super::seal::{Body, Sealed};
 use super::state::{Pbft, Timer};
-use crate::base::{Effects, Micros, NodeId};
+use crate::base::{Effects, Micros, NodeId, RequestId};
+use crate::protocol::machine::KvOutput;
 use std::sync::Arc;
 
 /// The effects of one input.
@@ -56,12 +57,12 @@ impl Pbft {
         }
     }
 
-    /// Replies to a client.
-    pub(super) fn reply(&self, answer: Answer, out: &mut Outbox) {
+    /// REPLY.
+    pub(super) fn reply(&self, id: RequestId, result: KvOutput, read_only: bool, out: &mut Outbox) {
+        let answer = Answer { view: self.disk.view, id, result, read_only };
         match out.faulty(self) {
             Some(mut faulty) => faulty.reply(answer),
             None => {
-                let id = answer.id;
                 let sealed = self.seal_for(Party::Client(id.client), answer);
                 out.effects.reply(id, Reply(Arc::new(sealed)));
             }

@@ -4,10 +4,10 @@
 use super::message::Message;
 use super::options::Mutant;
 use super::outbox::Outbox;
-use super::request::{Answer, Request};
+use super::request::Request;
 use super::state::{Pbft, Timer};
 use crate::base::RequestId;
-use crate::protocol::machine::{KvMachine, KvOutput, StateMachine};
+use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
 
 impl Pbft {
@@ -50,7 +50,7 @@ impl Pbft {
         if session.serial > id.serial {
             out.ignore("a request older than the client's latest");
         } else if let Some(result) = session.output {
-            self.answer(id, result, false, out);
+            self.reply(id, result, false, out);
         }
         true
     }
@@ -66,19 +66,8 @@ impl Pbft {
         }
         self.reads.insert(client, serial);
         let result = self.machine().query(request.op());
-        self.answer(request.id(), result, true, out);
+        self.reply(request.id(), result, true, out);
         true
-    }
-
-    /// REPLY.
-    pub(super) fn answer(
-        &self,
-        id: RequestId,
-        result: KvOutput,
-        read_only: bool,
-        out: &mut Outbox,
-    ) {
-        self.reply(Answer { view: self.disk.view, id, result, read_only }, out);
     }
 
     /// Remembers a request that has to be executed before the timer expires.

@@ -120,9 +120,11 @@ fn content<T: Body>(sender: Party, body: &T) -> Digest {
 }
 
 /// A replica's message with the proof of who sent it. Nobody can change its parts.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Sealed<T> {
+    #[serde(flatten)]
     body: T,
+    #[serde(rename = "auth")]
     seal: Seal,
 }
 
@@ -162,10 +164,10 @@ impl<T: Body> Sealed<T> {
     }
 
     /// A message without a proof.
-    pub(super) fn bare(sender: NodeId, body: T) -> Sealed<T> {
+    pub(super) fn bare(sender: NodeId, body: T) -> Arc<Sealed<T>> {
         let sender = Party::Replica(sender);
         let seal = Seal::new(sender, content(sender, &body), Proof::None, None);
-        Sealed { body, seal }
+        Arc::new(Sealed { body, seal })
     }
 
     /// Whether `receiver` can be sure who sent this. The digest is computed again from the content.
@@ -200,18 +202,5 @@ impl<T> Hash for Sealed<T> {
     /// The seal covers the whole body.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.seal.hash(state);
-    }
-}
-
-impl<T: Serialize> Serialize for Sealed<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        struct Shown<'a, T> {
-            #[serde(flatten)]
-            body: &'a T,
-            auth: &'a Seal,
-        }
-        let Sealed { body, seal } = self;
-        Shown { body, auth: seal }.serialize(serializer)
     }
 }

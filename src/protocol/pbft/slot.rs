@@ -2,6 +2,7 @@
 
 use super::digest::Digest;
 use super::message::{Certificate, Claim, Phase, PrePrepare, Vote};
+use super::request::Request;
 use super::seal::Sealed;
 use std::sync::Arc;
 
@@ -32,6 +33,11 @@ impl Slot {
     /// The digest in the pre-prepare.
     pub fn digest(&self) -> Option<Digest> {
         self.pre_prepare.as_ref().map(|sealed| sealed.body().digest)
+    }
+
+    /// The request in the pre-prepare.
+    pub fn request(&self) -> Option<&Arc<Request>> {
+        self.pre_prepare.as_ref()?.body().request.as_ref()
     }
 
     pub fn votes(&self, phase: Phase) -> &[Arc<Sealed<Vote>>] {

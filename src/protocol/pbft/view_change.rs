@@ -1,7 +1,7 @@
 //! View changes (sections 4.4 and 4.5.2): a replica leaves its view and reports what it has
 //! prepared.
 
-use super::message::{Certificate, Checkpoint, Claim, NewView, Phase, ViewChange};
+use super::message::{Certificate, Checkpoint, Claim, NewView, Phase, PrePrepare, ViewChange};
 use super::milestone::Milestone;
 use super::options::Mutant;
 use super::outbox::Outbox;
@@ -60,14 +60,9 @@ impl Pbft {
         let slots = self.disk.slots.iter();
         let prepared = slots.clone().filter_map(|slot| {
             let certificate = slot.certificate.as_ref()?;
-            let ordered = certificate.pre_prepare.body();
-            Some(Claim {
-                seq: ordered.seq,
-                view: ordered.view,
-                digest: ordered.digest,
-                request: ordered.request.clone(),
-                proof: (!macs).then(|| Arc::clone(certificate)),
-            })
+            let PrePrepare { view, seq, digest, request } = certificate.pre_prepare.body().clone();
+            let proof = (!macs).then(|| Arc::clone(certificate));
+            Some(Claim { seq, view, digest, request, proof })
         });
         let mut checkpoints = Vec::new();
         if macs {

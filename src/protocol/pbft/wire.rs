@@ -182,19 +182,20 @@ impl Wire for Message {
 
     /// The view plus one. Views count from 0, and 0 is for messages that name no view.
     fn epoch(&self) -> u64 {
-        match self {
-            Message::PrePrepare(sealed) => sealed.body().view.saturating_add(1),
-            Message::Vote(sealed) => sealed.body().view.saturating_add(1),
-            Message::ViewChange(sealed) => sealed.body().view.saturating_add(1),
-            Message::NewView(sealed) => sealed.body().view.saturating_add(1),
+        let view = match self {
+            Message::PrePrepare(sealed) => sealed.body().view,
+            Message::Vote(sealed) => sealed.body().view,
+            Message::ViewChange(sealed) => sealed.body().view,
+            Message::NewView(sealed) => sealed.body().view,
             Message::Note(sealed) => match *sealed.body() {
                 Note::Ack { view, .. } | Note::Query { view, .. } | Note::Status { view, .. } => {
-                    view.saturating_add(1)
+                    view
                 }
-                Note::Fetch { .. } | Note::Whisper { .. } => 0,
+                Note::Fetch { .. } | Note::Whisper { .. } => return 0,
             },
-            Message::Relay(_) | Message::Checkpoint(_) | Message::State(_) => 0,
-        }
+            Message::Relay(_) | Message::Checkpoint(_) | Message::State(_) => return 0,
+        };
+        view.saturating_add(1)
     }
 
     fn is_heartbeat(&self) -> bool {
