@@ -179,13 +179,7 @@ pub(super) fn workload(
         1 => use_lock(memory, "a", Mode::Exclusive, 0, value),
         2 => transfer(memory, client, value, rng),
         3 => reentrant(memory, value),
-        4 => {
-            let mode = match client % 4 {
-                0 => Mode::Exclusive,
-                _ => Mode::Shared,
-            };
-            use_lock(memory, "a", mode, 1, value)
-        }
+        4 if !client.is_multiple_of(4) => use_lock(memory, "a", Mode::Shared, 1, value),
         5 => idle_holder(memory, client, n, value),
         7 => impatient(memory, client, n, value, rng),
         6 => use_lock(memory, &format!("lock-{client}"), Mode::Exclusive, 0, value),
@@ -216,25 +210,20 @@ fn transfer(memory: &Memory, client: ClientId, value: i64, rng: &mut Draws) -> L
     const NAMES: [&str; 3] = ["a", "b", "c"];
     let given_up =
         matches!(memory.refused, Some(Error::Deadlock(_) | Error::TimedOut | Error::Busy));
-    let used = memory.holds.iter().any(|held| held.used > 0);
-    let last = memory.holds.last();
-    match (memory.holds.len(), last) {
-        (_, Some(held)) if given_up => LockOp::Release(Arc::clone(&held.lock), Some(held.token)),
-        (2.., _) => {
-            let unused = memory.holds.iter().find(|held| held.used == 0);
-            match (unused, last) {
-                (Some(held), _) => LockOp::Write(Arc::clone(&held.lock), held.token, value),
-                (None, Some(held)) => LockOp::Release(Arc::clone(&held.lock), Some(held.token)),
-                (None, None) => LockOp::Renew,
-            }
-        }
-        (1, Some(held)) if used => LockOp::Release(Arc::clone(&held.lock), Some(held.token)),
-        (1, Some(held)) => {
+    let release = |held: &Held| LockOp::Release(Arc::clone(&held.lock), Some(held.token));
+    match &memory.holds[..] {
+        [.., last] if given_up => release(last),
+        [_, .., last] => match memory.holds.iter().find(|held| held.used == 0) {
+            Some(held) => LockOp::Write(Arc::clone(&held.lock), held.token, value),
+            None => release(last),
+        },
+        [held] if held.used > 0 => release(held),
+        [held] => {
             let place = NAMES.iter().position(|name| **name == *held.lock).unwrap_or(0);
             let step = if client.is_multiple_of(2) { 1 } else { 2 };
             acquire(NAMES[(place + step) % 3], Mode::Exclusive)
         }
-        _ => acquire(NAMES[rng.between(0, 2) as usize], Mode::Exclusive),
+        [] => acquire(NAMES[rng.between(0, 2) as usize], Mode::Exclusive),
     }
 }
 

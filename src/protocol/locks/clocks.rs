@@ -80,21 +80,16 @@ impl Clocks {
         self.sessions.retain(|client, _| lives(client));
         self.waits.retain(|client, _| table.wait_of(*client).is_some());
         for (client, session) in live {
-            if self.should_expire(client, session, options, now) {
+            if self.should_expire(client, session, options) {
                 due.push(LockOp::Expire { client, renewed: session.renewed });
             }
-            due.extend(self.end_of_wait(client, session, options, now));
+            due.extend(self.end_of_wait(client, session, options));
         }
         due
     }
 
-    fn should_expire(
-        &mut self,
-        client: ClientId,
-        session: &Session,
-        options: &Options,
-        now: Micros,
-    ) -> bool {
+    fn should_expire(&mut self, client: ClientId, session: &Session, options: &Options) -> bool {
+        let now = self.checked;
         let renewed = session.renewed;
         let fresh = SessionTimer { renewed, at: now, proposed: false };
         let first = !self.sessions.contains_key(&client);
@@ -116,8 +111,8 @@ impl Clocks {
         client: ClientId,
         session: &Session,
         options: &Options,
-        now: Micros,
     ) -> Option<LockOp> {
+        let now = self.checked;
         let wait = session.wait.as_ref()?;
         let serial = wait.serial;
         // A wait is replicated, but its timer is not. So a new leader must start the timer again.
@@ -128,9 +123,7 @@ impl Clocks {
         if waits.serial != serial {
             *waits = fresh;
         }
-        let timeout = wait.timeout?;
-        let lasted = now.since(waits.since);
-        if lasted < timeout {
+        if now.since(waits.since) < wait.timeout? {
             return None;
         }
         let proposes = !std::mem::replace(&mut waits.proposed, true);

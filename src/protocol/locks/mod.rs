@@ -95,7 +95,7 @@ impl StateMachine for LockTable {
 
     fn restored(&mut self, options: &Options) {
         if options.is(Mutant::ForgetsTokens) {
-            self.forget_tokens();
+            self.token = 0;
         }
     }
 

@@ -4,14 +4,14 @@ use super::fact::{Fact, WaitEnd};
 use super::op::{Error, LockOutput, Terms};
 use super::options::{Mutant, Options, Victim};
 use super::session::{Place, Session, Wait, Waiter};
-use super::table::{Lock, LockTable, Step, own_clock};
+use super::table::{Lock, LockTable, Step};
 use crate::base::{ClientId, RequestId};
 use crate::protocol::machine::Answer;
 use std::sync::Arc;
 
 impl LockTable {
     /// A new request cancels the client's earlier wait, because the client would ignore that grant.
-    pub(super) fn cancel_older_wait(&mut self, step: &mut Step<'_>, id: RequestId) {
+    pub(super) fn cancel_older_wait(&mut self, step: &mut Step, id: RequestId) {
         if self.wait_of(id.client).is_some_and(|wait| wait.serial < id.serial) {
             self.end_wait(step, id.client, WaitEnd::GivenUp, None);
         }
@@ -19,7 +19,7 @@ impl LockTable {
 
     pub(super) fn wait(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         id: RequestId,
         name: &Arc<str>,
         terms: &Terms,
@@ -42,7 +42,7 @@ impl LockTable {
     }
 
     /// Breaks the cycles that a new wait has closed. All of them contain the requester.
-    pub(super) fn resolve_deadlocks(&mut self, step: &mut Step<'_>, requester: ClientId) {
+    pub(super) fn resolve_deadlocks(&mut self, step: &mut Step, requester: ClientId) {
         while let Some(cycle) = self.search(requester, step.options.mutant) {
             let victim = self.victim(step.options, &cycle);
             let cycle: Arc<[ClientId]> = cycle.into();
@@ -72,7 +72,7 @@ impl LockTable {
     /// Ends a client's wait without a grant. `error` is the response to its request.
     pub(super) fn end_wait(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         client: ClientId,
         why: WaitEnd,
         error: Option<Error>,
@@ -101,7 +101,7 @@ impl LockTable {
     }
 
     /// Grants a lock to its waiters in order, until one of them conflicts with the holders.
-    pub(super) fn grant_to_waiters(&mut self, step: &mut Step<'_>, name: &Arc<str>) {
+    pub(super) fn grant_to_waiters(&mut self, step: &mut Step, name: &Arc<str>) {
         loop {
             let Some(lock) = self.locks.get_mut(name) else {
                 return;
@@ -121,25 +121,15 @@ impl LockTable {
             let session = self.sessions.entry(&waiter.client, Session::default);
             session.wait = None;
             // The lease starts now, because the client could not use the lock before.
-            session.renewed = step.index;
-            session.seen = own_clock(step);
+            session.renew(step);
             let (ttl, session) = (session.ttl, session.opened);
             let (token, count) = self.grant(step, id, name, waiter.mode);
-            step.answer(
-                id,
-                LockOutput::Granted {
-                    lock: Arc::clone(name),
-                    mode: waiter.mode,
-                    token,
-                    count,
-                    ttl,
-                    session,
-                },
-            );
+            let (lock, mode) = (Arc::clone(name), waiter.mode);
+            step.answer(id, LockOutput::Granted { lock, mode, token, count, ttl, session });
         }
     }
 
-    pub(super) fn on_end_wait(&mut self, step: &mut Step<'_>, client: ClientId, serial: u64) {
+    pub(super) fn on_end_wait(&mut self, step: &mut Step, client: ClientId, serial: u64) {
         if self.wait_of(client).is_some_and(|wait| wait.serial == serial) {
             self.end_wait(step, client, WaitEnd::TimedOut, Some(Error::TimedOut));
         }

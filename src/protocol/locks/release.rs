@@ -11,7 +11,7 @@ use std::sync::Arc;
 impl LockTable {
     pub(super) fn on_release(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         client: ClientId,
         name: &Arc<str>,
         token: Option<u64>,
@@ -43,7 +43,7 @@ impl LockTable {
     /// Lowers a client's hold count to `left`. At zero, the lock goes to the next waiters.
     pub(super) fn release_hold(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         name: &Arc<str>,
         client: ClientId,
         left: u32,
@@ -69,7 +69,7 @@ impl LockTable {
 
     /// A session has timed out at the leader. It expires only if nothing has renewed it since: the
     /// leader may not have applied a renewal that comes earlier in the log.
-    pub(super) fn on_expire(&mut self, step: &mut Step<'_>, client: ClientId, renewed: u64) {
+    pub(super) fn on_expire(&mut self, step: &mut Step, client: ClientId, renewed: u64) {
         let timed_out = |session: &&Session| {
             session.renewed == renewed || step.options.is(Mutant::ExpiresDespiteRenewal)
         };
@@ -79,7 +79,7 @@ impl LockTable {
         }
     }
 
-    pub(super) fn expire(&mut self, step: &mut Step<'_>, client: ClientId) {
+    pub(super) fn expire(&mut self, step: &mut Step, client: ClientId) {
         if !step.options.is(Mutant::ExpiredKeepsWaiting) {
             self.end_wait(step, client, WaitEnd::Expired, Some(Error::Expired));
         }
@@ -93,15 +93,12 @@ impl LockTable {
         }
     }
 
-    pub(super) fn expire_by_own_clock(&mut self, step: &mut Step<'_>) {
+    pub(super) fn expire_by_own_clock(&mut self, step: &mut Step) {
         let over = |session: &Session| {
             !session.expired && !session.holds.is_empty() && session.seen + session.ttl < step.now
         };
-        let mut due: Vec<ClientId> = self
-            .sessions()
-            .filter(|(_, session)| over(session))
-            .map(|(client, _)| client)
-            .collect();
+        let due = self.sessions().filter(|(_, session)| over(session));
+        let mut due: Vec<ClientId> = due.map(|(client, _)| client).collect();
         due.sort_unstable();
         due.into_iter().for_each(|client| self.expire(step, client));
     }

@@ -24,7 +24,7 @@ pub struct LockTable {
     pub(super) resources: Resources,
     /// The newest fencing token: one counter for all locks, so that tokens of a resource grow
     /// whichever locks guard it.
-    token: u64,
+    pub(super) token: u64,
 }
 
 /// A lock that somebody holds.
@@ -97,14 +97,9 @@ impl LockTable {
         self.token
     }
 
-    /// Resets the token counter, as a snapshot without it would.
-    pub(super) fn forget_tokens(&mut self) {
-        self.token = 0;
-    }
-
     pub(super) fn execute(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         id: RequestId,
         op: &LockOp,
     ) -> Answer<LockOutput> {
@@ -162,15 +157,14 @@ impl LockTable {
     /// Renews the client's session and returns it, unless it is missing or has expired.
     pub(super) fn renew_session(
         &mut self,
-        step: &Step<'_>,
+        step: &Step,
         client: ClientId,
     ) -> Result<&mut Session, Error> {
         match self.sessions.get_mut(&client) {
             None => Err(Error::NoSession),
             Some(session) if session.expired => Err(Error::Expired),
             Some(session) => {
-                session.renewed = step.index;
-                session.seen = own_clock(step);
+                session.renew(step);
                 Ok(session)
             }
         }
@@ -178,7 +172,7 @@ impl LockTable {
 
     fn on_acquire(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         id: RequestId,
         name: &Arc<str>,
         terms: &Terms,
@@ -190,14 +184,8 @@ impl LockTable {
         let overtakes = terms.mode == Mode::Shared && step.options.is(Mutant::ReadersOvertake);
         let lock = self.locks.entry(name, Lock::default);
         let granted = |token, count, mode| {
-            Answer::Now(LockOutput::Granted {
-                lock: Arc::clone(name),
-                mode,
-                token,
-                count,
-                ttl,
-                session,
-            })
+            let lock = Arc::clone(name);
+            Answer::Now(LockOutput::Granted { lock, mode, token, count, ttl, session })
         };
         let mut upgrade = false;
         if let Ok(place) = lock.place_of(client) {
@@ -228,7 +216,7 @@ impl LockTable {
 
     /// Renews the client's session, or starts one. Returns its time to live and the index of the
     /// entry that started it.
-    fn open(&mut self, step: &mut Step<'_>, client: ClientId, ttl: Micros) -> (Micros, u64) {
+    fn open(&mut self, step: &mut Step, client: ClientId, ttl: Micros) -> (Micros, u64) {
         let mut opened = false;
         let session = self.sessions.entry(&client, || {
             opened = true;
@@ -244,20 +232,19 @@ impl LockTable {
             [] => ttl,
             _ => ttl.max(session.ttl),
         };
-        session.renewed = step.index;
-        session.seen = own_clock(step);
+        session.renew(step);
         (session.ttl, session.opened)
     }
 
     /// Grants the lock to the client. Returns the token and the new hold count.
     pub(super) fn grant(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         id: RequestId,
         name: &Arc<str>,
         mode: Mode,
     ) -> (u64, u32) {
-        let client = id.client;
+        let RequestId { client, serial } = id;
         self.token += 1;
         let token = self.token;
         let lock = self.locks.entry(name, Lock::default);
@@ -276,17 +263,11 @@ impl LockTable {
                 1
             }
         };
-        step.state(Fact::Granted {
-            lock: Arc::clone(name),
-            client,
-            serial: id.serial,
-            token,
-            mode,
-        });
+        step.state(Fact::Granted { lock: Arc::clone(name), client, serial, token, mode });
         (token, count)
     }
 
-    fn on_renew(&mut self, step: &mut Step<'_>, client: ClientId) -> Result<LockOutput, Error> {
+    fn on_renew(&mut self, step: &mut Step, client: ClientId) -> Result<LockOutput, Error> {
         let session = self.renew_session(step, client)?;
         Ok(LockOutput::Renewed { ttl: session.ttl, session: session.opened })
     }
@@ -294,7 +275,7 @@ impl LockTable {
     /// The resource checks only the token. An accepted write also renews the session.
     fn on_write(
         &mut self,
-        step: &mut Step<'_>,
+        step: &mut Step,
         client: ClientId,
         name: &Arc<str>,
         token: u64,
@@ -313,7 +294,12 @@ impl LockTable {
     }
 }
 
-/// The replica's own clock for the mutant that uses it. Otherwise zero, so that replicas agree.
-pub(super) fn own_clock(step: &Step<'_>) -> Micros {
-    if step.options.is(Mutant::ExpiresByOwnClock) { step.now } else { Micros::ZERO }
+impl Session {
+    /// The entry of `step` renews the session. Replicas must agree, so their own clocks play no part.
+    pub(super) fn renew(&mut self, step: &Step) {
+        self.renewed = step.index;
+        if step.options.is(Mutant::ExpiresByOwnClock) {
+            self.seen = step.now;
+        }
+    }
 }

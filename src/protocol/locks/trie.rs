@@ -97,8 +97,19 @@ impl<K: TrieKey, V> HashTrie<K, V> {
     }
 
     /// All items, in an arbitrary order that is the same on every machine.
-    pub fn iter(&self) -> Items<'_, K, V> {
-        Items { parts: vec![&self.root], items: [].iter() }
+    pub fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
+        let (mut parts, mut items) = (vec![&*self.root], [].iter());
+        std::iter::from_fn(move || {
+            loop {
+                if let Some((key, value)) = items.next() {
+                    return Some((key, value));
+                }
+                match parts.pop()? {
+                    Part::Leaf(leaf) => items = leaf.iter(),
+                    Part::Branch(ways) => parts.extend(ways.iter().rev().flatten().map(|it| &**it)),
+                }
+            }
+        })
     }
 }
 
@@ -177,31 +188,6 @@ impl<K: TrieKey + Clone, V: Clone> HashTrie<K, V> {
         let place = items.iter().position(|(held, _)| held.borrow() == key)?;
         self.len -= 1;
         Some(items.swap_remove(place).1)
-    }
-}
-
-/// An iterator over a map.
-#[derive(Debug)]
-pub struct Items<'a, K, V> {
-    parts: Vec<&'a Part<K, V>>,
-    items: std::slice::Iter<'a, (K, V)>,
-}
-
-impl<'a, K, V> Iterator for Items<'a, K, V> {
-    type Item = (&'a K, &'a V);
-
-    fn next(&mut self) -> Option<(&'a K, &'a V)> {
-        loop {
-            if let Some((key, value)) = self.items.next() {
-                return Some((key, value));
-            }
-            match self.parts.pop()? {
-                Part::Leaf(items) => self.items = items.iter(),
-                Part::Branch(ways) => {
-                    self.parts.extend(ways.iter().rev().flatten().map(|it| &**it))
-                }
-            }
-        }
     }
 }
 

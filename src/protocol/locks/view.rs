@@ -1,7 +1,7 @@
 //! The lock table as the inspector shows it.
 
 use super::op::Mode;
-use super::session::Waiter;
+use super::session::{Hold, Waiter};
 use super::table::{Lock, LockTable};
 use crate::base::{ClientId, Micros, Schema, schema};
 use serde::{Serialize, Serializer};
@@ -113,22 +113,10 @@ pub struct WaitView {
     pub holds: bool,
 }
 
-fn by_name<'a, T>(items: impl Iterator<Item = (&'a Arc<str>, T)>) -> BTreeMap<&'a Arc<str>, T> {
-    items.collect()
-}
-
 impl LockView {
     fn of(name: &Arc<str>, lock: &Lock) -> LockView {
-        let mut holders: Vec<HolderView> = lock
-            .holders
-            .iter()
-            .map(|hold| HolderView {
-                client: hold.client,
-                mode: hold.mode,
-                count: hold.count,
-                token: hold.token,
-            })
-            .collect();
+        let view = |&Hold { client, mode, count, token }| HolderView { client, mode, count, token };
+        let mut holders: Vec<HolderView> = lock.holders.iter().map(view).collect();
         holders.sort_by_key(|hold| hold.token);
         let queue = lock.queue.iter().take(SHOWN).map(|(place, waiter)| WaiterView {
             client: waiter.client,
@@ -151,21 +139,16 @@ fn waits_at(name: &Arc<str>, lock: &Lock, queue: &[&Waiter], place: usize) -> Ve
     let edge = |to, holds| WaitView { from: waiter.client, to, lock: Arc::clone(name), holds };
     let in_the_way =
         |other: ClientId, mode: Mode| other != waiter.client && waiter.mode.conflicts(mode);
-    let holders = lock.holders.iter();
-    let mut edges: Vec<WaitView> = holders
-        .filter(|hold| in_the_way(hold.client, hold.mode))
-        .map(|hold| edge(hold.client, true))
-        .collect();
-    let mut before = queue[..place].iter().rev();
-    if let Some(nearest) = before.find(|other| in_the_way(other.client, other.mode)) {
-        edges.push(edge(nearest.client, false));
-    }
+    let holders = lock.holders.iter().filter(|hold| in_the_way(hold.client, hold.mode));
+    let mut edges: Vec<WaitView> = holders.map(|hold| edge(hold.client, true)).collect();
+    let nearest = queue[..place].iter().rfind(|other| in_the_way(other.client, other.mode));
+    edges.extend(nearest.map(|other| edge(other.client, false)));
     edges
 }
 
 impl LockTableView {
     fn of(table: &LockTable) -> LockTableView {
-        let named = by_name(table.locks());
+        let named: BTreeMap<_, _> = table.locks().collect();
         let mut waits = Vec::new();
         for (name, lock) in &named {
             let queue: Vec<&Waiter> = lock.queue.values().take(SHOWN).collect();
@@ -193,7 +176,7 @@ impl LockTableView {
             value: resource.value,
             token: resource.token,
         };
-        let resources = by_name(table.resources.iter());
+        let resources: BTreeMap<_, _> = table.resources.iter().collect();
         LockTableView {
             token: table.token(),
             lock_count: table.lock_count(),
