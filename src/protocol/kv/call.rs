@@ -9,9 +9,9 @@ use super::op::Reply;
 use super::options::Mutant;
 use super::ring::position_of;
 use super::siblings::Siblings;
-use super::state::{Asked, Call, CallKind, Kv, Timer};
+use super::state::{Asked, Call, CallKind, Kv, Out, Timer};
 use super::value::Key;
-use crate::base::{Effects, Micros, NodeId, RequestId};
+use crate::base::{Micros, NodeId, RequestId};
 use std::sync::Arc;
 
 impl Kv {
@@ -22,7 +22,7 @@ impl Kv {
         key: &Key,
         kind: CallKind,
         asked: Vec<Asked>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         self.next_call += 1;
         let (timeout, sloppy) = (self.options.patience, self.options.sloppy);
@@ -45,7 +45,7 @@ impl Kv {
     }
 
     /// Asks a node to store the versions of the key, or to send those that it has.
-    fn ask(&self, call: &Call, (node, hint): Asked, out: &mut Effects<Kv>) {
+    fn ask(&self, call: &Call, (node, hint): Asked, out: &mut Out) {
         let (number, heard) = (call.number, self.beat_of(node));
         let message = match (&call.kind, self.item(&call.key).map(Arc::clone)) {
             (CallKind::Write { .. }, Some(item)) => {
@@ -57,7 +57,7 @@ impl Kv {
     }
 
     /// Sends a write again to a node that found its message too old.
-    pub(super) fn send_again(&mut self, to: NodeId, number: u64, out: &mut Effects<Kv>) {
+    pub(super) fn send_again(&mut self, to: NodeId, number: u64, out: &mut Out) {
         let Some(call) = self.calls.iter().find(|call| call.number == number) else {
             return;
         };
@@ -83,7 +83,7 @@ impl Kv {
     }
 
     /// Responds to the client once enough nodes have responded, and ends the call once all have.
-    pub(super) fn continue_call(&mut self, mut call: Call, out: &mut Effects<Kv>) {
+    pub(super) fn continue_call(&mut self, mut call: Call, out: &mut Out) {
         if !call.done && call.responded.len() >= self.needed(&call) {
             call.done = true;
             self.respond(&call, out);
@@ -96,14 +96,14 @@ impl Kv {
         self.set_call_timer(out);
     }
 
-    fn needed(&self, call: &Call) -> usize {
+    pub(super) fn needed(&self, call: &Call) -> usize {
         match call.kind {
             CallKind::Write { .. } => self.options.w as usize,
             CallKind::Read { .. } => self.options.r as usize,
         }
     }
 
-    fn respond(&self, call: &Call, out: &mut Effects<Kv>) {
+    fn respond(&self, call: &Call, out: &mut Out) {
         let copies = call.responded.len() as u32;
         let (request, key) = (call.id, Arc::clone(&call.key));
         match &call.kind {
@@ -122,7 +122,7 @@ impl Kv {
     }
 
     /// Sets the timer for the first call that is due.
-    fn set_call_timer(&mut self, out: &mut Effects<Kv>) {
+    fn set_call_timer(&mut self, out: &mut Out) {
         let first = self.calls.iter().map(|call| call.due).min();
         if let Some(due) = first.filter(|due| self.call_timer.is_none_or(|set| *due < set)) {
             self.call_timer = Some(due);
@@ -130,7 +130,7 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_call_timeout(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn on_call_timeout(&mut self, out: &mut Out) {
         self.call_timer = None;
         let now = self.now;
         let calls = std::mem::take(&mut self.calls).into_iter();
@@ -151,7 +151,7 @@ impl Kv {
     }
 
     /// Asks the next nodes on the ring in place of those that have not responded (section 4.6).
-    fn widen(&self, call: &mut Call, out: &mut Effects<Kv>) {
+    fn widen(&self, call: &mut Call, out: &mut Out) {
         if call.done && matches!(call.kind, CallKind::Read { .. }) {
             return;
         }
@@ -169,7 +169,7 @@ impl Kv {
 
     /// Ends a call that has timed out. Nodes may have stored a write although it was not acknowledged.
     /// They keep it.
-    fn give_up(&mut self, call: &Call, out: &mut Effects<Kv>) {
+    fn give_up(&mut self, call: &Call, out: &mut Out) {
         if !call.done {
             out.milestone(Milestone::QuorumMissed {
                 request: call.id,

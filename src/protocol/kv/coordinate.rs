@@ -5,8 +5,8 @@ use super::item::Context;
 use super::message::{Forward, HOPS_MAX, Message};
 use super::op::{Basis, Op, Refusal, Reply};
 use super::ring::position_of;
-use super::state::{Asked, Kv};
-use crate::base::{Effects, NodeId, RequestId};
+use super::state::{Asked, Kv, Out};
+use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 
 impl Kv {
@@ -15,7 +15,7 @@ impl Kv {
         id: RequestId,
         op: Op,
         stamp: Option<Arc<Context>>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         if op.key().is_none() {
             return self.on_membership(id, &op, out);
@@ -28,7 +28,7 @@ impl Kv {
         self.coordinate(&Forward { id, op, context, hops: 0 }, out);
     }
 
-    pub(super) fn coordinate(&mut self, request: &Forward, out: &mut Effects<Kv>) {
+    pub(super) fn coordinate(&mut self, request: &Forward, out: &mut Out) {
         let Forward { id, op, context, hops } = request;
         let Some(key) = op.key() else {
             return out.ignore("a forwarded membership change");

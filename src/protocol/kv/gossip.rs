@@ -4,12 +4,12 @@
 use super::member::{Beat, MEMBERS_MAX, Table};
 use super::message::Message;
 use super::milestone::Milestone;
-use super::state::{Kv, Timer};
-use crate::base::{Context, Effects, Micros, NodeId};
+use super::state::{Kv, Out, Timer};
+use crate::base::{Context, Micros, NodeId};
 use std::sync::Arc;
 
 impl Kv {
-    pub(super) fn on_heartbeat(&mut self, ctx: &mut Context, out: &mut Effects<Kv>) {
+    pub(super) fn on_heartbeat(&mut self, ctx: &mut Context, out: &mut Out) {
         self.disk.beat += 1;
         let own = Arc::make_mut(&mut self.disk.table).entry(self.id);
         own.beat.count = self.disk.beat;
@@ -34,13 +34,7 @@ impl Kv {
         others.get(place.0 as usize).copied()
     }
 
-    pub(super) fn on_gossip(
-        &mut self,
-        from: NodeId,
-        table: &Table,
-        is_reply: bool,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn on_gossip(&mut self, from: NodeId, table: &Table, is_reply: bool, out: &mut Out) {
         let known = Arc::make_mut(&mut self.disk.table);
         let news = known.merge(table, self.id);
         if news.members {
@@ -76,7 +70,7 @@ impl Kv {
     }
 
     /// There is a sign that a node is up.
-    pub(super) fn note_alive(&mut self, node: NodeId, out: &mut Effects<Kv>) {
+    pub(super) fn note_alive(&mut self, node: NodeId, out: &mut Out) {
         if node.index() >= MEMBERS_MAX {
             return;
         }
@@ -88,7 +82,7 @@ impl Kv {
     }
 
     /// Treats nodes as down that have been silent for too long. Each node decides this for itself.
-    fn suspect_silent_nodes(&mut self, out: &mut Effects<Kv>) {
+    fn suspect_silent_nodes(&mut self, out: &mut Out) {
         let ring = Arc::clone(&self.ring);
         let own = self.id;
         for node in ring.members().iter().copied().filter(|node| *node != own) {

@@ -7,11 +7,11 @@ use super::message::Message;
 use super::milestone::{Milestone, Way};
 use super::op::{Op, Reply};
 use super::options::Options;
-use super::state::{Disk, Kv, Timer};
+use super::state::{Disk, Kv, Out, Timer};
 use super::view::{self, Role, View};
 use crate::base::{
-    ClientId, Context as NodeContext, Core, Details, Draws, Effects, Input, InvalidValue,
-    Judgement, Membership, NodeId, Pace, RequestId, TestSetup,
+    ClientId, Context as NodeContext, Core, Details, Draws, Input, InvalidValue, Judgement,
+    Membership, NodeId, Pace, RequestId, TestSetup,
 };
 use std::sync::Arc;
 
@@ -38,16 +38,11 @@ impl Core for Kv {
         options.fault(nodes).map_or(Ok(()), Err)
     }
 
-    fn boot(
-        options: &Arc<Options>,
-        disk: Disk,
-        ctx: &mut NodeContext,
-        out: &mut Effects<Self>,
-    ) -> Self {
+    fn boot(options: &Arc<Options>, disk: Disk, ctx: &mut NodeContext, out: &mut Out) -> Self {
         Kv::start(options, disk, ctx, out)
     }
 
-    fn handle(&mut self, input: Input<Self>, ctx: &mut NodeContext, out: &mut Effects<Self>) {
+    fn handle(&mut self, input: Input<Self>, ctx: &mut NodeContext, out: &mut Out) {
         self.now = ctx.now;
         match input {
             Input::Message { from, message } => self.on_message(from, message, out),
@@ -134,7 +129,7 @@ impl Core for Kv {
 }
 
 impl Kv {
-    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Effects<Kv>) {
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         if from == self.id {
             return out.ignore("a message from itself");
         }

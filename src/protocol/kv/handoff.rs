@@ -5,9 +5,9 @@ use super::item::Item;
 use super::message::{Bits, LIST_MAX, Message, Parcel};
 use super::milestone::{Milestone, Way};
 use super::options::Mutant;
-use super::state::{Kv, Owed};
+use super::state::{Kv, Out, Owed};
 use super::value::Key;
-use crate::base::{Effects, NodeId};
+use crate::base::NodeId;
 use std::sync::Arc;
 
 /// After how many heartbeats a key is sent again if its arrival was not confirmed.
@@ -16,7 +16,7 @@ const RETRY_BEATS: u64 = 4;
 impl Kv {
     /// Remembers that this node has to hand over an item that it does not store for itself: to the
     /// node that it stands in for. If that node is no replica by this node's ring, then to all replicas.
-    pub(super) fn stand_in(&mut self, item: &Item, hint: Option<NodeId>, out: &mut Effects<Kv>) {
+    pub(super) fn stand_in(&mut self, item: &Item, hint: Option<NodeId>, out: &mut Out) {
         let replicas = self.replicas(item.position()).to_vec();
         let owner = hint.filter(|owner| replicas.contains(owner));
         let to = owner.map_or(replicas, |owner| vec![owner]);
@@ -32,7 +32,7 @@ impl Kv {
     }
 
     /// Sends the keys that this node has to hand over to those nodes that seem to be up.
-    pub(super) fn hand_over(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn hand_over(&mut self, out: &mut Out) {
         let beat = self.disk.beat;
         let is_due = |owed: &Owed| owed.sent == 0 || beat >= owed.sent + RETRY_BEATS;
         let due = self.disk.owed.iter().filter(|(_, owed)| is_due(owed)).map(|(key, owed)| {
@@ -58,13 +58,7 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_parcel(
-        &mut self,
-        from: NodeId,
-        way: Way,
-        parcel: &Parcel,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn on_parcel(&mut self, from: NodeId, way: Way, parcel: &Parcel, out: &mut Out) {
         let Parcel { heard, item } = parcel;
         // Two nodes that know different rings must not hand a key to each other, and then both delete
         // it. So only a replica of the key accepts it.
@@ -81,13 +75,7 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_handed_off(
-        &mut self,
-        from: NodeId,
-        key: &Key,
-        digest: Bits,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn on_handed_off(&mut self, from: NodeId, key: &Key, digest: Bits, out: &mut Out) {
         // If the item has changed since it was sent, it has to be sent again.
         let item = self.item(key).filter(|item| Bits(item.digest()) == digest).map(Arc::clone);
         let is_owed = self.disk.owed.get(key).is_some_and(|owed| owed.to.contains(&from));

@@ -38,15 +38,10 @@ pub struct Member {
     pub emptied: bool,
     /// Whether an operator has removed it because it will not return. The others do not wait for
     /// it, and take nothing from it until it has deleted what it had.
-    #[serde(skip_serializing_if = "is_false")]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub removed: bool,
     /// Its newest known heartbeat.
     pub beat: Beat,
-}
-
-#[allow(clippy::trivially_copy_pass_by_ref)] // `serde` passes a reference
-fn is_false(flag: &bool) -> bool {
-    !flag
 }
 
 impl Hash for Member {

@@ -16,12 +16,12 @@ use super::milestone::Milestone;
 use super::op::{Op, Refusal, Reply};
 use super::options::Mutant;
 use super::ring::Ring;
-use super::state::{Disk, Kv, Owed, ring_of};
-use crate::base::{Effects, NodeId, RequestId};
+use super::state::{Disk, Kv, Out, Owed, ring_of};
+use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 
 impl Kv {
-    pub(super) fn on_membership(&mut self, id: RequestId, op: &Op, out: &mut Effects<Kv>) {
+    pub(super) fn on_membership(&mut self, id: RequestId, op: &Op, out: &mut Out) {
         // A node that can be asked to remove itself is not gone, so another node has to confirm it.
         if self.ring.members().is_empty() || *op == Op::Remove(self.id) {
             return out.reply(id, Reply::AskAnother);
@@ -35,7 +35,7 @@ impl Kv {
         out.reply(id, changed.map_or_else(Reply::Refused, |()| Reply::Changed));
     }
 
-    fn add_member(&mut self, node: NodeId, out: &mut Effects<Kv>) -> Result<(), Refusal> {
+    fn add_member(&mut self, node: NodeId, out: &mut Out) -> Result<(), Refusal> {
         if self.ring.members().contains(&node) {
             return Ok(());
         }
@@ -49,7 +49,7 @@ impl Kv {
         Ok(())
     }
 
-    fn let_leave(&mut self, node: NodeId, out: &mut Effects<Kv>) -> Result<(), Refusal> {
+    fn let_leave(&mut self, node: NodeId, out: &mut Out) -> Result<(), Refusal> {
         if !self.ring.members().contains(&node) {
             // The client may repeat its request because it has not received the response.
             let has_left = self.disk.table.get(node).is_some_and(|member| member.turn > 0);
@@ -60,7 +60,7 @@ impl Kv {
         Ok(())
     }
 
-    fn join_or_leave(&mut self, node: NodeId, out: &mut Effects<Kv>) {
+    fn join_or_leave(&mut self, node: NodeId, out: &mut Out) {
         let member = Arc::make_mut(&mut self.disk.table).entry(node);
         member.turn += 1;
         member.emptied = false;
@@ -70,7 +70,7 @@ impl Kv {
         }
     }
 
-    fn remove_member(&mut self, node: NodeId, out: &mut Effects<Kv>) -> Result<(), Refusal> {
+    fn remove_member(&mut self, node: NodeId, out: &mut Out) -> Result<(), Refusal> {
         let known = self.disk.table.get(node).copied();
         let Some(member) = known.filter(|member| member.turn > 0 && !member.emptied) else {
             return Err(Refusal::NoMember(node));
@@ -98,7 +98,7 @@ impl Kv {
     /// The ring may have changed. If so, this node has to hand over the keys that it no longer stores
     /// to the nodes that store them now. It gets its new keys from their former replicas in the same
     /// way, or by comparing trees.
-    pub(super) fn members_changed(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn members_changed(&mut self, out: &mut Out) {
         let ring = ring_of(&self.disk.table, &self.options);
         if ring == *self.ring {
             return;
@@ -147,7 +147,7 @@ impl Kv {
     }
 
     /// Reports if this node has left and has no data any more. Then no tombstone has to wait for it.
-    pub(super) fn check_emptied(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn check_emptied(&mut self, out: &mut Out) {
         let own = self.disk.table.get(self.id);
         let is_leaving = own.is_some_and(|own| !own.is_in() && own.turn > 0 && !own.emptied);
         if is_leaving && self.disk.store.is_empty() && self.calls.is_empty() {
@@ -167,13 +167,13 @@ impl Kv {
     }
 
     /// Refuses a message from a removed node, and tells the node that it was removed.
-    pub(super) fn refuse_removed(&self, from: NodeId, out: &mut Effects<Kv>) {
+    pub(super) fn refuse_removed(&self, from: NodeId, out: &mut Out) {
         out.ignore("a message from a node that was removed");
         out.send(from, Message::Gossip(Arc::clone(&self.disk.table)));
     }
 
     /// A node was removed: perhaps this one.
-    pub(super) fn on_removal(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn on_removal(&mut self, out: &mut Out) {
         // A node that has agreed to remove a tombstone may have accepted messages from the removed node
         // after that. So all votes start again.
         self.votes.clear();
@@ -183,7 +183,7 @@ impl Kv {
     }
 
     /// Deletes all data of this node as if it had lost its disk, except for the table of members.
-    fn start_anew(&mut self, out: &mut Effects<Kv>) {
+    fn start_anew(&mut self, out: &mut Out) {
         self.take_new_name();
         let Disk { named, writes, beat, table, .. } = std::mem::take(&mut self.disk);
         // With the new time of birth, all earlier messages are too old.

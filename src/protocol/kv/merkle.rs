@@ -9,6 +9,7 @@
 //! A clone shares all nodes of the tree. A change copies only the path to the changed leaf.
 
 use super::item::Item;
+use crate::base::SerializeDisplay;
 use std::fmt;
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ pub const DEPTH_MAX: u8 = (u64::BITS / BITS) as u8;
 const LEAF_MAX: usize = 16;
 
 /// A part of the ring: the positions that begin with the same bits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, SerializeDisplay)]
 pub struct Part {
     /// Its first position.
     pub from: u64,

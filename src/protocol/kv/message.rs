@@ -177,7 +177,6 @@ pub struct Branches {
 #[schemars(rename = "KvBranch")]
 pub struct Branch {
     /// The part.
-    #[serde(serialize_with = "as_text")]
     #[schemars(with = "String")]
     pub part: Part,
     /// The sums.
@@ -199,7 +198,6 @@ pub struct Leaves {
 #[schemars(rename = "KvLeaf")]
 pub struct Leaf {
     /// The part.
-    #[serde(serialize_with = "as_text")]
     #[schemars(with = "String")]
     pub part: Part,
     /// Position and digest of each item, in order.
@@ -240,10 +238,6 @@ pub struct Grave {
 #[schemars(rename = "KvBits", with = "String")]
 #[display("{_0:016x}")]
 pub struct Bits(pub u64);
-
-fn as_text<S: serde::Serializer>(part: &Part, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_str(part)
-}
 
 impl Message {
     /// The versions that it carries.
@@ -315,10 +309,8 @@ impl fmt::Display for Message {
             }
             Message::Stored { call } => write!(f, " call={call}"),
             Message::Fetch { call, key } => write!(f, " call={call} {key}"),
-            Message::Fetched { call, item } => match item {
-                Some(item) => write!(f, " call={call} {item}"),
-                None => write!(f, " call={call} nothing"),
-            },
+            Message::Fetched { call, item: Some(item) } => write!(f, " call={call} {item}"),
+            Message::Fetched { call, item: None } => write!(f, " call={call} nothing"),
             Message::Repair(parcel) | Message::Handoff(parcel) => {
                 write!(f, " {} heard={}", parcel.item, parcel.heard)
             }

@@ -4,9 +4,9 @@
 use super::item::Item;
 use super::message::{Message, Parcel};
 use super::milestone::{Milestone, Way};
-use super::state::{Asked, Call, CallKind, Kv};
+use super::state::{Asked, Call, CallKind, Kv, Out};
 use super::value::Key;
-use crate::base::{Effects, NodeId, RequestId};
+use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 
 impl Kv {
@@ -15,7 +15,7 @@ impl Kv {
         id: RequestId,
         key: &Key,
         targets: Vec<Asked>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         if self.calls.iter().any(|call| call.id == id && !call.done) {
             return out.ignore("a request that is already being handled");
@@ -31,7 +31,7 @@ impl Kv {
         from: NodeId,
         number: u64,
         item: Option<Arc<Item>>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         let Some(mut call) = self.take_call(from, number) else {
             return;
@@ -58,7 +58,7 @@ impl Kv {
 
     /// Sends the merged versions to each replica whose response was missing some (section 5). This
     /// node may be one of them.
-    pub(super) fn repair(&mut self, call: &Call, out: &mut Effects<Kv>) {
+    pub(super) fn repair(&mut self, call: &Call, out: &mut Out) {
         let CallKind::Read { digests, merged: Some(merged) } = &call.kind else {
             return;
         };

@@ -11,9 +11,9 @@ use super::message::{Bits, Grave, LIST_MAX, Message};
 use super::milestone::Milestone;
 use super::options::Mutant;
 use super::ring::position_of;
-use super::state::{Kv, Vote};
+use super::state::{Kv, Out, Vote};
 use super::value::Key;
-use crate::base::{Effects, NodeId};
+use crate::base::NodeId;
 use std::sync::Arc;
 
 /// After how many heartbeats the nodes that have not responded are asked again.
@@ -21,7 +21,7 @@ const RETRY_BEATS: u64 = 4;
 
 impl Kv {
     /// Starts a vote about each tombstone that is old enough, or asks again.
-    pub(super) fn start_votes(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn start_votes(&mut self, out: &mut Out) {
         let (beat, grace) = (self.disk.beat, self.options.grace_beats());
         let ages = self.disk.graves.iter().map(|(key, since)| (key, beat.saturating_sub(*since)));
         let old = ages.filter(|(_, age)| *age > grace).take(LIST_MAX);
@@ -40,7 +40,7 @@ impl Kv {
         }
     }
 
-    fn start_vote(&mut self, key: &Key, out: &mut Effects<Kv>) {
+    fn start_vote(&mut self, key: &Key, out: &mut Out) {
         let Some(digest) = self.item(key).map(|item| item.digest()) else {
             return;
         };
@@ -56,7 +56,7 @@ impl Kv {
     }
 
     /// Asks the nodes that have not agreed yet.
-    fn ask_nodes(&mut self, key: &Key, mut vote: Vote, out: &mut Effects<Kv>) {
+    fn ask_nodes(&mut self, key: &Key, mut vote: Vote, out: &mut Out) {
         let grave = self.grave(key, &vote);
         if !vote.agreed.contains(&self.id) {
             if !self.agrees(&grave) {
@@ -76,7 +76,7 @@ impl Kv {
     }
 
     /// Once all nodes have agreed, starts the second round, or removes the tombstone.
-    fn count_votes(&mut self, key: &Key, mut vote: Vote, out: &mut Effects<Kv>) {
+    fn count_votes(&mut self, key: &Key, mut vote: Vote, out: &mut Out) {
         if !self.disk.table.keepers().all(|node| vote.agreed.contains(&node)) {
             self.votes.insert(Arc::clone(key), vote);
             return;
@@ -112,18 +112,12 @@ impl Kv {
         true
     }
 
-    pub(super) fn on_ask_reap(&mut self, from: NodeId, grave: Grave, out: &mut Effects<Kv>) {
+    pub(super) fn on_ask_reap(&mut self, from: NodeId, grave: Grave, out: &mut Out) {
         let yes = self.agrees(&grave);
         out.send(from, Message::ReapAnswer { grave, yes });
     }
 
-    pub(super) fn on_reap_answer(
-        &mut self,
-        from: NodeId,
-        grave: &Grave,
-        yes: bool,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn on_reap_answer(&mut self, from: NodeId, grave: &Grave, yes: bool, out: &mut Out) {
         let key = &grave.key;
         let current = self.votes.get(key).filter(|vote| self.grave(key, vote) == *grave);
         let Some(mut vote) = current.cloned() else {
@@ -144,7 +138,7 @@ impl Kv {
         self.count_votes(key, vote, out);
     }
 
-    pub(super) fn on_reap(&mut self, grave: &Grave, out: &mut Effects<Kv>) {
+    pub(super) fn on_reap(&mut self, grave: &Grave, out: &mut Out) {
         let Grave { key, digest, .. } = grave;
         let has_tombstone =
             self.item(key).is_some_and(|item| Bits(item.digest()) == *digest && item.is_deleted());
@@ -153,7 +147,7 @@ impl Kv {
         }
     }
 
-    fn remove_tombstone(&mut self, key: &Key, out: &mut Effects<Kv>) {
+    fn remove_tombstone(&mut self, key: &Key, out: &mut Out) {
         if let Some(item) = self.delete(key) {
             out.milestone(Milestone::Reaped { item });
         }

@@ -7,9 +7,9 @@ use super::milestone::{Milestone, Way};
 use super::options::{Mutant, Resolver};
 use super::ring::position_of;
 use super::siblings::Siblings;
-use super::state::{Disk, Kv};
+use super::state::{Disk, Kv, Out};
 use super::value::Key;
-use crate::base::{Effects, Micros, NodeId};
+use crate::base::{Micros, NodeId};
 use std::sync::Arc;
 
 impl Kv {
@@ -31,7 +31,7 @@ impl Kv {
         call: u64,
         known: Beat,
         key: &Key,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) -> bool {
         if self.is_emptied() {
             out.ignore("this node has left the ring");
@@ -45,13 +45,7 @@ impl Kv {
         true
     }
 
-    pub(super) fn on_too_old(
-        &mut self,
-        from: NodeId,
-        call: u64,
-        beat: Beat,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn on_too_old(&mut self, from: NodeId, call: u64, beat: Beat, out: &mut Out) {
         // If the beat is known, this is a duplicate, and the write was already sent again.
         if beat > self.beat_of(from) {
             self.note_beat(from, beat);
@@ -59,12 +53,12 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_fetch(&mut self, from: NodeId, call: u64, key: &Key, out: &mut Effects<Kv>) {
+    pub(super) fn on_fetch(&mut self, from: NodeId, call: u64, key: &Key, out: &mut Out) {
         let item = self.item(key).map(Arc::clone);
         out.send(from, Message::Fetched { call, item });
     }
 
-    pub(super) fn on_store(&mut self, from: NodeId, store: &Store, out: &mut Effects<Kv>) {
+    pub(super) fn on_store(&mut self, from: NodeId, store: &Store, out: &mut Out) {
         let Store { call, heard, hint, item } = store;
         if !self.accepts(from, *call, *heard, item.key(), out) {
             return;
@@ -77,13 +71,7 @@ impl Kv {
     }
 
     /// Merges the versions that another node has sent into those that this node has.
-    pub(super) fn receive(
-        &mut self,
-        from: NodeId,
-        way: Way,
-        sent: &Arc<Item>,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn receive(&mut self, from: NodeId, way: Way, sent: &Arc<Item>, out: &mut Out) {
         let own = self.item(sent.key()).map(Arc::clone);
         let item = match &own {
             Some(own) if own.digest() != sent.digest() => self.merge(own, sent, out),
@@ -95,10 +83,10 @@ impl Kv {
         }
         self.put(Arc::clone(&item));
         out.milestone(Milestone::Took { from, way, item: Arc::clone(&item), sent });
-        self.report_conflict(own.as_ref(), &item, out);
+        self.report_conflict(own.as_deref(), &item, out);
     }
 
-    fn merge(&self, own: &Item, sent: &Arc<Item>, out: &mut Effects<Kv>) -> Arc<Item> {
+    fn merge(&self, own: &Item, sent: &Arc<Item>, out: &mut Out) -> Arc<Item> {
         // Preguiça et al. 2010: "sync" keeps the greater of each two counters, and the versions that
         // the other side does not know.
         if self.is(Mutant::OverwriteOnMerge) {
@@ -120,7 +108,7 @@ impl Kv {
     }
 
     /// If the last writer wins: reports the versions that are about to be dropped.
-    pub(super) fn report_overtaken(&self, key: &Key, siblings: &Siblings, out: &mut Effects<Kv>) {
+    pub(super) fn report_overtaken(&self, key: &Key, siblings: &Siblings, out: &mut Out) {
         let winner = siblings.ids().max().filter(|_| self.options.resolver == Resolver::Lww);
         let Some(winner) = winner else { return };
         for lost in siblings.ids().filter(|id| *id != winner) {
@@ -129,12 +117,7 @@ impl Kv {
     }
 
     /// Reports that a key has a conflict, if it had none before.
-    pub(super) fn report_conflict(
-        &self,
-        before: Option<&Arc<Item>>,
-        item: &Arc<Item>,
-        out: &mut Effects<Kv>,
-    ) {
+    pub(super) fn report_conflict(&self, before: Option<&Item>, item: &Arc<Item>, out: &mut Out) {
         if item.is_conflict() && before.is_none_or(|before| !before.is_conflict()) {
             out.milestone(Milestone::Conflict { item: Arc::clone(item) });
         }
@@ -160,7 +143,7 @@ impl Kv {
     }
 
     /// Deletes an item that other nodes store now.
-    pub(super) fn release(&mut self, item: &Arc<Item>, out: &mut Effects<Kv>) {
+    pub(super) fn release(&mut self, item: &Arc<Item>, out: &mut Out) {
         // The next writes under this name would seem to know the earlier writes to this key, but the
         // node no longer has them. So it takes a new name, as after the loss of its disk.
         if item.siblings().counted(self.actor()) > 0 {

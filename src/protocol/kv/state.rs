@@ -134,12 +134,15 @@ pub struct Kv {
     pub(super) compared: u64,
 }
 
+/// The effects of one input.
+pub(super) type Out = Effects<Kv>;
+
 impl Kv {
     pub(super) fn start(
         options: &Arc<Options>,
         mut disk: Disk,
         ctx: &mut NodeContext,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) -> Kv {
         let is_empty = disk.born.is_none();
         if is_empty {

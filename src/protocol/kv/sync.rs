@@ -10,8 +10,8 @@ use super::item::Item;
 use super::merkle::{DEPTH_MAX, FAN, Part};
 use super::message::{Bits, Branch, Branches, Entries, LIST_MAX, Leaf, Leaves, Message};
 use super::milestone::{Milestone, Way};
-use super::state::{Kv, Timer};
-use crate::base::{Effects, NodeId};
+use super::state::{Kv, Out, Timer};
+use crate::base::NodeId;
 use std::sync::Arc;
 
 /// In a part with no more items than this, nodes compare each item.
@@ -20,7 +20,7 @@ const FEW: usize = 6;
 type Ranges = Arc<[(u64, u64)]>;
 
 impl Kv {
-    pub(super) fn on_comparison_due(&mut self, out: &mut Effects<Kv>) {
+    pub(super) fn on_comparison_due(&mut self, out: &mut Out) {
         if let Some(peer) = self.next_peer() {
             self.compare_with(peer, out);
         }
@@ -38,7 +38,7 @@ impl Kv {
     }
 
     /// Asks a node whether both have the same data.
-    fn compare_with(&self, peer: NodeId, out: &mut Effects<Kv>) {
+    fn compare_with(&self, peer: NodeId, out: &mut Out) {
         let ranges = self.ring.common(self.id, peer);
         if ranges.is_empty() {
             return;
@@ -52,7 +52,7 @@ impl Kv {
     }
 
     /// The ranges that both nodes store; none if the message was made for another ring.
-    fn shared(&self, from: NodeId, ring: Bits, out: &mut Effects<Kv>) -> Option<Ranges> {
+    fn shared(&self, from: NodeId, ring: Bits, out: &mut Out) -> Option<Ranges> {
         if ring != self.ring_identity() {
             out.ignore("a comparison based on another ring");
             return None;
@@ -60,7 +60,7 @@ impl Kv {
         Some(self.ring.common(self.id, from))
     }
 
-    pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Effects<Kv>) {
+    pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Out) {
         let Some(ranges) = self.shared(from, ring, out) else {
             return;
         };
@@ -70,7 +70,7 @@ impl Kv {
     }
 
     /// Sends what is below each part: the items if there are only a few, otherwise sums.
-    fn go_down(&self, to: NodeId, parts: &[Part], ranges: &Ranges, out: &mut Effects<Kv>) {
+    fn go_down(&self, to: NodeId, parts: &[Part], ranges: &Ranges, out: &mut Out) {
         let ring = self.ring_identity();
         let (mut leaves, mut branches) = (Vec::new(), Vec::new());
         for part in parts.iter().take(LIST_MAX).copied() {
@@ -92,7 +92,7 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_branches(&self, from: NodeId, branches: &Branches, out: &mut Effects<Kv>) {
+    pub(super) fn on_branches(&self, from: NodeId, branches: &Branches, out: &mut Out) {
         let Some(ranges) = self.shared(from, branches.ring, out) else {
             return;
         };
@@ -105,7 +105,7 @@ impl Kv {
         self.go_down(from, &differ, &ranges, out);
     }
 
-    pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Effects<Kv>) {
+    pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Out) {
         let Some(ranges) = self.shared(from, leaves.ring, out) else {
             return;
         };
@@ -130,7 +130,7 @@ impl Kv {
         to: NodeId,
         mut items: Vec<Arc<Item>>,
         mut want: Vec<Bits>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         items.truncate(LIST_MAX);
         want.truncate(LIST_MAX);
@@ -140,7 +140,7 @@ impl Kv {
         }
     }
 
-    pub(super) fn on_entries(&mut self, from: NodeId, entries: &Entries, out: &mut Effects<Kv>) {
+    pub(super) fn on_entries(&mut self, from: NodeId, entries: &Entries, out: &mut Out) {
         let Entries { heard, items, want } = entries;
         let mut keys = 0;
         for item in items {

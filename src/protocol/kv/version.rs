@@ -22,11 +22,9 @@ use std::hash::{Hash, Hasher};
     Display,
     SerializeDisplay,
 )]
-#[schemars(
-    with = "String",
-    description = "Which write: its \
-request, the node that took it, and that node's clock in milliseconds, as in `c0#1@2/12.345`."
-)]
+#[schemars(with = "String")]
+#[schemars(description = "Which write: its request, the node that took it, and that node's clock \
+    in milliseconds, as in `c0#1@2/12.345`.")]
 #[display("{request}@{node}/{at}")]
 pub struct WriteId {
     /// The time by the clock of the node that accepted it.

@@ -200,18 +200,13 @@ fn key_view(kv: &Kv, item: &Item) -> KeyView {
 }
 
 fn call_view(kv: &Kv, call: &Call) -> CallView {
-    let options = kv.options();
-    let (kind, needed) = match call.kind {
-        CallKind::Read { .. } => ("read", options.r),
-        CallKind::Write { .. } => ("write", options.w),
-    };
     CallView {
         client: call.id.client,
-        kind,
+        kind: if matches!(call.kind, CallKind::Read { .. }) { "read" } else { "write" },
         key: call.key.to_string(),
         heard: call.responded.clone(),
         asked: call.asked.iter().map(|(node, _)| *node).collect(),
-        needed,
+        needed: kv.needed(call) as u32,
         done: call.done,
     }
 }

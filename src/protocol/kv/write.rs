@@ -8,11 +8,11 @@ use super::op::{Refusal, Reply};
 use super::options::{Clocks, Mutant, Resolver};
 use super::ring::position_of;
 use super::siblings::{Count, SIBLINGS_MAX, Siblings};
-use super::state::{Asked, CallKind, Kv};
+use super::state::{Asked, CallKind, Kv, Out};
 use super::value::Key;
 use super::vector::{Actor, COUNTER_MAX, Dot, VersionVector};
 use super::version::{Version, WriteId};
-use crate::base::{Effects, NodeId};
+use crate::base::NodeId;
 use std::sync::Arc;
 
 impl Kv {
@@ -21,7 +21,7 @@ impl Kv {
         request: &Forward,
         key: &Key,
         targets: Vec<Asked>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) {
         let id = request.id;
         if let Some(call) = self.calls.iter().find(|call| call.id == id) {
@@ -56,7 +56,7 @@ impl Kv {
         request: &Forward,
         context: Arc<Context>,
         own: Option<Arc<Item>>,
-        out: &mut Effects<Kv>,
+        out: &mut Out,
     ) -> Result<(Arc<Item>, WriteId, Arc<Context>), Refusal> {
         if let Some(why) = self.refusal(request, &context, own.as_deref()) {
             return Err(why);
@@ -98,7 +98,7 @@ impl Kv {
         self.put(Arc::clone(&item));
         let read = request.context.clone();
         out.milestone(Milestone::Wrote { version, dot, context: read, item: Arc::clone(&item) });
-        self.report_conflict(own.as_ref(), &item, out);
+        self.report_conflict(own.as_deref(), &item, out);
         Ok((item, write, context))
     }
 
@@ -146,7 +146,7 @@ impl Kv {
         siblings.update(&replaced, count, Arc::clone(version)).filter(|_| !by_time)
     }
 
-    pub(super) fn on_stored(&mut self, from: NodeId, number: u64, out: &mut Effects<Kv>) {
+    pub(super) fn on_stored(&mut self, from: NodeId, number: u64, out: &mut Out) {
         if let Some(mut call) = self.take_call(from, number) {
             call.responded.push(from);
             self.continue_call(call, out);

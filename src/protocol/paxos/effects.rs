@@ -75,7 +75,10 @@ impl Handler<'_, '_> {
             Timer::Ballot => self.on_ballot_timeout(),
             Timer::Ask => self.on_ask_timeout(),
             Timer::Election => self.on_election_timeout(),
-            Timer::Heartbeat => self.on_heartbeat_timer(),
+            Timer::Heartbeat => {
+                self.send_heartbeat();
+                self.repeat_proposals();
+            }
         }
     }
 
@@ -535,12 +538,6 @@ impl Handler<'_, '_> {
         })
     }
 
-    /// The leader sends a heartbeat, and repeats the proposals that have waited since the last one.
-    fn on_heartbeat_timer(&mut self) {
-        self.send_heartbeat();
-        self.repeat_proposals();
-    }
-
     fn send_heartbeat(&mut self) {
         let (now, leases) = (self.node.now, self.node.options.reads == Reads::Lease);
         let Some((ballot, leading)) = self.node.proposer.leading_mut() else { return };
@@ -554,7 +551,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Sends proposals again to the acceptors whose votes are missing.
+    /// Repeats the proposals that have waited since the last heartbeat, to the acceptors whose
+    /// votes are missing.
     fn repeat_proposals(&mut self) {
         let node = &mut *self.node;
         let Some((ballot, leading)) = node.proposer.leading_mut() else { return };

@@ -8,7 +8,6 @@ use super::value::{Command, Value, Values};
 use crate::base::{Digest, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, KvOutput, Outcome, Replicated, Step};
 use std::collections::VecDeque;
-use std::hash::Hasher;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -27,7 +26,7 @@ pub(super) struct Tally {
 }
 
 /// What a learner knows: its ledger, which survives a crash, and what follows from it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Learner {
     pub ledger: Ledger,
     /// The last slot that it has executed. Slots are executed in order.
@@ -45,14 +44,7 @@ impl Learner {
     /// A learner after a start, with the state of its last snapshot.
     pub(super) fn new(ledger: Ledger) -> Learner {
         let snapshot = ledger.snapshot.clone();
-        let mut learner = Learner {
-            ledger,
-            executed: 0,
-            chain: 0,
-            state: Replicated::default(),
-            tallies: VecDeque::new(),
-            reported: 0,
-        };
+        let mut learner = Learner { ledger, ..Learner::default() };
         if let Some(snapshot) = snapshot {
             learner.resume(&snapshot);
         }
@@ -169,10 +161,7 @@ impl Learner {
         value: &Value,
         now: Micros,
     ) -> Option<(RequestId, Outcome<KvOutput>)> {
-        let mut chain = Digest::default();
-        chain.write_u64(self.chain);
-        chain.write_u64(value.digest());
-        self.chain = chain.finish();
+        self.chain = Digest::of(&(self.chain, value.digest()));
         let Command::Machine { id, op } = value.command() else {
             return None;
         };

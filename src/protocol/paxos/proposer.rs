@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const DOUBLINGS_MAX: u32 = 4;
 
 /// What a proposer has in memory, and the one number that survives a crash.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Proposer {
     /// The highest round that it has used. It survives a crash.
     pub round: u32,
@@ -114,15 +114,7 @@ impl Proposer {
     /// A proposer after a start: it remembers its last round, and a ballot that its node has
     /// promised.
     pub(super) fn new(round: u32, promised: Ballot) -> Proposer {
-        Proposer {
-            round,
-            heard: promised,
-            attempt: None,
-            failures: 0,
-            backs_off: false,
-            wish: None,
-            waiting: Vec::new(),
-        }
+        Proposer { round, heard: promised, ..Proposer::default() }
     }
 
     /// The ballot that it works on.
@@ -233,12 +225,8 @@ impl Proposer {
         if options.is(Mutant::KeepsOwnValue) && own.is_some() {
             return own;
         }
-        match reported.binding(1, options).cloned() {
-            Some(ReportedVote { ballot, value, acceptor }) => {
-                Some((value, Some((ballot, acceptor))))
-            }
-            None => own,
-        }
+        let bound = reported.binding(1, options);
+        bound.map(|vote| (vote.value.clone(), Some((vote.ballot, vote.acceptor)))).or(own)
     }
 
     /// Notes that a ballot of its own has failed.

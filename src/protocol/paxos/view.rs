@@ -3,7 +3,7 @@
 use super::ballot::{Ballot, Voters};
 use super::message::Report;
 use super::options::{Mode, Reads};
-use super::proposer::{Attempt, Phase, ReportedVote};
+use super::proposer::{Attempt, Phase};
 use super::record::Notes;
 use super::state::{Paxos, RoleName};
 use super::value::Value;
@@ -212,11 +212,7 @@ fn proposer_view(paxos: &Paxos) -> Option<ProposerView> {
     Some(match &attempt.phase {
         Phase::Preparing(reported) => {
             let bound = reported.binding(1, &paxos.options).filter(|_| paxos.is_single());
-            let must = bound.map(|ReportedVote { ballot, value, acceptor }| MustView {
-                value: value.clone(),
-                ballot: *ballot,
-                acceptor: *acceptor,
-            });
+            let must = bound.and_then(|it| must(&it.value, Some((it.ballot, it.acceptor))));
             ProposerView { phase: 1, accepted: Voters::default(), needed: first, must, ..view }
         }
         Phase::Proposing((value, bound)) => {

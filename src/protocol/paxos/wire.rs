@@ -37,8 +37,30 @@ impl Wire for Message {
         matches!(self, Message::Heartbeat { .. })
     }
 
+    /// A message that breaks one rule of `Message::fault` and is plausible otherwise.
     fn garbage(rng: &mut Draws) -> Message {
-        garbage(rng)
+        let node = NodeId(rng.between(0, 4) as u16);
+        let round = rng.between(1, 9) as u32;
+        let at = |round| Ballot { round, node };
+        let (ballot, far) = (at(round), at(Ballot::ROUND_MAX + round));
+        let (slot, huge) = (rng.between(1, 40), rng.between(SLOT_MAX + 1, u64::MAX));
+        let none = Ballot::NONE;
+        match rng.between(0, 15) {
+            0 => Message::Prepare { ballot: none, from: slot },
+            1 => Message::Prepare { ballot: far, from: slot },
+            2 => Message::Prepare { ballot, from: huge },
+            3..=7 => bad_promise(rng, ballot, far, slot),
+            8 => accept(ballot, 0, slot),
+            9 => accept(none, slot, slot),
+            10 => accept(ballot, slot, huge),
+            11 => Message::Accepted { ballot, slot: huge, values: Value::noop().into() },
+            12 => Message::Refuse { ballot, promised: none },
+            13 => Message::Heartbeat { ballot, chosen: huge, lease: 0 },
+            14 if slot % 3 == 0 => Message::HeartbeatReply { ballot: none, lease: slot },
+            14 if slot % 3 == 1 => Message::Ask { from: 0 },
+            14 => Message::Install { snapshot: Arc::default() },
+            _ => Message::Chosen { slot, values: Values::from_iter([]) },
+        }
     }
 }
 
@@ -50,7 +72,13 @@ impl fmt::Display for Message {
         }
         match self {
             Message::Prepare { from, .. } | Message::Ask { from } => write!(f, " from={from}"),
-            Message::Promise(promise) => promise.fmt_fields(f),
+            Message::Promise(promise) => {
+                if let Some(snapshot) = &promise.snapshot {
+                    write!(f, " snapshot={}", snapshot.slot)?;
+                }
+                f.write_str(" accepted=")?;
+                fmt_list(promise.reports.as_slice(), 3, f)
+            }
             Message::Accept(Accept { slot, values, chosen, .. }) => {
                 write!(f, " slot={slot} values={values} chosen={chosen}")
             }
@@ -58,30 +86,12 @@ impl fmt::Display for Message {
                 write!(f, " slot={slot} values={values}")
             }
             Message::Refuse { promised, .. } => write!(f, " promised={promised}"),
-            Message::Heartbeat { chosen, lease, .. } => {
-                write!(f, " chosen={chosen}")?;
-                fmt_lease(*lease, f)
-            }
-            Message::HeartbeatReply { lease, .. } => fmt_lease(*lease, f),
+            Message::Heartbeat { chosen, lease: 0, .. } => write!(f, " chosen={chosen}"),
+            Message::Heartbeat { chosen, lease, .. } => write!(f, " chosen={chosen} lease={lease}"),
+            Message::HeartbeatReply { lease: 0, .. } => Ok(()),
+            Message::HeartbeatReply { lease, .. } => write!(f, " lease={lease}"),
             Message::Install { snapshot } => write!(f, " slot={}", snapshot.slot),
         }
-    }
-}
-
-fn fmt_lease(lease: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    match lease {
-        0 => Ok(()),
-        lease => write!(f, " lease={lease}"),
-    }
-}
-
-impl Promise {
-    fn fmt_fields(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(snapshot) = &self.snapshot {
-            write!(f, " snapshot={}", snapshot.slot)?;
-        }
-        f.write_str(" accepted=")?;
-        fmt_list(self.reports.as_slice(), 3, f)
     }
 }
 
@@ -175,32 +185,6 @@ impl Snapshot {
     }
 }
 
-/// A message that breaks one rule of [`Message::fault`] and is plausible otherwise.
-fn garbage(rng: &mut Draws) -> Message {
-    let node = NodeId(rng.between(0, 4) as u16);
-    let round = rng.between(1, 9) as u32;
-    let at = |round| Ballot { round, node };
-    let (ballot, far) = (at(round), at(Ballot::ROUND_MAX + round));
-    let (slot, huge) = (rng.between(1, 40), rng.between(SLOT_MAX + 1, u64::MAX));
-    let none = Ballot::NONE;
-    match rng.between(0, 15) {
-        0 => Message::Prepare { ballot: none, from: slot },
-        1 => Message::Prepare { ballot: far, from: slot },
-        2 => Message::Prepare { ballot, from: huge },
-        3..=7 => bad_promise(rng, ballot, far, slot),
-        8 => accept(ballot, 0, slot),
-        9 => accept(none, slot, slot),
-        10 => accept(ballot, slot, huge),
-        11 => Message::Accepted { ballot, slot: huge, values: Value::noop().into() },
-        12 => Message::Refuse { ballot, promised: none },
-        13 => Message::Heartbeat { ballot, chosen: huge, lease: 0 },
-        14 if slot % 3 == 0 => Message::HeartbeatReply { ballot: none, lease: slot },
-        14 if slot % 3 == 1 => Message::Ask { from: 0 },
-        14 => Message::Install { snapshot: Arc::default() },
-        _ => Message::Chosen { slot, values: Values::from_iter([]) },
-    }
-}
-
 fn accept(ballot: Ballot, slot: u64, chosen: u64) -> Message {
     Message::Accept(Accept { ballot, slot, values: Value::noop().into(), chosen })
 }
@@ -214,12 +198,7 @@ fn bad_promise(rng: &mut Draws, ballot: Ballot, far: Ballot, slot: u64) -> Messa
         3 => (&[(SLOT_MAX + slot, ballot, true)], true),
         _ => (&[], true),
     };
-    let report = |(slot, ballot, chosen): &(u64, Ballot, bool)| Report {
-        slot: *slot,
-        ballot: *ballot,
-        value: Value::noop(),
-        chosen: *chosen,
-    };
+    let report = |&(slot, ballot, chosen)| Report { slot, ballot, value: Value::noop(), chosen };
     Message::Promise(Promise {
         ballot,
         reports: reports.iter().map(report).collect(),

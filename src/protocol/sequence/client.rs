@@ -14,22 +14,19 @@ impl Memory {
     /// What the client concludes from a response.
     pub(super) fn judge(&mut self, reply: Option<&Reply>) -> Judgement {
         match reply {
-            None => Judgement::Wait,
-            Some(Reply::Done { len, .. }) => {
-                self.len = *len;
-                Judgement::Done
-            }
+            None => return Judgement::Wait,
+            Some(Reply::Done { len, .. }) => self.len = *len,
             Some(Reply::Text(text)) => {
-                self.len = u32::try_from(text.chars().count()).unwrap_or(u32::MAX);
-                Judgement::Done
+                self.len = text.chars().count().try_into().unwrap_or(u32::MAX)
             }
             Some(Reply::Refused(why)) => {
                 if let Refusal::BeyondEnd { len, .. } = why {
                     self.len = *len;
                 }
-                Judgement::Refused(why.to_string())
+                return Judgement::Refused(why.to_string());
             }
         }
+        Judgement::Done
     }
 }
 

@@ -3,8 +3,8 @@
 use super::message::Message;
 use super::milestone::{Change, How, Milestone};
 use super::op::{DOCUMENT_MAX, Delete, Insert, Op, Refusal, Reply};
-use super::state::Sequence;
-use crate::base::{ClientId, Effects, RequestId};
+use super::state::{Out, Sequence};
+use crate::base::{ClientId, RequestId};
 use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;
 
@@ -12,28 +12,20 @@ use std::sync::Arc;
 type Made = (How, Vec<Change>);
 
 impl Sequence {
-    pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Effects<Sequence>) {
+    pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Out) {
         // A retry gets the same response, and is not executed again.
         match self.sessions.get(&id.client) {
             Some((serial, reply)) if *serial == id.serial => return out.reply(id, reply.clone()),
             Some((serial, _)) if *serial > id.serial => {
-                return out.ignore(
-                    "a request older than \
-                                                                           the client's latest",
-                );
+                return out.ignore("a request older than the client's latest");
             }
             _ => {}
         }
         let reply = match self.execute(id.client, op) {
+            Ok(_) if matches!(op, Op::Read) => Reply::Text(self.document.text().into()),
             Ok(made) => {
                 self.publish(id, made, out);
-                match op {
-                    Op::Read => Reply::Text(self.document.text().into()),
-                    _ => Reply::Done {
-                        len: self.document.len() as u32,
-                        cursor: self.cursor(id.client),
-                    },
-                }
+                Reply::Done { len: self.document.len() as u32, cursor: self.cursor(id.client) }
             }
             Err(refusal) => Reply::Refused(refusal),
         };
@@ -102,7 +94,7 @@ impl Sequence {
     }
 
     /// Reports a client's edit, and sends it to the other nodes.
-    fn publish(&mut self, request: RequestId, made: Option<Made>, out: &mut Effects<Sequence>) {
+    fn publish(&mut self, request: RequestId, made: Option<Made>, out: &mut Out) {
         let Some((how, changes)) = made else { return };
         let edits: Arc<[Edit]> = Arc::make_mut(&mut self.document).take_edits().into();
         if edits.is_empty() {

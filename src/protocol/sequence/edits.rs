@@ -27,7 +27,7 @@ pub fn shown_name(name: ReplicaId) -> String {
     }
 }
 
-fn shown_id(id: ElementId) -> String {
+pub(super) fn shown_id(id: ElementId) -> String {
     format!("{}:{}", shown_name(id.replica), id.seq)
 }
 
@@ -61,38 +61,21 @@ pub struct EditView {
 impl EditView {
     /// The edit as it is shown.
     pub fn of(edit: &Edit) -> EditView {
-        let mut view = EditView {
-            id: shown_id(edit.id),
-            len: edit.len,
-            kind: "insert",
-            text: None,
-            left: None,
-            right: None,
-            target: None,
-            backwards: false,
+        let (kind, target) = match edit.what {
+            What::Insert { .. } => ("insert", None),
+            What::Delete { target, .. } => ("delete", Some(target)),
+            What::Restore { seq } => ("restore", Some(ElementId { seq, ..edit.id })),
+            What::RestoreOthers { deletion } => ("restore", Some(deletion)),
         };
-        match &edit.what {
+        let (text, left, right) = match &edit.what {
             What::Insert { left, right, text } => {
-                view.text = Some(text.to_string());
-                view.left = Some(left.map(shown_id));
-                view.right = Some(right.map(shown_id));
+                (Some(text.to_string()), Some(left.map(shown_id)), Some(right.map(shown_id)))
             }
-            What::Delete { target, backwards } => {
-                view.kind = "delete";
-                view.target = Some(shown_id(*target));
-                view.backwards = *backwards;
-            }
-            What::Restore { seq } => {
-                view.kind = "restore";
-                let replica = edit.id.replica;
-                view.target = Some(shown_id(ElementId { replica, seq: *seq }));
-            }
-            What::RestoreOthers { deletion } => {
-                view.kind = "restore";
-                view.target = Some(shown_id(*deletion));
-            }
-        }
-        view
+            _ => (None, None, None),
+        };
+        let backwards = matches!(edit.what, What::Delete { backwards: true, .. });
+        let (id, target) = (shown_id(edit.id), target.map(shown_id));
+        EditView { id, len: edit.len, kind, text, left, right, target, backwards }
     }
 }
 

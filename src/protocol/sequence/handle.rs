@@ -6,11 +6,11 @@ use super::message::Message;
 use super::milestone::Milestone;
 use super::op::{Op, Reply};
 use super::options::Options;
-use super::state::{Disk, Sequence, Timer};
+use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    NodeId, Pace, RequestId, TestSetup,
+    ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, Membership, NodeId,
+    Pace, RequestId, TestSetup,
 };
 use std::sync::Arc;
 
@@ -37,16 +37,11 @@ impl Core for Sequence {
         options.fault().map_or(Ok(()), Err)
     }
 
-    fn boot(
-        options: &Arc<Options>,
-        disk: Disk,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) -> Self {
+    fn boot(options: &Arc<Options>, disk: Disk, ctx: &mut Context, out: &mut Out) -> Self {
         Sequence::start(options, disk, ctx, out)
     }
 
-    fn handle(&mut self, input: Input<Self>, _ctx: &mut Context, out: &mut Effects<Self>) {
+    fn handle(&mut self, input: Input<Self>, _ctx: &mut Context, out: &mut Out) {
         match input {
             Input::Message { from, message } => self.on_message(from, message, out),
             Input::Timer(Timer::AntiEntropy) => self.on_comparison_due(out),
@@ -57,7 +52,7 @@ impl Core for Sequence {
     }
 
     fn into_disk(self) -> Disk {
-        self.remains()
+        Disk { document: Some(self.document), known: self.known, sessions: self.sessions }
     }
 
     fn view(&self) -> View {

@@ -59,12 +59,15 @@ pub struct Sequence {
     pub(super) compared: usize,
 }
 
+/// The effects of one input.
+pub(super) type Out = Effects<Sequence>;
+
 impl Sequence {
     pub(super) fn start(
         options: &Arc<Options>,
         disk: Disk,
         ctx: &mut Context,
-        out: &mut Effects<Sequence>,
+        out: &mut Out,
     ) -> Sequence {
         let reborn = disk.document.is_none() && ctx.now > Micros::ZERO;
         let document = disk.document.unwrap_or_else(|| {
@@ -126,11 +129,6 @@ impl Sequence {
 
     pub(super) fn is(&self, mutant: Mutant) -> bool {
         self.options.is(mutant)
-    }
-
-    /// What a crash leaves.
-    pub(super) fn remains(self) -> Disk {
-        Disk { document: Some(self.document), known: self.known, sessions: self.sessions }
     }
 
     /// Updates the node's version after the document has changed.

@@ -4,18 +4,13 @@
 use super::message::{Message, Summary};
 use super::milestone::{Change, Milestone, Way};
 use super::options::Mutant;
-use super::state::{Sequence, Timer};
-use crate::base::{Effects, NodeId};
+use super::state::{Out, Sequence, Timer};
+use crate::base::NodeId;
 use crate::text::{Edit, Version};
 use std::sync::Arc;
 
 impl Sequence {
-    pub(super) fn on_message(
-        &mut self,
-        from: NodeId,
-        message: Message,
-        out: &mut Effects<Sequence>,
-    ) {
+    pub(super) fn on_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         if !self.others.iter().any(|other| other.node == from) {
             return out.ignore("a message from an unknown node");
         }
@@ -54,7 +49,7 @@ impl Sequence {
     }
 
     /// Starts a comparison with the next node.
-    pub(super) fn on_comparison_due(&mut self, out: &mut Effects<Sequence>) {
+    pub(super) fn on_comparison_due(&mut self, out: &mut Out) {
         out.set_timer(Timer::AntiEntropy, self.options.anti_entropy);
         if self.others.is_empty() {
             return;
@@ -82,13 +77,7 @@ impl Sequence {
         even && !std::mem::replace(&mut other.even, even)
     }
 
-    fn receive_edits(
-        &mut self,
-        from: NodeId,
-        way: Way,
-        edits: &[Edit],
-        out: &mut Effects<Sequence>,
-    ) {
+    fn receive_edits(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Out) {
         let counted: Vec<Edit>;
         let mut taken = edits;
         if self.is(Mutant::AppliedTwice) {

@@ -1,6 +1,6 @@
 //! Views of a node: in full for the inspector, and as a few numbers for the picture.
 
-use super::edits::{Entry, entries, node_of, shown_name};
+use super::edits::{Entry, entries, node_of, shown_id, shown_name};
 use super::state::Sequence;
 use crate::base::{DescribeChoices, NodeId, Schema};
 use crate::text::Element;
@@ -120,10 +120,9 @@ impl View {
             {
                 run.text.push(element.letter);
             } else {
-                let id = element.id;
                 runs.push(Run {
-                    id: format!("{}:{}", shown_name(id.replica), id.seq),
-                    node: node_of(id.replica),
+                    id: shown_id(element.id),
+                    node: node_of(element.id.replica),
                     text: element.letter.to_string(),
                     deleted: !element.visible,
                     unknown_to,

@@ -23,18 +23,14 @@ impl Wire for Message {
         first.map_or(0, |edit| u64::from(node_of(edit.id.replica).0) + 1)
     }
 
+    /// A message with a valid edit and one that breaks a rule of `Edit::is_sound`.
     fn garbage(rng: &mut Draws) -> Message {
-        garbage(rng)
-    }
-}
-
-/// A message with a valid edit and one that breaks a rule of [`Edit::is_sound`].
-fn garbage(rng: &mut Draws) -> Message {
-    let edits = vec![sound(), unsound(rng)];
-    match rng.between(0, 2) {
-        0 => Message::Edits(edits.into()),
-        1 => Message::Repair(edits.into()),
-        _ => Message::SummaryReply(Arc::new(Summary { version: Version::new(), edits })),
+        let edits = vec![insert(id(0, 0), 3, None), unsound(rng)];
+        match rng.between(0, 2) {
+            0 => Message::Edits(edits.into()),
+            1 => Message::Repair(edits.into()),
+            _ => Message::SummaryReply(Arc::new(Summary { version: Version::new(), edits })),
+        }
     }
 }
 
@@ -44,10 +40,6 @@ fn id(node: u16, seq: u32) -> ElementId {
 
 fn insert(id: ElementId, len: u32, left: Option<ElementId>) -> Edit {
     Edit { id, len, what: What::Insert { left, right: None, text: "abc".into() } }
-}
-
-fn sound() -> Edit {
-    insert(id(0, 0), 3, None)
 }
 
 fn unsound(rng: &mut Draws) -> Edit {
