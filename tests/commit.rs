@@ -2,17 +2,15 @@
 //! faults.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/cluster.rs"]
-mod cluster;
-#[path = "common/rng.rs"]
-mod rng;
+mod common;
 
-use cluster::Cluster;
-use rng::{one, trouble};
+use common::cluster::Cluster;
+use common::faults::{end_faults, trouble, two_nodes};
+use common::runs::report;
 use serde_json::{Value, json};
 use synod::base::{CallId, Chance, Draws, Micros, RequestId};
 use synod::protocol::commit::{Message, Options, Request, Timer, TwoPhaseCommit};
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, run};
+use synod::scenario::{BUDGET, Scenario, Verdict, run};
 
 /// The trip of client 0's request with that number.
 fn trip(serial: u64) -> CallId {
@@ -153,42 +151,31 @@ const SEEDS: u64 = 1_000;
 /// A cluster under faults, made up from a number.
 fn scenario(seed: u64) -> Value {
     let mut random = Draws::new(Chance::from_seed(seed).of(0x636f_6d6d));
-    let nodes = one(&mut random, &[3, 4, 5]);
+    let nodes = random.one(&[3, 4, 5]);
     let mut script: Vec<Value> = (0..random.between(3, 14))
         .map(|_| {
-            let node = random.between(0, nodes - 1);
-            let other = (node + random.between(1, nodes - 1)) % nodes;
+            let (node, other) = two_nodes(&mut random, nodes);
             let kind = random.between(0, 11);
             let mut entry = trouble(kind, node, other, &mut random);
             entry["at_ms"] = random.between(50, CALM_MS - 1).into();
             entry
         })
         .collect();
-    script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
-    script.push(json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0 }));
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
-    let bad = one(&mut random, &[0.0, 0.02, 0.15]);
+    script.extend(end_faults(CALM_MS, 0..nodes));
+    let bad = random.one(&[0.0, 0.02, 0.15]);
     json!({
         "protocol": "commit",
         "nodes": nodes,
         "seed": seed,
         "options": { "places": [20, 60] },
         "network": {
-            "latency_ms": one(&mut random, &[[1, 3], [5, 15], [1, LATENCY_MS]]),
-            "loss": bad, "duplicate": bad, "reorder": one(&mut random, &[0.0, 0.3]),
+            "latency_ms": random.one(&[[1, 3], [5, 15], [1, LATENCY_MS]]),
+            "loss": bad, "duplicate": bad, "reorder": random.one(&[0.0, 0.3]),
         },
         "clients": { "count": random.between(1, 3), "timeout_ms": 250 },
         "script": script,
         "until_ms": UNTIL_MS,
     })
-}
-
-fn report(document: &Value) -> Report {
-    let scenario = Scenario::read(document.clone()).unwrap_or_else(|error| panic!("{error}"));
-    run(&scenario, BUDGET).unwrap_or_else(|error| panic!("{error}\n{document}"))
 }
 
 /// AC1 to AC3 hold under faults, and AC5: once all are up again, nobody stays in doubt about a trip of the bad times.

@@ -26,7 +26,7 @@ fn fifty() -> Vec<Value> {
         }
         document
     });
-    gallery.chain((900_000..).map(common::scenario)).take(COUNT).collect()
+    gallery.chain((900_000..).map(common::raft::scenario)).take(COUNT).collect()
 }
 
 #[test]

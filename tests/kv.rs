@@ -3,6 +3,7 @@
 
 #[path = "kv/cluster.rs"]
 mod cluster;
+mod common;
 #[path = "kv/desk.rs"]
 mod desk;
 #[path = "kv/versions.rs"]
@@ -22,7 +23,7 @@ fn a_write_is_acknowledged_by_w_replicas() {
     for n in 1..=5u32 {
         for w in 1..=n {
             let mut desk = Desk::new(n as usize, strict(n, 1, w));
-            let request = desk.request(0, 1, put("theme", text("dark")));
+            let request = desk.ask_next(0, 1, put("theme", text("dark")));
             for answered in 1..=n {
                 let done = desk.reply(request).is_some();
                 assert_eq!(done, answered >= w, "N={n} W={w}, {answered} have it");
@@ -41,7 +42,7 @@ fn a_write_is_acknowledged_by_w_replicas() {
 #[test]
 fn a_doubled_answer_counts_once() {
     let mut desk = Desk::new(3, strict(3, 1, 3));
-    let request = desk.request(0, 1, put("theme", text("dark")));
+    let request = desk.ask_next(0, 1, put("theme", text("dark")));
     let stores = desk.hold(|_| true);
     let (_, to, store) = stores[0].clone();
     let answer = desk.hand(0, to.index(), store).remove(0).2;
@@ -60,9 +61,9 @@ fn a_doubled_answer_counts_once() {
 fn a_read_merges_and_repairs() {
     for read_repair in [true, false] {
         let mut desk = Desk::new(3, Options { read_repair, ..strict(3, 3, 1) });
-        desk.request(0, 1, put("theme", text("dark")));
+        desk.ask_next(0, 1, put("theme", text("dark")));
         desk.letters.clear();
-        desk.request(1, 2, put("theme", text("light")));
+        desk.ask_next(1, 2, put("theme", text("light")));
         desk.letters.clear();
         let found = desk.read(2, 3, "theme");
         assert!(found.conflict && found.values.len() == 2, "{found}");
@@ -78,9 +79,9 @@ fn a_read_merges_and_repairs() {
 #[test]
 fn a_read_is_answered_by_r_replicas() {
     let mut desk = Desk::new(3, strict(3, 2, 3));
-    desk.request(0, 1, put("theme", text("dark")));
+    desk.ask_next(0, 1, put("theme", text("dark")));
     desk.deliver_all();
-    let request = desk.request(0, 2, get("theme"));
+    let request = desk.ask_next(0, 2, get("theme"));
     assert!(desk.reply(request).is_none(), "its own copy is one");
     desk.deliver(|(_, to, _)| to.index() == 2);
     assert!(matches!(desk.reply(request), Some(Reply::Found(_))));
@@ -90,7 +91,7 @@ fn a_read_is_answered_by_r_replicas() {
 #[test]
 fn a_missed_quorum_is_reported() {
     let mut desk = Desk::new(3, strict(3, 2, 2));
-    let request = desk.request(0, 1, put("theme", text("dark")));
+    let request = desk.ask_next(0, 1, put("theme", text("dark")));
     desk.letters.clear();
     desk.clocks[0] += desk.options.patience;
     desk.fire(0, Timer::Patience);
@@ -106,7 +107,7 @@ fn a_missed_quorum_is_reported() {
 #[test]
 fn a_write_that_is_asked_again_is_made_once() {
     let mut desk = Desk::new(3, strict(3, 1, 2));
-    let request = desk.request(0, 1, put("theme", text("dark")));
+    let request = desk.ask_next(0, 1, put("theme", text("dark")));
     desk.ask(0, request.client, request.serial, put("theme", text("dark")));
     desk.deliver_all();
     for id in [0, 1, 2] {
@@ -125,7 +126,7 @@ fn a_write_that_is_asked_again_is_made_once() {
 #[test]
 fn bad_requests_are_refused_and_change_nothing() {
     let mut desk = Desk::new(3, strict(3, 2, 2));
-    desk.request(0, 1, put("theme", text("dark")));
+    desk.ask_next(0, 1, put("theme", text("dark")));
     desk.deliver_all();
     let context = |key: &str, counter| {
         let mut clock = VersionVector::new();
@@ -153,7 +154,7 @@ fn bad_requests_are_refused_and_change_nothing() {
         (Op::Leave(desk::node(7)), Refusal::NoMember(desk::node(7))),
     ] {
         let before = format!("{:?}", desk.cores);
-        let request = desk.request(0, 5, op.clone());
+        let request = desk.ask_next(0, 5, op.clone());
         desk.deliver_all();
         assert_eq!(desk.reply(request), Some(&Reply::Refused(why)), "{op}");
         assert_eq!(format!("{:?}", desk.cores), before, "{op}");
@@ -166,13 +167,13 @@ fn bad_requests_are_refused_and_change_nothing() {
 fn versions_that_nobody_resolves_come_to_an_end() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
     for n in 0..SIBLINGS_MAX as i64 {
-        desk.request(0, 1, blind("x", Value::Number(n)));
+        desk.ask_next(0, 1, blind("x", Value::Number(n)));
     }
-    let refused = desk.request(0, 1, blind("x", Value::Number(-1)));
+    let refused = desk.ask_next(0, 1, blind("x", Value::Number(-1)));
     let why = Reply::Refused(Refusal::TooManyVersions);
     assert_eq!(desk.reply(refused), Some(&why));
     desk.read(0, 2, "x");
-    let resolved = desk.request(0, 2, put("x", Value::Number(0)));
+    let resolved = desk.ask_next(0, 2, put("x", Value::Number(0)));
     assert!(matches!(desk.reply(resolved), Some(Reply::Stored(_))));
     assert_eq!(desk.values(0, "x"), ["0"]);
 }
@@ -182,17 +183,10 @@ fn versions_that_nobody_resolves_come_to_an_end() {
 fn garbage_is_dropped_with_a_reason() {
     for clocks in [Clocks::Dvv, Clocks::ServerVv, Clocks::ClientVv] {
         let mut desk = Desk::new(3, Options { clocks, ..strict(3, 2, 2) });
-        desk.request(0, 1, put("x", text("a")));
+        desk.ask_next(0, 1, put("x", text("a")));
         desk.deliver_all();
         let before = format!("{:?}", desk.cores[0].view());
-        let mut rng = Draws::new(Chance::from_seed(9));
-        for n in 0..5_000 {
-            let message = Message::garbage(&mut rng);
-            let words = message.to_string();
-            desk.ignored.clear();
-            let answer = desk.hand([1, 2, 77][n % 3], 0, message);
-            assert!(!desk.ignored.is_empty() && answer.is_empty(), "{words} was taken: {answer:?}");
-        }
+        desk.refuses_garbage(0);
         assert_eq!(format!("{:?}", desk.cores[0].view()), before);
     }
 }
@@ -211,15 +205,15 @@ fn nothing_that_arrives_makes_a_node_panic() {
         let key = keys[rng.between(0, 2) as usize];
         let client = rng.between(0, 3) as u32;
         match rng.between(0, 11) {
-            0 => drop(desk.request(to, client, put(key, Value::Number(n as i64)))),
-            1 => drop(desk.request(to, client, blind(key, Value::Number(n as i64)))),
-            2 => drop(desk.request(to, client, get(key))),
-            3 => drop(desk.request(to, client, delete(key))),
+            0 => drop(desk.ask_next(to, client, put(key, Value::Number(n as i64)))),
+            1 => drop(desk.ask_next(to, client, blind(key, Value::Number(n as i64)))),
+            2 => drop(desk.ask_next(to, client, get(key))),
+            3 => drop(desk.ask_next(to, client, delete(key))),
             4 => drop(desk.hand(from, to, Message::garbage(&mut rng))),
             5 if rng.between(0, 20) == 0 => {
                 let change = [Op::Join, Op::Leave][rng.between(0, 1) as usize];
                 let op = change(desk::node(rng.between(0, 5) as usize));
-                desk.request(to, client, op);
+                desk.ask_next(to, client, op);
             }
             6 if rng.between(0, 30) == 0 => match rng.coin() {
                 true => desk.restart_empty(to),

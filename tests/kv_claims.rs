@@ -2,6 +2,7 @@
 //! their word, and what honest clients write afterwards is stored all the same.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod common;
 #[path = "kv/desk.rs"]
 #[allow(dead_code, unused_imports)] // other tests use the rest
 mod desk;
@@ -30,9 +31,9 @@ fn a_claim_does_not_swallow_honest_writes() {
         for counter in [7, MOST] {
             let mut desk = Desk::new(3, Options { clocks, ..strict(3, 2, 2) });
             let claimed = claim(desk.cores[0].actor(), counter);
-            desk.request(1, 1, knowing("x", text("claimed"), &claimed));
+            desk.ask_next(1, 1, knowing("x", text("claimed"), &claimed));
             desk.deliver_all();
-            let honest = desk.request(0, 2, blind("x", text("honest")));
+            let honest = desk.ask_next(0, 2, blind("x", text("honest")));
             desk.deliver_all();
             assert!(matches!(desk.reply(honest), Some(Reply::Stored(_))));
             for id in 0..3 {
@@ -41,7 +42,7 @@ fn a_claim_does_not_swallow_honest_writes() {
             }
             // It is still itself: what its client has read, it replaces.
             desk.read(0, 2, "x");
-            desk.request(0, 2, put("x", text("both")));
+            desk.ask_next(0, 2, put("x", text("both")));
             desk.deliver_all();
             assert!((0..3).all(|id| desk.values(id, "x") == ["both"]), "{clocks:?}");
         }
@@ -56,10 +57,10 @@ fn nobody_counts_beyond_the_end() {
     let mut desk = Desk::new(3, options);
     let client: ClientId = 1;
     let claimed = claim(Actor::client(client), MOST);
-    let request = desk.request(1, client, knowing("x", text("claimed"), &claimed));
+    let request = desk.ask_next(1, client, knowing("x", text("claimed"), &claimed));
     let why = Reply::Refused(Refusal::UnknownContext);
     assert_eq!(desk.reply(request), Some(&why));
-    let honest = desk.request(1, 2, put("x", text("honest")));
+    let honest = desk.ask_next(1, 2, put("x", text("honest")));
     desk.deliver_all();
     assert!(matches!(desk.reply(honest), Some(Reply::Stored(_))));
     assert!((0..3).all(|id| desk.values(id, "x") == ["honest"]));
@@ -90,8 +91,8 @@ fn a_fact_says_what_a_resolver_has_made() {
         (Resolver::Siblings, vec![Value::Number(4), Value::Number(9)], ": 4 | 9"),
     ] {
         let mut desk = Desk::new(2, Options { resolver, ..strict(2, 1, 2) });
-        desk.request(0, 1, blind("x", Value::Number(4)));
-        desk.request(1, 2, blind("x", Value::Number(9)));
+        desk.ask_next(0, 1, blind("x", Value::Number(4)));
+        desk.ask_next(1, 2, blind("x", Value::Number(9)));
         desk.deliver_all();
         assert_eq!(desk.read(0, 3, "x").values[..], made[..]);
         let reported = desk.facts.iter().find_map(|(id, fact)| match fact {

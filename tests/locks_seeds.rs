@@ -2,17 +2,15 @@
 //! of clients among them, with every invariant watched. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/blame.rs"]
-mod blame;
-#[path = "common/rng.rs"]
-mod rng;
+mod common;
 
-use blame::check_nodes;
-use rng::{one, trouble};
+use common::blame::check_nodes;
+use common::faults::{end_faults, trouble, two_nodes};
+use common::runs::report;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, Draws};
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, describe, run};
+use synod::scenario::{Verdict, describe};
 
 const SEEDS: u64 = 2_000;
 /// Faults come until then; then everything is mended.
@@ -29,7 +27,7 @@ fn drift(rng: &mut Draws) -> i64 {
 
 /// What a hand asks for, right or wrong.
 fn request(rng: &mut Draws, clients: u64) -> Value {
-    let lock = one(rng, &["a", "b", "c"]);
+    let lock = rng.one(&["a", "b", "c"]);
     let token = rng.between(1, 30);
     let op = match rng.between(0, 9) {
         0 => json!({ "acquire": [lock, { "timeout_ms": rng.between(0, 600) }] }),
@@ -48,8 +46,7 @@ fn request(rng: &mut Draws, clients: u64) -> Value {
 
 /// A fault, a mend or a request at some moment.
 fn entry(rng: &mut Draws, nodes: u64, clients: u64) -> Value {
-    let node = rng.between(0, nodes - 1);
-    let other = (node + rng.between(1, nodes - 1)) % nodes;
+    let (node, other) = two_nodes(rng, nodes);
     let client = rng.between(0, clients - 1);
     let mut action = match rng.between(0, 19) {
         kind @ 0..=11 => trouble(kind, node, other, rng),
@@ -68,33 +65,25 @@ fn entry(rng: &mut Draws, nodes: u64, clients: u64) -> Value {
 /// The scenario of that number.
 fn scenario(seed: u64) -> Value {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6c6f_636b));
-    let nodes = one(&mut rng, &[3, 3, 5]);
+    let nodes = rng.one(&[3, 3, 5]);
     let clients = rng.between(2, 8);
     let count = rng.between(3, 18);
     let mut script: Vec<Value> = (0..count).map(|_| entry(&mut rng, nodes, clients)).collect();
     script.sort_by_key(|entry| entry["at_ms"].as_u64());
-    script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
-    script.push(json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0 }));
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(end_faults(CALM_MS, 0..nodes));
     for client in 0..clients {
         script.push(json!({ "at_ms": CALM_MS, "do": "resume_client", "client": client }));
     }
-    let bad = one(&mut rng, &[0.0, 0.02, 0.15]);
-    let workload = one(
-        &mut rng,
-        &[
-            "handover",
-            "herd",
-            "transfer",
-            "reentrant",
-            "readers_and_writers",
-            "idle_holder",
-            "impatient",
-        ],
-    );
+    let bad = rng.one(&[0.0, 0.02, 0.15]);
+    let workload = rng.one(&[
+        "handover",
+        "herd",
+        "transfer",
+        "reentrant",
+        "readers_and_writers",
+        "idle_holder",
+        "impatient",
+    ]);
     json!({
         "protocol": "locks",
         "nodes": nodes,
@@ -102,36 +91,31 @@ fn scenario(seed: u64) -> Value {
         "options": {
             "pre_vote": rng.between(0, 1) == 0,
             "check_quorum": rng.between(0, 1) == 0,
-            "reads": one(&mut rng, &["read_index", "log", "lease"]),
+            "reads": rng.one(&["read_index", "log", "lease"]),
             "lease_drift_ppm": DRIFT_PPM,
-            "batch": one(&mut rng, &[1, 4, 64]),
-            "snapshot_every": one(&mut rng, &[0, 3, 20]),
+            "batch": rng.one(&[1, 4, 64]),
+            "snapshot_every": rng.one(&[0, 3, 20]),
             "machine": {
-                "ttl_ms": one(&mut rng, &[300, 800, 1_500]),
-                "victim": one(&mut rng, &["youngest", "fewest_locks", "requester"]),
+                "ttl_ms": rng.one(&[300, 800, 1_500]),
+                "victim": rng.one(&["youngest", "fewest_locks", "requester"]),
             },
         },
         "network": {
-            "latency_ms": one(&mut rng, &[[1, 3], [5, 15], [1, 60]]),
+            "latency_ms": rng.one(&[[1, 3], [5, 15], [1, 60]]),
             "loss": bad,
             "duplicate": bad,
-            "reorder": one(&mut rng, &[0.0, 0.3]),
+            "reorder": rng.one(&[0.0, 0.3]),
         },
         "clients": {
             "count": clients,
-            "think_ms": one(&mut rng, &[[5, 60], [5, 60], [100, 400]]),
-            "timeout_ms": one(&mut rng, &[150, 250, 1_000]),
+            "think_ms": rng.one(&[[5, 60], [5, 60], [100, 400]]),
+            "timeout_ms": rng.one(&[150, 250, 1_000]),
             "attempts": 30,
             "workload": workload,
         },
         "script": script,
         "until_ms": UNTIL_MS,
     })
-}
-
-fn report(document: &Value) -> Report {
-    let scenario = Scenario::read(document.clone()).unwrap_or_else(|error| panic!("{error}"));
-    run(&scenario, BUDGET).unwrap_or_else(|error| panic!("{error}\n{document}"))
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The rules of Ongaro and Ousterhout's Figure 2, and of Ongaro's thesis, a test each.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod common;
 #[path = "papers/desk.rs"]
 mod desk;
 #[path = "papers/leadership.rs"]
@@ -13,7 +14,7 @@ mod snapshots;
 use desk::{
     Desk, Letter, Message, append, ask_vote, at, entries, get, granted, node, put, unprotected,
 };
-use synod::base::{Chance, Context, Core, Draws, Effect, Effects, Input, Micros, Wire};
+use synod::base::{Chance, Context, Core, Draws, Effect, Effects, Input, Micros};
 use synod::protocol::machine::KvOutput;
 use synod::protocol::raft::{AppendResult, Ask, KvRaft, Options, Reads, Reply, Timer};
 
@@ -296,14 +297,7 @@ fn garbage_is_dropped_with_a_reason() {
         let mut desk = Desk::new(3, Options::default());
         desk.elect(usize::from(!leads));
         let before = desk.cores[0].clone();
-        let mut rng = Draws::new(Chance::from_seed(9));
-        for n in 0..5_000 {
-            let message = Message::garbage(&mut rng);
-            let text = message.to_string();
-            desk.ignored.clear();
-            let answer = desk.hand([1, 2, 77][n % 3], 0, message);
-            assert!(!desk.ignored.is_empty() && answer.is_empty(), "{text} was taken: {answer:?}");
-        }
+        desk.refuses_garbage(0);
         assert_eq!(desk.cores[0], before);
     }
 }

@@ -2,6 +2,7 @@
 //! Parliament' ("Parliament"), 'Flexible Paxos' ("Flexible") and 'Paxos Made Live' ("Live").
 #![cfg(not(target_arch = "wasm32"))]
 
+mod common;
 #[path = "paxos/desk.rs"]
 mod desk;
 #[path = "paxos/log.rs"]
@@ -9,8 +10,6 @@ mod log;
 #[path = "paxos/made_up.rs"]
 #[allow(dead_code)] // the seeds in bulk use all of it
 mod made_up;
-#[path = "common/rng.rs"]
-mod rng;
 #[path = "paxos/robust.rs"]
 mod robust;
 

@@ -3,15 +3,12 @@
 //! scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod common;
 #[path = "paxos/made_up.rs"]
 mod made_up;
-#[path = "common/names.rs"]
-mod names;
-#[path = "common/rng.rs"]
-mod rng;
 
+use common::blame::check_names;
 use made_up::{CALM_MS, lease, multi, single};
-use names::check_names;
 use serde_json::Value;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, run};
 

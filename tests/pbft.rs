@@ -5,6 +5,7 @@
 mod any_order;
 #[path = "pbft/clients.rs"]
 mod clients;
+mod common;
 #[path = "pbft/counts.rs"]
 mod counts;
 #[path = "pbft/desk.rs"]

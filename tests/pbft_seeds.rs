@@ -8,13 +8,11 @@
 
 #[path = "pbft/chaos.rs"]
 mod chaos;
-#[path = "common/rng.rs"]
-mod rng;
+mod common;
 #[path = "common/seeds.rs"]
 mod seeds;
 
 use chaos::{Outcome, play, scenario};
-use rng::one;
 use seeds::seeds;
 use serde_json::json;
 use std::thread;
@@ -73,7 +71,7 @@ fn one_more_faulty_replica_leads_to_violations() {
     let most = 100;
     let violated = |seed: &u64| {
         let mut draws = Draws::new(Chance::from_seed(*seed).of(0x6c69_6172));
-        let nodes = one(&mut draws, &[4, 6, 7]);
+        let nodes = draws.one(&[4, 6, 7]);
         let first = draws.between(0, nodes - 1);
         let mut ways = chaos::some(&mut draws, &ways);
         ways.push("collude".into());

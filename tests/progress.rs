@@ -6,12 +6,11 @@
 //! fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/rng.rs"]
-mod rng;
+mod common;
 #[path = "common/seeds.rs"]
 mod seeds;
 
-use rng::{one, trouble};
+use common::faults::trouble;
 use seeds::seeds;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -94,8 +93,8 @@ impl Draft {
 /// The scenario of that number, and the nodes that lose their disks in it.
 fn scenario(protocol: &str, seed: u64) -> (Value, BTreeSet<u64>) {
     let mut random = Draws::new(Chance::from_seed(seed).of(0x6d65_6d62));
-    let nodes = one(&mut random, &[1, 2, 3, 3, 4, 5]);
-    let reads = one(&mut random, &["read_index", "log", "lease"]);
+    let nodes = random.one(&[1, 2, 3, 3, 4, 5]);
+    let reads = random.one(&["read_index", "log", "lease"]);
     let mut draft = Draft { random, reads, nodes, lost: BTreeSet::new() };
     let script = draft.script();
     let Draft { random, lost, .. } = &mut draft;
@@ -109,20 +108,20 @@ fn scenario(protocol: &str, seed: u64) -> (Value, BTreeSet<u64>) {
     });
     options["protect_leader"] = (random.between(0, 3) > 0).into();
     options["no_op"] = (random.between(0, 4) > 0).into();
-    options["batch"] = one(random, &[1, 4, 64]).into();
-    options["window"] = one(random, &[1, 2, 8]).into();
-    options["snapshot_every"] = one(random, &[0, 3, 20]).into();
-    let bad = one(random, &[0.0, 0.02, 0.15]);
+    options["batch"] = random.one(&[1, 4, 64]).into();
+    options["window"] = random.one(&[1, 2, 8]).into();
+    options["snapshot_every"] = random.one(&[0, 3, 20]).into();
+    let bad = random.one(&[0.0, 0.02, 0.15]);
     let document = json!({
         "protocol": protocol,
         "nodes": nodes,
         "seed": seed,
         "options": options,
         "network": {
-            "latency_ms": one(random, &[[1, 3], [5, 15], [1, 60]]),
+            "latency_ms": random.one(&[[1, 3], [5, 15], [1, 60]]),
             "loss": bad,
             "duplicate": bad,
-            "reorder": one(random, &[0.0, 0.3]),
+            "reorder": random.one(&[0.0, 0.3]),
         },
         "clients": { "count": random.between(0, 3), "think_ms": [5, 60], "timeout_ms": 250, "attempts": 30 },
         "script": script,

@@ -3,10 +3,7 @@
 //! `SYNOD_SEED` with which seed it begins. Runs that fail are printed with their seeds.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/rng.rs"]
-mod rng;
-#[path = "common/runs.rs"]
-mod runs;
+mod common;
 #[path = "common/seeds.rs"]
 mod seeds;
 

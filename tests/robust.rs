@@ -2,10 +2,9 @@
 //! place, or runs to an end within its budget; none panics or hangs.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/mutate.rs"]
-mod mutate;
+mod common;
 
-use mutate::{gallery, mutation};
+use common::mutate::{gallery, mutation};
 use serde_json::{Map, Value, json};
 use synod::scenario::{Scenario, protocols, run};
 

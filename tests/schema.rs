@@ -2,10 +2,9 @@
 //! against the Rust reader. `UPDATE=1 cargo test --test schema` rewrites them.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/mutate.rs"]
-mod mutate;
+mod common;
 
-use mutate::{gallery, mutation};
+use common::mutate::{gallery, mutation};
 use schemars::generate::{SchemaGenerator, SchemaSettings};
 use serde_json::{Map, Value, json};
 use std::fs;

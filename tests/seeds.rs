@@ -2,21 +2,15 @@
 //! clients' history judged. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/blame.rs"]
-mod blame;
 mod common;
 
-use blame::check_nodes;
-use common::{CALM_MS, scenario};
+use common::blame::check_nodes;
+use common::raft::{CALM_MS, scenario};
+use common::runs::report;
 use serde_json::{Value, json};
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, run};
+use synod::scenario::Verdict;
 
 const SEEDS: u64 = 2_000;
-/// Runs a generated scenario; on a panic or an error it says which.
-fn report(document: &Value) -> Report {
-    let scenario = Scenario::read(document.clone()).unwrap_or_else(|error| panic!("{error}"));
-    run(&scenario, BUDGET).unwrap_or_else(|error| panic!("{error}\n{document}"))
-}
 
 #[test]
 fn no_invariant_is_violated_under_faults() {

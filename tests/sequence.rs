@@ -1,6 +1,7 @@
 //! The replicated text, rule by rule, on a desk where every message is in sight.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod common;
 #[path = "sequence/desk.rs"]
 mod desk;
 
@@ -185,7 +186,7 @@ fn undo_takes_back_ones_own_and_leaves_others_deletions() {
 fn a_crash_keeps_document_and_name_and_a_lost_disk_neither() {
     let mut desk = Desk::new(2, Options::default());
     desk.insert(0, 0, "abc");
-    desk.set_clocks(Micros::from_ms(700));
+    desk.clocks.fill(Micros::from_ms(700));
     desk.restart(0);
     assert_eq!(desk.text(0), "abc");
     let name = desk.cores[0].document().name();
@@ -278,7 +279,7 @@ fn each_rule_left_out_breaks_its_own_invariant() {
         }),
         (Mutant::ReusedName, "uniqueness of names", |desk| {
             desk.insert(0, 0, "a");
-            desk.set_clocks(Micros::from_ms(1));
+            desk.clocks.fill(Micros::from_ms(1));
             desk.restart_empty(0);
             desk.insert(0, 0, "b");
         }),

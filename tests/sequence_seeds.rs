@@ -3,27 +3,18 @@
 //! text. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/names.rs"]
-mod names;
-#[path = "common/rng.rs"]
-mod rng;
+mod common;
 #[path = "sequence/storm.rs"]
 mod storm;
 
-use names::check_names;
+use common::runs::{catches, report};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use storm::{apart, storm};
 use synod::hunt::{Hunt, Order};
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, describe, run};
+use synod::scenario::{Verdict, describe};
 
 const SEEDS: u64 = 2_000;
-
-/// Runs a generated scenario; on an error it says which.
-fn report(document: &Value) -> Report {
-    let scenario = Scenario::read(document.clone()).unwrap_or_else(|error| panic!("{error}"));
-    run(&scenario, BUDGET).unwrap_or_else(|error| panic!("{error}\n{document}"))
-}
 
 #[test]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
@@ -65,18 +56,6 @@ fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     }
 }
 
-/// The first seed in which a mutant violates an invariant.
-fn caught(mutant: &str, invariant: &str) -> Option<u64> {
-    (0..2 * SEEDS).find(|seed| {
-        let mut document = storm(*seed);
-        document["options"]["mutant"] = mutant.into();
-        let report = report(&document);
-        check_names(&report);
-        let mut violations = report.violations.iter();
-        violations.any(|found| found.invariant == invariant)
-    })
-}
-
 #[test]
 fn the_storm_finds_every_rule_that_is_left_out() {
     for (mutant, invariant) in [
@@ -88,7 +67,7 @@ fn the_storm_finds_every_rule_that_is_left_out() {
         ("applied_twice", "exactness of versions"),
         ("version_overwritten", "exactness of versions"),
     ] {
-        let found = caught(mutant, invariant);
+        let found = (0..2 * SEEDS).find(|seed| catches(storm(*seed), mutant, invariant));
         println!("{mutant}: {found:?}");
         assert!(found.is_some(), "{mutant} is not found");
     }

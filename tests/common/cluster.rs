@@ -1,108 +1,41 @@
-//! A cluster of any small protocol in which nothing happens by itself: a test hands over each message and lets each
-//! timer expire, and reads what the nodes do in words.
+//! The desk for a small protocol. Each input returns what the node does, in words.
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
-use synod::base::{
-    Asked, Chance, Context, Core, CoreOf, Draws, Effect, Effects, Input, Micros, Milestone, NodeId,
-    Packet, Protocol, RequestId,
-};
+use super::desk::{DeskOf, node};
+use synod::base::{Asked, Core, CoreOf, Effect, Milestone, Packet, Protocol};
 
-pub struct Cluster<P: Protocol> {
-    nodes: Vec<CoreOf<P>>,
-    timers: Vec<BTreeSet<P::Timer>>,
-    members: Vec<NodeId>,
-    options: Arc<P::Options>,
-    random: Draws,
-}
+pub type Cluster<P> = DeskOf<CoreOf<P>>;
 
 impl<P: Protocol> Cluster<P> {
-    pub fn new(count: usize, options: P::Options) -> Cluster<P> {
-        let mut cluster = Cluster {
-            nodes: Vec::new(),
-            timers: vec![BTreeSet::new(); count],
-            members: NodeId::first(count).collect(),
-            options: Arc::new(options),
-            random: Draws::new(Chance::from_seed(1)),
-        };
-        for node in 0..count {
-            let (core, _) = cluster.boot(node, P::Disk::default());
-            cluster.nodes.push(core);
-        }
-        cluster
-    }
-
-    fn boot(&mut self, node: usize, disk: P::Disk) -> (CoreOf<P>, Vec<String>) {
-        let mut out = Effects::default();
-        let id = NodeId(node as u16);
-        let mut ctx = Context::new(id, Micros::ZERO, &self.members, &mut self.random);
-        let core = CoreOf::boot(&self.options, disk, &mut ctx, &mut out);
-        (core, self.said(node, out))
-    }
-
-    /// The node crashes and starts again. What it does then.
-    pub fn restart(&mut self, node: usize) -> Vec<String> {
-        self.timers[node].clear();
-        let disk = self.nodes[node].clone().into_disk();
-        let (core, said) = self.boot(node, disk);
-        self.nodes[node] = core;
-        said
-    }
-
-    /// `from` has sent `message` to node `to`. What that does.
     pub fn message(&mut self, from: usize, to: usize, message: P::Message) -> Vec<String> {
-        let from = NodeId(from as u16);
-        let message = Packet::new(message);
-        self.input(to, Input::Message { from, message })
+        self.give(from, to, Packet::new(message));
+        self.words(to)
     }
 
-    /// A client asks a node, for the `serial`-th time or again. What the node does.
-    pub fn request(&mut self, node: usize, serial: u64, request: P::Request) -> Vec<String> {
-        let id = RequestId { client: 0, serial };
-        let (op, stamp) = (Asked(request), ());
-        self.input(node, Input::Request { id, op, stamp })
+    /// A client asks a node, for the `serial`-th time or again.
+    pub fn request(&mut self, id: usize, serial: u64, request: P::Request) -> Vec<String> {
+        self.ask(id, 0, serial, Asked(request));
+        self.words(id)
     }
 
-    /// A timer of a node expires, which has to be set. What the node does.
-    pub fn expire(&mut self, node: usize, timer: P::Timer) -> Vec<String> {
-        let was_set = self.timers[node].remove(&timer);
-        assert!(was_set, "{timer:?} of node {node} is not set");
-        self.input(node, Input::Timer(timer))
+    pub fn expire(&mut self, id: usize, timer: P::Timer) -> Vec<String> {
+        self.fire(id, timer);
+        self.words(id)
     }
 
     /// What a node shows at a place of its view, such as `/disk/free`.
-    pub fn shows(&self, node: usize, place: &str) -> serde_json::Value {
-        let view = self.nodes[node].view();
-        view.pointer(place).cloned().unwrap_or_default()
+    pub fn shows(&self, id: usize, place: &str) -> serde_json::Value {
+        self.cores[id].view().pointer(place).cloned().unwrap_or_default()
     }
 
-    fn input(&mut self, node: usize, input: Input<CoreOf<P>>) -> Vec<String> {
-        let mut out = Effects::default();
-        let id = NodeId(node as u16);
-        let mut ctx = Context::new(id, Micros::ZERO, &self.members, &mut self.random);
-        self.nodes[node].handle(input, &mut ctx, &mut out);
-        self.said(node, out)
-    }
-
-    /// What a node does, a line each: `to 1: …`, `client: …`, `fact: …` or `ignored: …`. Timers are kept.
-    fn said(&mut self, node: usize, out: Effects<CoreOf<P>>) -> Vec<String> {
-        let mut said = Vec::new();
-        for effect in out.list {
-            match effect {
-                Effect::Send { to, message } => said.push(format!("to {to}: {message}")),
-                Effect::Reply { reply, .. } => said.push(format!("client: {reply}")),
-                Effect::Milestone(fact) => {
-                    said.push(format!("fact: {}", fact.sentence(NodeId(node as u16))));
-                }
-                Effect::Ignore(why) => said.push(format!("ignored: {why}")),
-                Effect::SetTimer { timer, .. } => {
-                    self.timers[node].insert(timer);
-                }
-                Effect::CancelTimer(timer) => {
-                    self.timers[node].remove(&timer);
-                }
-            }
-        }
-        said
+    /// The effects of the last input or start, which was at node `id`.
+    pub fn words(&self, id: usize) -> Vec<String> {
+        let lines = self.effects.iter().filter_map(|effect| match effect {
+            Effect::Send { to, message } => Some(format!("to {to}: {message}")),
+            Effect::Reply { reply, .. } => Some(format!("client: {reply}")),
+            Effect::Milestone(fact) => Some(format!("fact: {}", fact.sentence(node(id)))),
+            Effect::Ignore(why) => Some(format!("ignored: {why}")),
+            Effect::SetTimer { .. } | Effect::CancelTimer(_) => None,
+        });
+        lines.collect()
     }
 }

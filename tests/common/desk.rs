@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use synod::base::{
-    ClientId, Context, Core, Draws, Effect, Effects, Input, Micros, Monitor, NodeId, RequestId,
-    Violation,
+    Chance, ClientId, Context, Core, Draws, Effect, Effects, Input, Micros, Monitor, NodeId,
+    RequestId, Violation, Wire,
 };
 
 /// A message in flight: sender, receiver, content.
@@ -20,6 +20,8 @@ pub struct DeskOf<C: Core> {
     pub facts: Vec<(NodeId, C::Milestone)>,
     pub replies: Vec<(RequestId, C::Reply)>,
     pub ignored: Vec<&'static str>,
+    /// The effects of the last input or start.
+    pub effects: Vec<Effect<C>>,
     /// What each node's clock shows.
     pub clocks: Vec<Micros>,
     /// The violations that the protocol's monitor has found.
@@ -47,6 +49,7 @@ impl<C: Core> DeskOf<C> {
             facts: Vec::new(),
             replies: Vec::new(),
             ignored: Vec::new(),
+            effects: Vec::new(),
             clocks: Vec::new(),
             found: Vec::new(),
             monitor: C::Invariants::default(),
@@ -67,9 +70,7 @@ impl<C: Core> DeskOf<C> {
         self.timers.push(BTreeMap::new());
         self.clocks.push(self.clocks.first().copied().unwrap_or(Micros::ZERO));
         self.rngs.push(Context::rng_of(1, node(id)));
-        let (core, out) = self.boot(id, C::Disk::default());
-        self.cores.push(core);
-        self.carry_out(id, out);
+        self.boot(id, C::Disk::default());
         id
     }
 
@@ -77,28 +78,26 @@ impl<C: Core> DeskOf<C> {
     pub fn restart(&mut self, id: usize) {
         self.monitor.crashed(node(id), false);
         let disk = self.cores[id].clone().into_disk();
-        self.restart_from(id, disk);
+        self.boot(id, disk);
     }
 
     /// A node crashes, loses its disk, and starts again.
     pub fn restart_empty(&mut self, id: usize) {
         self.monitor.crashed(node(id), true);
-        self.restart_from(id, C::Disk::default());
+        self.boot(id, C::Disk::default());
     }
 
-    fn restart_from(&mut self, id: usize, disk: C::Disk) {
+    fn boot(&mut self, id: usize, disk: C::Disk) {
         self.timers[id].clear();
-        let (core, out) = self.boot(id, disk);
-        self.cores[id] = core;
-        self.carry_out(id, out);
-    }
-
-    fn boot(&mut self, id: usize, disk: C::Disk) -> (C, Effects<C>) {
         let mut out = Effects::default();
         let members = if id < self.members.len() { &self.members[..] } else { &[] };
         let mut ctx = Context::new(node(id), self.clocks[id], members, &mut self.rngs[id]);
         let core = C::boot(&self.options, disk, &mut ctx, &mut out);
-        (core, out)
+        match self.cores.get_mut(id) {
+            Some(crashed) => *crashed = core,
+            None => self.cores.push(core),
+        }
+        self.carry_out(id, out);
     }
 
     pub fn input(&mut self, id: usize, input: Input<C>) {
@@ -109,6 +108,7 @@ impl<C: Core> DeskOf<C> {
     }
 
     fn carry_out(&mut self, id: usize, out: Effects<C>) {
+        self.effects.clone_from(&out.list);
         for effect in out.list {
             match effect {
                 Effect::Send { to, message } => self.letters.push_back((node(id), to, message)),
@@ -144,17 +144,34 @@ impl<C: Core> DeskOf<C> {
         self.input(to, Input::Request { id, op, stamp });
     }
 
-    /// The client's next serial number.
-    pub fn next_serial(&mut self, client: ClientId) -> u64 {
-        let serial = self.serials.entry(client).or_default();
-        *serial += 1;
-        *serial
+    /// A client sends a request with its next serial number.
+    pub fn ask_next(&mut self, to: usize, client: ClientId, op: C::Op) -> RequestId {
+        let serial = *self.serials.entry(client).and_modify(|last| *last += 1).or_insert(1);
+        self.ask(to, client, serial, op);
+        RequestId { client, serial }
+    }
+
+    /// Delivers `message`. What the receiver sends waits like all messages.
+    pub fn give(&mut self, from: usize, to: usize, message: C::Message) {
+        self.input(to, Input::Message { from: node(from), message });
+    }
+
+    /// Fails unless a node ignores malformed messages with a reason, and responds to none.
+    pub fn refuses_garbage(&mut self, to: usize) {
+        let mut rng = Draws::new(Chance::from_seed(9));
+        for n in 0..5_000 {
+            let message = C::Message::garbage(&mut rng);
+            let text = message.to_string();
+            self.ignored.clear();
+            let answer = self.hand([1, 2, 77][n % 3], to, message);
+            assert!(!self.ignored.is_empty() && answer.is_empty(), "{text} was taken: {answer:?}");
+        }
     }
 
     /// Delivers `message`, and returns what the receiver sends at once.
     pub fn hand(&mut self, from: usize, to: usize, message: C::Message) -> Vec<LetterOf<C>> {
         let before = self.letters.len();
-        self.input(to, Input::Message { from: node(from), message });
+        self.give(from, to, message);
         self.letters.drain(before..).collect()
     }
 
@@ -191,11 +208,6 @@ impl<C: Core> DeskOf<C> {
     pub fn answers(&self, client: ClientId) -> Vec<&C::Reply> {
         let own = self.replies.iter().filter(|(id, _)| id.client == client);
         own.map(|(_, reply)| reply).collect()
-    }
-
-    /// Sets all clocks.
-    pub fn set_clocks(&mut self, time: Micros) {
-        self.clocks.fill(time);
     }
 
     /// All clocks go on.

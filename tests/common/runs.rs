@@ -1,41 +1,54 @@
-//! Runs in bulk: what a run came to.
+//! Runs of whole scenarios.
 
+use super::blame::check_names;
 use serde_json::Value;
+use std::ops::Range;
 use synod::base::Micros;
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
+use synod::scenario::{self, BUDGET, Report, Scenario, Verdict, build, run};
 
-/// What a run came to, and how many messages were sent from a moment on.
-pub struct Outcome {
-    pub report: Report,
-    pub sent: u64,
+pub fn report(document: &Value) -> Report {
+    let report = Scenario::read(document.clone()).and_then(|scenario| run(&scenario, BUDGET));
+    report.unwrap_or_else(|error| panic!("{error}\n{document}"))
 }
 
-/// Runs a scenario, in which nothing may be violated, and counts the messages from `since_ms` on.
-pub fn outcome(document: &Value, since_ms: u64) -> Result<Outcome, String> {
+/// Whether a scenario violates `invariant` if it runs with `mutant`.
+pub fn catches(mut document: Value, mutant: &str, invariant: &str) -> bool {
+    document["options"]["mutant"] = mutant.into();
+    let report = report(&document);
+    check_names(&report);
+    report.violations.iter().any(|found| found.invariant == invariant)
+}
+
+/// Checks the scenario of each seed, and prints the seeds that fail.
+pub fn check_all(seeds: Range<u64>, make: fn(u64) -> Value, check: fn(&Value) -> Checked<()>) {
+    let fails =
+        |seed: &u64| check(&make(*seed)).inspect_err(|it| println!("seed {seed}: {it}")).is_err();
+    let failed: Vec<u64> = seeds.filter(fails).collect();
+    assert!(failed.is_empty(), "{} runs fail; the first:\n{}", failed.len(), make(failed[0]));
+}
+
+pub type Checked<T> = Result<T, String>;
+
+/// Runs a scenario in which nothing may be violated, and whose `count` requests from `since_ms` on must
+/// succeed. Also returns how many messages were sent since then.
+pub fn outcome(document: &Value, since_ms: u64, count: usize) -> Checked<(Report, u64)> {
     let scenario = Scenario::read(document.clone()).map_err(|error| error.to_string())?;
     let mut run = build(&scenario, BUDGET).map_err(|error| error.to_string())?;
-    let over = |over| format!("{over:?}");
-    run.advance(Micros::from_ms(since_ms)).map_err(over)?;
+    let since = Micros::from_ms(since_ms);
+    run.advance(since).map_err(|over| over.to_string())?;
     let before = run.counts().sent;
-    run.advance(scenario.until).map_err(over)?;
-    let sent = u64::from(run.counts().sent - before);
-    let report = report(run.as_ref());
+    run.advance(scenario.until).map_err(|over| over.to_string())?;
+    let report = scenario::report(run.as_ref());
     if report.verdict != Verdict::Ok {
         let first = report.violations.first().map(|found| found.text.clone());
         return Err(format!("{:?} is violated", first.or(report.blame)));
     }
-    Ok(Outcome { report, sent })
-}
-
-/// Which of the `count` requests from `since_ms` on has no answer, or was refused.
-pub fn unanswered(report: &Report, since_ms: u64, count: usize) -> Option<String> {
-    let since = Micros::from_ms(since_ms);
-    let late = report.history.iter().filter(|it| it.call >= since);
-    let (answered, open): (Vec<_>, Vec<_>) =
-        late.partition(|it| it.returned.is_some() && it.error.is_none());
-    if let Some(first) = open.first() {
-        return Some(format!("{} is not answered: {:?}", first.op, first.error));
+    let late: Vec<_> = report.history.iter().filter(|it| it.call >= since).collect();
+    if let Some(open) = late.iter().find(|it| it.returned.is_none() || it.error.is_some()) {
+        return Err(format!("{} is not answered: {:?}", open.op, open.error));
     }
-    let asked = answered.len();
-    (asked < count).then(|| format!("{asked} of the last {count} requests were made"))
+    if late.len() < count {
+        return Err(format!("{} of the last {count} requests were made", late.len()));
+    }
+    Ok((report, u64::from(run.counts().sent - before)))
 }

@@ -23,7 +23,7 @@ fn foreign_key(desk: &Desk, id: usize) -> String {
 fn requests_are_handed_on_to_a_replica() {
     let mut desk = Desk::new(5, strict(3, 2, 2));
     let key = foreign_key(&desk, 4);
-    let request = desk.request(4, 1, put(&key, text("a")));
+    let request = desk.ask_next(4, 1, put(&key, text("a")));
     let first = replicas(&desk, &key)[0];
     assert!(
         matches!(&desk.letters[0], (from, to, Message::Forward(_)) if from.index() == 4 && to.index() == first)
@@ -53,7 +53,7 @@ fn the_next_node_stands_in_and_hands_over() {
     let up: Vec<usize> = (0..4).filter(|id| *id != away).collect();
     suspect(&mut desk, &up);
     assert_eq!(desk.cores[coordinator].suspects(), [node(away)]);
-    let request = desk.request(coordinator, 1, put(&key, text("a")));
+    let request = desk.ask_next(coordinator, 1, put(&key, text("a")));
     desk.deliver(|(_, to, _)| to.index() == away);
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
     assert_eq!(desk.values(3, &key), ["a"], "it stands in");
@@ -75,7 +75,7 @@ fn what_is_kept_for_others_is_kept_until_it_has_arrived() {
     let away = replicas(&desk, &key)[2];
     let up: Vec<usize> = (0..4).filter(|id| *id != away).collect();
     suspect(&mut desk, &up);
-    desk.request(replicas(&desk, &key)[0], 1, put(&key, text("a")));
+    desk.ask_next(replicas(&desk, &key)[0], 1, put(&key, text("a")));
     desk.deliver(|(_, to, _)| to.index() == away);
     for _ in 0..10 {
         for id in 0..4 {
@@ -95,14 +95,14 @@ fn nobody_stands_in_where_quorums_are_strict() {
     let list = replicas(&desk, &key);
     let up: Vec<usize> = (0..5).filter(|id| !list[1..].contains(id)).collect();
     suspect(&mut desk, &up);
-    let request = desk.request(list[0], 1, put(&key, text("a")));
+    let request = desk.ask_next(list[0], 1, put(&key, text("a")));
     desk.deliver(|(_, to, _)| list[1..].contains(&to.index()));
     assert!(desk.reply(request).is_none());
     assert!(desk.cores.iter().all(|core| core.owed().is_empty()));
     // The same with sloppy quorums is a write.
     let mut desk = Desk::new(5, Options::default());
     suspect(&mut desk, &up);
-    let request = desk.request(list[0], 1, put(&key, text("a")));
+    let request = desk.ask_next(list[0], 1, put(&key, text("a")));
     desk.deliver(|(_, to, _)| list[1..].contains(&to.index()));
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
 }
@@ -114,7 +114,7 @@ fn a_coordinator_widens_its_circle() {
     let mut desk = Desk::new(5, Options::default());
     let key = foreign_key(&desk, 4);
     let list = replicas(&desk, &key);
-    let request = desk.request(list[0], 1, put(&key, text("a")));
+    let request = desk.ask_next(list[0], 1, put(&key, text("a")));
     desk.letters.clear();
     desk.clocks[list[0]] += Micros(desk.options.patience.0 / 2);
     desk.fire(list[0], Timer::Patience);
@@ -134,14 +134,14 @@ fn a_coordinator_widens_its_circle() {
 fn comparing_costs_what_differs() {
     let mut desk = Desk::new(2, strict(2, 1, 2));
     for n in 0..3_000 {
-        desk.request(0, 1, blind(&format!("key {n}"), Value::Number(n)));
+        desk.ask_next(0, 1, blind(&format!("key {n}"), Value::Number(n)));
         desk.deliver_all();
     }
     let differing: Vec<String> = [7, 700, 2_900].map(|n| format!("key {n}")).into();
     for key in &differing {
-        desk.request(0, 2, blind(key, text("changed")));
+        desk.ask_next(0, 2, blind(key, text("changed")));
     }
-    desk.request(1, 3, blind("key 44", text("changed elsewhere")));
+    desk.ask_next(1, 3, blind("key 44", text("changed elsewhere")));
     desk.letters.clear();
     let (mut items, mut letters) = (0, 0);
     desk.fire(0, Timer::AntiEntropy);
@@ -172,11 +172,11 @@ fn comparing_costs_what_differs() {
 fn a_newcomer_gets_its_share() {
     let mut desk = Desk::new(4, strict(2, 1, 2));
     for n in 0..120 {
-        desk.request(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
+        desk.ask_next(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
         desk.deliver_all();
     }
     let newcomer = desk.join();
-    let request = desk.request(0, 9, Op::Join(node(newcomer)));
+    let request = desk.ask_next(0, 9, Op::Join(node(newcomer)));
     assert_eq!(desk.reply(request), Some(&Reply::Changed));
     let all: Vec<usize> = (0..5).collect();
     desk.beat(&all, 60);
@@ -200,11 +200,11 @@ fn a_newcomer_gets_its_share() {
 fn one_that_leaves_hands_everything_over() {
     let mut desk = Desk::new(4, strict(1, 1, 1));
     for n in 0..80 {
-        desk.request(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
+        desk.ask_next(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
         desk.deliver_all();
     }
     assert!(!desk.cores[2].store().is_empty());
-    desk.request(0, 9, Op::Leave(node(2)));
+    desk.ask_next(0, 9, Op::Leave(node(2)));
     let all: Vec<usize> = (0..4).collect();
     desk.beat(&all, 60);
     assert!(desk.cores[2].store().is_empty());
@@ -215,7 +215,7 @@ fn one_that_leaves_hands_everything_over() {
     }
     // As many stay as reads and writes need.
     let mut desk = Desk::new(2, strict(2, 2, 1));
-    let request = desk.request(0, 9, Op::Leave(node(1)));
+    let request = desk.ask_next(0, 9, Op::Leave(node(1)));
     let why = Reply::Refused(Refusal::MustStay(2));
     assert_eq!(desk.reply(request), Some(&why));
 }
@@ -228,8 +228,8 @@ fn only_who_keeps_a_key_takes_it_for_good() {
         .map(|n| format!("key {n}"))
         .find(|key| replicas(&desk, key) == [2])
         .expect("there is one");
-    desk.request(2, 1, put(&key, text("a")));
-    desk.request(2, 9, Op::Leave(node(2)));
+    desk.ask_next(2, 1, put(&key, text("a")));
+    desk.ask_next(2, 9, Op::Leave(node(2)));
     // Node 2 knows that it has left; the others still take it for the one who keeps the key.
     let _ = desk.hold(|(_, _, message)| matches!(message, Message::Gossip(_)));
     desk.clocks[2] += desk.options.gossip;
@@ -245,7 +245,7 @@ fn only_who_keeps_a_key_takes_it_for_good() {
 fn grave_desk() -> Desk {
     let options = Options { grace: Micros::from_ms(500), read_repair: false, ..strict(3, 1, 1) };
     let mut desk = Desk::new(3, options);
-    desk.request(0, 1, put("x", text("a")));
+    desk.ask_next(0, 1, put("x", text("a")));
     desk.deliver_all();
     desk
 }
@@ -259,7 +259,7 @@ fn holds(desk: &Desk, id: usize) -> bool {
 #[test]
 fn a_tombstone_stays_while_somebody_is_away() {
     let mut desk = grave_desk();
-    desk.request(0, 1, delete("x"));
+    desk.ask_next(0, 1, delete("x"));
     desk.deliver(|(_, to, _)| to.index() == 2);
     desk.beat(&[0, 1], 60);
     assert!(holds(&desk, 0) && holds(&desk, 1), "node 2 has not said anything");
@@ -280,27 +280,27 @@ fn a_tombstone_stays_while_somebody_is_away() {
 #[test]
 fn a_removed_node_holds_no_tombstone_and_brings_nothing_back() {
     let mut desk = grave_desk();
-    desk.request(0, 1, delete("x"));
+    desk.ask_next(0, 1, delete("x"));
     desk.deliver(|(_, to, _)| to.index() == 2);
-    let asked = desk.request(0, 9, Op::Remove(node(2)));
+    let asked = desk.ask_next(0, 9, Op::Remove(node(2)));
     assert_eq!(desk.reply(asked), Some(&Reply::Changed));
     desk.beat(&[0, 1], 60);
     assert!(!holds(&desk, 0) && !holds(&desk, 1), "they have forgotten it");
-    let early = desk.request(1, 9, Op::Join(node(2)));
+    let early = desk.ask_next(1, 9, Op::Join(node(2)));
     let why = Reply::Refused(Refusal::Removed(node(2)));
     assert_eq!(desk.reply(early), Some(&why), "it is not back yet");
     // It is back, and tells the others what it has before it hears that it was removed.
     assert_eq!(desk.values(2, "x"), ["a"]);
     let name = desk.cores[2].actor();
-    desk.request(2, 2, put("x", text("b")));
+    desk.ask_next(2, 2, put("x", text("b")));
     desk.compare(2, 1);
     assert!(!holds(&desk, 0) && !holds(&desk, 1), "nobody takes it");
     desk.beat(&[0, 1, 2], 5);
     assert!((0..3).all(|id| !holds(&desk, id)) && !desk.cores[2].is_member());
     assert_ne!(desk.cores[2].actor(), name);
-    let back = desk.request(0, 9, Op::Join(node(2)));
+    let back = desk.ask_next(0, 9, Op::Join(node(2)));
     assert_eq!(desk.reply(back), Some(&Reply::Changed));
-    desk.request(2, 2, put("x", text("c")));
+    desk.ask_next(2, 2, put("x", text("c")));
     desk.beat(&[0, 1, 2], 5);
     assert!((0..3).all(|id| desk.values(id, "x") == ["c"]));
 }
@@ -312,10 +312,10 @@ fn the_keys_of_a_removed_node_are_copied_from_the_others() {
     let options = Options { anti_entropy: Micros::ZERO, ..strict(2, 1, 2) };
     let mut desk = Desk::new(4, options);
     for n in 0..80 {
-        desk.request(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
+        desk.ask_next(n % 4, 1, put(&format!("key {n}"), Value::Number(n as i64)));
         desk.deliver_all();
     }
-    desk.request(0, 9, Op::Remove(node(2)));
+    desk.ask_next(0, 9, Op::Remove(node(2)));
     desk.beat(&[0, 1, 3], 60);
     for n in 0..80 {
         let key = format!("key {n}");
@@ -337,7 +337,7 @@ fn who_can_be_removed_and_by_whom() {
         (0, 1, Reply::Changed),
         (0, 2, Reply::Refused(Refusal::MustStay(2))),
     ] {
-        let asked = desk.request(at, 9, Op::Remove(node(gone)));
+        let asked = desk.ask_next(at, 9, Op::Remove(node(gone)));
         assert_eq!(desk.reply(asked), Some(&answer), "node {gone}, asked at {at}");
     }
 }
@@ -347,9 +347,9 @@ fn who_can_be_removed_and_by_whom() {
 #[test]
 fn a_deletion_is_dropped_beside_a_value() {
     let mut desk = grave_desk();
-    desk.request(0, 1, delete("x"));
+    desk.ask_next(0, 1, delete("x"));
     desk.deliver(|(_, to, _)| to.index() == 2);
-    desk.request(0, 2, blind("x", text("b")));
+    desk.ask_next(0, 2, blind("x", text("b")));
     desk.deliver(|(_, to, _)| to.index() == 2);
     let found = desk.read(1, 3, "x");
     assert_eq!((found.versions.len(), found.conflict), (1, false));
@@ -365,10 +365,10 @@ fn a_deletion_is_dropped_beside_a_value() {
 #[test]
 fn a_late_message_brings_nothing_back() {
     let mut desk = grave_desk();
-    desk.request(0, 1, put("x", text("b")));
+    desk.ask_next(0, 1, put("x", text("b")));
     let late = desk.hold(|(_, to, message)| to.index() == 2 && message.kind() == 1);
     desk.deliver_all();
-    desk.request(0, 1, delete("x"));
+    desk.ask_next(0, 1, delete("x"));
     desk.deliver_all();
     desk.beat(&[0, 1, 2], 30);
     assert!((0..3).all(|id| !holds(&desk, id)), "all have forgotten it");
@@ -388,7 +388,7 @@ fn a_message_that_is_too_old_is_sent_again() {
         desk.fire(1, Timer::Gossip);
         desk.letters.clear();
     }
-    let request = desk.request(0, 1, put("x", text("a")));
+    let request = desk.ask_next(0, 1, put("x", text("a")));
     desk.deliver(|(_, to, _)| to.index() == 2);
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
     assert_eq!(desk.values(1, "x"), ["a"]);
@@ -399,7 +399,7 @@ fn a_message_that_is_too_old_is_sent_again() {
 #[test]
 fn a_replica_without_its_disk_is_a_new_one() {
     let mut desk = Desk::new(3, strict(3, 1, 1));
-    desk.request(0, 1, put("x", text("a")));
+    desk.ask_next(0, 1, put("x", text("a")));
     desk.deliver_all();
     let before = desk.cores[0].actor();
     desk.clocks[0] = Micros::from_ms(700);
@@ -408,7 +408,7 @@ fn a_replica_without_its_disk_is_a_new_one() {
     desk.restart_empty(0);
     assert_eq!(desk.cores[0].actor().to_string(), "0@700.000");
     // What it writes now is new to everybody.
-    desk.request(0, 2, blind("x", text("b")));
+    desk.ask_next(0, 2, blind("x", text("b")));
     desk.beat(&[0, 1, 2], 3);
     desk.compare(0, 1);
     for id in [0, 1] {

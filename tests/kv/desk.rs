@@ -1,12 +1,8 @@
 //! Nodes of the key-value store on which nothing happens by itself.
 
-#[path = "../common/desk.rs"]
-#[allow(dead_code)] // other protocols use the rest
-mod common;
+pub use crate::common::desk::node;
 
-pub use common::node;
-
-use common::{DeskOf, LetterOf};
+use crate::common::desk::{DeskOf, LetterOf};
 use std::sync::Arc;
 use synod::base::RequestId;
 use synod::protocol::kv::{
@@ -17,13 +13,6 @@ pub type Letter = LetterOf<Kv>;
 pub type Desk = DeskOf<Kv>;
 
 impl DeskOf<Kv> {
-    /// A client sends its next request, with what it remembers of the key.
-    pub fn request(&mut self, id: usize, client: u32, op: Op) -> RequestId {
-        let serial = self.next_serial(client);
-        self.ask(id, client, serial, op);
-        RequestId { client, serial }
-    }
-
     /// The answer to a request, if there is one.
     pub fn reply(&self, request: RequestId) -> Option<&Reply> {
         let mut replies = self.replies.iter().rev();
@@ -33,7 +22,7 @@ impl DeskOf<Kv> {
 
     /// Reads a key by way of a node, with all letters delivered.
     pub fn read(&mut self, id: usize, client: u32, key: &str) -> Arc<Found> {
-        let request = self.request(id, client, get(key));
+        let request = self.ask_next(id, client, get(key));
         self.deliver_all();
         match self.reply(request) {
             Some(Reply::Found(found)) => Arc::clone(found),
@@ -86,29 +75,21 @@ pub fn get(key: &str) -> Op {
 
 /// A write that knows what its client has read last.
 pub fn put(key: &str, value: Value) -> Op {
-    let basis = Basis::LastRead;
-    let key = key.into();
-    Op::Put(Put { key, value, basis })
+    Op::Put(Put { key: key.into(), value, basis: Basis::LastRead })
 }
 
 /// A write that knows nothing.
 pub fn blind(key: &str, value: Value) -> Op {
-    let basis = Basis::Nothing;
-    let key = key.into();
-    Op::Put(Put { key, value, basis })
+    Op::Put(Put { key: key.into(), value, basis: Basis::Nothing })
 }
 
 /// A write that knows this.
 pub fn knowing(key: &str, value: Value, context: &Arc<Context>) -> Op {
-    let basis = Basis::Context(Arc::clone(context));
-    let key = key.into();
-    Op::Put(Put { key, value, basis })
+    Op::Put(Put { key: key.into(), value, basis: Basis::Context(Arc::clone(context)) })
 }
 
 pub fn delete(key: &str) -> Op {
-    let basis = Basis::LastRead;
-    let key = key.into();
-    Op::Delete(Delete { key, basis })
+    Op::Delete(Delete { key: key.into(), basis: Basis::LastRead })
 }
 
 /// Quorums that wait for all replicas, so that a test sees every one of them.

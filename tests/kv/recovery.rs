@@ -3,9 +3,9 @@
 //! every request must be answered, the replicas come to hold the same, no tombstone and no hint
 //! stays, and the nodes come to rest.
 
-use super::runs::{outcome, unanswered};
 use super::seeds::seeds;
-use crate::rng::{one, trouble};
+use crate::common::faults::{revive, trouble, two_nodes};
+use crate::common::runs::{Checked, check_all, outcome};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, Draws};
@@ -24,8 +24,7 @@ const END_MS: u64 = 12_000;
 
 /// A fault, or its mending.
 fn fault(draws: &mut Draws, nodes: u64) -> Value {
-    let node = draws.between(0, nodes - 1);
-    let other = (node + draws.between(1, nodes - 1)) % nodes;
+    let (node, other) = two_nodes(draws, nodes);
     match draws.between(0, 16) {
         kind @ 0..=11 => trouble(kind, node, other, draws),
         12 | 13 => json!({ "do": "disk_loss", "node": node }),
@@ -76,7 +75,7 @@ fn last_requests(draws: &mut Draws, up: &[u64]) -> Vec<Value> {
         (2 * ASKS_AGAIN_MS, 13, json!({ "get": "last" })),
     ];
     let entry = |(after, client, op): (u64, u64, Value)| {
-        let node = one(draws, up);
+        let node = draws.one(up);
         json!({ "at_ms": LAST_MS + after, "do": "request", "client": client, "node": node, "op": op })
     };
     asked.into_iter().map(entry).collect()
@@ -88,22 +87,22 @@ fn options(draws: &mut Draws, nodes: u64) -> Value {
         "n": n,
         "r": draws.between(1, n),
         "w": draws.between(1, n),
-        "sloppy": one(draws, &[true, false]),
-        "virtual_nodes": one(draws, &[1, 4, 8]),
-        "resolver": one(draws, &["siblings", "siblings", "lww", "union", "max"]),
-        "read_repair": one(draws, &[true, true, false]),
-        "anti_entropy_ms": one(draws, &[60, 150]),
+        "sloppy": draws.one(&[true, false]),
+        "virtual_nodes": draws.one(&[1, 4, 8]),
+        "resolver": draws.one(&["siblings", "siblings", "lww", "union", "max"]),
+        "read_repair": draws.one(&[true, true, false]),
+        "anti_entropy_ms": draws.one(&[60, 150]),
         "gossip_ms": 40,
-        "suspect_ms": one(draws, &[150, 400]),
-        "patience_ms": one(draws, &[80, 160]),
-        "grace_ms": one(draws, &[300, 600]),
+        "suspect_ms": draws.one(&[150, 400]),
+        "patience_ms": draws.one(&[80, 160]),
+        "grace_ms": draws.one(&[300, 600]),
     })
 }
 
 /// The scenario of that number.
 fn recovery(seed: u64) -> Value {
     let mut draws = Draws::new(Chance::from_seed(seed).of(0x6b76_7263));
-    let nodes = one(&mut draws, &[2, 3, 4, 5, 6]);
+    let nodes = draws.one(&[2, 3, 4, 5, 6]);
     let options = options(&mut draws, nodes);
     let least = options["r"].as_u64().max(options["w"].as_u64()).unwrap_or(1);
     let mut script: Vec<Value> = Vec::new();
@@ -130,7 +129,7 @@ fn recovery(seed: u64) -> Value {
     let joined = script.iter().filter(|entry| entry["do"] == "join").count() as u64;
     let dies = |node: &u64| departures.get(node) == Some(&Departure::Dies);
     script.sort_by_key(|entry| entry["at_ms"].as_u64());
-    let latency = one(&mut draws, &[[1, 3], [5, 15], [1, 40]]);
+    let latency = draws.one(&[[1, 3], [5, 15], [1, 40]]);
     script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
     script.push(
         json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0, "reorder": 0, "latency_ms": latency }),
@@ -140,27 +139,24 @@ fn recovery(seed: u64) -> Value {
         script.push(json!({ "at_ms": CALM_MS, "do": "crash", "node": node }));
         script.push(json!({ "at_ms": CALM_MS, "do": "remove", "node": node }));
     }
-    for node in &up {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(revive(CALM_MS, up.clone()));
     let clients = draws.between(1, 4);
     for client in 0..clients {
         script.push(json!({ "at_ms": QUIET_MS, "do": "pause_client", "client": client }));
     }
     script.extend(last_requests(&mut draws, &up));
-    let bad = one(&mut draws, &[0.0, 0.02, 0.15]);
+    let bad = draws.one(&[0.0, 0.02, 0.15]);
     json!({
         "protocol": "kv",
         "nodes": nodes,
         "seed": seed,
         "options": options,
-        "network": { "latency_ms": latency, "loss": bad, "duplicate": 2.0 * bad, "reorder": one(&mut draws, &[0.0, 0.3]) },
+        "network": { "latency_ms": latency, "loss": bad, "duplicate": 2.0 * bad, "reorder": draws.one(&[0.0, 0.3]) },
         "clients": {
             "count": clients,
             "think_ms": [5, 60],
             "timeout_ms": 250,
-            "workload": one(&mut draws, &["mixed", "mixed", "cart", "blind", "reads"]),
+            "workload": draws.one(&["mixed", "mixed", "cart", "blind", "reads"]),
         },
         "script": script,
         "until_ms": END_MS,
@@ -220,30 +216,14 @@ fn sent_at_most(document: &Value) -> u64 {
     at_rest + 60 * nodes
 }
 
-/// What is wrong with a run, if anything.
-fn fault_of(document: &Value) -> Option<String> {
-    let outcome = match outcome(document, LAST_MS) {
-        Ok(outcome) => outcome,
-        Err(what) => return Some(what),
-    };
+fn check(document: &Value) -> Checked<()> {
+    let (report, sent) = outcome(document, LAST_MS, 5)?;
     let most = sent_at_most(document);
-    let sent = outcome.sent;
     let storm = (sent > most).then(|| format!("{sent} messages, {most} at the most"));
-    unanswered(&outcome.report, LAST_MS, 5).or_else(|| unsettled(&outcome.report)).or(storm)
+    unsettled(&report).or(storm).map_or(Ok(()), Err)
 }
 
 #[test]
 fn the_store_recovers_from_all_faults() {
-    let mut wrong = Vec::new();
-    for seed in seeds(300) {
-        let document = recovery(seed);
-        if let Some(what) = fault_of(&document) {
-            println!("seed {seed}: {what}");
-            wrong.push((what, document));
-        }
-    }
-    let count = wrong.len();
-    if let Some((what, document)) = wrong.first() {
-        panic!("{count} runs fail; the first: {what}\n{document}");
-    }
+    check_all(seeds(300), recovery, check);
 }

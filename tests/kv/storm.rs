@@ -2,7 +2,7 @@
 //! faults, then a while in which everything is mended and clients go on, then a while in which
 //! clients are not heard any more.
 
-use crate::rng::{one, trouble};
+use crate::common::faults::{revive, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 
@@ -15,8 +15,7 @@ const UNTIL_MS: u64 = 6_500;
 /// A fault, a mend or a request at some moment.
 fn entry(rng: &mut Draws, nodes: u64, fixed_members: bool, sound_disks: bool) -> Value {
     let at = rng.between(100, CALM_MS - 1);
-    let node = rng.between(0, nodes - 1);
-    let other = (node + rng.between(1, nodes - 1)) % nodes;
+    let (node, other) = two_nodes(rng, nodes);
     let mut action = match rng.between(0, if fixed_members { 16 } else { 20 }) {
         kind @ 0..=9 => trouble(kind, node, other, rng),
         kind @ 10..=12 => trouble(kind - 1, node, other, rng),
@@ -46,7 +45,7 @@ fn claims(seed: u64, nodes: u64) -> Vec<Value> {
     // Few: what they forge is not judged.
     let count = rng.between(0, 12).saturating_sub(9);
     let claim = |_| {
-        let key = one(&mut rng, &["cart", "x", "y", "z"]);
+        let key = rng.one(&["cart", "x", "y", "z"]);
         let (node, of) = (rng.between(0, nodes - 1), rng.between(0, nodes - 1));
         let clock = json!({ of.to_string(): rng.between(1, 30) });
         let context = json!({ "key": key, "clock": clock });
@@ -64,11 +63,11 @@ fn claims(seed: u64, nodes: u64) -> Vec<Value> {
 /// The scenario of that number.
 pub fn storm(seed: u64) -> Value {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6b76));
-    let nodes = one(&mut rng, &[2, 3, 4, 5, 6]);
+    let nodes = rng.one(&[2, 3, 4, 5, 6]);
     let [fixed_members, sound_disks] = [(); 2].map(|()| rng.between(0, 1) == 0);
     let n = rng.between(1, nodes.min(3));
-    let latency = one(&mut rng, &[[1, 3], [5, 15], [1, 60]]);
-    let bad = one(&mut rng, &[0.0, 0.02, 0.15]);
+    let latency = rng.one(&[[1, 3], [5, 15], [1, 60]]);
+    let bad = rng.one(&[0.0, 0.02, 0.15]);
     let mut script: Vec<Value> = (0..rng.between(3, 18))
         .map(|_| entry(&mut rng, nodes, fixed_members, sound_disks))
         .collect();
@@ -88,10 +87,7 @@ pub fn storm(seed: u64) -> Value {
         json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0, "latency_ms": latency }),
     );
     let joined = script.iter().filter(|entry| entry["do"] == "join").count() as u64;
-    for node in 0..nodes + joined {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(revive(CALM_MS, 0..nodes + joined));
     script.push(json!({ "at_ms": QUIET_MS, "do": "link", "loss": 1 }));
     for node in 0..nodes + joined {
         script.push(json!({ "at_ms": QUIET_MS, "do": "link", "from": node, "loss": 0 }));
@@ -105,26 +101,26 @@ pub fn storm(seed: u64) -> Value {
             "r": rng.between(1, n),
             "w": rng.between(1, n),
             "sloppy": rng.between(0, 1) == 0,
-            "virtual_nodes": one(&mut rng, &[1, 4, 8]),
-            "resolver": one(&mut rng, &["siblings", "siblings", "siblings", "lww", "union", "max"]),
+            "virtual_nodes": rng.one(&[1, 4, 8]),
+            "resolver": rng.one(&["siblings", "siblings", "siblings", "lww", "union", "max"]),
             "read_repair": rng.between(0, 2) > 0,
-            "anti_entropy_ms": one(&mut rng, &[60, 150]),
+            "anti_entropy_ms": rng.one(&[60, 150]),
             "gossip_ms": 40,
-            "suspect_ms": one(&mut rng, &[150, 400]),
-            "patience_ms": one(&mut rng, &[80, 160]),
-            "grace_ms": one(&mut rng, &[300, 600]),
+            "suspect_ms": rng.one(&[150, 400]),
+            "patience_ms": rng.one(&[80, 160]),
+            "grace_ms": rng.one(&[300, 600]),
         },
         "network": {
             "latency_ms": latency,
             "loss": bad,
             "duplicate": 2.0 * bad,
-            "reorder": one(&mut rng, &[0.0, 0.3]),
+            "reorder": rng.one(&[0.0, 0.3]),
         },
         "clients": {
             "count": rng.between(2, 5),
             "think_ms": [5, 60],
             "timeout_ms": 250,
-            "workload": one(&mut rng, &["mixed", "mixed", "cart", "blind", "reads"]),
+            "workload": rng.one(&["mixed", "mixed", "cart", "blind", "reads"]),
         },
         "script": script,
         "until_ms": UNTIL_MS,

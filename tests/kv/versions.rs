@@ -10,8 +10,8 @@ use synod::protocol::kv::{Clocks, Milestone, Options, Reply, Resolver, Value};
 fn two_themes_are_a_conflict_until_somebody_resolves_it() {
     let mut desk = Desk::new(2, strict(2, 1, 1));
     let theme = |name: &str| Value::Record([("theme".into(), text(name))].into());
-    desk.request(0, 1, put("config", theme("dark")));
-    desk.request(1, 2, put("config", theme("light")));
+    desk.ask_next(0, 1, put("config", theme("dark")));
+    desk.ask_next(1, 2, put("config", theme("light")));
     desk.letters.clear();
     for (id, theme) in [(0, "dark"), (1, "light")] {
         assert_eq!(desk.values(id, "config"), [format!("theme {theme}")]);
@@ -23,7 +23,7 @@ fn two_themes_are_a_conflict_until_somebody_resolves_it() {
         assert_eq!(found.values[..], [theme("dark"), theme("light")]);
         assert_eq!(found.to_string(), "conflict: theme dark | theme light");
     }
-    desk.request(1, 3, put("config", theme("dim")));
+    desk.ask_next(1, 3, put("config", theme("dim")));
     desk.deliver_all();
     for id in [0, 1] {
         assert_eq!(desk.values(id, "config"), ["theme dim"]);
@@ -34,14 +34,14 @@ fn two_themes_are_a_conflict_until_somebody_resolves_it() {
 #[test]
 fn a_write_replaces_what_its_client_has_read() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
-    desk.request(0, 1, blind("x", text("a")));
+    desk.ask_next(0, 1, blind("x", text("a")));
     desk.read(0, 2, "x");
-    desk.request(0, 1, blind("x", text("b")));
+    desk.ask_next(0, 1, blind("x", text("b")));
     assert_eq!(desk.values(0, "x"), ["a", "b"], "the second writer had read nothing");
-    desk.request(0, 2, put("x", text("c")));
+    desk.ask_next(0, 2, put("x", text("c")));
     assert_eq!(desk.values(0, "x"), ["b", "c"], "it had read a, and not b");
     desk.read(0, 3, "x");
-    desk.request(0, 3, put("x", text("d")));
+    desk.ask_next(0, 3, put("x", text("d")));
     assert_eq!(desk.values(0, "x"), ["d"]);
 }
 
@@ -50,11 +50,11 @@ fn a_write_replaces_what_its_client_has_read() {
 #[test]
 fn a_client_builds_on_its_own_writes() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
-    desk.request(0, 1, put("x", text("a")));
-    desk.request(0, 1, put("x", text("b")));
+    desk.ask_next(0, 1, put("x", text("a")));
+    desk.ask_next(0, 1, put("x", text("b")));
     assert_eq!(desk.values(0, "x"), ["b"], "it knew of a");
-    desk.request(0, 2, blind("x", text("c")));
-    desk.request(0, 2, put("x", text("d")));
+    desk.ask_next(0, 2, blind("x", text("c")));
+    desk.ask_next(0, 2, put("x", text("d")));
     assert!(
         desk.values(0, "x").contains(&"b".to_owned()),
         "client 2 has never read b: {:?}",
@@ -66,14 +66,14 @@ fn a_client_builds_on_its_own_writes() {
 #[test]
 fn a_deletion_replaces_what_was_read() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
-    desk.request(0, 1, blind("x", text("a")));
+    desk.ask_next(0, 1, blind("x", text("a")));
     desk.read(0, 2, "x");
-    desk.request(0, 1, blind("x", text("b")));
-    desk.request(0, 2, delete("x"));
+    desk.ask_next(0, 1, blind("x", text("b")));
+    desk.ask_next(0, 2, delete("x"));
     let found = desk.read(0, 3, "x");
     assert_eq!((found.values.len(), found.versions.len()), (1, 1), "b alone");
     assert!(!found.conflict, "a deletion contradicts nobody");
-    desk.request(0, 3, delete("x"));
+    desk.ask_next(0, 3, delete("x"));
     let found = desk.read(0, 4, "x");
     assert!(found.values.is_empty() && found.versions.len() == 1);
 }
@@ -83,10 +83,10 @@ fn a_deletion_replaces_what_was_read() {
 #[test]
 fn a_context_can_be_handed_on() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
-    desk.request(0, 1, blind("x", text("a")));
-    desk.request(0, 1, blind("x", text("b")));
+    desk.ask_next(0, 1, blind("x", text("a")));
+    desk.ask_next(0, 1, blind("x", text("b")));
     let found = desk.read(0, 2, "x");
-    let written = desk.request(0, 77, knowing("x", text("a+b"), &found.context));
+    let written = desk.ask_next(0, 77, knowing("x", text("a+b"), &found.context));
     assert!(matches!(desk.reply(written), Some(Reply::Stored(_))));
     assert_eq!(desk.values(0, "x"), ["a+b"]);
     // As JSON, as a script has it.
@@ -114,7 +114,7 @@ fn siblings_stay_at_two_with_dots_and_grow_without() {
                 Some(context) => knowing("x", Value::Number(n), context),
                 None => blind("x", Value::Number(n)),
             };
-            desk.request(0, 6, op);
+            desk.ask_next(0, 6, op);
             counts.push(desk.cores[0].item("x").map_or(0, |item| item.siblings().len()));
         }
         counts
@@ -133,8 +133,8 @@ fn siblings_stay_at_two_with_dots_and_grow_without() {
 fn a_client_that_forgets_its_own_write_loses_one() {
     let kept = |clocks: Clocks| {
         let mut desk = Desk::new(1, Options { clocks, ..strict(1, 1, 1) });
-        desk.request(0, 1, blind("x", text("a")));
-        desk.request(0, 1, blind("x", text("b")));
+        desk.ask_next(0, 1, blind("x", text("a")));
+        desk.ask_next(0, 1, blind("x", text("b")));
         desk.values(0, "x")
     };
     assert_eq!(kept(Clocks::Dvv), ["a", "b"]);
@@ -149,7 +149,7 @@ fn truncated_vectors_make_false_siblings() {
             Desk::new(1, Options { clocks: Clocks::ClientVv, vector_limit, ..strict(1, 1, 1) });
         for client in 0..12 {
             desk.read(0, client, "x");
-            desk.request(0, client, put("x", Value::Number(i64::from(client))));
+            desk.ask_next(0, client, put("x", Value::Number(i64::from(client))));
         }
         desk.values(0, "x").len()
     };
@@ -168,11 +168,11 @@ fn losses(desk: &Desk) -> Vec<&Milestone> {
 fn the_last_writer_wins_by_its_nodes_clock() {
     let mut desk = Desk::new(2, Options { resolver: Resolver::Lww, ..strict(2, 1, 1) });
     desk.clocks = vec![Micros::from_ms(5_000), Micros::from_ms(1_000)];
-    desk.request(0, 1, put("x", text("early, by a fast clock")));
+    desk.ask_next(0, 1, put("x", text("early, by a fast clock")));
     desk.deliver_all();
     // Client 2 has read the first value, and writes later: by a slow clock.
     desk.read(1, 2, "x");
-    let late = desk.request(1, 2, put("x", text("late, by a slow clock")));
+    let late = desk.ask_next(1, 2, put("x", text("late, by a slow clock")));
     desk.deliver_all();
     assert!(matches!(desk.reply(late), Some(Reply::Stored(_))), "it was acknowledged");
     for id in [0, 1] {
@@ -180,7 +180,7 @@ fn the_last_writer_wins_by_its_nodes_clock() {
     }
     assert_eq!(losses(&desk).len(), 1, "and its loss is reported once");
     desk.clocks[1] = Micros::from_ms(6_000);
-    desk.request(1, 2, put("x", text("last")));
+    desk.ask_next(1, 2, put("x", text("last")));
     desk.deliver_all();
     for id in [0, 1] {
         assert_eq!(desk.values(id, "x"), ["last"]);
@@ -193,7 +193,7 @@ fn the_last_writer_is_the_same_everywhere() {
     let mut desk = Desk::new(3, Options { resolver: Resolver::Lww, ..strict(3, 1, 1) });
     for (id, ms) in [(0, 30), (1, 20), (2, 10)] {
         desk.clocks[id] = Micros::from_ms(ms);
-        desk.request(id, id as u32, put("x", Value::Number(ms as i64)));
+        desk.ask_next(id, id as u32, put("x", Value::Number(ms as i64)));
     }
     let mut letters: Vec<_> = desk.hold(|_| true);
     letters.reverse();
@@ -220,12 +220,12 @@ fn union_and_maximum_are_taken_by_reads() {
     ] {
         let mut desk = Desk::new(1, Options { resolver, ..strict(1, 1, 1) });
         for value in values {
-            desk.request(0, 1, blind("x", value));
+            desk.ask_next(0, 1, blind("x", value));
         }
         let found = desk.read(0, 2, "x");
         assert_eq!((&found.values[..], found.conflict), (&[expected.clone()][..], false));
         assert_eq!(desk.cores[0].item("x").map_or(0, |item| item.siblings().len()), 2);
-        desk.request(0, 2, put("x", expected.clone()));
+        desk.ask_next(0, 2, put("x", expected.clone()));
         assert_eq!(desk.values(0, "x"), [expected.to_string()]);
     }
 }

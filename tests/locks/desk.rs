@@ -5,6 +5,7 @@ use synod::base::{ClientId, Micros, RequestId};
 use synod::protocol::locks::{Fact, LockOp, LockOutput, LockTable, Options};
 use synod::protocol::machine::{INTERNAL, Outcome, Replicated, StateMachine, Step};
 
+#[derive(Default)]
 pub struct Desk {
     pub options: Options,
     pub state: Replicated<LockTable>,
@@ -26,14 +27,7 @@ pub fn json(output: &LockOutput) -> String {
 
 impl Desk {
     pub fn new(options: Options) -> Desk {
-        Desk {
-            options,
-            state: Replicated::default(),
-            index: 0,
-            serials: BTreeMap::new(),
-            answers: Vec::new(),
-            facts: Vec::new(),
-        }
+        Desk { options, ..Desk::default() }
     }
 
     pub fn table(&self) -> &LockTable {

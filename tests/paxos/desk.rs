@@ -1,12 +1,8 @@
 //! Paxos nodes on which nothing happens by itself.
 
-#[path = "../common/desk.rs"]
-#[allow(dead_code)] // other protocols use the rest
-mod common;
+pub use crate::common::desk::node;
 
-pub use common::node;
-
-use common::DeskOf;
+use crate::common::desk::DeskOf;
 use std::collections::BTreeMap;
 use synod::base::{Input, RequestId};
 use synod::protocol::machine::KvOp;

@@ -255,10 +255,10 @@ fn a_lease_lets_the_leader_answer_reads() {
         let mut desk = leases(drift, mutant);
         let asked = desk.clocks[0];
         desk.fire(0, Timer::Heartbeat);
-        desk.set_clocks(asked + ms(40));
+        desk.clocks.fill(asked + ms(40));
         desk.deliver_all();
         for (after, at_once) in [(span - 1, true), (span, false)] {
-            desk.set_clocks(asked + ms(after));
+            desk.clocks.fill(asked + ms(after));
             desk.letters.clear();
             let before = desk.replies.len();
             desk.ask(0, 7, after, get());
@@ -278,7 +278,7 @@ fn rivals_are_turned_away_while_a_lease_runs() {
         for (after, restarts, promises) in
             [(149, false, !honoured), (150, false, true), (160, true, !honoured)]
         {
-            desk.set_clocks(from + ms(after));
+            desk.clocks.fill(from + ms(after));
             if restarts {
                 desk.restart(1);
                 desk.pass_time(ms(140));

@@ -1,6 +1,6 @@
 //! Scenarios generated from a seed: small Paxos clusters with many kinds of faults.
 
-use crate::rng::{one, trouble};
+use crate::common::faults::{end_faults, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 
@@ -17,8 +17,7 @@ fn yes(rng: &mut Draws) -> bool {
 /// A fault or a repair between `from` and `to`.
 fn entry(rng: &mut Draws, nodes: u64, (from, to): (u64, u64), jumps: bool) -> Value {
     let at = rng.between(from, to);
-    let node = rng.between(0, nodes - 1);
-    let other = (node + rng.between(1, nodes - 1)) % nodes;
+    let (node, other) = two_nodes(rng, nodes);
     let mut action = match rng.between(0, 14) {
         kind @ 0..=11 => trouble(kind, node, other, rng),
         12 => trouble(11, node, other, rng),
@@ -54,12 +53,7 @@ fn storm(rng: &mut Draws, nodes: u64, from: u64) -> Vec<Value> {
 /// Sorts a script, and repairs all faults at its end.
 fn finished(mut script: Vec<Value>, nodes: u64) -> Vec<Value> {
     script.sort_by_key(|entry| entry["at_ms"].as_u64());
-    script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
-    script.push(json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0 }));
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(end_faults(CALM_MS, 0..nodes));
     script
 }
 
@@ -74,12 +68,12 @@ fn quorums(rng: &mut Draws, nodes: u64) -> [u64; 3] {
 }
 
 fn network(rng: &mut Draws) -> Value {
-    let bad = one(rng, &[0.0, 0.02, 0.15, 0.3]);
+    let bad = rng.one(&[0.0, 0.02, 0.15, 0.3]);
     json!({
-        "latency_ms": one(rng, &[[1, 3], [5, 15], [1, 60]]),
+        "latency_ms": rng.one(&[[1, 3], [5, 15], [1, 60]]),
         "loss": bad,
         "duplicate": bad,
-        "reorder": one(rng, &[0.0, 0.3]),
+        "reorder": rng.one(&[0.0, 0.3]),
     })
 }
 
@@ -87,10 +81,10 @@ fn network(rng: &mut Draws) -> Value {
 /// happen while proposers work on their ballots.
 pub fn single(seed: u64) -> Value {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x7369_6e67));
-    let nodes = one(&mut rng, &[3, 4, 5]);
+    let nodes = rng.one(&[3, 4, 5]);
     let [acceptors, first, second] = quorums(&mut rng, nodes);
     let count = rng.between(4, 24);
-    let busy = one(&mut rng, &[60, 250, 1_500]);
+    let busy = rng.one(&[60, 250, 1_500]);
     let mut script: Vec<Value> =
         (0..count).map(|_| entry(&mut rng, nodes, (1, busy), true)).collect();
     for (text, latest) in [("A", 5), ("B", 40), ("C", busy)] {
@@ -114,8 +108,8 @@ pub fn single(seed: u64) -> Value {
             "phase1_quorum": first,
             "phase2_quorum": second,
             "repromise": yes(&mut rng),
-            "learners": one(&mut rng, &["proposer", "everybody"]),
-            "ballot_timeout_ms": one(&mut rng, &[30, 100]),
+            "learners": rng.one(&["proposer", "everybody"]),
+            "ballot_timeout_ms": rng.one(&[30, 100]),
             // This option is for logs, and must have no effect here.
             "snapshot_every": seed % 3,
         },
@@ -134,9 +128,9 @@ pub fn single(seed: u64) -> Value {
 /// Multi-Paxos: clients write and read while faults happen.
 pub fn multi(seed: u64) -> Value {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6d75_6c74));
-    let nodes = one(&mut rng, &[3, 4, 5]);
+    let nodes = rng.one(&[3, 4, 5]);
     let [acceptors, first, second] = quorums(&mut rng, nodes);
-    let reads = one(&mut rng, &["log", "lease"]);
+    let reads = rng.one(&["log", "lease"]);
     let count = rng.between(3, 16);
     let mut script: Vec<Value> =
         (0..count).map(|_| entry(&mut rng, nodes, (100, CALM_MS - 1), reads == "log")).collect();
@@ -153,10 +147,10 @@ pub fn multi(seed: u64) -> Value {
             "phase1_quorum": first,
             "phase2_quorum": second,
             "repromise": yes(&mut rng),
-            "learners": one(&mut rng, &["proposer", "everybody"]),
+            "learners": rng.one(&["proposer", "everybody"]),
             "reads": reads,
             "lease_drift_ppm": DRIFT_PPM,
-            "snapshot_every": one(&mut rng, &[0, 3, 20]),
+            "snapshot_every": rng.one(&[0, 3, 20]),
         },
         "network": network(&mut rng),
         "clients": { "count": rng.between(1, 8), "think_ms": [1, 60], "timeout_ms": 250 },

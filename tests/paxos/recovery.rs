@@ -7,8 +7,9 @@
 #[path = "made_up.rs"]
 mod made_up;
 
-use super::runs::{outcome, unanswered};
 use super::seeds::seeds;
+use crate::common::faults::revive;
+use crate::common::runs::{Checked, check_all, outcome};
 use made_up::{CALM_MS, lease, multi, single};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws, Micros};
@@ -57,10 +58,7 @@ fn recovery(seed: u64, made_up: fn(u64) -> Value) -> Value {
     script.push(
         json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0, "latency_ms": latency }),
     );
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(revive(CALM_MS, 0..nodes));
     for node in &down {
         script.push(json!({ "at_ms": CALM_MS, "do": "crash", "node": node }));
     }
@@ -109,36 +107,21 @@ fn sent_at_most(document: &Value) -> u64 {
     at_rest + 4 * 2 * (2 * nodes + nodes * nodes + nodes + 2)
 }
 
-/// What is wrong with a run, or `None`.
-fn fault_of(document: &Value) -> Option<String> {
-    let outcome = match outcome(document, LAST_MS) {
-        Ok(outcome) => outcome,
-        Err(what) => return Some(what),
-    };
+fn check(document: &Value) -> Checked<()> {
+    let (report, sent) = outcome(document, LAST_MS, 4)?;
     let single = document["options"]["mode"] == "single";
-    let facts = &outcome.report.milestones;
+    let facts = &report.milestones;
     let early = |at: Micros| at < Micros::from_ms(LAST_MS);
     let is_known = facts.iter().any(|it| it.kind == "chosen" && early(it.at));
     // If no client has reached a node before, the last proposals compete for some ballots first.
     let ballots = if single && !is_known { 16 } else { 1 };
-    let (sent, most) = (outcome.sent, ballots * sent_at_most(document));
+    let most = ballots * sent_at_most(document);
     let storm = (sent > most).then(|| format!("{sent} messages, {most} at the most"));
-    unanswered(&outcome.report, LAST_MS, 4).or_else(|| unsettled(&outcome.report, single)).or(storm)
+    unsettled(&report, single).or(storm).map_or(Ok(()), Err)
 }
 
 #[test]
 fn paxos_recovers_from_all_faults() {
-    let mut wrong = Vec::new();
-    for seed in seeds(300) {
-        let made_up = [single, multi, multi, lease][(seed % 4) as usize];
-        let document = recovery(seed, made_up);
-        if let Some(what) = fault_of(&document) {
-            println!("seed {seed}: {what}");
-            wrong.push((what, document));
-        }
-    }
-    let count = wrong.len();
-    if let Some((what, document)) = wrong.first() {
-        panic!("{count} runs fail; the first: {what}\n{document}");
-    }
+    let make = |seed| recovery(seed, [single, multi, multi, lease][(seed % 4) as usize]);
+    check_all(seeds(300), make, check);
 }

@@ -2,7 +2,7 @@
 
 use super::desk::{Desk, ballot, node, put, put_value, single, text};
 use serde_json::{Value, json};
-use synod::base::{Chance, Context, Core, Draws, Effect, Effects, Input, Micros, NodeId, Wire};
+use synod::base::{Chance, Context, Core, Draws, Effect, Effects, Input, Micros, NodeId};
 use synod::protocol::paxos::{Accept, Message, Options, Paxos, Promise, Report, Timer, Values};
 use synod::scenario::{BUDGET, Scenario, build};
 use synod::sim::{Action, Simulation};
@@ -20,14 +20,7 @@ fn garbage_is_dropped_with_a_reason() {
         }
         desk.letters.clear();
         let before = desk.cores[0].clone();
-        let mut rng = Draws::new(Chance::from_seed(9));
-        for n in 0..5_000 {
-            let message = Message::garbage(&mut rng);
-            let text = message.to_string();
-            desk.ignored.clear();
-            let answer = desk.answers_to([1, 2, 77][n % 3], 0, message);
-            assert!(!desk.ignored.is_empty() && answer.is_empty(), "{text} was taken: {answer:?}");
-        }
+        desk.refuses_garbage(0);
         assert_eq!(desk.cores[0], before);
     }
 }

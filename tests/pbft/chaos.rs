@@ -1,6 +1,6 @@
 //! Random clusters with faults, and how they have to recover.
 
-use crate::rng::{one, trouble};
+use crate::common::faults::{end_faults, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws, Micros, NodeId};
 use synod::scenario::{Scenario, Verdict, build, report};
@@ -39,8 +39,7 @@ impl Outcome {
 
 /// A fault or a repair at a random time, of a kind that correct replicas may have.
 fn entry(draws: &mut Draws, nodes: u64) -> Value {
-    let node = draws.between(0, nodes - 1);
-    let other = (node + draws.between(1, nodes - 1)) % nodes;
+    let (node, other) = two_nodes(draws, nodes);
     let mut action = match draws.between(0, 13) {
         kind @ 0..=11 => trouble(kind, node, other, draws),
         12 => {
@@ -56,7 +55,7 @@ fn entry(draws: &mut Draws, nodes: u64) -> Value {
 
 /// Some random ways to misbehave.
 pub fn some(draws: &mut Draws, ways: &[String]) -> Vec<String> {
-    let mut some: Vec<String> = (0..draws.between(1, 3)).map(|_| one(draws, ways)).collect();
+    let mut some: Vec<String> = (0..draws.between(1, 3)).map(|_| draws.one(ways)).collect();
     some.sort();
     some.dedup();
     some
@@ -89,7 +88,7 @@ fn faulty(draws: &mut Draws, node: u64, ways: &[String], script: &mut Vec<Value>
 pub fn scenario(seed: u64, ways: &[String]) -> Value {
     let mut draws = Draws::new(Chance::from_seed(seed).of(0x7062_6674));
     let draws = &mut draws;
-    let replicas = one(draws, &[4, 4, 4, 4, 5, 6, 7, 7, 4, 4, 5, 6, 7, 7, 8, 10]);
+    let replicas = draws.one(&[4, 4, 4, 4, 5, 6, 7, 7, 4, 4, 5, 6, 7, 7, 8, 10]);
     let (mut script, mut twins) = (Vec::new(), Vec::new());
     let first = draws.between(0, replicas - 1);
     let count = (replicas - 1) / 3 - u64::from(draws.between(0, 7) == 0);
@@ -101,12 +100,7 @@ pub fn scenario(seed: u64, ways: &[String]) -> Value {
     }
     let nodes = replicas + twins.len() as u64;
     script.extend((0..draws.between(0, 12)).map(|_| entry(draws, nodes)));
-    script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
-    script.push(json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0 }));
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(end_faults(CALM_MS, 0..nodes));
     let clients = draws.between(1, 3);
     if draws.between(0, 1) == 0 {
         // Clients send nothing more, even if some requests have no answer.
@@ -114,8 +108,8 @@ pub fn scenario(seed: u64, ways: &[String]) -> Value {
         script.extend((0..clients).map(pause));
     }
     script.sort_by_key(|entry| entry["at_ms"].as_u64());
-    let bad = one(draws, &[0.0, 0.02, 0.1]);
-    let interval = one(draws, &[2, 5, 10]);
+    let bad = draws.one(&[0.0, 0.02, 0.1]);
+    let interval = draws.one(&[2, 5, 10]);
     let mut document = json!({
         "protocol": "pbft",
         "nodes": nodes,
@@ -124,20 +118,20 @@ pub fn scenario(seed: u64, ways: &[String]) -> Value {
             // Signatures take twenty times as long.
             "auth": if seed.is_multiple_of(8) { "signatures" } else { "macs" },
             "checkpoint_interval": interval,
-            "window": interval * one(draws, &[1, 2, 3]),
-            "view_timeout_ms": one(draws, &[120, 200, 600]),
+            "window": interval * draws.one(&[1, 2, 3]),
+            "view_timeout_ms": draws.one(&[120, 200, 600]),
             "status_ms": STATUS_MS,
             "read_only": draws.between(0, 7) == 0,
             "twins": twins,
         },
         "network": {
-            "latency_ms": one(draws, &[[1, 3], [3, 9], [1, 20]]),
+            "latency_ms": draws.one(&[[1, 3], [3, 9], [1, 20]]),
             "loss": bad,
             "duplicate": bad,
-            "reorder": one(draws, &[0.0, 0.3]),
+            "reorder": draws.one(&[0.0, 0.3]),
         },
         "clients": {
-            "count": clients, "think_ms": [20, 120], "timeout_ms": 200, "attempts": one(draws, &[2, 8]),
+            "count": clients, "think_ms": [20, 120], "timeout_ms": 200, "attempts": draws.one(&[2, 8]),
         },
         "script": script,
         "until_ms": SETTLED_MS,

@@ -1,12 +1,8 @@
 //! PBFT replicas on which nothing happens by itself.
 
-#[path = "../common/desk.rs"]
-#[allow(dead_code)] // other protocols use the rest
-mod common;
+pub use crate::common::desk::node;
 
-pub use common::node;
-
-use common::{DeskOf, LetterOf};
+use crate::common::desk::{DeskOf, LetterOf};
 use std::sync::Arc;
 use synod::base::{Conduct, Input, RequestId};
 use synod::protocol::machine::KvOp;

@@ -1,22 +1,13 @@
 //! No correct replica waits for something that only a faulty one can send, and no message leads to
 //! ever more of them.
 
+use super::windows::{checkpoint, small};
 use crate::desk::{Desk, Letter, is, macs, node, put};
 use std::sync::Arc;
 use synod::base::{Micros, Monitor};
 use synod::protocol::pbft::{
-    Checkpoint, Digest, Invariants, Message, Milestone, Note, Options, Party, Sealed, Timer, Way,
+    Digest, Invariants, Message, Milestone, Note, Options, Party, Sealed, Timer, Way,
 };
-
-/// Few numbers between checkpoints.
-fn small(options: Options) -> Options {
-    Options { checkpoint_interval: 2, window: 4, ..options }
-}
-
-fn checkpoint(desk: &Desk, sender: usize, seq: u64, digest: Digest) -> Message {
-    let checkpoint = Checkpoint { seq, digest };
-    Message::Checkpoint(Arc::new(Sealed::to_all(&desk.keys(), node(sender), checkpoint)))
-}
 
 /// Nodes 0 to 2 execute four numbers without node 3. Then node 3 receives the last checkpoint from
 /// the nodes in `by`. Returns the cluster and node 3's messages.

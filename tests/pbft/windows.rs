@@ -6,11 +6,11 @@ use synod::protocol::pbft::{
     Checkpoint, Digest, Message, Milestone, Note, Options, Phase, Sealed, Timer, Way,
 };
 
-fn small(options: Options) -> Options {
+pub fn small(options: Options) -> Options {
     Options { checkpoint_interval: 2, window: 4, ..options }
 }
 
-fn checkpoint(desk: &Desk, sender: usize, seq: u64, digest: Digest) -> Message {
+pub fn checkpoint(desk: &Desk, sender: usize, seq: u64, digest: Digest) -> Message {
     let checkpoint = Checkpoint { seq, digest };
     Message::Checkpoint(Arc::new(Sealed::to_all(&desk.keys(), node(sender), checkpoint)))
 }

@@ -1,26 +1,16 @@
 //! Replicas of a text on which nothing happens by itself.
 
-#[path = "../common/desk.rs"]
-#[allow(dead_code)] // other protocols use the rest
-mod common;
-
-use common::DeskOf;
+use crate::common::desk::DeskOf;
 use synod::base::{Input, Milestone, NodeId, RequestId};
-use synod::protocol::sequence::{Delete, Insert, Message, Op, Reply, Sequence, Timer};
+use synod::protocol::sequence::{Delete, Insert, Op, Reply, Sequence, Timer};
 
 pub type Desk = DeskOf<Sequence>;
 
 impl DeskOf<Sequence> {
-    /// Delivers `message`; what the receiver sends waits like all messages.
-    pub fn give(&mut self, from: usize, to: usize, message: Message) {
-        let from = common::node(from);
-        self.input(to, Input::Message { from, message });
-    }
-
     /// A client sends its next request, which is answered at once.
     pub fn request(&mut self, node: usize, client: u32, op: Op) -> Reply {
-        let serial = self.next_serial(client);
-        self.request_as(node, RequestId { client, serial }, op)
+        self.ask_next(node, client, op);
+        self.replies.pop().expect("a response at once").1
     }
 
     pub fn request_as(&mut self, node: usize, id: RequestId, op: Op) -> Reply {

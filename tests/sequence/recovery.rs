@@ -5,8 +5,8 @@
 #[path = "storm.rs"]
 mod storm;
 
-use super::runs::{outcome, unanswered};
 use super::seeds::seeds;
+use crate::common::runs::{Checked, check_all, outcome};
 use serde_json::{Value, json};
 use storm::{CALM_MS, QUIET_MS, apart, storm};
 use synod::base::{Chance, Draws};
@@ -52,31 +52,16 @@ fn sent_at_most(document: &Value) -> u64 {
     at_rest + 2 * nodes + 4 * (2 * nodes + 2)
 }
 
-/// What is wrong with a run, if anything.
-fn fault_of(document: &Value) -> Option<String> {
-    let outcome = match outcome(document, LAST_MS) {
-        Ok(outcome) => outcome,
-        Err(what) => return Some(what),
-    };
-    let (sent, most) = (outcome.sent, sent_at_most(document));
+fn check(document: &Value) -> Checked<()> {
+    let (report, sent) = outcome(document, LAST_MS, 4)?;
+    let most = sent_at_most(document);
     let storm = (sent > most).then(|| format!("{sent} messages, {most} at the most"));
-    unanswered(&outcome.report, LAST_MS, 4).or_else(|| apart(&outcome.report)).or(storm)
+    apart(&report).or(storm).map_or(Ok(()), Err)
 }
 
 #[test]
 fn the_text_recovers_from_all_faults() {
     // The built-in clients have been quiet for long enough by then.
     const { assert!(QUIET_MS < LAST_MS) };
-    let mut wrong = Vec::new();
-    for seed in seeds(300) {
-        let document = recovery(seed);
-        if let Some(what) = fault_of(&document) {
-            println!("seed {seed}: {what}");
-            wrong.push((what, document));
-        }
-    }
-    let count = wrong.len();
-    if let Some((what, document)) = wrong.first() {
-        panic!("{count} runs fail; the first: {what}\n{document}");
-    }
+    check_all(seeds(300), recovery, check);
 }

@@ -1,6 +1,6 @@
 //! Scenarios made up from a number: small groups of replicas of a text under a mixed load of faults.
 
-use crate::rng::{one, trouble};
+use crate::common::faults::{end_faults, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 use synod::scenario::Report;
@@ -14,9 +14,8 @@ const UNTIL_MS: u64 = 5_000;
 /// A fault, a mend or a request at some moment.
 fn entry(rng: &mut Draws, nodes: u64) -> Value {
     let at = rng.between(50, CALM_MS - 1);
-    let node = rng.between(0, nodes - 1);
-    let other = (node + rng.between(1, nodes - 1)) % nodes;
-    let letters = one(rng, &["x", "yy", "zé😀", "words "]);
+    let (node, other) = two_nodes(rng, nodes);
+    let letters = rng.one(&["x", "yy", "zé😀", "words "]);
     let mut action = match rng.between(0, 19) {
         kind @ 0..=11 => trouble(kind, node, other, rng),
         12 | 13 => json!({ "do": "disk_loss", "node": node }),
@@ -35,40 +34,35 @@ fn entry(rng: &mut Draws, nodes: u64) -> Value {
 /// The scenario of that number.
 pub fn storm(seed: u64) -> Value {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x7478_7473));
-    let nodes = one(&mut rng, &[2, 3, 4, 5]);
+    let nodes = rng.one(&[2, 3, 4, 5]);
     let count = rng.between(4, 20);
     let mut script: Vec<Value> = (0..count).map(|_| entry(&mut rng, nodes)).collect();
     script.sort_by_key(|entry| entry["at_ms"].as_u64());
-    script.push(json!({ "at_ms": CALM_MS, "do": "heal" }));
-    script.push(json!({ "at_ms": CALM_MS, "do": "link", "loss": 0, "duplicate": 0 }));
-    for node in 0..nodes {
-        script.push(json!({ "at_ms": CALM_MS, "do": "restart", "node": node }));
-        script.push(json!({ "at_ms": CALM_MS, "do": "resume", "node": node }));
-    }
+    script.extend(end_faults(CALM_MS, 0..nodes));
     let clients = rng.between(1, 4);
     for client in 0..clients {
         script.push(json!({ "at_ms": QUIET_MS, "do": "pause_client", "client": client }));
     }
-    let bad = one(&mut rng, &[0.0, 0.05, 0.25]);
+    let bad = rng.one(&[0.0, 0.05, 0.25]);
     json!({
         "protocol": "sequence",
         "nodes": nodes,
         "seed": seed,
         "options": {
             "push": rng.between(0, 4) > 0,
-            "anti_entropy_ms": one(&mut rng, &[40, 100, 250]),
+            "anti_entropy_ms": rng.one(&[40, 100, 250]),
         },
         "network": {
-            "latency_ms": one(&mut rng, &[[1, 3], [5, 15], [1, 60]]),
+            "latency_ms": rng.one(&[[1, 3], [5, 15], [1, 60]]),
             "loss": bad,
             "duplicate": bad,
-            "reorder": one(&mut rng, &[0.0, 0.3]),
+            "reorder": rng.one(&[0.0, 0.3]),
         },
         "clients": {
             "count": clients,
             "think_ms": [5, 60],
             "timeout_ms": 250,
-            "workload": one(&mut rng, &["typing", "one_place", "revising"]),
+            "workload": rng.one(&["typing", "one_place", "revising"]),
         },
         "script": script,
         "until_ms": UNTIL_MS,

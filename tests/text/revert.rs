@@ -1,20 +1,8 @@
 //! A past version is brought back whole, once however many do it, and takes nothing that was not seen.
 
+use super::undo::{meet, two};
 use crate::pair::{Rng, carry_out};
 use synod::text::{Replica, ReplicaId};
-
-fn two(text: &str) -> (Replica, Replica) {
-    let (mut ann, mut bob) = (Replica::new(ReplicaId(1)), Replica::new(ReplicaId(2)));
-    ann.insert(0, text).unwrap();
-    bob.merge(&ann);
-    (ann, bob)
-}
-
-fn meet(ann: &mut Replica, bob: &mut Replica) {
-    ann.merge(bob);
-    bob.merge(ann);
-    assert_eq!(ann.text(), bob.text());
-}
 
 #[test]
 fn two_who_bring_back_the_same_have_it_once() {

@@ -3,14 +3,14 @@
 use crate::pair::{Rng, carry_out};
 use synod::text::{Patch, Replica, ReplicaId};
 
-fn two(text: &str) -> (Replica, Replica) {
+pub fn two(text: &str) -> (Replica, Replica) {
     let (mut ann, mut bob) = (Replica::new(ReplicaId(1)), Replica::new(ReplicaId(2)));
     ann.insert(0, text).unwrap();
     bob.merge(&ann);
     (ann, bob)
 }
 
-fn meet(ann: &mut Replica, bob: &mut Replica) {
+pub fn meet(ann: &mut Replica, bob: &mut Replica) {
     ann.merge(bob);
     bob.merge(ann);
     assert_eq!(ann.text(), bob.text());
