@@ -1,10 +1,6 @@
 //! Reading what a program answers: one command a line, its parts with a space between, JSON last.
 
-use super::json::Json;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::node::{Custom, Timer};
-use super::op::Reply;
+use super::{Custom, Json, Message, Milestone, Reply, Timer};
 use crate::base::{Effects, Micros, NodeId, RequestId};
 
 /// Carries out the commands of `text` at `node`. Lines that are no commands are ignored.

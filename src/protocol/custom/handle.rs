@@ -1,15 +1,11 @@
 //! The door: every input goes to the program.
 
 use super::commands::carry_out;
-use super::invariants::Invariants;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::node::{Custom, Disk, Timer};
 use super::op::{self, Op, Reply};
-use super::options::{Model, Options};
 use super::program::{self, HandlerInput, Start, ask};
 use super::view::{self, View};
 use super::words::{self, named};
+use super::{Custom, Disk, Invariants, Message, Milestone, Model, Options, Timer};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     Micros, NodeId, Pace, RequestId, TestSetup,

@@ -1,7 +1,6 @@
 //! What has to hold of any code: it does not fail.
 
-use super::milestone::Milestone;
-use super::node::Custom;
+use super::{Custom, Milestone};
 use crate::base::{Monitor, NodeId, Violation};
 
 /// The watch over a run. What a protocol promises its clients is judged from their history.

@@ -1,10 +1,9 @@
 //! A node as the outside sees it: what its code remembers.
 
-use super::json::Json;
 use super::message::epoch_of;
-use super::node::Custom;
 use super::program::ask;
 use super::words::{self, names};
+use super::{Custom, Json};
 use serde::Serialize;
 use serde_json::Value;
 

@@ -2,15 +2,8 @@
 //! enough responses (Dynamo, section 4.5).
 
 use super::client::found;
-use super::item::Item;
-use super::message::{Message, Store};
-use super::milestone::Milestone;
-use super::op::Reply;
-use super::options::Mutant;
-use super::ring::position_of;
-use super::siblings::Siblings;
 use super::state::{Asked, Call, CallKind, Kv, Out, Timer};
-use super::value::Key;
+use super::{Item, Key, Message, Milestone, Mutant, Reply, Siblings, Store, position_of};
 use crate::base::{Micros, NodeId, RequestId};
 use std::sync::Arc;
 

@@ -1,9 +1,8 @@
 //! A client: what it remembers of each key, how it handles responses, and the built-in workloads.
 
-use super::item::{Context, Item};
-use super::op::{Basis, Delete, Found, FoundVersion, Op, Put, Reply};
-use super::options::Resolver;
-use super::value::{Key, Value};
+use super::{
+    Basis, Context, Delete, Found, FoundVersion, Item, Key, Op, Put, Reply, Resolver, Value,
+};
 use crate::base::{ClientId, Draws, Judgement};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,11 +1,9 @@
 //! The coordinator of a request: it forwards the request, or asks the replicas and responds to the
 //! client (Dynamo, section 4.5).
 
-use super::item::Context;
 use super::message::{Forward, HOPS_MAX, Message};
-use super::op::{Basis, Op, Refusal, Reply};
-use super::ring::position_of;
 use super::state::{Asked, Kv, Out};
+use super::{Basis, Context, Op, Refusal, Reply, position_of};
 use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 

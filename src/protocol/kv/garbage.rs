@@ -1,19 +1,14 @@
 //! Random invalid messages, which nodes have to refuse.
 
-use super::dvv::DvvSet;
-use super::item::Item;
-use super::member::{Beat, Member, Table};
-use super::merkle::{FAN, Part};
 use super::message::{
     Bits, Branch, Branches, Entries, Forward, Grave, HOPS_MAX, LIST_MAX, Leaf, Leaves, Message,
     Parcel, Store,
 };
-use super::op::Op;
-use super::ring::position_of;
-use super::siblings::Siblings;
-use super::value::{KEY_MAX, Key};
 use super::vector::{Actor, COUNTER_MAX, Dot, VersionVector};
-use super::version::{Version, WriteId};
+use super::{
+    Beat, DvvSet, FAN, Item, KEY_MAX, Key, Member, Op, Part, Siblings, Table, Version, WriteId,
+    position_of,
+};
 use crate::base::{Draws, Micros, NodeId, RequestId};
 use std::sync::Arc;
 

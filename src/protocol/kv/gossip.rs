@@ -2,9 +2,8 @@
 //! and 4.8.3).
 
 use super::member::{Beat, MEMBERS_MAX, Table};
-use super::message::Message;
-use super::milestone::Milestone;
 use super::state::{Kv, Out, Timer};
+use super::{Message, Milestone};
 use crate::base::{Context, Micros, NodeId};
 use std::sync::Arc;
 

@@ -1,14 +1,9 @@
 //! The implementation of `Core`: every input arrives here.
 
 use super::client::{self, Memory};
-use super::invariants::Invariants;
-use super::item::Context;
-use super::message::Message;
-use super::milestone::{Milestone, Way};
-use super::op::{Op, Reply};
-use super::options::Options;
 use super::state::{Disk, Kv, Out, Timer};
 use super::view::{self, Role, View};
+use super::{Context, Invariants, Message, Milestone, Op, Options, Reply, Way};
 use crate::base::{
     ClientId, Context as NodeContext, Core, Details, Draws, Input, InvalidValue, Judgement,
     Membership, NodeId, Pace, RequestId, TestSetup,

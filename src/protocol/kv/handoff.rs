@@ -1,12 +1,9 @@
 //! Handing over keys: those that a node stored in place of another one (Dynamo, section 4.6), and
 //! those that it no longer stores after the ring has changed (section 4.9).
 
-use super::item::Item;
 use super::message::{Bits, LIST_MAX, Message, Parcel};
-use super::milestone::{Milestone, Way};
-use super::options::Mutant;
 use super::state::{Kv, Out, Owed};
-use super::value::Key;
+use super::{Item, Key, Milestone, Mutant, Way};
 use crate::base::NodeId;
 use std::sync::Arc;
 

@@ -10,13 +10,7 @@ mod watch;
 
 pub use state::Invariants;
 
-use super::item::Context;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::op::{Basis, Op, Reply};
-use super::options::{Clocks, Resolver};
-use super::state::Kv;
-use super::value::Key;
+use super::{Basis, Clocks, Context, Key, Kv, Message, Milestone, Op, Reply, Resolver};
 use crate::base::{Monitor, NodeId, RequestId, Violation};
 use state::Waiting;
 use std::sync::Arc;

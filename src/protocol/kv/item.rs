@@ -1,11 +1,7 @@
 //! A key with the versions that a replica stores.
 
-use super::options::Clocks;
-use super::ring::position_of;
-use super::siblings::Siblings;
 use super::value::{Key, Value, is_valid_key};
-use super::vector::{Dot, VersionVector};
-use super::version::{Version, WriteId};
+use super::{Clocks, Dot, Siblings, Version, VersionVector, WriteId, position_of};
 use crate::base::Schema;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;

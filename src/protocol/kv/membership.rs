@@ -9,14 +9,9 @@
 //! accept nothing from it but gossip, which tells it that it was removed. Then it deletes its data,
 //! takes a new name, and may join again as a new node.
 
-use super::item::Item;
 use super::member::MEMBERS_MAX;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::op::{Op, Refusal, Reply};
-use super::options::Mutant;
-use super::ring::Ring;
 use super::state::{Disk, Kv, Out, Owed, ring_of};
+use super::{Item, Message, Milestone, Mutant, Op, Refusal, Reply, Ring};
 use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 

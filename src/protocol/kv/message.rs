@@ -1,12 +1,8 @@
 //! The messages between nodes.
 
-use super::item::{Context, Item};
-use super::member::{Beat, Table};
-use super::merkle::{FAN, Part};
-use super::op::Op;
-use super::options::Clocks;
 use super::value::{Key, is_valid_key};
 use super::vector::COUNTER_MAX;
+use super::{Beat, Clocks, Context, FAN, Item, Op, Part, Table};
 use crate::base::{DescribeMessages, Display, NodeId, RequestId, Schema, SerializeDisplay};
 use serde::Serialize;
 use std::fmt;

@@ -1,9 +1,6 @@
 //! The facts that a node reports, for readers and for checkers.
 
-use super::item::{Context, Item};
-use super::value::{Key, Value};
-use super::vector::Dot;
-use super::version::{Version, WriteId};
+use super::{Context, Dot, Item, Key, Value, Version, WriteId};
 use crate::base::{DescribeFacts, NodeId, RequestId, counted};
 use serde::Serialize;
 use std::sync::Arc;

@@ -1,10 +1,6 @@
 //! The requests of clients, and the responses.
 
-use super::item::Context;
-use super::siblings::SIBLINGS_MAX;
-use super::value::{KEY_MAX, Key, VALUE_MAX, Value};
-use super::vector::Dot;
-use super::version::WriteId;
+use super::{Context, Dot, KEY_MAX, Key, SIBLINGS_MAX, VALUE_MAX, Value, WriteId};
 use crate::base::{Display, NodeId, Schema, counted};
 use serde::de::{self, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};

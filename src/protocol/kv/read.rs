@@ -1,11 +1,8 @@
 //! Reads: the coordinator merges the versions of all replicas that respond, and updates those that
 //! were missing some (Dynamo, sections 4.5 and 5).
 
-use super::item::Item;
-use super::message::{Message, Parcel};
-use super::milestone::{Milestone, Way};
 use super::state::{Asked, Call, CallKind, Kv, Out};
-use super::value::Key;
+use super::{Item, Key, Message, Milestone, Parcel, Way};
 use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 

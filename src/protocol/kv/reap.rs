@@ -8,11 +8,8 @@
 //! removed.
 
 use super::message::{Bits, Grave, LIST_MAX, Message};
-use super::milestone::Milestone;
-use super::options::Mutant;
-use super::ring::position_of;
 use super::state::{Kv, Out, Vote};
-use super::value::Key;
+use super::{Key, Milestone, Mutant, position_of};
 use crate::base::NodeId;
 use std::sync::Arc;
 

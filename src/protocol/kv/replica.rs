@@ -1,14 +1,9 @@
 //! A replica: it stores the versions that other nodes send, and refuses messages that are too old.
 
-use super::item::Item;
-use super::member::Beat;
-use super::message::{Message, Store};
-use super::milestone::{Milestone, Way};
-use super::options::{Mutant, Resolver};
-use super::ring::position_of;
-use super::siblings::Siblings;
 use super::state::{Disk, Kv, Out};
-use super::value::Key;
+use super::{
+    Beat, Item, Key, Message, Milestone, Mutant, Resolver, Siblings, Store, Way, position_of,
+};
 use crate::base::{Micros, NodeId};
 use std::sync::Arc;
 

@@ -1,9 +1,7 @@
 //! Random setups for a search for violations: two to six nodes, all quorums, all resolvers.
 
 use super::client::{Memory, workload};
-use super::op::{Basis, Delete, Op, Put};
-use super::options::Mutant;
-use super::value::{Key, Value};
+use super::{Basis, Delete, Key, Mutant, Op, Put, Value};
 use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 
 /// A request beside those of the built-in clients. Most of them are for a few keys that no client uses,

@@ -1,9 +1,6 @@
 //! The concurrent versions of one key, with one of three kinds of clocks.
 
-use super::dvv::DvvSet;
-use super::options::Clocks;
-use super::vector::{Actor, Causality, Dot, VersionVector};
-use super::version::{Version, WriteId};
+use super::{Actor, Causality, Clocks, Dot, DvvSet, Version, VersionVector, WriteId};
 use crate::base::Digest;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

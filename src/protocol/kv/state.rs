@@ -1,15 +1,9 @@
 //! The state of a node: what is on disk, and what a crash erases.
 
-use super::item::{Context, Item};
-use super::member::{Beat, Member, Table};
-use super::merkle::Tree;
-use super::message::Bits;
-use super::milestone::Milestone;
-use super::options::{Mutant, Options};
-use super::ring::{Ring, position_of};
-use super::value::Key;
-use super::vector::Actor;
-use super::version::WriteId;
+use super::{
+    Actor, Beat, Bits, Context, Item, Key, Member, Milestone, Mutant, Options, Ring, Table, Tree,
+    WriteId, position_of,
+};
 use crate::base::{Context as NodeContext, Effects, Micros, NodeId, RequestId};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;

@@ -6,11 +6,10 @@
 //! versions that differ. A node remembers nothing between the messages. Each message names the ring
 //! for which it was made, and a node with another ring ignores it.
 
-use super::item::Item;
 use super::merkle::{DEPTH_MAX, FAN, Part};
 use super::message::{Bits, Branch, Branches, Entries, LIST_MAX, Leaf, Leaves, Message};
-use super::milestone::{Milestone, Way};
 use super::state::{Kv, Out, Timer};
+use super::{Item, Milestone, Way};
 use crate::base::NodeId;
 use std::sync::Arc;
 

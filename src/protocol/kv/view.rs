@@ -1,11 +1,7 @@
 //! Views of a node: in full for the inspector, and as a few numbers for the picture.
 
-use super::item::Item;
-use super::options::Resolver;
 use super::state::{Call, CallKind, Kv};
-use super::value::Value;
-use super::vector::VersionVector;
-use super::version::WriteId;
+use super::{Item, Resolver, Value, VersionVector, WriteId};
 use crate::base::{DescribeChoices, NodeId, Schema};
 use serde::Serialize;
 

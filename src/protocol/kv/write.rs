@@ -1,17 +1,12 @@
 //! Writes: the coordinator makes a new version in place of those that the client has read, and sends
 //! it to the other replicas (Dynamo, sections 4.4 and 4.5).
 
-use super::item::{Context, Item};
-use super::message::Forward;
-use super::milestone::Milestone;
-use super::op::{Refusal, Reply};
-use super::options::{Clocks, Mutant, Resolver};
-use super::ring::position_of;
-use super::siblings::{Count, SIBLINGS_MAX, Siblings};
 use super::state::{Asked, CallKind, Kv, Out};
-use super::value::Key;
 use super::vector::{Actor, COUNTER_MAX, Dot, VersionVector};
-use super::version::{Version, WriteId};
+use super::{
+    Clocks, Context, Count, Forward, Item, Key, Milestone, Mutant, Refusal, Reply, Resolver,
+    SIBLINGS_MAX, Siblings, Version, WriteId, position_of,
+};
 use crate::base::NodeId;
 use std::sync::Arc;
 

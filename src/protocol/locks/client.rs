@@ -5,8 +5,7 @@
 //! the lease by the assumed clock drift. When the lease may have ended, the client stops using its
 //! locks and renews its session.
 
-use super::op::{Error, LockOp, LockOutput, Mode, Terms};
-use super::options::{Mutant, Options};
+use super::{Error, LockOp, LockOutput, Mode, Mutant, Options, Terms};
 use crate::base::{ClientId, Draws, Micros};
 use std::sync::Arc;
 

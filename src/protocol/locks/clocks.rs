@@ -6,10 +6,7 @@
 //! leader gives every session its full time again, as etcd and Chubby do (Burrows, 2006, section
 //! 2.9).
 
-use super::op::LockOp;
-use super::options::{Mutant, Options};
-use super::session::Session;
-use super::table::LockTable;
+use super::{LockOp, LockTable, Mutant, Options, Session};
 use crate::base::{ClientId, Micros, Schema};
 use serde::Serialize;
 use std::collections::BTreeMap;

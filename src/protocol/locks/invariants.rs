@@ -3,13 +3,9 @@
 //! Every replica reports facts in log order. The first report of each fact goes to an independent
 //! model, the [`Oracle`]. The other replicas must report the same fact.
 
-use super::client::Stamp;
-use super::clocks::Clocks;
-use super::fact::Fact;
-use super::op::LockOp;
 use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle};
-use super::table::LockTable;
 use super::timeouts::WaitTimeouts;
+use super::{Clocks, Fact, LockOp, LockTable, Stamp};
 use crate::base::checks::{of_node, partition_point, report};
 use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::Watch;

@@ -1,8 +1,7 @@
 //! An independent model of the locks, built only from the reported facts. It uses plain lists and a
 //! naive search for deadlocks. The monitor checks every fact against it.
 
-use super::fact::Fact;
-use super::op::Mode;
+use super::{Fact, Mode};
 use crate::base::ClientId;
 use crate::base::checks::numbered;
 use std::collections::{BTreeMap, BTreeSet};

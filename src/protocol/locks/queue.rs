@@ -1,10 +1,9 @@
 //! How a client enters and leaves the queue of a lock.
 
-use super::fact::{Fact, WaitEnd};
-use super::op::{Error, LockOutput, Terms};
-use super::options::{Mutant, Options, Victim};
-use super::session::{Place, Session, Wait, Waiter};
 use super::table::{Lock, LockTable, Step};
+use super::{
+    Error, Fact, LockOutput, Mutant, Options, Place, Session, Terms, Victim, Wait, WaitEnd, Waiter,
+};
 use crate::base::{ClientId, RequestId};
 use crate::protocol::machine::Answer;
 use std::sync::Arc;

@@ -1,10 +1,7 @@
 //! Releasing locks: at the holder's request, or when its session expires.
 
-use super::fact::{Fact, WaitEnd};
-use super::op::{Error, LockOutput};
-use super::options::Mutant;
-use super::session::Session;
 use super::table::{LockTable, Step};
+use super::{Error, Fact, LockOutput, Mutant, Session, WaitEnd};
 use crate::base::ClientId;
 use std::sync::Arc;
 

@@ -1,12 +1,12 @@
 //! The lock table: a deterministic state machine. It has no clock. Timeouts arrive as operations
 //! that the leader proposes.
 
-use super::fact::Fact;
-use super::op::{COUNT_MAX, Error, LockOp, LockOutput, Mode, Seen, Terms};
-use super::options::Mutant;
 use super::resource::Resources;
-use super::session::{Hold, Place, Session, Wait, Waiter};
 use super::trie::HashTrie;
+use super::{
+    COUNT_MAX, Error, Fact, Hold, LockOp, LockOutput, Mode, Mutant, Place, Seen, Session, Terms,
+    Wait, Waiter,
+};
 use crate::base::{ClientId, Micros, RequestId};
 use crate::protocol::machine::{self, Answer, INTERNAL};
 use std::collections::BTreeMap;

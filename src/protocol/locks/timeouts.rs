@@ -8,8 +8,7 @@
 //!
 //! [`Clocks`]: super::clocks::Clocks
 
-use super::fact::Fact;
-use super::op::LockOp;
+use super::{Fact, LockOp};
 use crate::base::{ClientId, Micros, NodeId, RequestId};
 use std::collections::{BTreeMap, VecDeque};
 

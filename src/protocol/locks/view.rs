@@ -1,8 +1,6 @@
 //! The lock table as the inspector shows it.
 
-use super::op::Mode;
-use super::session::{Hold, Waiter};
-use super::table::{Lock, LockTable};
+use super::{Hold, Lock, LockTable, Mode, Waiter};
 use crate::base::{ClientId, Micros, Schema, schema};
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;

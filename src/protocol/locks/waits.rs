@@ -19,9 +19,7 @@
 //! refusals of victims only remove edges, because each conflict in a queue already has its own
 //! edge.
 
-use super::op::Mode;
-use super::options::Mutant;
-use super::table::LockTable;
+use super::{LockTable, Mode, Mutant};
 use crate::base::ClientId;
 
 /// The visited clients: a hash set with open addressing, because the search uses it at every step.

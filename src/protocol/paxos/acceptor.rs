@@ -1,11 +1,8 @@
 //! The acceptor: it promises ballots, and accepts what breaks no promise (Simple, section 2.2).
 
-use super::ballot::Ballot;
 use super::ledger::{Ledger, drop_up_to, put};
-use super::message::{Accept, Promise, Report};
-use super::options::{Mutant, Options};
 use super::record::Record;
-use super::value::Value;
+use super::{Accept, Ballot, Mutant, Options, Promise, Report, Value};
 use crate::base::Seq;
 
 /// A value that an acceptor has accepted, and the ballot in which it did.

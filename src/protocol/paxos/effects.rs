@@ -4,17 +4,13 @@
 //! Long because: no other file of Paxos sends anything, so the order of all effects can be read
 //! here.
 
-use super::ballot::Ballot;
 use super::lease::{Grant, Lease};
-use super::ledger::Snapshot;
-use super::message::{Accept, Message, Promise};
-use super::milestone::Milestone;
-use super::options::{Learning, Mutant, Reads};
 use super::proposer::{Leading, Phase, Reported};
 use super::record::Proposed;
-use super::reply::{Op, Reply};
-use super::state::{Paxos, Timer};
-use super::value::{Command, Value, Values};
+use super::{
+    Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
+    Reply, Snapshot, Timer, Value, Values,
+};
 use crate::base::{Context, Effects, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, KvOp, Outcome, StateMachine};
 use std::sync::Arc;

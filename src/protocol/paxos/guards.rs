@@ -1,8 +1,7 @@
 //! Which messages a node ignores, and why.
 
-use super::message::{Accept, Message};
-use super::state::Paxos;
 use super::wire::SLOTS_MAX;
+use super::{Accept, Message, Paxos};
 use crate::base::NodeId;
 
 impl Paxos {

@@ -1,13 +1,8 @@
 //! Paxos as a core: what the simulator, the page and the search for counterexamples ask of it.
 
 use super::effects::Handler;
-use super::invariants::Invariants;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::options::Options;
-use super::reply::{Op, Reply};
-use super::state::{Disk, Paxos, RoleName, Timer};
 use super::view::{self, View};
+use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     NodeId, Pace, RequestId, TestSetup,

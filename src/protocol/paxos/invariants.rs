@@ -3,10 +3,7 @@
 //! The checker counts the acceptors' votes itself, with the quorums of the options. So it knows
 //! what is chosen, whatever the nodes conclude.
 
-use super::ballot::{Ballot, Voters};
-use super::milestone::Milestone;
-use super::state::Paxos;
-use super::value::{Command, Value};
+use super::{Ballot, Command, Milestone, Paxos, Value, Voters};
 use crate::base::checks::{numbered, of_index, of_node, report};
 use crate::base::{ClientId, Display, Monitor, NodeId, RequestId, Seq, Violation};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,10 +1,8 @@
 //! The learner: it counts votes to find out what is chosen (Simple, section 2.3), and executes the
 //! commands in order.
 
-use super::ballot::{Ballot, Voters};
 use super::ledger::{Ledger, Snapshot};
-use super::options::{Mutant, Options};
-use super::value::{Command, Value, Values};
+use super::{Ballot, Command, Mutant, Options, Value, Values, Voters};
 use crate::base::{Digest, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, KvOutput, Outcome, Replicated, Step};
 use std::collections::VecDeque;

@@ -1,8 +1,7 @@
 //! Leases (Live, section 5.2): while one runs, so many acceptors turn a leader's rivals away that
 //! none of them can have finished phase 1. So the leader may answer reads from its own state.
 
-use super::ballot::Voters;
-use super::options::{Mutant, Options};
+use super::{Mutant, Options, Voters};
 use crate::base::{Micros, NodeId};
 
 /// The leader's side: its present request for a lease, and the lease that it has.

@@ -1,8 +1,6 @@
 //! What nodes send to each other: the four messages of a ballot, and those that spread its result.
 
-use super::ballot::Ballot;
-use super::ledger::Snapshot;
-use super::value::{Value, Values};
+use super::{Ballot, Snapshot, Value, Values};
 use crate::base::{DescribeMessages, Schema, schema};
 use serde::{Serialize, Serializer};
 use std::sync::Arc;

@@ -1,8 +1,6 @@
 //! The facts that a node reports, each with its sentence for readers.
 
-use super::ballot::{Ballot, Voters};
-use super::message::Promise;
-use super::value::Value;
+use super::{Ballot, Promise, Value, Voters};
 use crate::base::{DescribeFacts, Micros, NodeId, RequestId, Schema};
 use serde::Serialize;
 

@@ -1,11 +1,8 @@
 //! The proposer: it chooses ballots, and finds out in phase 1 which value it must propose in phase
 //! 2 (Simple, section 2.2).
 
-use super::ballot::{Ballot, Voters};
 use super::lease::Lease;
-use super::message::{Promise, Report};
-use super::options::{Mutant, Options};
-use super::value::Value;
+use super::{Ballot, Mutant, Options, Promise, Report, Value, Voters};
 use crate::base::{Micros, NodeId, RequestId};
 use std::collections::BTreeMap;
 

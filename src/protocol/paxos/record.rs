@@ -1,8 +1,7 @@
 //! What a node did in each ballot of single-decree Paxos, for its view. Lamport's priests wrote
 //! such notes on the back of their ledgers (Parliament, 2.2).
 
-use super::ballot::{Ballot, Voters};
-use super::value::Value;
+use super::{Ballot, Value, Voters};
 use crate::base::NodeId;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

@@ -1,13 +1,11 @@
 //! One node: its three roles, and what a crash leaves of them.
 
 use super::acceptor::{Acceptor, Proposal};
-use super::ballot::Ballot;
 use super::learner::Learner;
 use super::lease::Grant;
 use super::ledger::Ledger;
-use super::options::{Mutant, Options};
 use super::proposer::{Phase, Proposer};
-use super::value::Value;
+use super::{Ballot, Mutant, Options, Value};
 use crate::base::{Context, DescribeChoices, Micros, NodeId};
 use crate::protocol::machine::KvMachine;
 use std::sync::Arc;

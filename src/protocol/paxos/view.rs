@@ -1,12 +1,8 @@
 //! What a node shows of itself: everything for the inspector, and a few numbers for the picture.
 
-use super::ballot::{Ballot, Voters};
-use super::message::Report;
-use super::options::{Mode, Reads};
 use super::proposer::{Attempt, Phase};
 use super::record::Notes;
-use super::state::{Paxos, RoleName};
-use super::value::Value;
+use super::{Ballot, Mode, Paxos, Reads, Report, RoleName, Value, Voters};
 use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::KvMachine;
 use serde::Serialize;

@@ -1,9 +1,7 @@
 //! Messages on the network: how they read, and which ones no correct node sends.
 
-use super::ballot::Ballot;
-use super::ledger::Snapshot;
-use super::message::{Accept, Message, Promise, Report};
 use super::value::{Value, Values, fmt_list};
+use super::{Accept, Ballot, Message, Promise, Report, Snapshot};
 use crate::base::{Draws, NodeId, Wire};
 use std::fmt;
 use std::sync::Arc;

@@ -2,12 +2,8 @@
 //! receiver. So the others tell the new primary that they received the same one (VIEW-CHANGE-ACK of
 //! Castro and Liskov 2002).
 
-use super::digest::Digest;
-use super::message::{Note, ViewChange};
 use super::outbox::Outbox;
-use super::proof::Authentication;
-use super::seal::Sealed;
-use super::state::Pbft;
+use super::{Authentication, Digest, Note, Pbft, Sealed, ViewChange};
 use crate::base::NodeId;
 
 /// One replica can acknowledge at most this many view changes of another at a time.

@@ -1,11 +1,7 @@
 //! How a replica starts, at first and after a crash.
 
-use super::message::Checkpoint;
-use super::options::Options;
 use super::outbox::Outbox;
-use super::replicas::Replicas;
-use super::request::Request;
-use super::state::{Disk, Pbft};
+use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request};
 use crate::base::{Context, NodeId};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

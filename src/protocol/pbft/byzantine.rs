@@ -3,18 +3,13 @@
 //! signs with the replica's own key and with those of allies.
 
 use super::conduct::{Held, Liar, Way};
-use super::digest::Digest;
-use super::message::{
-    Certificate, Checkpoint, Claim, Message, Note, Phase, PrePrepare, State, ViewChange, Vote,
-};
-use super::milestone::Milestone;
 use super::outbox::Outbox;
 use super::plan::Plan;
-use super::proof::{Authentication, Party};
-use super::replicas::Replicas;
-use super::request::{Answer, Reply, Request};
-use super::seal::{Body, Sealed};
-use super::state::{Pbft, Timer};
+use super::{
+    Answer, Authentication, Body, Certificate, Checkpoint, Claim, Digest, Message, Milestone, Note,
+    Party, Pbft, Phase, PrePrepare, Replicas, Reply, Request, Sealed, State, Timer, ViewChange,
+    Vote,
+};
 use crate::base::{Conduct, Effects, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, Replicated, StateMachine};
 use std::sync::Arc;

@@ -1,14 +1,9 @@
 //! Checkpoints and the watermarks that follow them (section 4.3).
 
-use super::digest::Digest;
-use super::message::{Checkpoint, Message};
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::outbox::Outbox;
-use super::proof::Authentication;
-use super::replicas::Replicas;
-use super::seal::Sealed;
-use super::state::Pbft;
+use super::{
+    Authentication, Checkpoint, Digest, Message, Milestone, Mutant, Pbft, Replicas, Sealed,
+};
 use crate::base::NodeId;
 use std::sync::Arc;
 

@@ -1,9 +1,6 @@
 //! The client (section 4.1; reads as in section 5.1).
 
-use super::options::{Mutant, Options};
-use super::proof::Party;
-use super::replicas::Replicas;
-use super::request::{Answer, Reply};
+use super::{Answer, Mutant, Options, Party, Replicas, Reply};
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
 use crate::base::{Judgement, NodeId, RequestId, Target};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, StateMachine};

@@ -1,9 +1,6 @@
 //! The ways in which a replica can misbehave, and what it remembers only for that.
 
-use super::digest::Digest;
-use super::message::Message;
-use super::replicas::Replicas;
-use super::request::Reply;
+use super::{Digest, Message, Replicas, Reply};
 use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId};
 use std::collections::{BTreeMap, VecDeque};
 

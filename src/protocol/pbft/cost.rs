@@ -1,9 +1,7 @@
 //! What messages cost to send and to check. Messages that carry a request seal only its digest, so
 //! the request is added here.
 
-use super::message::{Claim, Message, ViewChange};
-use super::request::Request;
-use super::seal::{Body, Sealed};
+use super::{Body, Claim, Message, Request, Sealed, ViewChange};
 use crate::base::Cost;
 use std::ops::Add;
 

@@ -3,8 +3,7 @@
 
 use super::byzantine::Faulty;
 use super::conduct::{Fork, Way};
-use super::message::{Message, Phase, PrePrepare, Vote};
-use super::seal::Sealed;
+use super::{Message, Phase, PrePrepare, Sealed, Vote};
 use crate::base::NodeId;
 use std::sync::Arc;
 

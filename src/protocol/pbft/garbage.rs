@@ -1,13 +1,10 @@
 //! Messages that no correct replica sends. They test what a replica refuses.
 
-use super::digest::Digest;
-use super::message::{
-    Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, ViewChange, Vote,
-};
 use super::options::NUMBER_MAX;
-use super::proof::{Party, Proof};
-use super::request::Request;
-use super::seal::{Seal, Sealed};
+use super::{
+    Checkpoint, Claim, Digest, Message, NewView, Note, Party, Phase, PrePrepare, Proof, Request,
+    Seal, Sealed, ViewChange, Vote,
+};
 use crate::base::{Draws, NodeId, RequestId};
 use crate::protocol::machine::KvOp;
 use std::sync::Arc;

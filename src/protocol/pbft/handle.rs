@@ -2,19 +2,15 @@
 //! checks who sent it.
 
 use super::client::{self, Memory};
-use super::conduct::Way;
-use super::invariants::Invariants;
-use super::message::{Message, Note};
-use super::milestone::Milestone;
 use super::options::{Mutant, Options, REPLICAS_MAX};
 use super::outbox::Outbox;
-use super::proof::{Authentication, Party};
 use super::refusals;
-use super::request::{Reply, Request, Stamp};
-use super::seal::{Body, Sealed};
-use super::state::{Disk, Pbft, RoleName, Timer};
 use super::view::{self, View};
 use super::wire::Kind;
+use super::{
+    Authentication, Body, Disk, Invariants, Message, Milestone, Note, Party, Pbft, Reply, Request,
+    RoleName, Sealed, Stamp, Timer, Way,
+};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     NodeId, Pace, RequestId, Target, TestSetup,

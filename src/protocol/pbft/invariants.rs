@@ -1,11 +1,7 @@
 //! PBFT's safety properties. They are checked at each milestone of a correct replica. Faulty
 //! replicas may report anything.
 
-use super::digest::Digest;
-use super::milestone::{Execution, Milestone};
-use super::replicas::Replicas;
-use super::request::{Reply, Request, Stamp};
-use super::state::Pbft;
+use super::{Digest, Execution, Milestone, Pbft, Replicas, Reply, Request, Stamp};
 use crate::base::checks::{numbered, report};
 use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::{KvOp, KvOutput};

@@ -4,9 +4,8 @@
 //! one also with the keys of its allies. Nothing else stops a simulated node from taking another's
 //! key, as only secrecy stops a real one.
 
-use super::digest::Digest;
 use super::known::Known;
-use super::proof::{Authentication, Party, Proof};
+use super::{Authentication, Digest, Party, Proof};
 use crate::base::{ClientId, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
 use hmac::{Hmac, Mac};

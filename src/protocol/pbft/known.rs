@@ -1,7 +1,6 @@
 //! A cache of valid signatures.
 
-use super::digest::Digest;
-use super::proof::Party;
+use super::{Digest, Party};
 
 /// Signatures that were found valid. So a signature that thirty replicas check, or that a replay
 /// checks again, is verified once. An entry holds signer, content and signature, so that the cache

@@ -1,11 +1,8 @@
 //! Messages between replicas. Those of sections 4.2 to 4.4 have their names from there; others
 //! replace what the network lost.
 
-use super::digest::Digest;
-use super::keys::Keys;
-use super::proof::Party;
 use super::request::{Request, digest_of};
-use super::seal::{Body, Sealed};
+use super::{Body, Digest, Keys, Party, Sealed};
 use crate::base::{NodeId, SerializeDisplay};
 use crate::protocol::machine::{KvMachine, Replicated};
 use serde::{Serialize, Serializer, ser::SerializeMap, ser::SerializeStruct};

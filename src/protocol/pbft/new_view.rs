@@ -1,16 +1,13 @@
 //! How a view begins (section 4.4). The new primary derives its first pre-prepares from the view
 //! changes, and every backup checks them.
 
-use super::message::{Checkpoint, Message, NewView, Note, ViewChange};
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::outbox::Outbox;
 use super::plan::{Plan, ViewChanges};
-use super::proof::Authentication;
 use super::refusals;
-use super::replicas::Replicas;
-use super::seal::Sealed;
-use super::state::Pbft;
+use super::{
+    Authentication, Checkpoint, Message, Milestone, Mutant, NewView, Note, Pbft, Replicas, Sealed,
+    ViewChange,
+};
 use crate::base::Wire;
 use std::sync::Arc;
 

@@ -1,17 +1,14 @@
 //! The normal case (section 4.2). The primary assigns a sequence number to a request. The replicas
 //! prepare the request, commit it and execute it.
 
-use super::digest::Digest;
-use super::message::{Certificate, Message, Phase, PrePrepare, Vote};
-use super::milestone::{Execution, Milestone};
-use super::options::Mutant;
 use super::outbox::Outbox;
-use super::proof::Authentication;
 use super::refusals;
 use super::request::{Request, digest_of};
-use super::seal::Sealed;
 use super::slot::Slot;
-use super::state::Pbft;
+use super::{
+    Authentication, Certificate, Digest, Execution, Message, Milestone, Mutant, Pbft, Phase,
+    PrePrepare, Sealed, Vote,
+};
 use crate::base::{NodeId, RequestId};
 use crate::protocol::machine::{Outcome, Step};
 use std::sync::Arc;

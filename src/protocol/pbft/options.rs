@@ -1,7 +1,6 @@
 //! PBFT's options, and its mutants: each leaves out one rule.
 
-use super::keys::{KeyRing, Keys};
-use super::proof::Authentication;
+use super::{Authentication, KeyRing, Keys};
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, NodeId, Schema, beyond_limits,
 };

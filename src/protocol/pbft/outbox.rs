@@ -2,13 +2,11 @@
 //! (byzantine.rs). The rest of the protocol runs the same code on all replicas.
 
 use super::conduct::Liar;
-use super::message::{Message, NewView, Note, PrePrepare, ViewChange};
-use super::milestone::Milestone;
 use super::plan::Plan;
-use super::proof::Party;
-use super::request::{Answer, Reply, Request};
-use super::seal::{Body, Sealed};
-use super::state::{Pbft, Timer};
+use super::{
+    Answer, Body, Message, Milestone, NewView, Note, Party, Pbft, PrePrepare, Reply, Request,
+    Sealed, Timer, ViewChange,
+};
 use crate::base::{Effects, Micros, NodeId, RequestId};
 use crate::protocol::machine::KvOutput;
 use std::sync::Arc;

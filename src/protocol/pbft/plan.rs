@@ -1,11 +1,7 @@
 //! What a new view begins with (section 4.4). It follows from the view changes alone, so that every
 //! backup can check the primary.
 
-use super::digest::Digest;
-use super::message::{Checkpoint, Claim, ViewChange};
-use super::options::Mutant;
-use super::request::Request;
-use super::seal::Sealed;
+use super::{Checkpoint, Claim, Digest, Mutant, Request, Sealed, ViewChange};
 use std::cmp::Reverse;
 use std::sync::Arc;
 

@@ -1,10 +1,8 @@
 //! Clients' requests, and replicas' replies.
 
-use super::digest::Digest;
-use super::keys::Keys;
 use super::options::NUMBER_MAX;
-use super::proof::Party;
 use super::seal::{Body, Seal, Sealed, content_of};
+use super::{Digest, Keys, Party};
 use crate::base::{NodeId, RequestId};
 use crate::protocol::machine::{KvOp, KvOutput};
 use serde::{Serialize, Serializer, ser::SerializeStruct};

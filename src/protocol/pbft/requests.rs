@@ -1,11 +1,8 @@
 //! Clients' requests (section 4.1). A replica answers what it has executed, and watches that the
 //! primary gets the rest executed.
 
-use super::message::Message;
-use super::options::Mutant;
 use super::outbox::Outbox;
-use super::request::Request;
-use super::state::{Pbft, Timer};
+use super::{Message, Mutant, Pbft, Request, Timer};
 use crate::base::RequestId;
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;

@@ -1,8 +1,7 @@
 //! Sealed messages: what a replica says, with its name and a proof.
 
 use super::digest::{Digest, Sha};
-use super::keys::{KeyRing, Keys};
-use super::proof::{Party, Proof};
+use super::{KeyRing, Keys, Party, Proof};
 use crate::base::{NodeId, schema};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt;

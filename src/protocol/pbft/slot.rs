@@ -1,9 +1,6 @@
 //! What a replica knows about one sequence number.
 
-use super::digest::Digest;
-use super::message::{Certificate, Claim, Phase, PrePrepare, Vote};
-use super::request::Request;
-use super::seal::Sealed;
+use super::{Certificate, Claim, Digest, Phase, PrePrepare, Request, Sealed, Vote};
 use std::sync::Arc;
 
 /// One sequence number of the log.

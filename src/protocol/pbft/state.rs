@@ -1,14 +1,11 @@
 //! A replica's state: what survives a crash, and the rest.
 
 use super::conduct::Liar;
-use super::digest::Digest;
-use super::keys::Keys;
-use super::message::{Checkpoint, Message, NewView, ViewChange};
-use super::options::{Mutant, Options};
-use super::replicas::Replicas;
-use super::request::Request;
-use super::seal::Sealed;
 use super::slot::Slot;
+use super::{
+    Checkpoint, Digest, Keys, Message, Mutant, NewView, Options, Replicas, Request, Sealed,
+    ViewChange,
+};
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
 use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, Replicated};

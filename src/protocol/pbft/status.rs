@@ -1,10 +1,8 @@
 //! Retransmission (Castro and Liskov 2002). A replica that waits for something and sees no progress
 //! says what it has, and the others send what it lacks. If nothing is lost, nobody asks.
 
-use super::message::{Message, Note, Phase};
 use super::outbox::Outbox;
-use super::replicas::Replicas;
-use super::state::{Pbft, Timer};
+use super::{Message, Note, Pbft, Phase, Replicas, Timer};
 use crate::base::NodeId;
 use std::sync::Arc;
 

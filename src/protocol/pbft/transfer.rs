@@ -2,14 +2,9 @@
 //! message carries the whole state.
 
 use super::checkpoint::senders;
-use super::digest::Digest;
-use super::message::{Checkpoint, Message, Note, State};
-use super::milestone::Milestone;
 use super::outbox::Outbox;
-use super::proof::Party;
-use super::replicas::Replicas;
-use super::seal::Sealed;
 use super::state::{Fetching, Pbft};
+use super::{Checkpoint, Digest, Message, Milestone, Note, Party, Replicas, Sealed, State};
 use crate::base::NodeId;
 use std::sync::Arc;
 

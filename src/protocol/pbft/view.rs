@@ -1,10 +1,8 @@
 //! A node as others see it: in full for the inspector, and in a few numbers for the picture.
 
-use super::conduct::Way;
-use super::digest::Digest;
 use super::message::{Message, Phase, Shown};
 use super::slot::Slot;
-use super::state::{Pbft, RoleName};
+use super::{Digest, Pbft, RoleName, Way};
 use crate::base::{NodeId, Schema};
 use crate::protocol::machine::KvMachine;
 use serde::Serialize;

@@ -1,16 +1,13 @@
 //! View changes (sections 4.4 and 4.5.2): a replica leaves its view and reports what it has
 //! prepared.
 
-use super::message::{Certificate, Checkpoint, Claim, NewView, Phase, PrePrepare, ViewChange};
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::outbox::Outbox;
-use super::proof::Authentication;
 use super::refusals;
-use super::replicas::Replicas;
 use super::request::digest_of;
-use super::seal::Sealed;
-use super::state::{Pbft, Timer};
+use super::{
+    Authentication, Certificate, Checkpoint, Claim, Milestone, Mutant, NewView, Pbft, Phase,
+    PrePrepare, Replicas, Sealed, Timer, ViewChange,
+};
 use std::sync::Arc;
 
 impl Pbft {

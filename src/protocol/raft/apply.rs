@@ -1,10 +1,6 @@
 //! Applies committed entries to the state machine, responds to clients, and takes snapshots.
 
-use super::log::Payload;
-use super::message::Snapshot;
-use super::milestone::Milestone;
-use super::reply::Reply;
-use super::state::Raft;
+use super::{Milestone, Payload, Raft, Reply, Snapshot};
 use crate::base::{Effects, RequestId};
 use crate::protocol::machine::{INTERNAL, Outcome, Replicated, StateMachine, Step};
 use std::sync::Arc;

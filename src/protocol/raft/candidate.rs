@@ -2,9 +2,8 @@
 
 use super::config::{Config, quorum};
 use super::message::{Ask, MAX, Message, Vote};
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::state::{Ballot, Outbox, Raft, Role};
+use super::{Milestone, Mutant};
 use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
 

@@ -1,8 +1,7 @@
 //! When a leader may call an entry committed (section 5.4.2).
 
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::state::{Outbox, Raft, Role};
+use super::{Milestone, Mutant};
 use crate::protocol::machine::StateMachine;
 
 impl<M: StateMachine> Raft<M> {

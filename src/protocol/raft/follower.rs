@@ -1,10 +1,10 @@
 //! How every node responds to candidates and leaders: it votes, and accepts entries and snapshots.
 
-use super::log::{Log, Position};
-use super::message::{Append, AppendReply, AppendResult, Ask, Message, Snapshot, Vote};
-use super::milestone::Milestone;
-use super::options::Mutant;
 use super::state::{Outbox, Raft, Role};
+use super::{
+    Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Position, Snapshot,
+    Vote,
+};
 use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;

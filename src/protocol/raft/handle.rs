@@ -1,12 +1,8 @@
 //! The entry point of all inputs. Each message first passes the rule on terms of section 5.1.
 
-use super::invariants::Invariants;
-use super::message::{Ask, Message};
-use super::milestone::Milestone;
-use super::options::Options;
-use super::reply::{Admin, Op, Reply};
 use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
+use super::{Admin, Ask, Invariants, Message, Milestone, Op, Options, Reply};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     Micros, NodeId, Pace, RequestId, TestSetup,

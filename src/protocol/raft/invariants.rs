@@ -3,9 +3,7 @@
 //! Each check is one comparison, because every slot of a log has a digest of the whole log up to it. Two
 //! logs are equal up to a slot if they have the same digest there.
 
-use super::milestone::Milestone;
-use super::reply::{Op, Reply};
-use super::state::Raft;
+use super::{Milestone, Op, Raft, Reply};
 use crate::base::checks::{numbered, of_index, of_node, report};
 use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
 use crate::protocol::machine::{StateMachine, Watch};

@@ -2,13 +2,10 @@
 //! `peer.rs` has its record of each follower, `replicate.rs` the sending, `commit.rs` the commit rule.
 
 use super::leader_state::Leader;
-use super::log::{Entry, Payload};
-use super::message::{AppendReply, AppendResult};
-use super::milestone::{Milestone, StepDown};
-use super::options::{Mutant, Reads};
 use super::peer::Peer;
 use super::replicate::NodeParts;
 use super::state::{Outbox, Raft, Role, Timer};
+use super::{AppendReply, AppendResult, Entry, Milestone, Mutant, Payload, Reads, StepDown};
 use crate::base::{Effects, NodeId};
 use crate::protocol::machine::{INTERNAL, StateMachine};
 use std::sync::Arc;

@@ -4,13 +4,9 @@
 //! majority of both sets of voters. Once that is committed, the leader writes C_new. Once that is
 //! committed, the change is done, and a leader that is not in C_new steps down.
 
-use super::config::Config;
 use super::leader_state::MemberChange;
-use super::log::Payload;
-use super::milestone::{Milestone, StepDown};
-use super::options::Mutant;
-use super::reply::{Admin, Reply};
 use super::state::{Outbox, Raft, Role};
+use super::{Admin, Config, Milestone, Mutant, Payload, Reply, StepDown};
 use crate::base::{Effects, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;

@@ -1,7 +1,6 @@
 //! What nodes send each other: figure 2's three calls, PreVote and TimeoutNow of the thesis.
 
-use super::config::Config;
-use super::log::{Entry, Payload, Position};
+use super::{Config, Entry, Payload, Position};
 use crate::base::{DescribeMessages, Draws, NodeId, Schema, Wire, schema};
 use crate::protocol::machine::{Replicated, StateMachine};
 use serde::{Serialize, Serializer, ser::SerializeStruct};

@@ -5,11 +5,9 @@
 //! One round serves all reads that came before it began; those that come while one is under way
 //! wait for the next.
 
-use super::milestone::{Milestone, ReadRight};
-use super::options::{Mutant, Reads};
-use super::reply::Reply;
 use super::rounds::Read;
 use super::state::{Outbox, Raft, Role};
+use super::{Milestone, Mutant, ReadRight, Reads, Reply};
 use crate::base::{Effects, Micros, RequestId};
 use crate::protocol::machine::StateMachine;
 

@@ -1,12 +1,8 @@
 //! How a leader sends its log to the other nodes (section 5.3).
 
 use super::leader_state::Leader;
-use super::log::{Log, Position};
-use super::message::{Append, Batch, Message};
-use super::options::Options;
 use super::peer::Mode;
-use super::reply::Reply;
-use super::state::{Disk, Raft};
+use super::{Append, Batch, Disk, Log, Message, Options, Position, Raft, Reply};
 use crate::base::{Effects, Micros, NodeId};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;

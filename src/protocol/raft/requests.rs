@@ -1,10 +1,7 @@
 //! Clients' requests (section 8).
 
-use super::log::Payload;
-use super::milestone::ReadRight;
-use super::options::Reads;
-use super::reply::{Op, Reply};
 use super::state::{Outbox, Raft, Role};
+use super::{Op, Payload, ReadRight, Reads, Reply};
 use crate::base::RequestId;
 use crate::protocol::machine::StateMachine;
 

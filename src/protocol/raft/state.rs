@@ -1,11 +1,7 @@
 //! The state of a node (figure 2), grouped by how long it lives.
 
-use super::config::Config;
 use super::leader_state::Leader;
-use super::log::{Log, Payload};
-use super::message::Snapshot;
-use super::milestone::{Milestone, StepDown};
-use super::options::{Mutant, Options, Reads};
+use super::{Config, Log, Milestone, Mutant, Options, Payload, Reads, Snapshot, StepDown};
 use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId};
 use crate::protocol::machine::{Replicated, StateMachine};
 use std::ops::{Deref, DerefMut};

@@ -1,10 +1,8 @@
 //! Leadership transfer (thesis, section 3.10).
 
 use super::leader_state::Transfer;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::reply::Reply;
 use super::state::{Raft, Role, Timer};
+use super::{Message, Milestone, Reply};
 use crate::base::{Effects, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
 

@@ -1,9 +1,8 @@
 //! Clients' requests. A node executes them at once, without waiting for other nodes.
 
-use super::message::Message;
-use super::milestone::{Change, How, Milestone};
 use super::op::{DOCUMENT_MAX, Delete, Insert, Op, Refusal, Reply};
 use super::state::{Out, Sequence};
+use super::{Change, How, Message, Milestone};
 use crate::base::{ClientId, RequestId};
 use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;

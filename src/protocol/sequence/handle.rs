@@ -1,13 +1,9 @@
 //! The implementation of `Core`: every input arrives here.
 
 use super::client::{self, Memory};
-use super::invariants::Invariants;
-use super::message::Message;
-use super::milestone::Milestone;
-use super::op::{Op, Reply};
-use super::options::Options;
 use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
+use super::{Invariants, Message, Milestone, Op, Options, Reply};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, Membership, NodeId,
     Pace, RequestId, TestSetup,

@@ -1,9 +1,8 @@
 //! The safety properties of the replicated text, checked against the oracle after each edit.
 
 use super::edits::{Vector, shown_name};
-use super::milestone::{Change, How, Milestone};
 use super::oracle::{Oracle, nth};
-use super::state::Sequence;
+use super::{Change, How, Milestone, Sequence};
 use crate::base::checks::numbered;
 use crate::base::{Monitor, NodeId, Violation, counted};
 use crate::text::{Edit, Element, ElementId, Version, What};

@@ -1,7 +1,6 @@
 //! The test setups of the replicated text. It tolerates lost disks and any clocks.
 
-use super::op::{Delete, Insert, Op};
-use super::options::Mutant;
+use super::{Delete, Insert, Mutant, Op};
 use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 
 /// An interval so long that the timer never fires on its own.

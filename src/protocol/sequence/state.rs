@@ -1,9 +1,6 @@
 //! The state of a node: what is on disk, and what a crash erases.
 
-use super::edits::name_of;
-use super::milestone::Milestone;
-use super::op::Reply;
-use super::options::{Mutant, Options};
+use super::{Milestone, Mutant, Options, Reply, name_of};
 use crate::base::{ClientId, Context, Effects, Micros, NodeId};
 use crate::text::{Anchor, Replica, Version};
 use std::collections::BTreeMap;

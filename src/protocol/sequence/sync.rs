@@ -1,10 +1,8 @@
 //! Replication. A node applies edits as they arrive, and finds lost ones by comparing version
 //! vectors (Demers et al. 1987, anti-entropy by push and pull).
 
-use super::message::{Message, Summary};
-use super::milestone::{Change, Milestone, Way};
-use super::options::Mutant;
 use super::state::{Out, Sequence, Timer};
+use super::{Change, Message, Milestone, Mutant, Summary, Way};
 use crate::base::NodeId;
 use crate::text::{Edit, Version};
 use std::sync::Arc;

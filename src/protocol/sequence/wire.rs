@@ -1,7 +1,6 @@
 //! What the simulator needs to know about messages, and invalid ones that a node must refuse.
 
-use super::edits::{name_of, node_of};
-use super::message::{Message, Summary};
+use super::{Message, Summary, name_of, node_of};
 use crate::base::{Draws, Micros, NodeId, Wire};
 use crate::text::{Edit, ElementId, Version, What};
 use std::sync::Arc;

@@ -1,8 +1,7 @@
 //! What clients learn from responses. Most of what they may miss is only counted, since nobody
 //! promises it.
 
-use super::super::item::Context;
-use super::super::value::Key;
+use super::super::{Context, Key};
 use super::counts;
 use super::oracle::Number;
 use super::state::{Invariants, Waiting};

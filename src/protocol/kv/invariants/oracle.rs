@@ -3,8 +3,7 @@
 //! The oracle uses no vectors. The past of a write is what its client had read, and the past of that.
 //! So the oracle knows what the vectors should say.
 
-use super::super::vector::{Dot, VersionVector};
-use super::super::version::{Version, WriteId};
+use super::super::{Dot, Version, VersionVector, WriteId};
 use crate::base::Seq;
 use crate::base::checks::{of_node, partition_point};
 use std::sync::Arc;

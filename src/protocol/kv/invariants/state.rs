@@ -1,7 +1,6 @@
 //! What the checker remembers of a run.
 
-use super::super::item::Item;
-use super::super::value::Key;
+use super::super::{Item, Key};
 use super::counts::Counts;
 use super::oracle::{Number, Oracle, Session};
 use crate::base::{ClientId, NodeId, RequestId};

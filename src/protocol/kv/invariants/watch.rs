@@ -1,9 +1,6 @@
 //! The five invariants, checked whenever a node reports something.
 
-use super::super::item::{Context, Item};
-use super::super::value::Key;
-use super::super::vector::Dot;
-use super::super::version::{Version, WriteId};
+use super::super::{Context, Dot, Item, Key, Version, WriteId};
 use super::counts;
 use super::oracle::Number;
 use super::state::{Held, Invariants};
