@@ -7,9 +7,10 @@ import { drawNav as drawGroups } from "./nav.js";
 import { NOT_STARTED } from "./nodes/trust.js";
 import { prefer } from "./lib/preferences.js";
 import { showDefinitions } from "./lib/terms.js";
+import { TITLES } from "./lib/titles.js";
 import { onRoute, parseRoute, routeHash } from "./route.js";
 import { RunPage } from "./pages/run.js";
-import { views } from "./views/index.js";
+import { loadProtocol } from "./pages/protocols.js";
 import { greetingOf, wrongIn } from "./greeting.js";
 import { closeDialog } from "./panels/dialog.js";
 import { openGreeting } from "./panels/greeting.js";
@@ -17,7 +18,7 @@ import { drawLecture, listenForLecture } from "./panels/lecture.js";
 import { dropOfAddress, dropPassing, errorWords, notice } from "./panels/notices.js";
 import { reload } from "./panels/reload.js";
 import { keepOffline } from "./sw/offline.js";
-import { panicForTest, startRuns } from "./wasm.js";
+import { panicForTest } from "./wasm.js";
 
 /** The protocol whose run opens where none is named. */
 const OPENING = "raft";
@@ -50,10 +51,10 @@ const OTHERS = {
 };
 
 /** @param {string[]} names */
-const pagesOf = (...names) => Object.fromEntries(names.map((name) => [name, OTHERS[name]]));
+const pagesOf = (...names) => Object.fromEntries(names.map((name) => [name, OTHERS[name].title]));
 
 /** Runs of somebody's own code open from the exercises and from links, counters and sets from the experiments. */
-const { custom: _, crdt: _crdt, ...protocols } = views;
+const { custom: _, crdt: _crdt, ...protocols } = TITLES;
 const GROUPS = [
   { title: "Protocols", pages: protocols },
   { title: "Texts", pages: pagesOf("editor", "lab") },
@@ -153,7 +154,7 @@ class Shell {
   async open(route) {
     const name = route.page || FRONT_DOOR;
     const kind = Object.hasOwn(OTHERS, name) ? name : "run";
-    if (kind === "run" && !Object.hasOwn(views, name)) return `There is no page “${name}” here.`;
+    if (kind === "run" && !Object.hasOwn(TITLES, name)) return `There is no page “${name}” here.`;
     if (this.shown !== kind) this.turnTo(kind);
     document.title = "Synod";
     if (kind === "run") return this.showRun(route);
@@ -224,12 +225,12 @@ class Shell {
     this.asked = location.hash || "#/";
     drawNav(protocol);
     try {
-      await startRuns(protocol);
+      await loadProtocol(protocol);
     } catch (error) {
       const back = this.run?.player.sim ? routeHash(this.run.info.name) : before;
       this.asked = null;
       if (back === null) throw error;
-      notice(`${views[protocol].title} cannot be fetched. ${errorWords(error)}`, { bad: true, stays: true });
+      notice(`${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`, { bad: true, stays: true });
       if (!routeIs(route)) return;
       // So that its link can be followed again.
       history.replaceState(null, "", back);
@@ -301,7 +302,7 @@ function faceOf(shell) {
       if (!shell.run) {
         // So far another page is shown, and nobody has asked for a run.
         const { protocol = "" } = scenario;
-        history.replaceState(null, "", routeHash(Object.hasOwn(views, protocol) ? protocol : OPENING));
+        history.replaceState(null, "", routeHash(Object.hasOwn(TITLES, protocol) ? protocol : OPENING));
         await shell.show(parseRoute(location.hash));
       }
       const wrong = (await shell.run?.fetchRuns(scenario)) || shell.run?.open(scenario);

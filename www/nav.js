@@ -6,7 +6,7 @@ import { byId, html, nothing, render } from "./lib/dom.js";
 /** The page that was last shown of each group. @type {Map<string, string>} */
 const last = new Map();
 
-/** @typedef {{ title: string, pages: Record<string, { title: string }> }} Group */
+/** @typedef {{ title: string, pages: Record<string, string> }} Group `pages`: their titles, by name */
 
 /**
  * @param {Group[]} groups
@@ -21,7 +21,7 @@ export function drawNav(groups, current) {
       if (!names.includes(current)) return link(last.get(title) ?? names[0], title);
       last.set(title, current);
       return html`<div role="group" aria-label=${title}>
-        ${names.map((name) => link(name, pages[name].title))}
+        ${names.map((name) => link(name, pages[name]))}
       </div>`;
     }),
     byId("nav"),

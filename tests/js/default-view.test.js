@@ -5,11 +5,12 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/commit.js";
 import { requestKinds } from "../../www/views/default-requests.js";
 import { fieldsOf, valueWords } from "../../www/views/default-state.js";
-import { viewOf } from "../../www/views/index.js";
+import { loadView, viewOf } from "../../www/views/index.js";
 import { momentOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/commit_bg.wasm") });
 const info = describe("commit");
+await loadView(info);
 const view = viewOf(info);
 
 test("values are said in words, long ones by their end", () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { views } from "../../www/views/index.js";
+import { TITLES } from "../../www/lib/titles.js";
 import { started } from "./modules.js";
 
 const read = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "utf8"));
@@ -10,7 +10,7 @@ const read = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "utf8
 const written = read("tests/gallery-hashes.json");
 
 // Nodes with code of their own run only where there is JavaScript: tests/js/exercises.test.js compares their runs.
-for (const protocol of Object.keys(views).filter((name) => name !== "custom"))
+for (const protocol of Object.keys(TITLES).filter((name) => name !== "custom"))
   test(`the gallery of ${protocol} runs in Node as it does natively`, async () => {
     const { run } = await started(protocol);
     /** @type {string[]} */

@@ -1,7 +1,8 @@
 // The wasm modules of the protocols, for tests that need several, and the views that are made with them.
 
 import { readFileSync } from "node:fs";
-import { viewOf } from "../../www/views/index.js";
+import { TITLES } from "../../www/lib/titles.js";
+import { loadView, viewOf } from "../../www/views/index.js";
 
 /** @type {Map<string, any>} */
 const modules = new Map();
@@ -11,6 +12,7 @@ export async function started(protocol) {
   if (!modules.has(protocol)) {
     const runs = await import(`../../www/pkg/${protocol}.js`);
     runs.initSync({ module: readFileSync(`www/pkg/${protocol}_bg.wasm`) });
+    if (protocol in TITLES) await loadView(runs.describe(protocol));
     modules.set(protocol, runs);
   }
   return modules.get(protocol);

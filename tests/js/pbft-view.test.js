@@ -3,13 +3,14 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/pages/run-rules.js";
-import { viewOf } from "../../www/views/index.js";
+import { loadView, viewOf } from "../../www/views/index.js";
 import { parseLine, Story } from "../../www/views/pbft-story.js";
 import { Frame } from "../../www/stage/frame.js";
 import { momentOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/pbft_bg.wasm") });
 const info = describe("pbft");
+await loadView(info);
 const pbft = viewOf(info);
 
 test("lines of the trace are read as what they say", () => {

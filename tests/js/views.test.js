@@ -3,14 +3,15 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { hasWords } from "../../www/lib/broken.js";
+import { TITLES } from "../../www/lib/titles.js";
 import { describe, initSync } from "../../www/pkg/raft.js";
-import { leftOut, rulesOf, viewOf, views } from "../../www/views/index.js";
+import { leftOut, loadView, rulesOf, viewOf } from "../../www/views/index.js";
 import { started, viewFor } from "./modules.js";
 
 initSync({ module: readFileSync("www/pkg/raft_bg.wasm") });
 
 test("the page lists the protocols that there are, in their order", () => {
-  const all = `one of ${Object.keys(views).join(", ")}`;
+  const all = `one of ${Object.keys(TITLES).join(", ")}`;
   assert.throws(() => describe("no such protocol"), { path: "protocol", expected: all });
 });
 
@@ -19,7 +20,7 @@ test("what runs one protocol says that it does not run another", () => {
   assert.throws(() => describe("kv"), { path: "protocol", found: '"kv"', expected });
 });
 
-for (const [name, own] of Object.entries(views))
+for (const name of Object.keys(TITLES))
   test(`what the view of ${name} draws is there, and every part has its words`, async () => {
     const info = (await started(name)).describe(name);
     const options = info.details.options.map((/** @type {any} */ option) => option.name);
@@ -28,6 +29,7 @@ for (const [name, own] of Object.entries(views))
         Object.keys(said ?? {}).filter((key) => !known.includes(key)),
         [],
       );
+    const own = await loadView(info);
     within(own.glyphs, info.kinds);
     within(own.rings, info.roles);
     within(own.warn, options);

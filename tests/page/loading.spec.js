@@ -30,6 +30,15 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
+test("a view is fetched with its protocol, and the page says so if that fails", async ({ page }) => {
+  await page.route(/\/kv-\w+\.js$/, (route) => route.abort());
+  await page.goto("./#/raft");
+  await page.waitForFunction(() => window.synod?.player?.sim);
+  await page.getByRole("link", { name: "Key-value" }).click();
+  await expect(page.locator("#notices")).toContainText("Key-value cannot be fetched. Check the connection");
+  await expect(page).toHaveURL(/#\/raft/);
+});
+
 test("scenarios that could not be fetched come at the next try", async ({ page }) => {
   await page.route("**/points/paxos.json", (route) => route.abort(), { times: 1 });
   await page.goto("./#/paxos");

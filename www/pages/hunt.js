@@ -17,7 +17,8 @@ import { STRATEGIES, breachHeadline, nothingFound } from "../hunt/words.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { leftOut, rulesOf, viewOf } from "../views/index.js";
-import { protocolInfo, startRuns } from "../wasm.js";
+import { protocolInfo } from "../wasm.js";
+import { loadProtocol } from "./protocols.js";
 
 /** @typedef {import("../hunt/workers.js").Catch} Catch */
 
@@ -114,7 +115,7 @@ export class HuntPage {
     /** @type {typeof this.view} */
     let view = { options: [] };
     try {
-      await startRuns(protocol);
+      await loadProtocol(protocol);
       view = viewOf(protocolInfo(protocol));
     } catch (error) {
       notice(`The rules of ${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`, { bad: true });
@@ -291,7 +292,7 @@ export class HuntPage {
     if (!counterexample.shrunk) return;
     try {
       const { protocol, left } = this.hunted;
-      await startRuns(counterexample.shrunk.scenario.protocol ?? protocol);
+      await loadProtocol(counterexample.shrunk.scenario.protocol ?? protocol);
       counterexample.explanation = await explanationOf(
         counterexample.found,
         counterexample.shrunk,

@@ -5,6 +5,7 @@ import { byId, html, render } from "../lib/dom.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
 import { listenForKeys } from "../lib/keys.js";
 import { Store } from "../lib/store.js";
+import { TITLES } from "../lib/titles.js";
 import { readStored, watchOf } from "../hunt/stored.js";
 import { drawBranchName } from "../panels/branches.js";
 import { drawClock } from "../panels/clock.js";
@@ -26,8 +27,9 @@ import { packRun, unpackRun } from "../share.js";
 import { Flashes } from "../stage/flashes.js";
 import { Stage } from "../stage/stage.js";
 import { Timeline } from "../stage/timeline.js";
-import { leftOut, rulesOf, views } from "../views/index.js";
-import { prepareRun, startRuns } from "../wasm.js";
+import { leftOut, rulesOf } from "../views/index.js";
+import { prepareRun } from "../wasm.js";
+import { loadProtocol } from "./protocols.js";
 import { tellStory } from "./run-beats.js";
 import { commandsOf } from "./run-commands.js";
 import { diagramData } from "./run-data.js";
@@ -283,12 +285,12 @@ export class RunPage {
    */
   async fetchRuns(scenario) {
     const { protocol = "" } = scenario ?? {};
-    if (!Object.hasOwn(views, protocol)) return "";
+    if (!Object.hasOwn(TITLES, protocol)) return "";
     const { page } = parseRoute(location.hash);
     try {
-      await startRuns(protocol);
+      await loadProtocol(protocol);
     } catch (error) {
-      return `The simulator for ${views[protocol].title} cannot be fetched. ${errorWords(error)}`;
+      return `The simulator for ${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`;
     }
     const wrong = await prepareRun(scenario ?? {}).then(() => "", errorWords);
     const isLeft = ![page, protocol].includes(parseRoute(location.hash).page);
@@ -303,7 +305,7 @@ export class RunPage {
    */
   open(scenario, { lesson = null, turned = -1, ...how } = {}) {
     const { protocol = this.info.name } = scenario;
-    if (protocol !== this.info.name && Object.hasOwn(views, protocol)) {
+    if (protocol !== this.info.name && Object.hasOwn(TITLES, protocol)) {
       this.turn(protocol);
       this.current.read.catch((error) => notice(errorWords(error), { bad: true }));
       history.replaceState(null, "", routeHash(protocol));
@@ -337,7 +339,7 @@ export class RunPage {
    */
   async go(route) {
     const { page, run, lesson, counterexample, at } = route;
-    this.turn(Object.hasOwn(views, page) ? page : this.info.name);
+    this.turn(Object.hasOwn(TITLES, page) ? page : this.info.name);
     // What has changed while another page was shown was not drawn.
     this.redraw();
     const { current } = this;

@@ -10,8 +10,10 @@ import { setWords } from "../lib/terms.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { Player, SPEED_LEAST } from "../player.js";
 import { Stage } from "../stage/stage.js";
-import { viewOf, views } from "../views/index.js";
-import { prepareRun, protocolInfo, startRuns } from "../wasm.js";
+import { TITLES } from "../lib/titles.js";
+import { viewOf } from "../views/index.js";
+import { prepareRun, protocolInfo } from "../wasm.js";
+import { loadProtocol } from "./protocols.js";
 import { diagramData, messageMenu, nodeMenu, storyOf } from "./run-data.js";
 
 /** How often the words are written anew while time goes on, in real milliseconds. */
@@ -81,9 +83,9 @@ export class Scene {
    */
   async open(scenario, how) {
     const { protocol = "" } = scenario;
-    if (!Object.hasOwn(views, protocol)) return `There is no protocol “${protocol}” here.`;
+    if (!Object.hasOwn(TITLES, protocol)) return `There is no protocol “${protocol}” here.`;
     try {
-      await startRuns(protocol);
+      await loadProtocol(protocol);
       await prepareRun(scenario);
       if (this.player?.info.name !== protocol) this.turn(protocol);
       const player = /** @type {Player} */ (this.player);

@@ -2,24 +2,28 @@
 // default view.
 
 import { NONE, choiceWords } from "../lib/options.js";
-import { crdtView } from "./crdt.js";
-import { defaultView } from "./default.js";
-import { kv } from "./kv.js";
-import { locks } from "./locks.js";
-import { paxos } from "./paxos.js";
-import { pbft } from "./pbft.js";
-import { raft } from "./raft.js";
-import { sequence } from "./sequence.js";
 import { TERMS } from "./terms.js";
-import { TITLES } from "../lib/titles.js";
 
-/** @type {Record<string, OwnView | undefined>} */
-const own = { paxos, raft, pbft, kv, locks, sequence };
+/** Fetches the views that protocols have of their own. @type {Record<string, (info: ProtocolInfo) => Promise<OwnView>>} */
+const OWN = {
+  paxos: async () => (await import("./paxos.js")).paxos,
+  raft: async () => (await import("./raft.js")).raft,
+  pbft: async () => (await import("./pbft.js")).pbft,
+  kv: async () => (await import("./kv.js")).kv,
+  locks: async () => (await import("./locks.js")).locks,
+  sequence: async () => (await import("./sequence.js")).sequence,
+  crdt: async (info) => (await import("./crdt.js")).crdtView(info),
+};
 
-/** What is known of each protocol before it has been fetched. @type {Record<string, Pick<OwnView, "protocol" | "title"> & Partial<OwnView>>} */
-export const views = Object.fromEntries(
-  Object.entries(TITLES).map(([protocol, title]) => [protocol, own[protocol] ?? { protocol, title }]),
-);
+/** @type {Map<string, OwnView>} */
+const loaded = new Map();
+
+/** Fetches the code of a protocol's view, which `viewOf` needs. @param {ProtocolInfo} info */
+export async function loadView(info) {
+  const view = (await OWN[info.name]?.(info)) ?? (await import("./default.js")).defaultView(info);
+  loaded.set(info.name, view);
+  return view;
+}
 
 /** The rings of nodes: which shape the legend shows, and what it says of it. */
 const RINGS = {
@@ -33,7 +37,8 @@ const RINGS = {
 /** @param {ProtocolInfo} info @returns {View} */
 export function viewOf(info) {
   const { details, common } = info;
-  const view = own[info.name] ?? (info.name === "crdt" ? crdtView(info) : defaultView(info));
+  const view = loaded.get(info.name);
+  if (!view) throw new Error(`The view of “${info.name}” has not been fetched`);
   const { glyphs = {}, rings = {}, signs = [] } = view;
   /** @type {Map<string, MessageLook>} */
   const looks = new Map(
