@@ -176,7 +176,7 @@ function facts(detail) {
     ["Learners", learners.length > 0 && nodesListed(learners)],
     ["Waiting reads", view.reads_waiting > 0 && String(view.reads_waiting)],
     ["Lease until", lease != null && `${inMs(lease)}, on its clock`],
-    ["Callbacks over to", view.transfer_to != null && `node ${view.transfer_to}`],
+    ["Hands over to", view.transfer_to != null && `node ${view.transfer_to}`],
   ]);
 }
 
