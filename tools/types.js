@@ -13,6 +13,10 @@ const define = (/** @type {string} */ name, /** @type {any} */ schema) => {
   definitions[name] = schema;
 };
 
+/** An operation without a schema is any JSON value; the compiler would make it an object. @param {string} key @param {any} schema */
+const anyOperation = (key, schema) =>
+  key === "op" && Object.keys(schema).join() === "description" ? { ...schema, tsType: "unknown" } : schema;
+
 for (const file of process.argv.slice(2)) {
   const text = readFileSync(file, "utf8");
   const { title } = JSON.parse(text);
@@ -21,7 +25,7 @@ for (const file of process.argv.slice(2)) {
     .replaceAll(/"\$ref":\s*"#"/g, `"$ref": "#/definitions/${title}"`)
     .replaceAll('"#/$defs/', '"#/definitions/')
     .replaceAll('"prefixItems":', '"items":');
-  const { $schema: _dialect, $defs = {}, ...schema } = JSON.parse(older);
+  const { $schema: _dialect, $defs = {}, ...schema } = JSON.parse(older, anyOperation);
   for (const [name, part] of Object.entries($defs)) define(name, part);
   define(title, schema);
 }

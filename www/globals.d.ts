@@ -9,21 +9,28 @@ type Violation = import("./types").Violation;
 /** `Report` is a type of the browser's own. */
 type RunReport = import("./types").Report;
 type ProtocolOptions = import("./types").ProtocolOptions;
+type OneOf<Enum> = import("./types").OneOf<Enum>;
 type Peer = import("./types").Peer;
-type NodeDetail<V = any> = import("./types").NodeDetail<V>;
+type NodeDetail<V = unknown> = import("./types").NodeDetail<V>;
 type MessageDetail = import("./types").MessageDetail;
 type Simulation = import("./types").Simulation;
 type NodeSummary = import("./types").NodeSummary;
 type NodeLook = import("./types").NodeLook;
 type MessageLook = import("./types").MessageLook;
-type StageState = import("./types").StageState;
+type StageState<V = unknown> = import("./types").StageState<V>;
 type OptionInfo = import("./types").OptionInfo;
 type View = import("./types").View;
 /** What a protocol adds to what it says of itself. */
 type OwnView = import("./types").OwnView;
-type DiagramData = import("./types").DiagramData;
+type DiagramData<V = unknown> = import("./types").DiagramData<V>;
 type RequestKind = import("./types").RequestKind;
 type RequestField = import("./types").RequestField;
+
+type PaxosView = import("./pkg/types").PaxosView;
+type RaftView = import("./pkg/types").RaftView;
+type PbftView = import("./pkg/types").PbftView;
+type KvView = import("./pkg/types").KvView;
+type SequenceView = import("./pkg/types").SequenceView;
 
 type RunPage = import("./pages/run.js").RunPage;
 type Panel = import("./pages/run.js").Panel;
@@ -38,7 +45,7 @@ interface Window {
 /** The package brings no types. */
 declare module "@micropython/micropython-webassembly-pyscript/micropython.mjs" {
   export function loadMicroPython(options: { url?: string; stdout?: (line: string) => void }): Promise<{
-    globals: { get(name: string): any; set(name: string, value: unknown): void };
+    globals: { get(name: string): (...given: unknown[]) => string; set(name: string, value: unknown): void };
     runPython(code: string): unknown;
   }>;
 }

@@ -16,7 +16,7 @@ export type Named = import("./pkg/types").Named;
 export type Details = import("./pkg/types").ProtocolDetails;
 
 /** An event. What a milestone's `fact` and a client's `data` hold is the protocol's own affair. */
-export type TraceEvent = Omit<import("./pkg/types").TraceEvent, "fact" | "data"> & { fact: any; data?: any };
+export type TraceEvent = import("./pkg/types").TraceEvent;
 
 export type Violation = import("./pkg/types").ViolationRecord;
 
@@ -51,10 +51,13 @@ export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
 /** The data of each variant of a Rust enum, by the variant's name. */
 export type Variants<Enum> = { [Each in Extract<Enum, object> as keyof Each]: Each[keyof Each] };
 
+/** A value of a Rust enum, to read by the name of a variant. */
+export type OneOf<Enum> = Partial<Variants<Enum>>;
+
 export type Peer = { node?: number; client?: number };
 
 /** A node in full. What its `view` holds is the protocol's own affair. */
-export type NodeDetail<V = any> = Omit<import("./pkg/types").NodeDetail, "view"> & { view: V };
+export type NodeDetail<V = unknown> = Omit<import("./pkg/types").NodeDetail, "view"> & { view: V };
 
 /** A message in full. What its `body` holds is the protocol's own affair. */
 export type MessageDetail = Omit<import("./pkg/types").MessageDetail, "body" | "from" | "to"> & {
@@ -113,7 +116,7 @@ export interface MessageLook {
   reply?: boolean;
 }
 
-export interface StageState {
+export interface StageState<V = unknown> {
   now: number;
   nodes: NodeSummary[];
   cuts: [number, number][];
@@ -122,7 +125,7 @@ export interface StageState {
   /** The first one, when it has happened by now. */
   violation: Violation | null;
   /** A node in full. */
-  detail: (id: number) => NodeDetail | null;
+  detail: (id: number) => NodeDetail<V> | null;
   /** The protocol's, of the run that is shown. */
   options?: ProtocolOptions;
   /** The kinds of the messages that an event has sent and that are still in flight. */
@@ -161,13 +164,13 @@ export interface OwnView {
   rings?: Record<string, NodeLook["ring"]>;
   /** What else the legend tells of a node. */
   signs?: [shape: string, words: string][];
-  node: (node: NodeSummary, detail?: NodeDetail | null) => NodeLook;
+  node(node: NodeSummary, detail?: NodeDetail | null): NodeLook;
   /** Whether `node` reads more than the glance. */
   wantsDetail: (node: NodeSummary) => boolean;
-  headline: (
+  headline(
     state: StageState,
     details?: Details,
-  ) => {
+  ): {
     headline: string;
     watch: string;
     /** Whether what happens is everyday work. */
@@ -175,15 +178,15 @@ export interface OwnView {
     /** The kind of a step that comes again and again: playback waits at the first ones alone. */
     step?: string;
   };
-  explain: (detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details) => string[];
-  facts: (detail: NodeDetail, details?: Details) => [name: string, value: string][];
+  explain(detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details): string[];
+  facts(detail: NodeDetail, details?: Details): [name: string, value: string][];
   question: (node: NodeSummary) => string;
   diagramTitle: string;
   /** What is shown first, if not the diagram alone. */
   face?: import("./pages/run").Face;
   /** How many nodes of a large cluster the diagram shows, if not the page's number. */
   diagramNodes?: number;
-  diagram: (host: HTMLElement, data: DiagramData, details?: Details) => void;
+  diagram(host: HTMLElement, data: DiagramData, details?: Details): void;
   /** Whether who is said to have sent it did. */
   seal?: (message: MessageDetail) => { text: string; good: boolean } | null;
   /** What the protocol adds to a node's menu. */
@@ -207,10 +210,10 @@ export interface OwnView {
 }
 
 /** What a diagram is drawn from: some of the nodes in full, and what happened. */
-export interface DiagramData {
+export interface DiagramData<V = unknown> {
   /** The violation that the last event caused, if there is one. */
   violation?: Violation;
-  nodes: NodeDetail[];
+  nodes: NodeDetail<V>[];
   /** Of all nodes. */
   summaries: NodeSummary[];
   /** How many events have happened. */
@@ -249,7 +252,7 @@ export interface RequestKind {
   /** One that is named "client" says who asks. */
   fields: RequestField[];
   /** What is typed in, as the protocol's operation. */
-  op: (values: Record<string, string>) => any;
+  op: (values: Record<string, string>) => unknown;
 }
 
 export interface RequestField {

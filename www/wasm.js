@@ -10,7 +10,7 @@ import { once } from "./lib/once.js";
  * @property {(protocol: string) => ProtocolInfo} describe
  * @property {new (scenario: Scenario) => Simulation} Simulation
  * @property {() => never} panic_for_test
- * @property {(program: any) => void} [setProgram] where the nodes' code is somebody's own
+ * @property {(program: typeof import("./nodes/known.js").known) => void} [setProgram] where the nodes' code is somebody's own
  */
 
 /** What starts each of those that have been asked for. @type {Map<string, () => Promise<void>>} */

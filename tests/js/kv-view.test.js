@@ -22,12 +22,12 @@ const lesson = (/** @type {string} */ name) =>
 /**
  * @param {Simulation} sim
  * @param {number} id
- * @returns {import("../../www/types.js").NodeDetail}
+ * @returns {NodeDetail<KvView>}
  */
 function nodeOf(sim, id) {
   const node = sim.node(id);
   assert.ok(node);
-  return node;
+  return /** @type {NodeDetail<KvView>} */ (/** @type {NodeDetail} */ (node));
 }
 
 /**
@@ -187,7 +187,7 @@ test("the cone of an event is what led to it and what it led to", () => {
   assert.equal(side(reviewed, stale), "concurrent");
   assert.ok(side(final, draft) === "future" && side(mended, draft) === "future");
   // What the page calls before is before by the stores' own vectors too, and the other way round.
-  const clock = (/** @type {number} */ k) => points[k].fact.item.clock;
+  const clock = (/** @type {number} */ k) => points[k].fact?.item?.clock ?? assert.fail("no vector");
   const written = points.flatMap(({ kind }, k) => (kind === "wrote" ? [k] : []));
   for (const a of written)
     for (const b of written) if (side(a, b) === "past") assert.equal(compare(clock(a), clock(b)), "before");

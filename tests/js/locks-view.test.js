@@ -98,7 +98,7 @@ test("a holder that slept believes what the service no longer does, until it is 
   const after = at("sleeper", 1500);
   assert.equal(strangers(after).size, 0, "it received token 2");
   const refused = after.story.last("write_refused", after.sim.position)?.fact;
-  assert.deepEqual([refused.client, refused.token, refused.newest], [0, 1, 2]);
+  assert.deepEqual([refused?.client, refused?.token, refused?.newest], [0, 1, 2]);
 });
 
 test("a client that gives a lock back does not believe that it holds it", () => {

@@ -62,3 +62,20 @@ test("a rule that is left out is named with its source", async () => {
   assert.equal(leftOut(view, "half_quorum"), "accept half as a majority (5.2)");
   assert.equal(leftOut(view, null), null);
 });
+
+test("the facts that views read have the fields that their protocols describe", async () => {
+  const types = [
+    ...readFileSync("www/views/facts.d.ts", "utf8").matchAll(/type (\w+)Facts = \{\n(.*?)\n\}/gs),
+  ];
+  assert.equal(types.length, 5);
+  for (const [, name, body] of types) {
+    const protocol = name.toLowerCase();
+    /** @type {ProtocolInfo} */
+    const { details } = (await started(protocol)).describe(protocol);
+    for (const line of body.split("\n")) {
+      const [key, ...fields] = line.match(/\w+(?=:)/g) ?? [];
+      const known = details.facts.find((fact) => fact.key === key)?.fields.map((field) => field.name);
+      assert.ok(known && fields.every((field) => known.includes(field)), `${protocol}: ${line}`);
+    }
+  }
+});

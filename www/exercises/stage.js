@@ -82,7 +82,8 @@ function linesThatRan({ simulation, scenario }) {
   const events = simulation.trace(Math.max(0, position - 8), position);
   const acted = events.findLast(({ node }) => typeof node === "number")?.node;
   if (typeof acted !== "number" || programsOf(scenario).some(({ node }) => node === acted)) return [];
-  return simulation.node(acted)?.view?.memory?.["lines that ran"] ?? [];
+  const view = /** @type {{ memory?: Record<string, number[]> } | null} */ (simulation.node(acted)?.view);
+  return view?.memory?.["lines that ran"] ?? [];
 }
 
 /** The page of a run, in a frame. @param {HTMLIFrameElement} frame @returns {Promise<Theatre>} */

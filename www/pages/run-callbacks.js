@@ -296,7 +296,7 @@ export class Callbacks {
   }
 
   /**
-   * @param {Record<string, unknown>} op
+   * @param {unknown} op
    * @param {number | null} node
    * @param {number | null} [client] who asks, if not any free client
    */

@@ -163,12 +163,13 @@ export function outcomeOf({ final, availability, violations, end_ms }) {
 
 /**
  * Who leads in the end, and how far it came, where there is somebody who leads.
- * @param {NodeDetail[]} nodes
+ * @param {NodeDetail[]} details
  * @returns {Outcome}
  */
-function protocolOutcome(nodes) {
+function protocolOutcome(details) {
+  const nodes = /** @type {NodeDetail<Record<string, unknown>>[]} */ (details);
   const [{ view }] = nodes;
-  const most = (/** @type {string} */ name) => Math.max(...nodes.map((node) => node.view[name]));
+  const most = (/** @type {string} */ name) => Math.max(...nodes.map((node) => Number(node.view[name])));
   const who = (/** @type {string} */ role, among = nodes) =>
     nodesListed(among.filter((node) => node.view.role === role).map(({ id }) => id));
   if (view.term !== undefined)

@@ -81,9 +81,9 @@ export class Spacetime {
     this.canvas = new Canvas(host, () => this.redraw());
     surface.after(this.canvas.element);
     /** Is there once it is drawn, and so is the scene. @type {SpacetimeState} */
-    this.state = /** @type {any} */ (null);
+    this.state = /** @type {never} */ (null);
     /** @type {Scene} */
-    this.scene = /** @type {any} */ (null);
+    this.scene = /** @type {never} */ (null);
     /** The time in sight. */
     this.from = this.to = 0;
     /** How far the lines are moved up, where they do not all fit. */

@@ -31,8 +31,7 @@ export function crdtView(info) {
 
 /** @param {NodeDetail} node @returns {[name: string, value: string][]} */
 function valuesOf({ view }) {
-  /** @type {Copy} */
-  const { counters, sets } = view.disk.copy;
+  const { counters, sets } = /** @type {{ disk: { copy: Copy } }} */ (view).disk.copy;
   const sum = (/** @type {Counter["added"]} */ side) => Object.values(side).reduce((a, b) => a + b, 0);
   /** @type {[string, string][]} */
   const values = [];

@@ -20,7 +20,8 @@ export function fieldsOf({ status, view }) {
     Object.entries(part ?? {})
       .filter(([key]) => !SHOWN_ELSEWHERE.includes(key))
       .map(([key, value]) => ({ name: spaced(key), value, onDisk }));
-  if (!view || !("memory" in view && ("disk" in view || "saved" in view))) return fields(view);
+  if (!view || typeof view !== "object" || !("memory" in view && ("disk" in view || "saved" in view)))
+    return fields(view);
   // A node with a learner's code has one saved value.
   const disk = "disk" in view ? view.disk : { saved: view.saved };
   return [...fields(disk, true), ...(status === "crashed" ? [] : fields(view.memory))];

@@ -6,6 +6,8 @@ import { drawState, stateFacts } from "./default-state.js";
 import { TITLES } from "../lib/titles.js";
 import { nodeLook, pausedWords, said, subject } from "./words.js";
 
+/** @typedef {NodeDetail<{ role?: string } | undefined>} AnyNode */
+
 /** How roles are distinguished, in the order in which the protocol lists them. */
 const RINGS = /** @type {const} */ (["plain", "dashed", "double", "halo"]);
 /** How kinds of messages are distinguished, in the same way. */
@@ -52,7 +54,7 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       const watch = said(explanation(event, state, helps), roles).join(" ");
       return { headline: event.text, watch, step: isNews(event) ? undefined : event.kind };
     },
-    explain: ({ id, status, view }) =>
+    explain: (/** @type {AnyNode} */ { id, status, view }) =>
       status === "crashed"
         ? [`Node ${id} is down. Its memory is lost; what is on its disk is kept.`]
         : said(
@@ -61,7 +63,7 @@ export function defaultView({ name, roles, kinds, requests, details }) {
               : `Node ${id} is up.`,
             status === "paused" && "It is paused; incoming messages wait.",
           ),
-    facts: (detail) => [
+    facts: (/** @type {AnyNode} */ detail) => [
       ["Role", detail.status === "up" ? roleOf(detail.view) : detail.status],
       ...stateFacts(detail),
     ],

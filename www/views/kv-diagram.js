@@ -13,7 +13,7 @@ import { drawTabs } from "./tabs.js";
 
 /**
  * What a diagram is drawn from, and in how much room.
- * @typedef {{ data: DiagramData, story: Story, key: string, choose: (key: string) => void, width: number, height: number }} Of
+ * @typedef {{ data: DiagramData<KvView>, story: Story, key: string, choose: (key: string) => void, width: number, height: number }} Of
  */
 
 /** By tab. @type {Record<string, (of: Of) => unknown>} */
@@ -30,10 +30,10 @@ const look = {
   tab: "Versions",
   key: "",
   story: new Story(),
-  data: /** @type {DiagramData | null} */ (null),
+  data: /** @type {DiagramData<KvView> | null} */ (null),
 };
 
-/** The keys there are, by name, and those in conflict. @param {DiagramData} data */
+/** The keys there are, by name, and those in conflict. @param {DiagramData<KvView>} data */
 function keysOf({ nodes, position }) {
   const kept = keptKeys(nodes);
   const names = new Set(kept.map(({ key }) => key));
@@ -42,7 +42,7 @@ function keysOf({ nodes, position }) {
   return { names: [...names].sort(byName), conflicts };
 }
 
-/** @param {HTMLElement} host @param {DiagramData} data */
+/** @param {HTMLElement} host @param {DiagramData<KvView>} data */
 export function drawKv(host, data) {
   const { story, tab } = look;
   const { callbacks } = data;
@@ -59,7 +59,7 @@ export function drawKv(host, data) {
     callbacks.redraw();
   };
   const isOfKey = tab !== "Counts" && tab !== "Ring";
-  const resolve = () => openResolver(key, story, () => /** @type {DiagramData} */ (look.data));
+  const resolve = () => openResolver(key, story, () => /** @type {DiagramData<KvView>} */ (look.data));
   const keys = names.map((name) => [name, conflicts.has(name) ? `${name} (conflict)` : name]);
   const bar = html`<div class="kv-bar">
     <label> Key ${choice("Key to show", key, /** @type {[string, string][]} */ (keys), choose)} </label>

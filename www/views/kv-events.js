@@ -4,22 +4,23 @@
 import { conesOf } from "../lib/cones.js";
 import { Follower } from "./follow.js";
 
-/** A node of the store in full. @typedef {NodeDetail<import("../pkg/types.js").KvView>} KvNode */
+/** A node of the store in full. @typedef {NodeDetail<KvView>} KvNode */
 /** What a fact tells of a key. @typedef {import("../pkg/types.js").StoredItem} Item */
 /** @typedef {import("../pkg/types.js").StoredValue | null} Value null where it is a deletion */
 
 /**
  * Something that happened to a key, at a node or a client.
- * @typedef {object} Point
+ * @typedef {object} PointBase
  * @property {number} id its event
  * @property {number} at
  * @property {string} place `n0`, `c3`
- * @property {"wrote" | "took" | "answered" | "asked" | "heard"} kind
  * @property {string} key "" where a client asks for something else
- * @property {any} fact
  * @property {number} input the event in which the node or client learnt of it
  * @property {string} text
  */
+/** @typedef {import("./facts.js").KvFacts} Facts */
+/** @typedef {{ [Kind in keyof Facts]: { kind: Kind, fact: Facts[Kind] } }["wrote" | "took" | "answered"]} Reported */
+/** @typedef {PointBase & (Reported | { kind: "asked" | "heard", fact: null })} Point */
 
 /**
  * A version of a key, with the versions that its writer had read.
@@ -99,15 +100,19 @@ export class Story extends Follower {
   }
 }
 
+/** @param {TraceEvent} event a request or its response */
+export const operationOf = ({ data }) => /** @type {OneOf<import("../pkg/types.js").KvStoreOp>} */ (data?.op);
+
 /** @param {TraceEvent} event @param {string} place @returns {Point | null} */
-function pointOf({ id, at_ms: at, kind, name, cause, text, fact: facts, data }, place) {
+function pointOf(event, place) {
+  const { id, at_ms: at, kind, cause, text } = event;
   const point = { id, at, place, text, fact: null, input: cause ?? id };
-  if (kind === "milestone" && (name === "wrote" || name === "took" || name === "answered")) {
-    const fact = facts[name];
-    return { ...point, kind: name, key: fact.key ?? fact.item.key, fact };
-  }
+  const { wrote, took, answered } = /** @type {Partial<Facts>} */ (event.fact ?? {});
+  if (wrote) return { ...point, kind: "wrote", key: wrote.item.key, fact: wrote };
+  if (took) return { ...point, kind: "took", key: took.item.key, fact: took };
+  if (answered) return { ...point, kind: "answered", key: answered.key, fact: answered };
   if (kind !== "request" && kind !== "answer") return null;
-  const { get, put, delete: deleted } = data.op;
+  const { get, put, delete: deleted } = operationOf(event);
   const key = get ?? put?.[0] ?? deleted?.[0] ?? "";
   return kind === "request" ? { ...point, kind: "asked", key, input: id } : { ...point, kind: "heard", key };
 }

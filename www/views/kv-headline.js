@@ -1,7 +1,7 @@
 // What is happening in the store, in one sentence, and what to watch for, in another.
 
 import { capital, counted, duration, listed, nodesListed } from "../lib/format.js";
-import { fullName, originOf, quoted, shortened, versionsAt } from "./kv-events.js";
+import { fullName, operationOf, originOf, quoted, shortened, versionsAt } from "./kv-events.js";
 import { said, subject } from "./words.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds; and what was refused. */
@@ -9,11 +9,12 @@ const FRESH_MS = 45;
 const REFUSED_MS = 120;
 
 /** @typedef {import("./telling.js").Headline} Headline */
+/** @typedef {import("./facts.js").KvFacts} Facts */
 /** @typedef {import("./kv-events.js").Item} Item */
 /** @typedef {Pick<Item["versions"][number], "id" | "value" | "read">} Version */
-/** @typedef {StageState & { options: ProtocolOptions & { resolver: string } }} State */
+/** @typedef {StageState<KvView> & { options: ProtocolOptions & { resolver: string } }} State */
 
-/** @param {StageState} stage @returns {Headline} */
+/** @param {StageState<KvView>} stage @returns {Headline} */
 export function kvHeadline(stage) {
   /** @type {State} */
   const state = { ...stage, options: { sloppy: true, resolver: "siblings", ...stage.options } };
@@ -27,7 +28,7 @@ export function kvHeadline(stage) {
   for (const [name, tell] of Object.entries(news)) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
-    const result = event && tell(event.fact[name] ?? {}, Number(event.node), state);
+    const result = event && tell(/** @type {never} */ (event.fact[name]), Number(event.node), state);
     if (result) return { ...result, step: name, calm: isKnown(event, recent) };
   }
   return atRest(state, up);
@@ -42,20 +43,19 @@ function refusal({ client, name, text }) {
   };
 }
 
-/** What other nodes find out as well, by what it is about. @type {Record<string, (fact: any) => string>} */
-const SHARED = {
-  conflict: ({ item }) => `${item.key} ${formOf(item)}`,
-  ring_changed: ({ members }) => members.join(),
-  suspected: ({ node }) => String(node),
-  reaped: ({ item }) => item.key,
-};
+/** What a fact is about, if other nodes find it out as well. @param {TraceEvent} event */
+function topicOf({ fact }) {
+  const { conflict, ring_changed, suspected, reaped } = /** @type {Partial<Facts>} */ (fact ?? {});
+  if (conflict) return `${conflict.item.key} ${formOf(conflict.item)}`;
+  return ring_changed?.members.join() ?? suspected?.node ?? reaped?.item.key;
+}
 
 /** Whether another node has found out the same before. @param {TraceEvent} event @param {TraceEvent[]} recent */
-function isKnown({ id, name, fact }, recent) {
-  const about = SHARED[name]?.(fact[name]);
+function isKnown(event, recent) {
+  const about = topicOf(event);
   return (
     about !== undefined &&
-    recent.some((other) => other.id < id && other.name === name && SHARED[name](other.fact[name]) === about)
+    recent.some((other) => other.id < event.id && other.name === event.name && topicOf(other) === about)
   );
 }
 
@@ -97,7 +97,7 @@ function whyBoth(versions) {
 
 /**
  * What is news, the rarest first.
- * @type {Record<string, (fact: any, node: number, state: State) => Headline | undefined>}
+ * @type {{ [Name in keyof Facts]?: (fact: Facts[Name], node: number, state: State) => Headline | undefined }}
  */
 const news = {
   reborn: ({ name, joins }, node) =>
@@ -146,7 +146,7 @@ const news = {
     const kept = `${asked ? "The" : "If this was a write, the"} nodes that stored the write keep it.`;
     return {
       headline: `Node ${node} gives up on a request for ${key}: it has ${have} of ${counted(need, "response")}`,
-      watch: `The client gets no answer from it.${asked?.data.op.get === undefined ? ` ${kept}` : ""}`,
+      watch: `The client gets no answer from it.${(asked && operationOf(asked).get) === undefined ? ` ${kept}` : ""}`,
     };
   },
   ring_changed: ({ members, moving }, node, { options }) => ({
@@ -252,13 +252,12 @@ function writer(id) {
 /**
  * A key of which those of its keepers who are up hold different versions, with what each has; null where
  * they all hold the same, and undefined where that is not known: of very many nodes or keys.
- * @param {StageState} state
+ * @param {StageState<KvView>} state
  * @param {NodeSummary[]} up
  * @returns {{ key: string, held: Held[] } | null | undefined}
  */
 export function difference({ detail }, up) {
   if (up.length > COMPARED_MOST) return undefined;
-  /** @type {import("./kv-events.js").KvNode[]} */
   const nodes = up.flatMap(({ id }) => detail(id) ?? []);
   if (nodes.some(({ view }) => view.key_count > view.keys.length)) return undefined;
   const keepers = new Map(nodes.flatMap(({ view }) => view.keys.map((each) => [each.key, each.replicas])));
@@ -302,7 +301,6 @@ function atRest(state, up) {
   const most = (/** @type {string} */ what) => Math.max(...up.map((node) => node.glance[what]));
   const [torn] = [...up].sort((a, b) => b.glance.conflicts - a.glance.conflicts);
   if (torn.glance.conflicts > 0) {
-    /** @type {import("./kv-events.js").KvNode | null} */
     const node = state.detail(torn.id);
     const key = node?.view.keys.find((each) => each.conflict);
     const made = MADE[options.resolver];

@@ -134,17 +134,17 @@ function shapeOf(each, x, y) {
 /** The node that took the newest of the versions that a point is about; -1 for none. @param {Point} each */
 function newestNode({ kind, place, fact }) {
   if (kind === "wrote") return Number(place.slice(1));
-  /** @type {{ id: string }[]} */
-  const versions = fact?.sent?.versions ?? [];
+  const versions = kind === "took" ? fact.sent.versions : [];
   const [newest] = versions.map(({ id }) => originOf(id)).sort((a, b) => b.at_ms - a.at_ms);
   return newest?.node ?? -1;
 }
 
-/** What the writer of a version had read: not all that came before it. @param {Point} here @param {Point[]} points */
-function readWords({ fact }, points) {
-  const values = fact.version.read.map((/** @type {string} */ id) => {
-    const write = points.find(({ kind, fact: other }) => kind === "wrote" && other.version.id === id);
-    return write ? `“${valueWords(write.fact.version.value)}”` : "an earlier version";
+/** What the writer of a version had read: not all that came before it. @param {string[]} read @param {Point[]} points */
+function readWords(read, points) {
+  const written = points.flatMap(({ kind, fact }) => (kind === "wrote" ? [fact.version] : []));
+  const values = read.map((id) => {
+    const version = written.find((each) => each.id === id);
+    return version ? `“${valueWords(version.value)}”` : "an earlier version";
   });
   return `. Its writer had read ${listed(values) || "nothing"}.`;
 }
@@ -153,7 +153,7 @@ function readWords({ fact }, points) {
 function coneWords(here, cone, points) {
   const count = (/** @type {string} */ side) => points.filter((point) => cone.get(point) === side).length;
   const vector = here.fact?.item ? ` {${clockWords(here.fact.item.clock)}}` : "";
-  const read = here.kind === "wrote" ? readWords(here, points) : "";
+  const read = here.kind === "wrote" ? readWords(here.fact.version.read, points) : "";
   return html`<i class="past"></i> ${count("past")} before, <i class="future"></i> ${count("future")} after,
     <i class="concurrent"></i> ${count("concurrent")} concurrent with: <b>${here.text}${vector}</b>${read}`;
 }

@@ -60,7 +60,8 @@ export function lastConflict(story, key, position) {
   const last = story
     .of(key, position)
     .findLast(({ kind, fact }) => kind === "answered" && fact.item?.conflict);
-  return last ? { client: last.fact.request.client, at: last.at, item: last.fact.item } : null;
+  if (last?.kind !== "answered" || !last.fact.item) return null;
+  return { client: last.fact.request.client, at: last.at, item: last.fact.item };
 }
 
 /**
@@ -126,7 +127,7 @@ export function putOf(key, value, item) {
  * Opens the dialog in which a conflict of `key` is resolved.
  * @param {string} key
  * @param {import("./kv-events.js").Story} story
- * @param {() => DiagramData} latest how things stand, whenever it is asked
+ * @param {() => DiagramData<KvView>} latest how things stand, whenever it is asked
  */
 export function openResolver(key, story, latest) {
   let [error, running] = ["", false];

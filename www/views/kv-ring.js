@@ -25,7 +25,7 @@ function arc(from, to, radius) {
 
 /**
  * The keys that some nodes hold, each once, with who keeps it as the first of them says.
- * @param {NodeDetail[]} nodes
+ * @param {NodeDetail<KvView>[]} nodes
  * @returns {Kept[]}
  */
 export function keptKeys(nodes) {
@@ -42,8 +42,7 @@ export function keptKeys(nodes) {
 
 /** @param {import("./kv-diagram.js").Of} of */
 export function drawRing({ key, height, width, data, choose }) {
-  /** @type {import("./kv-events.js").KvNode[]} */
-  const nodes = data.nodes;
+  const { nodes } = data;
   const seer = nodes.find(({ status, view }) => status === "up" && view.tokens.length > 0) ?? nodes[0];
   const tokens = seer?.view.tokens ?? [];
   if (tokens.length === 0) return html`<p class="note">The ring has no nodes.</p>`;

@@ -141,7 +141,7 @@ function recordOf(text) {
   }
 }
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail<KvView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const { id, role, glance } = node;
   const label = labelOf(node, detail);
@@ -158,7 +158,7 @@ function ringOf({ role, glance }) {
   return glance.calls > 0 ? "halo" : "plain";
 }
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail<KvView> | null} [detail] */
 function labelOf(node, detail) {
   if (node.status !== "up") return pausedWords(node);
   const { conflicts, owed, graves, suspects } = node.glance;

@@ -14,7 +14,7 @@ const BESIDE = 560;
 
 const look = { tab: "locks", story: new Story() };
 
-/** @param {HTMLElement} host @param {DiagramData} data */
+/** @param {HTMLElement} host @param {DiagramData<import("./locks-story.js").LocksNode["view"]>} data */
 export function drawLocks(host, data) {
   const { tab, story } = look;
   const { callbacks } = data;

@@ -22,7 +22,7 @@ const FRESH_MS = [
   { queued: 90 },
 ];
 
-/** @param {StageState} state @returns {Headline} */
+/** @param {StageState<import("./locks-story.js").LocksNode["view"]>} state @returns {Headline} */
 export function locksHeadline(state) {
   const { nodes, recent, now, options = {}, still = new Set() } = state;
   const beneath = raftHeadline(state);
@@ -37,25 +37,23 @@ export function locksHeadline(state) {
   });
   for (const group of FRESH_MS) {
     const reported = facts.findLast(({ name, age }) => age < group[name]);
-    if (reported)
-      return {
-        ...news[/** @type {keyof typeof news} */ (reported.name)](reported.fact, view.machine, options),
-        step: reported.name,
-      };
+    if (!reported) continue;
+    const words = news[/** @type {keyof typeof news} */ (reported.name)];
+    return { ...words(/** @type {never} */ (reported.fact), view.machine, options), step: reported.name };
   }
   return standing(view.machine, beneath, still);
 }
 
 /**
  * The last entry that a leader has from earlier terms. After a restart it applies them all again, which is no news.
- * @param {import("../pkg/types.js").RaftView} view
+ * @param {Pick<RaftView, "term" | "log">} view
  */
 function lastTakenOver({ term, log: { entries, snapshot } }) {
   const older = entries.findLast((entry) => entry.term < term);
   return older?.index ?? (snapshot && snapshot.term < term ? snapshot.index : 0);
 }
 
-/** @typedef {import("../types.js").Variants<import("../pkg/types.js").LockFact>} Facts */
+/** @typedef {import("./locks-story.js").Facts} Facts */
 
 /** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline }} */
 const news = {

@@ -5,6 +5,7 @@ import { Follower } from "./follow.js";
 
 /** @typedef {import("../pkg/types.js").LockTableView} Table */
 /** @typedef {import("../pkg/types.js").LockDials} Dials */
+/** @typedef {import("../types.js").Variants<import("../pkg/types.js").LockFact>} Facts */
 /** A Raft node with a table of locks. @typedef {Omit<import("../pkg/types.js").RaftView, "machine">} RaftView */
 /** @typedef {NodeDetail<RaftView & { machine: Table, dials?: Dials | null }>} LocksNode */
 
@@ -16,7 +17,7 @@ import { Follower } from "./follow.js";
  * @property {string} kind "fact", "asked", "heard", "pause" or "resume"
  * @property {number} client
  * @property {string} name the fact's kind, or what was asked
- * @property {any} fact what it says; of what a client asks the operation, of what it hears the result
+ * @property {unknown} fact what it says; of what a client asks the operation, of what it hears the result
  */
 
 /**
@@ -36,8 +37,8 @@ const LOOK_BACK = 12_000;
 /** The fact of the table of locks that an event states. @param {TraceEvent} event */
 export function lockFact({ kind, fact }) {
   if (kind !== "milestone" || !fact?.machine) return null;
-  const { fact: reported, index } = fact.machine;
-  const [name] = Object.keys(reported);
+  const { fact: reported, index } = /** @type {{ fact: Facts, index: number }} */ (fact.machine);
+  const [name] = /** @type {(keyof Facts)[]} */ (Object.keys(reported));
   return { name, fact: reported[name], index };
 }
 
@@ -61,12 +62,14 @@ export class Story extends Follower {
 
   /**
    * The last fact of a kind before an event.
-   * @param {string} name
+   * @template {keyof Facts} Name
+   * @param {Name} name
    * @param {number} position
-   * @param {(fact: any) => boolean} [which]
+   * @param {(fact: Facts[Name]) => boolean} [which]
    */
   last(name, position, which = () => true) {
-    return this.points.findLast(
+    const points = /** @type {(Point & { fact: Facts[Name] })[]} */ (this.points);
+    return points.findLast(
       (point) => point.id < position && point.kind === "fact" && point.name === name && which(point.fact),
     );
   }
@@ -86,10 +89,10 @@ export class Story extends Follower {
       all.set(client, of);
       if (kind === "asked") {
         of.asked = at;
-        of.gives = fact.release?.[0] ?? "";
+        of.gives = /** @type {OneOf<import("../pkg/types.js").LockOp>} */ (fact).release?.[0] ?? "";
       } else if (kind === "heard") {
         of.gives = "";
-        hear(of, fact, fromAnswer ? at : of.asked);
+        hear(of, /** @type {Result} */ (fact ?? {}), fromAnswer ? at : of.asked);
       } else of.paused = kind === "pause";
     }
     return all;
@@ -99,14 +102,16 @@ export class Story extends Follower {
 /** After these refusals a client knows that it holds nothing. */
 const HOLDS_NOTHING = ["expired", "no_session", "not_held"];
 
-/** @param {Belief} of @param {any} result what the client receives @param {number} from when it counts its lease */
-function hear(of, result, from) {
-  const { granted, renewed, released, refused } = result ?? {};
+/** @typedef {OneOf<import("../pkg/types.js").LockOutput>} Result */
+
+/** @param {Belief} of @param {Result} result what the client receives @param {number} from when it counts its lease */
+function hear(of, { granted, renewed, released, refused }, from) {
+  const { not_holder, old_token } = /** @type {OneOf<typeof refused>} */ (refused ?? {});
   if (granted) of.holds.set(granted.lock, granted.token);
   if (granted || renewed) of.from = from;
   if (released?.left === 0) of.holds.delete(released.lock);
-  if (HOLDS_NOTHING.includes(refused) || refused?.not_holder) of.holds.clear();
-  const newest = refused?.old_token?.newest ?? 0;
+  if (HOLDS_NOTHING.some((why) => why === refused) || not_holder) of.holds.clear();
+  const newest = old_token?.newest ?? 0;
   for (const [lock, token] of of.holds) if (token < newest) of.holds.delete(lock);
 }
 
@@ -116,8 +121,8 @@ function pointOf(event) {
   const client = event.client ?? -1;
   const reported = lockFact(event);
   if (reported) return { id, at, kind: "fact", client: -1, name: reported.name, fact: reported.fact };
-  if (kind === "request") return { id, at, kind: "asked", client, name, fact: data.op };
-  if (kind === "answer") return { id, at, kind: "heard", client, name, fact: data.result };
+  if (kind === "request") return { id, at, kind: "asked", client, name, fact: data?.op };
+  if (kind === "answer") return { id, at, kind: "heard", client, name, fact: data?.result };
   if (kind !== "action" || !/^(pause|resume)_client$/.test(name)) return null;
   return { id, at, kind: name.replace("_client", ""), client, name, fact: null };
 }

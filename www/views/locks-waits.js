@@ -20,9 +20,7 @@ export function waitsOf({ node, story, data: { position, now } }) {
   const { waits, deadlock } = node.view.machine;
   const last = story.last("deadlock", position);
   const broken = !deadlock && last && now - last.at < LIT_MS ? last.fact : null;
-  /** @type {number[]} */
   const cycle = deadlock ?? broken?.cycle ?? [];
-  /** @type {number | null} */
   const victim = broken?.victim ?? null;
   /** The client that one of the circle waits for. */
   const next = (/** @type {number} */ client) => cycle[(cycle.indexOf(client) + 1) % cycle.length];

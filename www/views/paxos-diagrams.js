@@ -7,7 +7,7 @@ import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell }
 import { chosenVotes } from "./paxos-headline.js";
 import { said } from "./words.js";
 
-/** @typedef {NodeDetail<import("../pkg/types").PaxosView>} PaxosDetail */
+/** @typedef {NodeDetail<PaxosView>} PaxosDetail */
 
 /**
  * What is known of a ballot: what its proposer proposed, and what each acceptor did in it.
@@ -22,7 +22,7 @@ import { said } from "./words.js";
 /** The newest slots that are drawn. */
 const SLOTS = 40;
 
-/** @param {HTMLElement} host @param {DiagramData} data */
+/** @param {HTMLElement} host @param {DiagramData<PaxosView>} data */
 export function drawPaxos(host, { nodes, summaries, callbacks }) {
   const single = nodes[0].view.mode === "single";
   const { drawing, end } = single ? ballots(nodes, callbacks.options) : slots(nodes);

@@ -8,7 +8,6 @@ import { fallenLeader, latestFirst, news, nextElection, nextTimer, reachable } f
 const FRESH_MS = 30;
 
 /** @typedef {import("./telling.js").Headline} Headline */
-/** @typedef {import("../pkg/types").PaxosView} PaxosView */
 
 /** @param {StageState} state @returns {Headline} */
 export function paxosHeadline(state) {
@@ -24,11 +23,12 @@ export const isAtWork = ({ role }) => role === "preparing" || role === "proposin
 /** @param {NodeSummary} node */
 const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;
 
-/** @param {StageState} state @param {number} id @returns {PaxosView} */
-const viewOf = (state, id) => state.detail(id)?.view;
+/** @param {StageState} state @param {number} id */
+const viewOf = (state, id) => /** @type {PaxosView} */ (state.detail(id)?.view);
 
-/** @param {StageState} state @param {NodeSummary} node at work @returns {import("../pkg/types").PaxosProposerView} */
-const proposerOf = (state, { id }) => state.detail(id)?.view.proposer;
+/** @param {StageState} state @param {NodeSummary} node at work */
+const proposerOf = (state, { id }) =>
+  /** @type {import("../pkg/types").PaxosProposerView} */ (viewOf(state, id)?.proposer);
 
 /**
  * Whether what is chosen is sure to be found by every later ballot: each quorum of phase 1 shares an
@@ -79,7 +79,7 @@ function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
   const votes = chosenVotes(
-    state.nodes.map(({ id }) => /** @type {NodeDetail} */ (state.detail(id))),
+    state.nodes.map(({ id }) => /** @type {NodeDetail<PaxosView>} */ (state.detail(id))),
     state.options,
   );
   const chosen = [...new Set(votes.map(({ value }) => value))];
@@ -133,7 +133,7 @@ function decided(state, up, learnt, value) {
     watch = `${subject(learnt, "knows", "know")} it; ${nodesListed(others)} ${others.length === 1 ? "does" : "do"} not know it yet.`;
   const event = news(state, "chosen", FRESH_MS);
   if (event) {
-    const { voters, ballot } = event.fact.value_chosen;
+    const { voters, ballot } = /** @type {import("./facts.js").PaxosFacts} */ (event.fact).value_chosen;
     watch = `Node ${event.node} has the votes of ${nodesListed(voters)} in ballot ${ballot}. ${later(state, value)}`;
   }
   return { headline: `${value} is chosen`, watch };

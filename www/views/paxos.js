@@ -66,8 +66,6 @@ export const paxos = {
   asks: (options) => (options.mode === "single" ? [propose] : undefined),
 };
 
-/** @typedef {import("../pkg/types").PaxosView} PaxosView */
-
 /** What a node proposes when it is asked to: A, B, C. @param {number} id */
 const letter = (id) => String.fromCharCode(65 + (id % 26));
 
@@ -78,7 +76,7 @@ const propose = {
   op: (of) => ({ propose: of.text || "A" }),
 };
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail<PaxosView> | null} [detail] */
 function look(node, detail) {
   const { round, of, single, executed } = node.glance;
   const ballot = round > 0 ? `ballot ${round}.${of}` : "no ballot";

@@ -36,7 +36,7 @@ function justHappened(state, details) {
   const refused = news(state, "new_view_refused", FRESH_MS);
   if (refused)
     return {
-      headline: `Node ${refused.node} refuses to enter view ${refused.fact.new_view_refused.view}`,
+      headline: `Node ${refused.node} refuses to enter view ${factOf(refused).new_view_refused.view}`,
       watch:
         "The new view does not match the view changes. After a timeout, the replicas ask for another primary.",
     };
@@ -71,7 +71,7 @@ function justHappened(state, details) {
 }
 
 /** @param {TraceEvent} event a conflict @returns {number} */
-const seqOf = ({ fact }) => fact.conflict.seq;
+const seqOf = (event) => factOf(event).conflict.seq;
 
 /**
  * How replicas came to disagree about each number, as long as that is news. Two numbers are often reported in turn, so all
@@ -119,12 +119,12 @@ function tolerated({ nodes, options, violation }) {
 
 /** @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
 function viewChange(state, up) {
-  const isPrimary = (/** @type {TraceEvent} */ event) => event.fact.view_entered.primary;
+  const isPrimary = (/** @type {TraceEvent} */ event) => factOf(event).view_entered.primary;
   const begun = news(state, "view_entered", 2 * FRESH_MS, isPrimary);
   if (begun && !state.recent.some((event) => event.id > begun.id && event.name === "prepared"))
     return {
-      headline: `Node ${begun.node} begins view ${begun.fact.view_entered.view} as its primary`,
-      watch: takenOver(begun.fact.view_entered, state),
+      headline: `Node ${begun.node} begins view ${factOf(begun).view_entered.view} as its primary`,
+      watch: takenOver(factOf(begun).view_entered, state),
       step: "begun",
     };
   const { left, isInVain } = leavers(state, up);
@@ -162,7 +162,7 @@ function awaited({ nodes, recent, options }, wanted, there) {
   const leads = runs.find((node) => node.status === "up");
   const next = `After a timeout, the replicas ask for view ${wanted + 1}.`;
   if (!leads) return `Its primary, node ${primary}, is ${runs[0].status}. ${next}`;
-  const refusals = recent.filter(({ fact }) => fact?.new_view_refused?.view === wanted);
+  const refusals = recent.filter((event) => factOf(event)?.new_view_refused?.view === wanted);
   const refused = there.filter(({ id }) => refusals.some((event) => event.node === id));
   if (refused.length > 0) return `${subject(refused, "refused", "refused")} the new view. ${next}`;
   const isIn = leads.glance.view === wanted;
@@ -210,8 +210,7 @@ function working(state, up) {
   const { matching, commits } = neededOf(quorum, state.options);
   const prepared = at.filter((node) => node.glance.prepares >= matching).length;
   const done = replicasOf(state.nodes.filter((node) => node.glance.executed >= number));
-  /** @type {NodeDetail<import("../pkg/types.js").PbftView> | null} */
-  const detail = state.detail(at[0].id);
+  const detail = /** @type {NodeDetail<PbftView> | null} */ (state.detail(at[0].id));
   const what = detail?.view.log.find((slot) => slot.seq === number)?.op;
   const request = `Request number ${number}${what ? ` (${what})` : ""}`;
   const rest = nextTimeout(state, at) + alone(state, up);
@@ -334,3 +333,6 @@ function resting(state, up, details) {
   const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${tolerated(state)}` : "";
   return { headline: `View ${view}: ${who}`, watch: log + lies + lone, calm: true };
 }
+
+/** @param {TraceEvent} event */
+const factOf = ({ fact }) => /** @type {import("./facts.js").PbftFacts} */ (fact);

@@ -29,7 +29,7 @@ let story;
 /** The number that is looked at; undefined for what is newest. @type {number | undefined} */
 let chosen;
 
-/** @param {HTMLElement} host @param {DiagramData} data @param {import("../types.js").Details} [details] */
+/** @param {HTMLElement} host @param {DiagramData<PbftView>} data @param {import("../types.js").Details} [details] */
 export function drawPhases(host, data, details) {
   story ??= new Story(details?.refusals ?? []);
   if (story.histories !== data.histories) chosen = undefined;
@@ -67,11 +67,11 @@ export function drawPhases(host, data, details) {
   );
 }
 
-/** @typedef {NodeDetail<import("../pkg/types.js").PbftView>} Replica */
+/** @typedef {NodeDetail<PbftView>} Replica */
 
 /** A node, or a client. @typedef {{ end: number, y: number, height: number, detail?: Replica, glance?: NodeSummary }} Row */
 
-/** @param {DiagramData} data @param {Said[]} said @param {number} room for all of them @returns {Row[]} */
+/** @param {DiagramData<PbftView>} data @param {Said[]} said @param {number} room for all of them @returns {Row[]} */
 function rowsOf({ nodes, summaries }, said, room) {
   const client = said.flatMap(({ from, to }) => [from, to]).findLast((end) => end < 0) ?? -1;
   const height = Math.max(LINE.least, Math.min(LINE.most, (room - HEAD) / (nodes.length + 1)));
@@ -91,7 +91,7 @@ const widthOf = (picked, ...phases) => ((PHASES_END - NAMES) * sharesOf(phases))
 const xOf = (picked, phase) =>
   NAMES + widthOf(picked, ...picked.phases.slice(0, picked.phases.indexOf(phase)));
 
-/** @param {Row[]} rows @param {Picked} picked @param {DiagramData} data */
+/** @param {Row[]} rows @param {Picked} picked @param {DiagramData<PbftView>} data */
 function heads(rows, picked, { nodes }) {
   const { phases, seq } = picked;
   const bottom = HEAD + rows.length * rows[0].height;
@@ -110,7 +110,7 @@ function heads(rows, picked, { nodes }) {
     ${at === null ? nothing : svg`<path class="here" d=${`M${at + cell / 2 - 4} 14h8l-4 4z`} />`}`;
 }
 
-/** A participant's line, its name, and its window of the log. @param {Row} row @param {DiagramData} data */
+/** A participant's line, its name, and its window of the log. @param {Row} row @param {DiagramData<PbftView>} data */
 function line(row, data) {
   const { glance, y, height } = row;
   const name = glance ? nameOf(glance) : "client";
@@ -216,7 +216,7 @@ function windowOf(nodes) {
  * A replica's window: hollow what has a request, half what is prepared, full what is committed, a bar below
  * what is executed, hatched what a checkpoint stands for.
  * @param {Row} row
- * @param {DiagramData} data
+ * @param {DiagramData<PbftView>} data
  */
 function log({ detail, y, height }, { nodes }) {
   if (!detail) return nothing;
@@ -252,7 +252,7 @@ function stateOf(slot, isKept) {
   return slot?.digest ? ["ordered", "has a request"] : ["empty", "nothing"];
 }
 
-/** @param {Picked} picked @param {DiagramData} data */
+/** @param {Picked} picked @param {DiagramData<PbftView>} data */
 function spoken({ seq, view, phases }, { nodes }) {
   if (!phases.includes("request")) return `The change to view ${view}`;
   if (seq === 0) return "Nothing is ordered yet";

@@ -109,7 +109,7 @@ export class Story extends Follower {
     this.flying.clear();
   }
 
-  /** @param {DiagramData} data */
+  /** @param {DiagramData<PbftView>} data */
   read(data) {
     // A request takes some twice the square of the replicas in messages.
     const many = 8 * data.summaries.length ** 2;
@@ -128,7 +128,7 @@ export class Story extends Follower {
     }
   }
 
-  /** All that was said by now, and what is under way. @param {DiagramData} data @returns {Said[]} */
+  /** All that was said by now, and what is under way. @param {DiagramData<PbftView>} data @returns {Said[]} */
   all(data) {
     const said = this.said.filter((s) => s.event < data.position);
     for (const { id } of data.flights()) {
@@ -148,7 +148,7 @@ export class Story extends Follower {
   /**
    * A view change, while one goes on and until something is said in the new view; else the newest number that
    * got a request, or the one that is asked for, in its last view.
-   * @param {DiagramData} data
+   * @param {DiagramData<PbftView>} data
    * @param {number} [seq]
    * @returns {Picked}
    */

@@ -7,7 +7,6 @@ import { ENDLESS_MS, actionsOf, liarWords, neededOf } from "./pbft-words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "./words.js";
 
 /** @typedef {import("../types.js").Details} Details */
-/** @typedef {import("../pkg/types.js").PbftView} PbftView */
 
 /** @type {NonNullable<OwnView["rings"]>} */
 const rings = { primary: "double", "changing view": "halo" };

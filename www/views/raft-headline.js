@@ -5,7 +5,6 @@ import { stretch, subject } from "./words.js";
 import { fallenLeader, latestFirst, news, nextElection, reachable } from "./telling.js";
 
 /** @typedef {import("./telling.js").Headline} Headline */
-/** @typedef {import("../pkg/types").RaftView} RaftView */
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
@@ -64,8 +63,8 @@ const staysInOffice = ({ id, epoch }) => ({
 /** @param {NodeSummary} node */
 export const isStanding = ({ role }) => role === "candidate" || role === "pre-candidate";
 
-/** @param {StageState} state @param {number} id @returns {RaftView} */
-const viewOf = (state, id) => state.detail(id)?.view;
+/** @param {StageState} state @param {number} id */
+const viewOf = (state, id) => /** @type {RaftView} */ (state.detail(id)?.view);
 
 /**
  * Those that stand for election where nobody who hears the leader hears them, while it has a
@@ -212,7 +211,8 @@ function savedBy(state, leader, elected) {
   const done = state.recent.find(
     (e) => e.name === "committed" && e.node === leader.id && e.at_ms >= elected.at_ms,
   );
-  const { first, index: last } = done?.fact.committed ?? {};
+  if (!done) return null;
+  const { first, index: last } = /** @type {import("./facts.js").RaftFacts} */ (done.fact).committed;
   const older = viewOf(state, leader.id).log.entries.filter(
     ({ index, term }) => index >= first && index < last && term < leader.epoch,
   );

@@ -6,9 +6,9 @@ import { withTerms } from "../lib/terms.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "./parts.js";
 import { TERMS } from "./terms.js";
 
-/** @typedef {NodeDetail<import("../pkg/types").RaftView>} RaftDetail */
+/** @typedef {NodeDetail<Omit<RaftView, "machine">>} RaftDetail */
 
-/** @param {HTMLElement} host @param {{ nodes: RaftDetail[], summaries: NodeSummary[] }} data */
+/** @param {HTMLElement} host @param {DiagramData<RaftDetail["view"]>} data */
 export function drawLogs(host, { nodes, summaries }) {
   const [leader] = nodes
     .filter((node) => node.status === "up" && node.view.role === "leader")

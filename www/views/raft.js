@@ -43,9 +43,7 @@ export const raft = {
   requests: true,
 };
 
-/** @typedef {import("../pkg/types").RaftView} RaftView */
-
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const { glance, epoch, role } = node;
   const label = labelOf(node, detail);
@@ -70,7 +68,7 @@ function membership(detail) {
   return voters.length === 0 ? "not a member yet" : "has left";
 }
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] */
 function labelOf(node, detail) {
   const { votes, needed, voted_for: votedFor, leader } = node.glance;
   const role = node.role === "learner" ? membership(detail) : node.role;

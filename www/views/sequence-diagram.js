@@ -22,7 +22,7 @@ const [SIDE, KEY] = [110, 64];
 
 const look = { tab: "texts", tombstones: true };
 
-/** @param {HTMLElement} host @param {DiagramData} data */
+/** @param {HTMLElement} host @param {DiagramData<SequenceView>} data */
 export function drawSequence(host, data) {
   const { callbacks } = data;
   const height = Math.max(96, host.clientHeight - 46);

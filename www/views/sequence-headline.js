@@ -8,6 +8,8 @@ import { subject } from "./words.js";
 
 /** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types.js").SequenceChange} Change */
+/** @typedef {import("./facts.js").SequenceFacts} Facts */
+/** @typedef {{ refused: OneOf<import("../pkg/types.js").SequenceRefusal> }} Refused */
 
 /** How long what has just happened is the headline, in virtual milliseconds: the rarest first, and longer. */
 const FRESH_MS = { reborn: 120, waits: 90, wrote: 45, took: 45 };
@@ -23,7 +25,7 @@ export function sequenceHeadline(state) {
   const { now, recent } = state;
   const refused = recent.findLast((event) => event.kind === "refused" && now - event.at_ms < REFUSED_MS);
   if (refused) {
-    const { beyond_end: beyond } = refused.data.result.refused;
+    const { beyond_end: beyond } = /** @type {Refused} */ (refused.data?.result).refused;
     const why = beyond
       ? `the edit reaches to ${beyond.end}, but the text ends at ${beyond.len}`
       : "the document is full";
@@ -34,7 +36,8 @@ export function sequenceHeadline(state) {
   }
   for (const [name, ms] of Object.entries(FRESH_MS)) {
     const event = news(state, name, ms, ({ kind }) => kind === "milestone");
-    if (event) return { ...tell[name](event.fact[name], event, up), step: name };
+    const words = tell[/** @type {keyof Facts} */ (name)];
+    if (event) return { ...words(/** @type {never} */ (event.fact[name]), event, up), step: name };
   }
   return atRest(up, state.nodes.length);
 }
@@ -66,7 +69,7 @@ function others(up) {
   return texts === 1 ? "All show the same text now." : `${texts} different texts are shown now.`;
 }
 
-/** @type {Record<string, (fact: any, event: TraceEvent, up: NodeSummary[]) => Headline>} */
+/** @type {{ [Name in keyof Facts]: (fact: Facts[Name], event: TraceEvent, up: NodeSummary[]) => Headline }} */
 const tell = {
   reborn: ({ name }, { node }) => ({
     headline: `Node ${node} starts with an empty disk, under the name ${fullName(name)}`,

@@ -18,7 +18,7 @@ export function quoted(text, most) {
 
 /**
  * The pieces of a node's text.
- * @param {import("../pkg/types.js").SequenceView} view
+ * @param {SequenceView} view
  * @param {boolean} tombstones whether deleted letters are among them
  * @returns {Piece[]}
  */

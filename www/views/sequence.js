@@ -8,7 +8,7 @@ import { quoted } from "./sequence-words.js";
 import { nodeLook, pausedWords, said } from "./words.js";
 
 /** @typedef {Record<string, string>} Typed */
-/** @typedef {NodeDetail<import("../pkg/types.js").SequenceView>} TextNode */
+/** @typedef {NodeDetail<SequenceView>} TextNode */
 
 /** A text of so many letters at the most stands beside its node. */
 const SHORT = 18;
@@ -38,7 +38,7 @@ export const sequence = {
       id: "undo",
       label: "Undo its last edit",
       when: (node) => node.status === "up",
-      action: (node) => ({ do: "request", node: node.id, op: /** @type {any} */ ("undo") }),
+      action: (node) => ({ do: "request", node: node.id, op: "undo" }),
     },
   ],
   notes: [
@@ -85,7 +85,7 @@ export function asks() {
   ];
 }
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] @returns {NodeLook} */
+/** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const label = labelOf(node, detail);
   const letters = counted(node.glance.length, "letter");
@@ -97,7 +97,7 @@ function look(node, detail) {
   );
 }
 
-/** @param {NodeSummary} node @param {NodeDetail | null} [detail] */
+/** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] */
 function labelOf(node, detail) {
   if (node.status !== "up") return pausedWords(node);
   const { waiting, ahead, length } = node.glance;
