@@ -226,11 +226,8 @@ test("what is refused is the headline, with its reason", () => {
   const { sim } = at("cart-last-writer", 700);
   sim.apply({ do: "request", node: 0, op: { put: ["k".repeat(129), 1] } });
   sim.advance_ms(30);
-  assert.match(
-    wordsOf(sim).headline,
-    /^The store refuses client \d's request: the key has 129 bytes, and the limit is 128$/,
-  );
-  assert.match(wordsOf(sim).watch, /Nothing has changed/);
+  assert.match(wordsOf(sim).headline, /^The store refuses client \d's request$/);
+  assert.match(wordsOf(sim).watch, /k….*the key has 129 bytes, and the limit is 128\. Nothing has changed/);
 });
 
 test("a key may hold blanks", () => {

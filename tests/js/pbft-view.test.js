@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/pages/run-rules.js";
 import { loadView, viewOf } from "../../www/views/index.js";
-import { parseLine, Story } from "../../www/views/pbft-story.js";
+import { parseLine, Story, violatedNumber } from "../../www/views/pbft-story.js";
 import { Frame } from "../../www/stage/frame.js";
 import { momentOf } from "./moments.js";
 
@@ -217,4 +217,19 @@ test("the page says that a seal holds, or why it does not", () => {
     seal({ kind: "HMAC-SHA256", sender: 1, holds: false, fails_for: [3] })?.text ?? "",
     /is not valid for node 3/,
   );
+});
+
+test("the diagram finds the number of a violation without its sentence", () => {
+  for (const mutant of ["digest-unchecked", "executes-twice", "single-checkpoint"]) {
+    const scenario = JSON.parse(readFileSync(`tests/scenarios/pbft/mutant-${mutant}.json`, "utf8"));
+    const sim = new Simulation(scenario);
+    sim.seek_ms(scenario.until_ms);
+    const { violations } = sim.report();
+    assert.ok(violations.length > 0);
+    for (const violation of violations) {
+      const number = violatedNumber({ violation: { ...violation, text: "" }, trace: sim.trace.bind(sim) });
+      assert.match(violation.text, new RegExp(`number ${number}\\b`, "i"));
+    }
+    sim.free();
+  }
 });

@@ -36,10 +36,9 @@ export function kvHeadline(stage) {
 
 /** @param {TraceEvent} event a client learns that it cannot have what it asked for */
 function refusal({ client, name, text }) {
-  const why = text.slice(text.lastIndexOf("refused: ") + "refused: ".length);
   return {
-    headline: `The store refuses client ${client}'s request: ${why}`,
-    watch: `The request was: ${shortened(name, 60)}. Nothing has changed.`,
+    headline: `The store refuses client ${client}'s request`,
+    watch: `${text.replace(name, () => shortened(name, 30))}. Nothing has changed.`,
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { html, nothing, render, svg } from "../lib/dom.js";
 import { region } from "./parts.js";
-import { highest, Story } from "./pbft-story.js";
+import { highest, Story, violatedNumber } from "./pbft-story.js";
 import { liarWords, nameOf } from "./pbft-words.js";
 
 /** @typedef {import("./pbft-story.js").Said} Said */
@@ -34,8 +34,7 @@ export function drawPhases(host, data, details) {
   story ??= new Story(details?.refusals ?? []);
   if (story.histories !== data.histories) chosen = undefined;
   story.read(data);
-  const [, violated] = /\bnumber (\d+)/i.exec(data.violation?.text ?? "") ?? [];
-  const picked = story.pick(data, chosen ?? (violated ? Number(violated) : undefined));
+  const picked = story.pick(data, chosen ?? violatedNumber(data));
   // As high as there is room for, at the width that it will have.
   const room = (WIDTH * (host.clientHeight - KEY)) / Math.max(WIDTH, Math.min(MOST, host.clientWidth));
   const rows = rowsOf(data, picked.said, room);

@@ -83,6 +83,18 @@ export function highest(what, said, least = 0) {
 }
 
 /**
+ * The number that a violation is about: that of the last fact in the step that caused it.
+ * @param {Pick<DiagramData, "violation" | "trace">} data
+ */
+export function violatedNumber({ violation, trace }) {
+  if (!violation) return undefined;
+  const [{ id, kind, cause }] = trace(violation.event, violation.event + 1);
+  if (kind !== "violation") return undefined;
+  const facts = trace(cause ?? id, id).flatMap(({ fact }) => Object.values(fact ?? {}));
+  return /** @type {{ seq?: number } | undefined} */ (facts.at(-1))?.seq;
+}
+
+/**
  * What the diagram shows.
  * @typedef {object} Picked
  * @property {string[]} phases the columns
