@@ -89,11 +89,15 @@ export class ExperimentsPage {
     else this.begin(experiment, settings);
   }
 
-  /** @param {Experiment} experiment @param {import("../experiments/experiment.js").Settings} settings */
-  begin(experiment, settings) {
+  /**
+   * @param {Experiment} experiment
+   * @param {import("../experiments/experiment.js").Settings} settings
+   * @param {Record<string, string>} [wrong] the errors of fields that still hold an invalid value
+   */
+  begin(experiment, settings, wrong = {}) {
     const study = new Study(experiment, settings);
     this.study = study;
-    this.wrong = {};
+    this.wrong = wrong;
     this.pool.play(study.tasks, async (done) => {
       await study.take(done);
       if (this.study === study) this.drawSoon();
@@ -121,7 +125,8 @@ export class ExperimentsPage {
       this.wrong = { ...this.wrong, [control.key]: read.wrong };
       return this.draw();
     }
-    this.begin(experiment, fitted(experiment.controls, { ...before, [control.key]: read.value }));
+    const { [control.key]: _, ...wrong } = this.wrong;
+    this.begin(experiment, fitted(experiment.controls, { ...before, [control.key]: read.value }), wrong);
     this.note();
   }
 

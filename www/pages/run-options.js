@@ -1,6 +1,6 @@
 // The dialog in which the options of a run are changed.
 
-import { openDialog, redrawDialog } from "../panels/dialog.js";
+import { drawDialog, openDialog, redrawDialog } from "../panels/dialog.js";
 import { notice } from "../panels/notices.js";
 import { drawOptions } from "../panels/options.js";
 
@@ -26,7 +26,8 @@ export function openOptions(page) {
       ...{ scenario, error, view: page.view },
       change: (next) => {
         [scenario, error] = [next, ""];
-        redrawDialog();
+        // At once: Enter changes a field and submits the form before the next frame.
+        drawDialog();
       },
       run: (wanted) => run(wanted, close),
     }),

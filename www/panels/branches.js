@@ -59,6 +59,7 @@ export function openBranches(run) {
       const rest = player.branches.filter((other) => other !== branch);
       const wanted = valueOf(event).trim();
       if (wanted) branch.name = freeName(rest, wanted);
+      /** @type {HTMLInputElement} */ (event.currentTarget).value = branch.name;
       player.changed();
     };
     return html`<input aria-label="Name of the branch" .value=${branch.name} @change=${rename} />`;

@@ -1,0 +1,54 @@
+// What a field shows is what the page uses, also when its panel is drawn again.
+
+import { expect, test } from "@playwright/test";
+import { failOnErrors, openLesson } from "./runs.js";
+
+failOnErrors();
+
+test("Enter in an option runs with the value that was typed", async ({ page }) => {
+  await openLesson(page, "raft");
+  await page.getByRole("button", { name: "Options" }).click();
+  await page.locator("#option-batch").fill("7");
+  await page.evaluate(() => window.synod.page.drawPanelsNow());
+  await expect(page.locator("#option-batch")).toHaveValue("7");
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#dialog")).toBeHidden();
+  expect(await page.evaluate(() => window.synod.player.scenario.options.batch)).toBe(7);
+});
+
+test("a branch that is given no name shows the one that it keeps", async ({ page }) => {
+  await openLesson(page, "raft", "leader-crash", 500);
+  await page.getByRole("button", { name: "Options" }).click();
+  await page.getByRole("button", { name: "Run with these" }).click();
+  await page.getByRole("button", { name: "Branches" }).click();
+  const field = page.getByLabel("Name of the branch").first();
+  const name = await field.inputValue();
+  await field.fill(" ");
+  await page.evaluate(() => window.synod.page.drawPanelsNow());
+  await expect(field).toHaveValue(" ");
+  await field.blur();
+  await expect(field).toHaveValue(name);
+});
+
+test("an invalid setting of an experiment stays marked when another one changes", async ({ page }) => {
+  await page.goto("./#/experiments?question=scaling");
+  const field = page.locator("#experiment-latency");
+  await field.fill("999");
+  await page.evaluate(() => window.synod.experiments.draw());
+  await field.blur();
+  await page.locator("#experiment-failure").selectOption("crash");
+  await expect(page).toHaveURL(/failure=crash/);
+  await expect(field).toHaveValue("999");
+  await expect(field).toHaveAttribute("aria-invalid", "true");
+  await field.fill("20");
+  await field.blur();
+  await expect(field).toHaveAttribute("aria-invalid", "false");
+});
+
+for (const [name, field] of Object.entries({ playlist: ".playlist-title input", editor: "#my-name" }))
+  test(`the ${name} keeps what is being typed when it is drawn again`, async ({ page }) => {
+    await page.goto(`./#/${name}`);
+    await page.locator(field).fill("Ada");
+    await page.evaluate((name) => window.synod[name].draw(), name);
+    await expect(page.locator(field)).toHaveValue("Ada");
+  });
