@@ -2,7 +2,7 @@
 
 import { recall, remember } from "./lib/session.js";
 import { ITEMS_MOST, itemOf, readPlaylist, VERSION } from "./playlist.js";
-import { fieldsOf } from "./share.js";
+import { fieldsOf } from "./lib/unchecked.js";
 
 /** @typedef {import("./playlist.js").Playlist} Playlist */
 /** One with the name by which addresses in this browser find it. @typedef {Playlist & { id: string }} Kept */

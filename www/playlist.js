@@ -1,11 +1,12 @@
 // A playlist: moments with notes, for a lecture. It is a file and a link, and stays open in its tab while it is presented.
 
+import { fieldsOf } from "./lib/unchecked.js";
 import { counted } from "./lib/format.js";
 import { recall, remember } from "./lib/session.js";
 import { NOTE_MOST, TITLE_MOST, wrongIn } from "./greeting.js";
 import { errorWords } from "./panels/notices.js";
 import { parseRoute } from "./route.js";
-import { fieldsOf, pack, unpack } from "./share.js";
+import { pack, unpack } from "./share.js";
 
 /** The version of the format. */
 export const VERSION = 1;
@@ -81,7 +82,7 @@ function wordsOf({ title = "", note = "" }, name) {
  * @param {unknown} address
  * @param {string} name what it belongs to, for the error
  */
-export function linkOf(address, name) {
+function linkOf(address, name) {
   const text = String(address ?? "").trim();
   const at = text.indexOf("#/");
   if (at < 0) throw new Error(`${name} has no link to a page of Synod.`);

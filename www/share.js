@@ -1,5 +1,7 @@
 // A run as a link: the scenario and the place in it, packed into the address.
 
+import { fieldsOf } from "./lib/unchecked.js";
+
 /**
  * What a link carries. All options are written out, so that a link means the same run in a build
  * whose defaults differ; nothing in it names a state. `ahead_ms`: up to when it is run before it is
@@ -38,9 +40,6 @@ export async function unpackRun(packed) {
 
 /** @param {unknown} value @returns {value is number} */
 const isAmount = (value) => Number.isFinite(value) && Number(value) >= 0;
-
-/** The fields of unchecked data; none if it is not an object. @param {unknown} data @returns {Record<string, unknown>} */
-export const fieldsOf = (data) => (typeof data === "object" ? { ...data } : {});
 
 /** Data as a part of an address. @param {unknown} data @returns {Promise<string>} */
 export async function pack(data) {

@@ -4,7 +4,7 @@
 import { openDB } from "idb";
 import { isReplicaName } from "./people.js";
 import { reader, transaction } from "./transaction.js";
-import { fieldsOf, isInteger } from "./unchecked.js";
+import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
 /**
  * @typedef {object} Entry

@@ -5,7 +5,7 @@ import { Decoration } from "@codemirror/view";
 import { marksSet } from "./marks.js";
 import { cleanPerson } from "./people.js";
 import { fromBase64, toBase64 } from "./synod-file.js";
-import { fieldsOf, isInteger } from "./unchecked.js";
+import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
 /** @typedef {import("./shared-text.js").SharedText} SharedText */
 

@@ -1,6 +1,6 @@
 // The texts that this browser holds, and a form to open another one.
 
-import { fieldOf, html, nothing } from "../lib/dom.js";
+import { fieldOf, html, nothing, onSubmit } from "../lib/dom.js";
 import { routeHash } from "../route.js";
 import { NAME_MOST, cleanDoc } from "./texts.js";
 
@@ -10,12 +10,11 @@ import { NAME_MOST, cleanDoc } from "./texts.js";
  * @param {(name: string) => void} open opens the text of that name, or begins one
  */
 export function drawDocuments(current, texts, open) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
+  const submit = onSubmit((event) => {
     const name = cleanDoc(fieldOf(event, "name"));
     if (name) open(name);
     /** @type {HTMLFormElement} */ (event.currentTarget).reset();
-  };
+  });
   return html`<h2>Texts in this browser</h2>
     <ul class="docs">
       ${texts.map(

@@ -8,7 +8,7 @@ import { createViewer, showIn } from "./editor-view.js";
 import { writtenBy } from "./authors.js";
 import { momentsOf, seenBy } from "./moments.js";
 import { countsAt, countsBefore, momentWords, stopAt, stopsOf, versionsOf, writtenAt } from "./timeline.js";
-import { fieldsOf, isInteger } from "./unchecked.js";
+import { fieldsOf, isInteger } from "../lib/unchecked.js";
 import { countOf, readVersion, writeVersion } from "./version.js";
 
 /** All of the history is played in so many milliseconds. */

@@ -2,7 +2,7 @@
 // of another version are sorted out before use.
 
 import { cleanPerson, isReplicaName } from "./people.js";
-import { fieldsOf } from "./unchecked.js";
+import { fieldsOf } from "../lib/unchecked.js";
 
 /** The version of the messages. Tabs that run another one are noticed, and left alone. */
 const PROTOCOL = 1;

@@ -1,6 +1,6 @@
 // Beside the text: people, comments, the channel between tabs, and what can be done with the text as a whole.
 
-import { html, nothing, valueOf } from "../lib/dom.js";
+import { html, nothing, onFile, valueOf } from "../lib/dom.js";
 import { tick } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { momentWords } from "./timeline.js";
@@ -31,12 +31,6 @@ export function drawSide(text, comments, actions) {
   const rename = (/** @type {Event} */ event) => {
     text.rename(valueOf(event));
     /** @type {HTMLInputElement} */ (event.currentTarget).value = text.person.name;
-  };
-  const open = (/** @type {Event} */ event) => {
-    const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-    const file = input.files?.[0];
-    input.value = "";
-    if (file) actions.take(file);
   };
   /** @type {[name: string, value: string, isShown?: boolean][]} */
   const facts = [
@@ -93,7 +87,9 @@ export function drawSide(text, comments, actions) {
       <h2>This text</h2>
       <div class="actions">
         <button @click=${actions.whole.save}>Save as a file</button
-        ><label class="button">Open a file<input type="file" class="hidden" @change=${open} /></label>
+        ><label class="button"
+          >Open a file<input type="file" class="hidden" @change=${onFile(actions.take)}
+        /></label>
         <button @click=${actions.whole.print}>Print</button
         ><button @click=${actions.whole.rename}>Rename</button
         ><button @click=${actions.whole.duplicate}>Duplicate</button

@@ -3,7 +3,7 @@
 
 import { isEntry } from "./annotations.js";
 import { cleanPerson, isReplicaName } from "./people.js";
-import { fieldsOf, isInteger } from "./unchecked.js";
+import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
 const FORMAT = 1;
 /** More than that is not unpacked: a small file can claim to be huge. */

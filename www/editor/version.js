@@ -1,7 +1,7 @@
 // A version vector between its two forms: bytes, as replicas know it, and counts by replica.
 
 import { isReplicaName } from "./people.js";
-import { isInteger } from "./unchecked.js";
+import { isInteger } from "../lib/unchecked.js";
 
 const NAME_BYTES = 8;
 const ENTRY_BYTES = NAME_BYTES + 4;

@@ -34,7 +34,7 @@ ${rows.map(([sign, line], place) =>
  * @param {string} b
  * @returns {[sign: " " | "-" | "+", line: string][]}
  */
-export function linesOf(a, b) {
+function linesOf(a, b) {
   const [own, other] = [a.split("\n"), b.split("\n")];
   // Each line becomes one sign, so that whole lines are compared.
   const signs = new Map(

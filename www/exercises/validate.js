@@ -1,5 +1,6 @@
 // Refuses an exercise with a mistake in it. Otherwise a check could always pass, or blame the learner for the teacher's mistake.
 
+import { isRecord } from "../lib/unchecked.js";
 import { ACTIVE, READ_MS } from "./random-run.js";
 
 /** @typedef {import("./format.js").Check} Check */
@@ -13,7 +14,7 @@ const COUNT = ["a whole number above 0", (value) => Number.isInteger(value) && N
 /** @type {Kind} */
 const FLAG = ["true or false", (value) => typeof value === "boolean"];
 /** @type {Kind} */
-const OBJECT = ["an object", (value) => typeof value === "object" && value !== null && !Array.isArray(value)];
+const OBJECT = ["an object", isRecord];
 /** @type {Kind} */
 const LIST = ["a list", Array.isArray];
 /** @param {Kind} kind @returns {Kind} */

@@ -1,5 +1,6 @@
 // What a learner has written: kept in the browser's storage, and in a file that can be taken elsewhere.
 
+import { isRecord } from "../lib/unchecked.js";
 import { recall, remember } from "../lib/session.js";
 
 /** @typedef {import("./format.js").Language} Language */
@@ -132,9 +133,6 @@ export function readWorks(text, exercises) {
       left.push(`There is no exercise “${exercise}”. There are: ${exercises.join(", ")}.`);
   return { works: Object.fromEntries(found.filter(([exercise]) => isThere(exercise))), left };
 }
-
-/** @param {unknown} value @returns {value is Record<string, unknown>} */
-const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** @param {unknown} found @returns {Work} */
 function workIn(found) {

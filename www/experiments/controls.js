@@ -1,6 +1,6 @@
 // The fields in which a reader changes an experiment.
 
-import { html, nothing, valueOf } from "../lib/dom.js";
+import { html, nothing, onSubmit, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 
 /**
@@ -10,11 +10,7 @@ import { choice } from "../lib/fields.js";
  * @param {(control: import("./experiment.js").Control, text: string) => void} change
  */
 export function drawControls(controls, settings, wrong, change) {
-  return html`<form
-    class="experiment-controls"
-    aria-label="Settings"
-    @submit=${(/** @type {Event} */ event) => event.preventDefault()}
-  >
+  return html`<form class="experiment-controls" aria-label="Settings" @submit=${onSubmit()}>
     ${controls.map((control) => {
       const { key, label, unit, least, most, step, fits = () => true } = control;
       const choices = control.choices?.filter(([value]) => fits(value, settings));

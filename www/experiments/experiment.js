@@ -1,9 +1,6 @@
 // What an experiment is: a question as data. From it follow the runs, the chart, the table, the sentences and the
 // link. Types only; no code.
 
-/** @typedef {import("../types.js").Scenario} Scenario */
-/** @typedef {import("../types.js").Simulation} Simulation */
-
 /** What the reader has set, by the keys of the controls. @typedef {Record<string, number | string>} Settings */
 
 /**

@@ -18,7 +18,7 @@ import { figure, placeWords, withUnit } from "./words.js";
  */
 
 /** @type {Plot.SymbolType[]} */
-export const SYMBOLS = ["circle", "square", "triangle", "diamond", "star", "hexagon"];
+const SYMBOLS = ["circle", "square", "triangle", "diamond", "star", "hexagon"];
 /** @param {number} place @returns the colour of a line, from the cycle that terms have too */
 export const toneOf = (place) => `var(--t${(place % 6) + 1})`;
 

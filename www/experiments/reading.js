@@ -1,6 +1,5 @@
 // What experiments read out of a run that has come to its end.
 
-/** @typedef {import("../types.js").Simulation} Simulation */
 /** @typedef {import("../types.js").Report["history"]} History */
 
 /**

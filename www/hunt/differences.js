@@ -1,5 +1,6 @@
 // Describes the settings of a counterexample that differ from the defaults.
 
+import { isRecord } from "../lib/unchecked.js";
 import { counted } from "../lib/format.js";
 
 /** @param {unknown} share */
@@ -29,7 +30,7 @@ const CLIENTS = [
 /** Flattens nested options into dotted names. @param {unknown} options @param {string} [before] @returns {[string, unknown][]} */
 function flat(options, before = "") {
   return Object.entries(options ?? {}).flatMap(([key, value]) =>
-    value !== null && typeof value === "object" && !Array.isArray(value)
+    isRecord(value)
       ? flat(value, `${before}${key}.`)
       : /** @type {[string, unknown][]} */ ([[before + key, value]]),
   );

@@ -65,3 +65,17 @@ export function fieldOf(event, name) {
 export function selectField(event) {
   /** @type {HTMLInputElement} */ (event.currentTarget).select();
 }
+
+/** A listener for the `change` of a file input. @param {(file: File) => unknown} take */
+export const onFile = (take) => (/** @type {Event} */ event) => {
+  const input = /** @type {HTMLInputElement} */ (event.currentTarget);
+  const file = input.files?.[0];
+  input.value = ""; // So that the same file can be chosen again.
+  if (file) take(file);
+};
+
+/** A listener for the `submit` of a form, which stays on the page. @param {(event: SubmitEvent) => unknown} [submit] */
+export const onSubmit = (submit) => (/** @type {SubmitEvent} */ event) => {
+  event.preventDefault();
+  submit?.(event);
+};

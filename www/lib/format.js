@@ -107,3 +107,9 @@ export function actionWords(action) {
 export function megabytes(bytes) {
   return `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 }
+
+/** As much of a text as has room. @param {string} text @param {number} most letters, with the ellipsis */
+export function shortened(text, most) {
+  const letters = [...text];
+  return letters.length > most ? `${letters.slice(0, most - 1).join("")}…` : text;
+}

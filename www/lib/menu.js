@@ -49,7 +49,7 @@ export function openMenu({ x, y, title, text, items, onClose }) {
 }
 
 /** @param {boolean} [giveBack] whether the focus returns to where it was */
-export function closeMenu(giveBack = true) {
+function closeMenu(giveBack = true) {
   if (!host) return;
   host.remove();
   host = null;

@@ -15,7 +15,7 @@ import { html } from "./dom.js";
  * @param {Term[]} terms of two that overlap the earlier one in the list is taken
  * @returns {Piece[]}
  */
-export function piecesOf(text, terms) {
+function piecesOf(text, terms) {
   /** @type {{ at: number, words: string, means: string }[]} */
   const found = [];
   for (const [words, means] of terms) {

@@ -7,9 +7,6 @@ import { Sandbox } from "./sandbox.js";
 import { Tree } from "./tree.js";
 import { confirmCode } from "./trust.js";
 
-/** @typedef {import("../types.js").Scenario} Scenario */
-/** @typedef {import("../types.js").Simulation} Simulation */
-
 /** How far ahead of the moment shown a run is known, in virtual milliseconds. */
 const AHEAD_MS = 1000;
 /** With more states than this, all are forgotten before another run is shown. */

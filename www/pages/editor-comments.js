@@ -1,6 +1,6 @@
 // Asks for a comment on the passage that is selected.
 
-import { fieldOf, html } from "../lib/dom.js";
+import { fieldOf, html, onSubmit } from "../lib/dom.js";
 import { COMMENT_MOST, addComment } from "../editor/comments.js";
 import { openDialog } from "../panels/dialog.js";
 import { notice } from "../panels/notices.js";
@@ -15,14 +15,13 @@ export function askForComment(page) {
   const ends = [text.replica.anchor(from, true), text.replica.anchor(to, false)];
   const quote = view.state.sliceDoc(from, to);
   openDialog("Comment on a passage", (close) => {
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
+    const submit = onSubmit((event) => {
       const words = fieldOf(event, "comment").trim();
       close();
       if (!words || page.text !== text) return;
       addComment(text, ends, quote, words);
       page.settle();
-    };
+    });
     return html`<h1>Comment</h1>
       <blockquote class="quote" dir="auto">${quote.slice(0, 300)}</blockquote>
       <form @submit=${submit}>

@@ -93,7 +93,7 @@ function askForEncoding(name, bytes, take) {
  * @param {EditorPage} page
  * @param {TextFile} file
  */
-export async function openText(page, file) {
+async function openText(page, file) {
   // A replica of its own finds out whether the document is whole.
   const trial = textReplica("0000000000000001");
   /** @type {string[]} */

@@ -1,6 +1,6 @@
 // What can be done with a text as a whole: open it by name, rename, duplicate and delete it.
 
-import { fieldOf, html, selectField } from "../lib/dom.js";
+import { fieldOf, html, onSubmit, selectField } from "../lib/dom.js";
 import { freshReplicaName } from "../editor/people.js";
 import { IDENTITY, NAME_MOST, cleanDoc, forgetNotes, freeName } from "../editor/texts.js";
 import { forgetRescued, rescued } from "../editor/unstored.js";
@@ -42,8 +42,7 @@ export function askForName(page) {
   const { text, title: before } = page;
   let wrong = "";
   openDialog("Rename this text", (close, redraw) => {
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
+    const submit = onSubmit((event) => {
       const name = cleanDoc(fieldOf(event, "name"));
       if (!name || !text || page.text !== text) return;
       if (page.texts.some(({ doc, title }) => doc !== page.doc && title === name)) {
@@ -53,7 +52,7 @@ export function askForName(page) {
       close();
       text.annotations.set("title", name);
       void page.listDocuments();
-    };
+    });
     return html`<h1>Rename “${before}”</h1>
       <form @submit=${submit}>
         ${nameField("New name", before)}
@@ -72,12 +71,11 @@ export function askForName(page) {
  */
 export function askForVersionName(before, use) {
   openDialog("Name this version", (close) => {
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
+    const submit = onSubmit((event) => {
       const name = cleanDoc(fieldOf(event, "name"));
       close();
       if (name !== before) use(name);
-    };
+    });
     return html`<h1>Name this version</h1>
       <form @submit=${submit}>
         ${nameField("Name", before)}

@@ -1,6 +1,6 @@
 // The workbench: an exercise's text, an editor, the stage, and the checks that run while somebody types.
 
-import { html, nothing, render, saveFile } from "../lib/dom.js";
+import { html, nothing, onFile, render, saveFile } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { prefer, preference } from "../lib/preferences.js";
@@ -298,11 +298,7 @@ export class ExercisesPage {
                 class="hidden"
                 type="file"
                 accept=".json,application/json"
-                @change=${(/** @type {Event} */ event) => {
-                  const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-                  void this.import(input.files?.[0]);
-                  input.value = "";
-                }}
+                @change=${onFile((file) => this.import(file))}
             /></label>
             <button @click=${() => this.reset()}>Start over</button>
           </div>

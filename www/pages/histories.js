@@ -1,6 +1,6 @@
 // The histories page: checks a history of client operations and draws it.
 
-import { html, nothing, render, valueOf } from "../lib/dom.js";
+import { html, nothing, onFile, onSubmit, render, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
@@ -311,14 +311,7 @@ export class HistoriesPage {
           >`,
       )}
       <label class="pick file"
-        >Open a file<input
-          type="file"
-          class="hidden"
-          @change=${(/** @type {Event} */ event) => {
-            const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-            void this.openFile(input.files?.[0]);
-            input.value = ""; // So that the same file can be opened again, changed.
-          }}
+        >Open a file<input type="file" class="hidden" @change=${onFile((file) => this.openFile(file))}
       /></label>
       ${this.judge.busy ? html`<button class="primary" @click=${() => this.stop()}>Stop</button>` : nothing}
     </div>`;
@@ -431,10 +424,7 @@ export class HistoriesPage {
   }
 
   drawForm() {
-    const submit = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      this.judgePasted();
-    };
+    const submit = onSubmit(() => this.judgePasted());
     return html`<details class="history-form">
       <summary>Edit or paste a history, and set options</summary>
       <textarea

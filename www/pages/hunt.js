@@ -1,6 +1,6 @@
 // The hunt page. The user chooses a target, and workers search for counterexamples and shrink them.
 
-import { html, nothing, render } from "../lib/dom.js";
+import { html, nothing, onSubmit, render } from "../lib/dom.js";
 import { choice, tick } from "../lib/fields.js";
 import { capital, counted } from "../lib/format.js";
 import { drawSoon, drawWithin } from "../lib/frames.js";
@@ -398,11 +398,7 @@ export class HuntPage {
     const turnTo = async (/** @type {string} */ protocol) => {
       if (await this.loadProtocol(protocol)) choose(protocol, "");
     };
-    return html`<form
-      class="hunt-order"
-      aria-label="What to hunt"
-      @submit=${(/** @type {Event} */ event) => event.preventDefault()}
-    >
+    return html`<form class="hunt-order" aria-label="What to hunt" @submit=${onSubmit()}>
       <label
         >Protocol
         ${choice(null, this.protocol, protocols, turnTo, { id: "hunt-protocol", disabled: busy })}</label

@@ -1,6 +1,6 @@
 // A playlist for a lecture: made of links, put in order, kept in the browser, saved as a file and as a link, and presented.
 
-import { html, nothing, render, saveFile, valueOf } from "../lib/dom.js";
+import { html, nothing, onFile, onSubmit, render, saveFile, valueOf } from "../lib/dom.js";
 import { counted, fileName } from "../lib/format.js";
 import { NOTE_MOST, TITLE_MOST } from "../greeting.js";
 import {
@@ -140,14 +140,10 @@ export class PlaylistPage {
     field.value = text;
   }
 
-  /** Opens a playlist beside those that are kept. @param {Event} event */
-  async openFile(event) {
-    const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-    const text = await input.files?.[0]?.text();
-    input.value = ""; // So that the same file can be chosen again.
-    if (text === undefined) return;
+  /** Opens a playlist beside those that are kept. @param {File} file */
+  async openFile(file) {
     try {
-      const read = parsePlaylist(text);
+      const read = parsePlaylist(await file.text());
       this.wrong = [];
       this.id = "";
       this.change(read);
@@ -194,13 +190,7 @@ export class PlaylistPage {
         <ol class="playlist-items">
           ${items.map((item, at) => this.drawItem(item, at))}
         </ol>
-        <form
-          class="playlist-add"
-          @submit=${(/** @type {Event} */ event) => {
-            event.preventDefault();
-            this.add();
-          }}
-        >
+        <form class="playlist-add" @submit=${onSubmit(() => this.add())}>
           <label for="playlist-links">Links to add, one on each line</label>
           <textarea
             id="playlist-links"
@@ -236,7 +226,7 @@ export class PlaylistPage {
             <input
               type="file"
               accept=".json,application/json"
-              @change=${(/** @type {Event} */ event) => void this.openFile(event)}
+              @change=${onFile((file) => this.openFile(file))}
           /></label>
           ${this.id && !isEmpty(playlist) ? html`<button @click=${() => this.remove()}>Delete</button>` : nothing}
         </div>

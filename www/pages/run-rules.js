@@ -1,5 +1,7 @@
 // The rules that hold a ready scenario together: what its run becomes without one of them.
 
+import { isRecord } from "../lib/unchecked.js";
+
 /**
  * A rule of a ready scenario, as `points/` has it.
  * @typedef {object} Rule
@@ -48,10 +50,7 @@ export function bothWays(scenario, rule) {
  * @returns {unknown}
  */
 function merged(value, change) {
-  if (!isPart(change) || !isPart(value)) return change;
+  if (!isRecord(change) || !isRecord(value)) return change;
   const parts = Object.entries(change).map(([name, part]) => [name, merged(value[name], part)]);
   return { ...value, ...Object.fromEntries(parts) };
 }
-
-/** @param {unknown} value @returns {value is Record<string, unknown>} */
-const isPart = (value) => value !== null && typeof value === "object" && !Array.isArray(value);

@@ -1,6 +1,6 @@
 // The settings of a run: cluster, network, clients, and the protocol's own options, as the protocol describes them.
 
-import { html, nothing } from "../lib/dom.js";
+import { html, nothing, onSubmit } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { NONE, choiceWords } from "../lib/options.js";
 
@@ -22,10 +22,7 @@ export function drawOptions({ scenario, view, error, change, run }) {
     const set = (/** @type {unknown} */ value) => change(withValue(scenario, path, value));
     return fieldOf(option, valueAt(scenario, path), warning, set);
   };
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    run(scenario);
-  };
+  const submit = onSubmit(() => run(scenario));
   return html`<h1>Options</h1>
     <p class="soft">A change makes a new run of the same script; the run you see stays as a branch.</p>
     <form @submit=${submit} novalidate>

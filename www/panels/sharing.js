@@ -1,6 +1,6 @@
 // A run as a link, as a file, as text; and back.
 
-import { html, nothing, saveFile, selectField, valueOf } from "../lib/dom.js";
+import { html, nothing, onFile, onSubmit, saveFile, selectField, valueOf } from "../lib/dom.js";
 import { fileName } from "../lib/format.js";
 import { Store } from "../lib/store.js";
 import { frameCode, lessonLink } from "../address.js";
@@ -90,12 +90,7 @@ export async function openSharing(run) {
       </section>
       <section>
         <h2>Open a scenario</h2>
-        <form
-          @submit=${(/** @type {Event} */ event) => {
-            event.preventDefault();
-            void load(pasted, close);
-          }}
-        >
+        <form @submit=${onSubmit(() => load(pasted, close))}>
           <label for="paste">Scenario as JSON</label>
           <textarea
             id="paste"
@@ -112,12 +107,7 @@ export async function openSharing(run) {
               type="file"
               accept=".json,application/json"
               aria-label="Scenario file"
-              @change=${async (/** @type {Event} */ event) => {
-                const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-                const text = await input.files?.[0]?.text();
-                input.value = ""; // So that the same file can be chosen again.
-                if (text !== undefined) await load(text, close);
-              }}
+              @change=${onFile(async (file) => load(await file.text(), close))}
             />
           </div>
         </form>

@@ -1,6 +1,6 @@
 // The bar under the stage: a request, and what concerns the whole cluster.
 
-import { html, keyed, nothing } from "../lib/dom.js";
+import { html, keyed, nothing, onSubmit } from "../lib/dom.js";
 import { choice, nodeOptions, toggle } from "../lib/fields.js";
 
 /** @type {RequestField} */
@@ -47,13 +47,12 @@ function requestForm({ callbacks, view, player, shown, state }) {
   const kind = asks.find(({ verb }) => verb === shown.verb) ?? asks[0];
   // A node may be asked for that is there no more.
   const whom = Number(shown.whom) < nodes ? shown.whom : "";
-  const send = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
+  const send = onSubmit((event) => {
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     const typed = Object.fromEntries([...form].map(([name, value]) => [name, String(value)]));
     const client = typed.client ? Number(typed.client) : null;
     callbacks.request(kind.op(typed), whom === "" ? null : Number(whom), client);
-  };
+  });
   return html`<form id="request" @submit=${send}>
     ${choice(
       "Kind of request",

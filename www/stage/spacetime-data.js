@@ -128,7 +128,7 @@ export class Stretch {
  * else is done so, wherever it happens; a loss is seen by nobody.
  * @param {Happened} event
  */
-export function lineOf({ code, place }) {
+function lineOf({ code, place }) {
   if (code === KIND.lose) return -1;
   if (code >= KIND.vain || place === WORLD) return WORLD;
   return place >= 0 ? place : WORLD - place;

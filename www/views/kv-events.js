@@ -1,6 +1,7 @@
 // What happened to keys, read from the trace: the points of a space-time diagram, what led to what,
 // and the versions of a key. Pure: no document.
 
+import { shortened } from "../lib/format.js";
 import { conesOf } from "../lib/cones.js";
 import { Follower } from "./follow.js";
 
@@ -175,11 +176,6 @@ export function valueWords(value) {
   if (typeof value !== "object") return String(value);
   const fields = Object.entries(value).map(([name, inner]) => `${name} ${inner}`);
   return fields.join(", ");
-}
-
-/** As much of a text as has room. @param {string} text @param {number} most letters */
-export function shortened(text, most) {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }
 
 /** A value as a sentence names it: in quotes, unless it is a number or a deletion; a long one in part. @param {unknown} value */

@@ -3,8 +3,8 @@
 
 import { toneOf } from "../lib/color.js";
 import { html, svg } from "../lib/dom.js";
-import { listed, nodesListed } from "../lib/format.js";
-import { originOf, shortened, shortName, unread, valueWords, versionsOf } from "./kv-events.js";
+import { listed, nodesListed, shortened } from "../lib/format.js";
+import { originOf, shortName, unread, valueWords, versionsOf } from "./kv-events.js";
 
 /** @typedef {import("./kv-events.js").Version} Version */
 /** @typedef {{ version: Version, x: number, y: number }} Chip a version, with its upper left corner */

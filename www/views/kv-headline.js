@@ -1,7 +1,7 @@
 // What is happening in the store, in one sentence, and what to watch for, in another.
 
-import { capital, counted, duration, listed, nodesListed } from "../lib/format.js";
-import { fullName, operationOf, originOf, quoted, shortened, versionsAt } from "./kv-events.js";
+import { capital, counted, duration, listed, nodesListed, shortened } from "../lib/format.js";
+import { fullName, operationOf, originOf, quoted, versionsAt } from "./kv-events.js";
 import { said, subject } from "./words.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds; and what was refused. */

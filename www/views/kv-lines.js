@@ -3,8 +3,8 @@
 
 import { toneOf } from "../lib/color.js";
 import { html, svg } from "../lib/dom.js";
-import { inMs, listed } from "../lib/format.js";
-import { byName, clockWords, originOf, shortened, valueWords } from "./kv-events.js";
+import { inMs, listed, shortened } from "../lib/format.js";
+import { byName, clockWords, originOf, valueWords } from "./kv-events.js";
 
 /** @typedef {import("./kv-events.js").Point} Point */
 

@@ -103,7 +103,7 @@ export function asks() {
  * @param {{ acquire?: (string | Record<string, number>)[] }} op
  * @param {{ options?: ProtocolOptions, clients?: Scenario["clients"] }} scenario
  */
-export function caution({ acquire }, { options, clients }) {
+function caution({ acquire }, { options, clients }) {
   if (!acquire) return "";
   const { timeout_ms: wait = Infinity, ttl_ms: lease = options?.machine?.ttl_ms ?? 1000 } =
     typeof acquire[1] === "object" ? acquire[1] : {};

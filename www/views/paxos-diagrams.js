@@ -2,7 +2,7 @@
 
 import { toneOf } from "../lib/color.js";
 import { html, nothing, render } from "../lib/dom.js";
-import { counted, listed } from "../lib/format.js";
+import { counted, listed, shortened } from "../lib/format.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "./parts.js";
 import { chosenVotes } from "./paxos-headline.js";
 import { said } from "./words.js";
@@ -111,7 +111,7 @@ export function why({ ballot, must, quorum }, binding, rows, mutant) {
     return `${heard}Its proposer ignores the values that they report, and proposes its own.`;
   if (!must) return `${heard}They report no value, so its proposer proposes its own.`;
   const who = binding.length > 0 ? binding : [must.acceptor];
-  return `${heard}${who.length === 1 ? "Acceptor" : "Acceptors"} ${listed(who)} had accepted ${short(must.value, 12)} in ballot ${must.ballot}, so its proposer proposes that value.`;
+  return `${heard}${who.length === 1 ? "Acceptor" : "Acceptors"} ${listed(who)} had accepted ${shortened(must.value, 12)} in ballot ${must.ballot}, so its proposer proposes that value.`;
 }
 
 /**
@@ -166,7 +166,7 @@ function ballotRow({ ballot, values, must, acts, quorum }, acceptors, isChosen, 
   const shown = values.length > 0 ? values : [...new Set(accepted)];
   const own = values.length > 0 ? `${listed(values)}: its own value` : "no value proposed yet";
   const reason = must ? `acceptor ${must.acceptor} accepted ${must.value} in ballot ${must.ballot}` : own;
-  const words = listed(shown.map((value) => short(value, 12)));
+  const words = listed(shown.map((value) => shortened(value, 12)));
   return html`<tr class=${`${toneClass(ballot)} ${isChosen ? "chosen" : ""}`}>
     <th scope="row">${ballot}</th>
     <td class="proposes" title=${reason}>
@@ -183,17 +183,11 @@ function ballotRow({ ballot, values, must, acts, quorum }, acceptors, isChosen, 
 
 /** What an acceptor did in a ballot. @param {string} at @param {Partial<import("../pkg/types").PaxosBallotView>} [entry] */
 function act(at, { accepted, refused, promised } = {}) {
-  if (accepted) return cell("solid", `${at} accepted ${accepted}`, short(accepted), "accepted");
+  if (accepted) return cell("solid", `${at} accepted ${accepted}`, shortened(accepted, 3), "accepted");
   if (refused && promised)
     return cell("no open", `${at} promised, and refused to accept`, "×", "promised, then refused");
   if (refused) return cell("no", `${at} refused`, "×", "refused");
   return promised ? cell("open", `${at} promised`, "\u00a0", "promised") : nothing;
-}
-
-/** As much of a value as there is room for. @param {string} value @param {number} [most] letters */
-export function short(value, most = 3) {
-  const letters = [...value];
-  return letters.length > most ? `${letters.slice(0, most - 1).join("")}…` : value;
 }
 
 /** Multi-Paxos: a row a node, a column a slot. @param {PaxosDetail[]} nodes */

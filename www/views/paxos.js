@@ -1,8 +1,8 @@
 // Paxos as the page sees it: data in, data out. Only `diagram` draws.
 
-import { counted, duration, inMs, listed, nodesListed } from "../lib/format.js";
+import { counted, duration, inMs, listed, nodesListed, shortened } from "../lib/format.js";
 import { answerDots, downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "./words.js";
-import { drawPaxos, quorumWords, short } from "./paxos-diagrams.js";
+import { drawPaxos, quorumWords } from "./paxos-diagrams.js";
 import { isAtWork, paxosHeadline } from "./paxos-headline.js";
 
 /** How much of a value stands beside a node. */
@@ -93,12 +93,12 @@ function look(node, detail) {
 /** @param {NodeSummary} node @param {PaxosView} [view] */
 function doing({ role, glance }, view) {
   const { votes, needed, backs_off: waits } = glance;
-  if (view?.decided) return `knows ${short(view.decided, LABEL)}`;
+  if (view?.decided) return `knows ${shortened(view.decided, LABEL)}`;
   if (waits) return "waits to retry";
   if (role === "preparing") return `phase 1, ${votes} of ${needed} promises`;
   if (role === "proposing")
-    return `${short(view?.proposer?.value ?? "phase 2", LABEL)}, ${votes} of ${needed} votes`;
-  return view?.accepted ? `accepted ${short(view.accepted.value, LABEL)}` : role;
+    return `${shortened(view?.proposer?.value ?? "phase 2", LABEL)}, ${votes} of ${needed} votes`;
+  return view?.accepted ? `accepted ${shortened(view.accepted.value, LABEL)}` : role;
 }
 
 /** Who has promised or voted, who is to come, who has refused. @param {NodeSummary} node @param {PaxosView} [view] */

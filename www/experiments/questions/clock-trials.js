@@ -3,7 +3,6 @@
 import { accesses, succeeded, valuesOf } from "../reading.js";
 import { request } from "../script.js";
 
-/** @typedef {import("../../types.js").Scenario} Scenario */
 /** @typedef {import("../../types.js").Report} Report */
 
 /**

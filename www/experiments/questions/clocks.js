@@ -3,7 +3,6 @@
 import { figure, listed } from "../words.js";
 import { TRIALS, lateWrite, lock, lostWrite, reads, staleReads, writes } from "./clock-trials.js";
 
-/** @typedef {import("../../types.js").Scenario} Scenario */
 /** @typedef {import("../../types.js").Report} Report */
 /** @typedef {import("./clock-trials.js").Off} Off */
 

@@ -3,8 +3,6 @@
 import { decisionCosts, latencies, percentile } from "../reading.js";
 import { figure, placeWords } from "../words.js";
 
-/** @typedef {import("../../types.js").Scenario} Scenario */
-
 const [CLIENTS, END_MS] = [3, 2000];
 /** PBFT signs its messages, so more nodes or clients take too long for a live chart. @type {Record<string, number[]>} */
 const PBFT_XS = { nodes: [4, 7, 10, 13], clients: [1, 2, 4, 8] };

@@ -6,3 +6,6 @@ export const fieldsOf = (value) =>
 
 /** @param {unknown} value @returns {value is number} */
 export const isInteger = (value) => Number.isSafeInteger(value);
+
+/** @param {unknown} value @returns {value is Record<string, unknown>} */
+export const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
