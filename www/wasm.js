@@ -106,6 +106,6 @@ export function troubleOf(error) {
   if (error instanceof WebAssembly.RuntimeError) return "panic";
   const { name = "", message = "" } = /** @type {Error} */ (error ?? {});
   if (/recursive use of an object|null pointer passed to rust/.test(message)) return "panic";
-  if (name === "BudgetError" || /event budget/.test(message)) return "budget";
+  if (name === "BudgetError") return "budget";
   return "refused";
 }

@@ -13,7 +13,7 @@ import { Study } from "../experiments/study.js";
 import { drawTable } from "../experiments/table.js";
 import { placeWords, withUnit } from "../experiments/words.js";
 import { toggle } from "../lib/fields.js";
-import { drawSoon } from "../lib/frames.js";
+import { drawWithin } from "../lib/frames.js";
 import { withTerms } from "../lib/terms.js";
 import { notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
@@ -46,9 +46,8 @@ export class ExperimentsPage {
     this.measure = null;
     /** What is wrong with what was typed, by the controls' keys. @type {Record<string, string>} */
     this.wrong = {};
-    /** How long the last drawing took, in milliseconds, and the timer of the next one. */
+    /** How long the last drawing took, in milliseconds. */
     this.drawnIn = 0;
-    this.next = 0;
     this.drawIfSeen = () => {
       // The browser drops a click if its target is replaced while the button is down.
       if (host.querySelector("#experiment-chart:active")) this.drawSoon();
@@ -141,11 +140,7 @@ export class ExperimentsPage {
 
   /** Draws all results that have come in. Workers get their next run from this thread, so it draws for a fifth of its time. */
   drawSoon() {
-    if (this.next) return;
-    this.next = window.setTimeout(() => {
-      this.next = 0;
-      drawSoon(this.drawIfSeen);
-    }, 4 * this.drawnIn);
+    drawWithin(this.drawIfSeen, 4 * this.drawnIn);
   }
 
   draw() {
