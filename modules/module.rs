@@ -11,7 +11,7 @@ use synod::{base, check, protocol, scenario, sim};
 #[path = "../src/web/mod.rs"]
 pub mod web;
 
-/// Smaller and faster than Rust's own allocator for wasm.
+/// Less code than Rust's own allocator for wasm.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

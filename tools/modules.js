@@ -10,11 +10,15 @@ import { bindgenPath, target } from "./needs.js";
 /**
  * The two ways to build: `quick` for `./build.sh serve`, where somebody waits, and `module` for what is published and tested.
  * Less inlining than by default makes the published modules smaller. What a run does for each event asks for inlining by
- * `#[inline]`.
+ * `#[inline]`. With SIMD, which every supported browser has, a message is copied in half as many steps; vectorised loops
+ * would only add code.
  */
 const PROFILES = {
   quick: { out: join(target, "serve", "pkg"), flags: "" },
-  module: { out: "www/pkg", flags: "-C llvm-args=-inline-threshold=50" },
+  module: {
+    out: "www/pkg",
+    flags: "-C llvm-args=-inline-threshold=50 -C target-feature=+simd128 -C no-vectorize-loops",
+  },
 };
 
 /** @typedef {keyof typeof PROFILES} Profile */

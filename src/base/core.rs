@@ -415,6 +415,7 @@ impl<C: Core> Default for Effects<C> {
 
 impl<C: Core> Effects<C> {
     /// Sends `message` to `to`.
+    #[inline]
     pub fn send(&mut self, to: NodeId, message: C::Message) {
         self.list.push(Effect::Send { to, message });
     }
@@ -435,6 +436,7 @@ impl<C: Core> Effects<C> {
     }
 
     /// Reports a fact.
+    #[inline]
     pub fn milestone(&mut self, milestone: C::Milestone) {
         self.list.push(Effect::Milestone(milestone));
     }

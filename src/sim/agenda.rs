@@ -51,6 +51,7 @@ pub(super) struct Agenda {
 }
 
 impl Agenda {
+    #[inline]
     pub(super) fn enter(&mut self, at: Micros, due: Due) {
         let order = u64::from(self.entered) << 32 | u64::from(due.pack());
         let entry = u128::from(at.0) << 64 | u128::from(order);

@@ -249,6 +249,7 @@ impl<C: Core> Default for Trace<C> {
 }
 
 /// Puts `item` at place `count` of `table`, unless a replay finds it there. Returns the place.
+#[inline]
 fn record<T>(table: &mut Vec<T>, count: &mut u32, item: impl FnOnce() -> T) -> u32 {
     let place = *count;
     if place as usize == table.len() {
@@ -270,6 +271,7 @@ impl<C: Core> Trace<C> {
         record(&mut self.events, &mut mark.events, || event)
     }
 
+    #[inline]
     pub(super) fn flight(&mut self, mark: &mut Mark, flight: impl FnOnce() -> Flight<C>) -> u32 {
         record(&mut self.flights, &mut mark.flights, flight)
     }
@@ -282,6 +284,7 @@ impl<C: Core> Trace<C> {
         record(&mut self.replies, &mut mark.replies, || reply)
     }
 
+    #[inline]
     pub(super) fn milestone(&mut self, mark: &mut Mark, milestone: C::Milestone) -> u32 {
         record(&mut self.milestones, &mut mark.milestones, || milestone)
     }

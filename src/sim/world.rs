@@ -179,10 +179,16 @@ impl<C: Core> World<C> {
     #[inline]
     pub(super) fn record_violations(&mut self, place: Place, cause: u32, trace: &mut Trace<C>) {
         if !self.found.is_empty() {
-            for violation in std::mem::take(&mut self.found) {
-                let violation = trace.violation(&mut self.mark, violation);
-                self.event(trace, place, cause, EventKind::Violation(violation));
-            }
+            self.record_each_violation(place, cause, trace);
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn record_each_violation(&mut self, place: Place, cause: u32, trace: &mut Trace<C>) {
+        for violation in std::mem::take(&mut self.found) {
+            let violation = trace.violation(&mut self.mark, violation);
+            self.event(trace, place, cause, EventKind::Violation(violation));
         }
     }
 
@@ -296,6 +302,7 @@ impl<C: Core> World<C> {
     }
 
     /// Reports to the monitor that a message is no longer in flight.
+    #[inline]
     fn message_ended(&mut self, number: u32, event: u32, trace: &mut Trace<C>) {
         let flight = &trace.flights[number as usize];
         if let (true, Peer::Node(to), Body::Message(message)) =

@@ -60,6 +60,9 @@ impl Kv {
     fn targets(&self, position: u64) -> Vec<Asked> {
         let is_down = |node: &NodeId| self.options.sloppy && self.is_suspect(*node);
         let replicas = self.replicas(position);
+        if !replicas.iter().any(is_down) {
+            return replicas.iter().map(|node| (*node, None)).collect();
+        }
         let (down, up): (Vec<NodeId>, Vec<NodeId>) = replicas.iter().copied().partition(is_down);
         let mut next = self.ring.walk(position).skip(replicas.len()).filter(|node| !is_down(node));
         let stand_ins = down.into_iter().map(|owner| match next.next() {

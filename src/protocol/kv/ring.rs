@@ -94,7 +94,7 @@ impl Ring {
 
     /// The ranges whose keys both `a` and `b` store. Adjacent ranges are joined.
     pub fn common(&self, a: NodeId, b: NodeId) -> Arc<[(u64, u64)]> {
-        let mut common: Vec<(u64, u64)> = Vec::new();
+        let mut common: Vec<(u64, u64)> = Vec::with_capacity(self.tokens.len() / 2 + 1);
         for range in self.ranges() {
             if !range.replicas.contains(&a) || !range.replicas.contains(&b) {
                 continue;
@@ -117,9 +117,8 @@ fn token(node: NodeId, k: u32) -> u64 {
 pub fn position_of(key: &str) -> u64 {
     let mut digest = Digest::default();
     for chunk in key.as_bytes().chunks(8) {
-        let mut word = [0u8; 8];
-        word[..chunk.len()].copy_from_slice(chunk);
-        digest.write_u64(u64::from_le_bytes(word));
+        // Little-endian. Copying a few bytes is a slow call in wasm.
+        digest.write_u64(chunk.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte)));
     }
     digest.write_u64(key.len() as u64);
     spread(digest.finish())

@@ -208,8 +208,8 @@ impl Keys {
             return true;
         }
         let signature = Signature::from_bytes(bytes);
-        let verifies =
-            |key: &SigningKey| key.verifying_key().verify_strict(&content.0, &signature).is_ok();
+        // The stricter check guards against weak keys. No party chooses its key here.
+        let verifies = |key: &SigningKey| key.verify(&content.0, &signature).is_ok();
         let is_valid = self.with_signing_key(sender, verifies) == Some(true);
         if is_valid {
             lock(&self.known).put(sender, content, bytes);

@@ -239,14 +239,20 @@ impl Oracle {
 
     /// The letters that are visible at `version`, in order.
     pub fn visible<'a>(&'a self, version: &'a Version) -> impl Iterator<Item = u32> + 'a {
-        let seen = |number: &u32| {
+        // Neighbours mostly have the same author, which saves a lookup.
+        let (mut author, mut known) = (None, 0);
+        let seen = move |number: &u32| {
             let ElementId { replica, seq } = self.letter(*number).id;
-            seq < version.of(replica) && !self.is_deleted(*number, version)
+            if author != Some(replica) {
+                (author, known) = (Some(replica), version.of(replica));
+            }
+            seq < known && !self.is_deleted(*number, version)
         };
         self.order.iter().copied().filter(seen)
     }
 
     /// Whether a letter is deleted at `version`.
+    #[inline]
     pub fn is_deleted(&self, number: u32, version: &Version) -> bool {
         self.letter(number).deletions.iter().any(|deletion| {
             let known = version.of(deletion.id.replica);

@@ -5,7 +5,6 @@ use super::counts;
 use super::oracle::Number;
 use super::state::Invariants;
 use crate::base::NodeId;
-use std::sync::Arc;
 
 impl Invariants {
     /// Whether a reader of `heads` sees `write`, or one that has replaced it. With `lww`, a later
@@ -27,7 +26,8 @@ impl Invariants {
         lww: bool,
     ) -> bool {
         let was_deleted = |head: &Number| self.oracle.knows(write, *head);
-        self.oracle.deletes(write) && !heads.iter().any(was_deleted)
+        heads.contains(&write)
+            || self.oracle.deletes(write) && !heads.iter().any(was_deleted)
             || self.sees(heads, write, lww)
             || self.sees(dropped, write, false)
     }
@@ -39,7 +39,7 @@ impl Invariants {
     /// Removes the acknowledged writes that have no copy any more, at a node or in a message. Returns
     /// those that were not on a lost disk.
     pub(super) fn remove_lost(&mut self, key: &Key) -> Vec<Number> {
-        let Some(truth) = self.keys.get(key).map(Arc::clone) else {
+        let Some(truth) = self.keys.get(key) else {
             return Vec::new();
         };
         let has_copy = |write: &Number| {
@@ -47,13 +47,13 @@ impl Invariants {
             let mut copies = held.chain(&truth.under_way);
             copies.any(|heads| self.respects(&truth.dropped, heads, *write, self.lww))
         };
-        let (rest, mut lost): (Vec<Number>, Vec<Number>) =
-            truth.acknowledged.iter().copied().partition(has_copy);
+        let mut lost: Vec<Number> =
+            truth.acknowledged.iter().copied().filter(|write| !has_copy(write)).collect();
         if lost.is_empty() {
             return lost;
         }
         let truth = self.truth(key);
-        truth.acknowledged = rest;
+        truth.acknowledged.retain(|write| !lost.contains(write));
         truth.confirmed.retain(|write| !lost.contains(write));
         for write in &lost {
             self.oracle.change(*write, |write| write.lost = true);

@@ -166,6 +166,9 @@ impl Oracle {
         if !self.write(earlier).is_some_and(|write| write.has_successor) {
             return false;
         }
+        if self.write(later).is_some_and(|write| write.read.contains(&earlier)) {
+            return true;
+        }
         // A write has a higher number than all that its client had read. So the search can skip all
         // writes before `earlier`.
         let mut seen = vec![false; (later - earlier) as usize + 1];
