@@ -105,7 +105,8 @@ function follow(tell) {
     clearTimeout(settling);
     settling = setTimeout(rebuild, SETTLE_MS);
   };
-  for (const folder of ["www", "exercises", "src", "macros", "modules", join("tests", "scenarios")]) watchTree(folder, heed);
+  for (const folder of ["www", "exercises", "src", "macros", "modules", join("tests", "scenarios")])
+    watchTree(folder, heed);
   watch(".", (_event, name) => heed(name ?? ""));
 }
 

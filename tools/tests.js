@@ -103,8 +103,7 @@ export async function test(kinds) {
   };
   await Promise.all([take("native"), besides()]);
   await take("page");
-  await take("packages");
-  await take("long");
+  await Promise.all([take("packages"), take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
   if (total.failed > 0) throw new Failure("Some tests have failed.");
 }
