@@ -225,8 +225,20 @@ export interface DiagramData<V = unknown> {
   trace: (from: number, to: number) => TraceEvent[];
   flights: () => { id: number; from: number; to: number; flags: number }[];
   message: (id: number) => MessageDetail;
+  choices: DiagramChoices;
   /** What can be done from a diagram. */
   callbacks: DiagramCallbacks;
+}
+
+/** What the reader has chosen in a diagram. The diagram has a default for each. */
+export interface DiagramChoices {
+  tab?: string;
+  /** A key of the key-value store. */
+  key?: string;
+  /** Whether a text shows its deleted letters. */
+  tombstones?: boolean;
+  /** A sequence number of PBFT, and the run in which it was chosen. */
+  number?: { seq: number; histories: number };
 }
 
 export interface DiagramCallbacks {
@@ -242,7 +254,9 @@ export interface DiagramCallbacks {
   script: ScriptEntry[];
   /** Shows what can be done to it. */
   openClient: (client: number, at: { x: number; y: number }) => void;
-  /** Draws the diagram anew: something else in it is looked at. */
+  /** Changes some choices, and draws the diagram again. */
+  choose: (change: DiagramChoices) => void;
+  /** Draws the diagram again. */
   redraw: () => void;
 }
 

@@ -75,11 +75,12 @@ function recentOf({ simulation, position, histories: of }) {
 /**
  * What a protocol's diagram is drawn from.
  * @param {Player} player
+ * @param {import("../lib/store.js").Store<{ diagram: DiagramData["choices"] }>} state
  * @param {Pick<DiagramData["callbacks"], "act" | "go" | "openClient" | "redraw">} callbacks
  * @param {(node: NodeSummary) => boolean} [isSeen] whether a node is drawn
  * @returns {DiagramData}
  */
-export function diagramData(player, callbacks, isSeen = () => true) {
+export function diagramData(player, state, callbacks, isSeen = () => true) {
   const { simulation, position, now, histories, frameReader: frame, scenario } = player;
   const summaries = frame.everyNode();
   return {
@@ -92,7 +93,9 @@ export function diagramData(player, callbacks, isSeen = () => true) {
     trace: (from, to) => simulation.trace(from, to),
     flights: () => frame.everyFlight(),
     message: (id) => simulation.message(id),
+    choices: state.now.diagram,
     callbacks: {
+      choose: (change) => state.set({ diagram: { ...state.now.diagram, ...change } }),
       options: scenario.options ?? {},
       script: scenario.script ?? [],
       tallies: () => simulation.tallies(),

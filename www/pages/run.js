@@ -66,6 +66,7 @@ const AT_FIRST = {
   verb: "", // of the next request; empty for the first kind
   whom: "", // the next request is for: a node's number, or "" for any
   face: /** @type {Face} */ ("own"),
+  diagram: /** @type {DiagramData["choices"]} */ ({}),
   tab: "inspect", // the panel that is seen where there is room for one
   events: false, // whether the list of events is open
   legend: false, // whether that of the space-time diagram is
@@ -470,6 +471,7 @@ export class RunPage {
     const most = view.diagramNodes ?? DIAGRAM_NODES;
     const data = diagramData(
       player,
+      this.state,
       {
         act: (action) => callbacks.act(action),
         go: (id) => this.openEvent(id),

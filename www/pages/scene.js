@@ -6,6 +6,7 @@ import { drawSoon } from "../lib/frames.js";
 import { speedWords } from "../lib/format.js";
 import { stillClients } from "../lib/clients.js";
 import { openMenu } from "../lib/menu.js";
+import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { Player, SPEED_LEAST } from "../player.js";
@@ -57,6 +58,7 @@ export class Scene {
     this.player = null;
     /** @type {View | null} */
     this.view = null;
+    this.state = new Store({ diagram: {} }, () => this.player?.changed());
     this.speed = 1 / 30;
     /** The node that has corners, since it is the one to click; -1 for none. */
     this.marked = -1;
@@ -237,7 +239,7 @@ export class Scene {
   diagramData() {
     const { player } = this;
     if (!player?.sim || player.dead) return null;
-    return diagramData(player, {
+    return diagramData(player, this.state, {
       act: (action) => this.act(action),
       go: (id) => player.seekEvent(id),
       openClient: (client, at) => this.openClient(client, at),

@@ -9,7 +9,7 @@ import { drawLines } from "./kv-lines.js";
 import { openResolver } from "./kv-resolve.js";
 import { drawRing, keptKeys } from "./kv-ring.js";
 import { drawVectors } from "./kv-vectors.js";
-import { drawTabs } from "./tabs.js";
+import { drawTabs, shownTab } from "./tabs.js";
 
 /**
  * What a diagram is drawn from, and in how much room.
@@ -25,49 +25,43 @@ const DIAGRAMS = {
   Counts: drawCounts,
 };
 
-/** What is looked at; a key of "" stands for the one with most to tell. */
-const look = {
-  tab: "Versions",
-  key: "",
-  story: new Story(),
-  data: /** @type {DiagramData<KvView> | null} */ (null),
-};
+/** @type {import("./tabs.js").Tabs} */
+const TABS = Object.keys(DIAGRAMS).map((name) => [name, name]);
+
+const story = new Story();
+/** What was drawn last. An open dialog reads it. @type {DiagramData<KvView>} */
+let latest;
 
 /** The keys there are, by name, and those in conflict. @param {DiagramData<KvView>} data */
 function keysOf({ nodes, position }) {
   const kept = keptKeys(nodes);
   const names = new Set(kept.map(({ key }) => key));
-  for (const { key } of look.story.of(null, position)) if (key !== "") names.add(key);
+  for (const { key } of story.of(null, position)) if (key !== "") names.add(key);
   const conflicts = new Set(kept.filter(({ conflict }) => conflict).map(({ key }) => key));
   return { names: [...names].sort(byName), conflicts };
 }
 
 /** @param {HTMLElement} host @param {DiagramData<KvView>} data */
 export function drawKv(host, data) {
-  const { story, tab } = look;
-  const { callbacks } = data;
-  look.data = data;
+  const tab = shownTab(TABS, data);
+  latest = data;
   story.read(data);
   const { names, conflicts } = keysOf(data);
-  if (look.key && !names.includes(look.key)) look.key = "";
+  const chosen = names.find((name) => name === data.choices.key);
   const last = story.of(null, data.position).findLast((point) => point.key !== "");
-  const key = look.key || names.find((name) => conflicts.has(name)) || last?.key || names[0] || "";
+  const key = chosen || names.find((name) => conflicts.has(name)) || last?.key || names[0] || "";
   const width = Math.max(200, host.clientWidth - 2);
   const height = Math.max(96, host.clientHeight - 74);
-  const choose = (/** @type {string} */ name) => {
-    look.key = name;
-    callbacks.redraw();
-  };
+  const choose = (/** @type {string} */ name) => data.callbacks.choose({ key: name });
   const isOfKey = tab !== "Counts" && tab !== "Ring";
-  const resolve = () => openResolver(key, story, () => /** @type {DiagramData<KvView>} */ (look.data));
+  const resolve = () => openResolver(key, story, () => latest);
   const keys = names.map((name) => [name, conflicts.has(name) ? `${name} (conflict)` : name]);
   const bar = html`<div class="kv-bar">
     <label> Key ${choice("Key to show", key, /** @type {[string, string][]} */ (keys), choose)} </label>
     ${conflicts.has(key) ? html`<button @click=${resolve}>Resolve…</button>` : nothing}
   </div>`;
-  const tabs = Object.keys(DIAGRAMS).map((name) => /** @type {[string, string]} */ ([name, name]));
   render(
-    html`${drawTabs(tabs, look, data)} ${tab === "Counts" || names.length === 0 ? nothing : bar}
+    html`${drawTabs(TABS, data)} ${tab === "Counts" || names.length === 0 ? nothing : bar}
     ${
       key === "" && isOfKey
         ? html`<p class="note">Nothing is stored.</p>`

@@ -5,18 +5,18 @@ import { speaker, Story } from "./locks-story.js";
 import { drawTable } from "./locks-table.js";
 import { drawWaits } from "./locks-waits.js";
 import { drawLogs } from "./raft-log.js";
-import { drawTabs } from "./tabs.js";
+import { drawTabs, shownTab } from "./tabs.js";
 
 const TABS = Object.entries({ locks: "Locks and waits", log: "Log" });
 
 /** From this width on the table and the waits have room side by side. */
 const BESIDE = 560;
 
-const look = { tab: "locks", story: new Story() };
+const story = new Story();
 
 /** @param {HTMLElement} host @param {DiagramData<import("./locks-story.js").LocksNode["view"]>} data */
 export function drawLocks(host, data) {
-  const { tab, story } = look;
+  const tab = shownTab(TABS, data);
   const { callbacks } = data;
   story.read(data);
   const node = speaker(data.nodes);
@@ -37,7 +37,7 @@ export function drawLocks(host, data) {
       ? html`<button class="action" @click=${crash}>Crash the leader</button>`
       : nothing;
   render(
-    html`${drawTabs(TABS, look, data, action)} ${body()}
+    html`${drawTabs(TABS, data, action)} ${body()}
       <div class="locks-log" ?hidden=${tab !== "log"}></div>`,
     host,
   );

@@ -26,13 +26,12 @@ const CELLS_MOST = 20;
 
 /** @type {Story | undefined} */
 let story;
-/** The number that is looked at; undefined for what is newest. @type {number | undefined} */
-let chosen;
 
 /** @param {HTMLElement} host @param {DiagramData<PbftView>} data @param {import("../types.js").Details} [details] */
 export function drawPhases(host, data, details) {
   story ??= new Story(details?.refusals ?? []);
-  if (story.histories !== data.histories) chosen = undefined;
+  const { choices, histories, callbacks } = data;
+  const chosen = choices.number?.histories === histories ? choices.number.seq : undefined;
   story.read(data);
   const picked = story.pick(data, chosen ?? violatedNumber(data));
   // As high as there is room for, at the width that it will have.
@@ -42,10 +41,8 @@ export function drawPhases(host, data, details) {
   const last = highest("seq", story.said, 1);
   /** @param {string} sign @param {string} label @param {number} number that it shows */
   const link = (sign, label, number) => {
-    const show = () => {
-      chosen = number >= 1 && number <= last ? number : undefined;
-      data.callbacks.redraw();
-    };
+    const exists = number >= 1 && number <= last;
+    const show = () => callbacks.choose({ number: exists ? { seq: number, histories } : undefined });
     return html`<button class="link" aria-label=${label} @click=${show}>${sign}</button>`;
   };
   const { seq, view, said } = picked;

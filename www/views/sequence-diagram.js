@@ -6,7 +6,7 @@ import { toggle } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawVectorRows } from "./kv-vectors.js";
 import { groupsOf, pieces } from "./sequence-words.js";
-import { drawTabs } from "./tabs.js";
+import { drawTabs, shownTab } from "./tabs.js";
 import { region } from "./parts.js";
 
 /** @typedef {import("./sequence-words.js").Piece} Piece */
@@ -20,22 +20,17 @@ const [WIDE, HIGH] = [0.61, 1.75];
 /** Beside the texts, and below them, stands what they are. */
 const [SIDE, KEY] = [110, 64];
 
-const look = { tab: "texts", tombstones: true };
-
 /** @param {HTMLElement} host @param {DiagramData<SequenceView>} data */
 export function drawSequence(host, data) {
-  const { callbacks } = data;
+  const { tombstones = true } = data.choices;
+  const showsTexts = shownTab(TABS, data) === "texts";
   const height = Math.max(96, host.clientHeight - 46);
-  const strike = () => {
-    look.tombstones = !look.tombstones;
-    callbacks.redraw();
-  };
-  const struck =
-    look.tab === "texts"
-      ? toggle("Deleted letters", look.tombstones, strike, { kind: "seq-toggle" })
-      : nothing;
-  const body = look.tab === "texts" ? drawTexts(data, host.clientWidth, height) : drawKnown(data, height);
-  render(html`${drawTabs(TABS, look, data, struck)} ${body}`, host);
+  const strike = () => data.callbacks.choose({ tombstones: !tombstones });
+  const struck = showsTexts ? toggle("Deleted letters", tombstones, strike, { kind: "seq-toggle" }) : nothing;
+  const body = showsTexts
+    ? drawTexts(data.nodes, tombstones, host.clientWidth, height)
+    : drawKnown(data, height);
+  render(html`${drawTabs(TABS, data, struck)} ${body}`, host);
 }
 
 /** How many edits of each replica every node knows. @param {{ nodes: TextNode[] }} data @param {number} height */
@@ -61,9 +56,9 @@ function sizeOf(texts, width, height) {
   return SIZES.find(fits) ?? SIZES.at(-1);
 }
 
-/** @param {{ nodes: TextNode[] }} data @param {number} width @param {number} height */
-function drawTexts({ nodes }, width, height) {
-  const texts = nodes.map(({ view }) => pieces(view, look.tombstones));
+/** @param {TextNode[]} nodes @param {boolean} tombstones @param {number} width @param {number} height */
+function drawTexts(nodes, tombstones, width, height) {
+  const texts = nodes.map(({ view }) => pieces(view, tombstones));
   const groups = groupsOf(nodes.map(({ view }) => view.text));
   const different = new Set(groups).size > 1;
   const content = html`<ul class="seq-rows" style=${`--letters: ${sizeOf(texts, width, height)}px`}>

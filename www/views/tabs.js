@@ -3,19 +3,15 @@
 import { html, nothing } from "../lib/dom.js";
 import { toggle } from "../lib/fields.js";
 
-/**
- * @template {string} Tab
- * @param {[Tab, string][]} tabs with their names
- * @param {{ tab: Tab }} look which is shown; changed here
- * @param {DiagramData} data
- * @param {unknown} [action] what stands beside them
- */
-export function drawTabs(tabs, look, { callbacks }, action = nothing) {
-  const show = (/** @type {Tab} */ tab) => {
-    look.tab = tab;
-    callbacks.redraw();
-  };
+/** @typedef {[id: string, name: string][]} Tabs */
+
+/** The tab that the reader has chosen, or the first. @param {Tabs} tabs @param {DiagramData} data */
+export const shownTab = (tabs, { choices }) => (tabs.find(([id]) => id === choices.tab) ?? tabs[0])[0];
+
+/** @param {Tabs} tabs @param {DiagramData} data @param {unknown} [action] what stands beside them */
+export function drawTabs(tabs, data, action = nothing) {
+  const shown = shownTab(tabs, data);
   return html`<div class="diagram-tabs diagram-head">
-    ${tabs.map(([tab, name]) => toggle(name, tab === look.tab, () => show(tab)))} ${action}
+    ${tabs.map(([tab, name]) => toggle(name, tab === shown, () => data.callbacks.choose({ tab })))} ${action}
   </div>`;
 }
