@@ -1,7 +1,7 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
-import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
+import { axe } from "./barriers.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -288,12 +288,12 @@ for (const colorScheme of /** @type {("light" | "dark")[]} */ (["light", "dark"]
     await open(page, "two-themes", 700);
     for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
       await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
-      const { violations } = await new AxeBuilder({ page }).analyze();
+      const { violations } = await axe(page).analyze();
       expect(violations.map((each) => `${tab}: ${each.id} ${each.nodes[0].html}`)).toEqual([]);
     }
     await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
     await page.getByRole("button", { name: "Resolve…" }).click();
-    const { violations } = await new AxeBuilder({ page }).include("dialog").analyze();
+    const { violations } = await axe(page).include("dialog").analyze();
     expect(violations.map((each) => `${each.id} ${each.nodes[0].html}`)).toEqual([]);
   });
 
