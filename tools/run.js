@@ -114,10 +114,7 @@ export class Step {
     const hear = (/** @type {Buffer} */ chunk) => {
       const text = chunk.toString();
       output += text;
-      const crates = [...text.matchAll(/(\d+)\/(\d+): ([\w-]+)/g)].at(-1);
-      if (crates) this.progress = `${crates[1]} of ${crates[2]} crates (${LONGEST[crates[3]] ?? crates[3]})`;
-      const suite = [...text.matchAll(/Running (?:unittests )?(\S+)/g)].at(-1);
-      if (suite) this.progress = suite[1];
+      this.progress = progressIn(text, output) ?? this.progress;
     };
     child.stdout.on("data", hear);
     child.stderr.on("data", hear);
@@ -126,6 +123,22 @@ export class Step {
       child.on("close", (code) => resolve({ code, output: output.replaceAll(CARGO_BAR, "") }));
     });
   }
+}
+
+/**
+ * How far cargo, Playwright or Node's tests are, if their latest output shows it.
+ * @param {string} latest
+ * @param {string} all the output so far
+ */
+export function progressIn(latest, all) {
+  const suite = [...latest.matchAll(/Running (?:unittests )?(\S+\.rs)/g)].at(-1);
+  if (suite) return suite[1];
+  if (/[✓✘✔✖]/.test(latest)) {
+    const total = /Running (\d+) tests/.exec(all);
+    return `${all.match(/[✓✘✔✖]/g)?.length}${total ? ` of ${total[1]}` : ""} done`;
+  }
+  const crates = [...latest.matchAll(/(\d+)\/(\d+): ([\w-]+)/g)].at(-1);
+  return crates && `${crates[1]} of ${crates[2]} crates (${LONGEST[crates[3]] ?? crates[3]})`;
 }
 
 /** Cargo's progress bar, as it draws it into a pipe. */

@@ -6,9 +6,20 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import test from "node:test";
 import { needChromium, reaches } from "../../tools/needs.js";
+import { progressIn } from "../../tools/run.js";
 import { occupant, serveFolder } from "../../tools/serve.js";
 import { countTests } from "../../tools/tests.js";
 import { watchTree } from "../../tools/watch.js";
+
+test("a step shows how far its command is", () => {
+  const after = (/** @type {string[]} */ ...lines) => progressIn(lines.at(-1) ?? "", lines.join("\n"));
+  assert.equal(after("Building [=>  ] 3/88: serde, syn"), "3 of 88 crates (serde)");
+  assert.equal(after("Running tests/kv.rs (target/debug/deps/kv-1)"), "tests/kv.rs");
+  const start = "Running 379 tests using 3 workers";
+  assert.equal(after(start), undefined);
+  assert.equal(after(start, "  ✓  2 first", "  ✘  1 second"), "2 of 379 done");
+  assert.equal(after("✔ a test in Node"), "1 done");
+});
 
 test("versions are compared by number", () => {
   for (const [a, b, expected] of /** @type {[string, string, boolean][]} */ ([
