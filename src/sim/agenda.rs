@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_due_comes_in_order_of_time_and_entry() {
+    fn entries_are_ordered_by_time_then_by_insertion() {
         let mut agenda = Agenda::default();
         let entries = [
             (5, Due::Client(9_999)),

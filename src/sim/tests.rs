@@ -112,7 +112,7 @@ fn the_same_scenario_gives_the_same_trace_however_it_is_walked() {
 }
 
 #[test]
-fn seeking_shows_what_was_and_forgets_nothing() {
+fn seeking_restores_the_past_and_keeps_the_future() {
     let mut run = run(4, &storm());
     let mut seen = Vec::new();
     for t in (0..2_000).step_by(13) {
@@ -135,7 +135,7 @@ fn seeking_shows_what_was_and_forgets_nothing() {
 }
 
 #[test]
-fn steps_back_undo_steps_on() {
+fn a_step_back_undoes_a_step_forward() {
     let mut run = run(3, &storm());
     run.advance(ms(640)).expect("within budget");
     let mut places = vec![run.position()];
@@ -154,7 +154,7 @@ fn steps_back_undo_steps_on() {
 }
 
 #[test]
-fn what_a_hand_does_replays_from_the_script() {
+fn user_actions_replay_from_the_script() {
     let mut by_hand = run(4, &storm());
     by_hand.advance(ms(250)).expect("within budget");
     for _ in 0..5 {
@@ -179,7 +179,7 @@ fn what_a_hand_does_replays_from_the_script() {
 
 /// Two runs with different actions have different hashes, even before the actions have any effect.
 #[test]
-fn the_hash_tells_actions_apart_by_all_they_say() {
+fn the_hash_covers_every_field_of_an_action() {
     let hash = |action: Action| {
         let mut run = run(3, &[(50, action)]);
         run.advance(ms(50)).expect("within budget");
@@ -215,7 +215,7 @@ fn dropping_one_message_leaves_the_randomness_of_the_rest() {
 }
 
 #[test]
-fn a_paused_node_takes_what_has_waited_when_it_goes_on() {
+fn a_resumed_node_handles_the_waiting_messages() {
     use Action::*;
     let mut run = run(3, &[(100, Pause { node: ONE }), (300, Resume { node: ONE })]);
     run.advance(ms(299)).expect("within budget");
@@ -282,7 +282,7 @@ fn what_reached_a_paused_node_is_past_the_link() {
 }
 
 #[test]
-fn manual_delivery_waits_for_the_hand() {
+fn manual_delivery_waits_for_the_user() {
     use Action::*;
     let mut run = run(2, &[(0, Manual { on: true })]);
     run.advance(ms(100)).expect("within budget");
@@ -396,7 +396,7 @@ fn violations_are_recorded_where_they_happen() {
 
 /// Scripts repeat what users did, so both accept the same actions.
 #[test]
-fn a_hand_cannot_do_what_the_reader_of_scripts_refuses() {
+fn user_actions_are_validated_like_scripts() {
     let mut run = run(2, &[]);
     let link = Action::Link {
         from: None,
@@ -411,7 +411,7 @@ fn a_hand_cannot_do_what_the_reader_of_scripts_refuses() {
 }
 
 #[test]
-fn what_cannot_be_done_is_refused_by_hand_and_noted_in_a_script() {
+fn an_impossible_action_is_refused_to_a_user_and_recorded_in_a_script() {
     use Action::*;
     let mut run = run(3, &[(5, Restart { node: ONE })]);
     run.advance(ms(6)).expect("within budget");

@@ -3,14 +3,14 @@
 
 use super::Error;
 
-/// Scalars between two noted byte offsets.
+/// The number of scalars between two cached byte offsets.
 const STRIDE: usize = 64;
 
 /// An append-only text that finds its n-th Unicode scalar in bounded time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Content {
     text: String,
-    /// Of every `STRIDE`-th scalar; empty as long as the text is ASCII.
+    /// The position of every `STRIDE`-th scalar. Empty while the text is ASCII.
     marks: Vec<Mark>,
     chars: u32,
     ascii: bool,
@@ -18,7 +18,7 @@ pub(super) struct Content {
     wide: u32,
 }
 
-/// Where a scalar stands.
+/// The position of a scalar.
 #[derive(Clone, Copy, Debug)]
 struct Mark {
     /// Its byte offset.
@@ -32,7 +32,7 @@ impl Content {
         Content { ascii: true, ..Content::default() }
     }
 
-    /// Scalars in all.
+    /// The number of scalars.
     pub fn len(&self) -> u32 {
         self.chars
     }
@@ -57,7 +57,7 @@ impl Content {
         }
     }
 
-    /// Counts the scalars from byte `at` on, and notes where they are.
+    /// Counts the scalars from byte `at` on, and caches their offsets.
     fn count(&mut self, mut at: usize) {
         if self.ascii && self.text[at..].is_ascii() {
             self.chars += (self.text.len() - at) as u32;
@@ -139,7 +139,7 @@ impl Content {
 
 /// How many scalars of `text` lie outside the basic plane, and so take two UTF-16 units.
 pub(super) fn wide(text: &str) -> u32 {
-    // Exactly their UTF-8 form starts with a byte from 0xF0 on.
+    // Only their UTF-8 form starts with a byte of 0xF0 or more.
     text.bytes().filter(|&byte| byte >= 0xF0).count() as u32
 }
 

@@ -4,12 +4,12 @@
 use super::id::{ElementId, Id, ReplicaId};
 use super::{Error, Extent, Replica};
 
-/// Which neighbour a cursor holds on to.
+/// The neighbour that a cursor is attached to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bias {
-    /// The scalar before it: text inserted at the cursor comes behind it.
+    /// The previous scalar: text inserted at the cursor goes after the cursor.
     Before,
-    /// The scalar behind it: text inserted at the cursor comes before it.
+    /// The next scalar: text inserted at the cursor goes before the cursor.
     After,
 }
 
@@ -85,7 +85,7 @@ impl Replica {
         self.anchor(chars, bias)
     }
 
-    /// Where an anchor is now; `None` as long as its element has not come here.
+    /// The current index of an anchor; `None` until its element has arrived.
     pub fn resolve(&mut self, anchor: &Anchor) -> Option<Extent> {
         let Some(element) = anchor.element else {
             return Some(match anchor.bias {

@@ -9,7 +9,7 @@ use super::{Error, ME, Patch, Replica};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// One stretch of one replica's operations, of one kind.
+/// Consecutive operations of one kind by one replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Edit {
     /// The first operation.
@@ -20,10 +20,10 @@ pub struct Edit {
     pub what: What,
 }
 
-/// What a stretch of operations does.
+/// What a run of operations does.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum What {
-    /// Inserts scalars, one an operation: the first behind `left`, each other behind the one before.
+    /// Inserts one scalar per operation. The first follows `left`, and each other follows the previous one.
     Insert {
         /// The left origin of the first scalar. `None` means the start of the document.
         left: Option<ElementId>,
@@ -33,26 +33,26 @@ pub enum What {
         /// The scalars.
         text: Arc<str>,
     },
-    /// Deletes elements, one an operation.
+    /// Deletes one element per operation.
     Delete {
-        /// The first that is deleted.
+        /// The first deleted element.
         target: ElementId,
         /// Whether the deletion runs towards lower sequence numbers, as Backspace does.
         backwards: bool,
     },
-    /// Takes back the same replica's deletions, one an operation, from this number on.
+    /// Undoes the same replica's deletions, one per operation, starting at this sequence number.
     Restore {
-        /// The number.
+        /// The sequence number of the first deletion.
         seq: u32,
     },
-    /// Takes back another replica's deletions, one an operation, as bringing back a past version does.
+    /// Undoes another replica's deletions, one per operation. Restoring a past version does this.
     RestoreOthers {
-        /// The first that is taken back.
+        /// The first deletion that is undone.
         deletion: ElementId,
     },
 }
 
-/// A rule that a replica leaves out, so that one can see what it is for.
+/// A rule that a replica leaves out, to show why the rule is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Omission {
     /// Insertions with the same origins are ordered by replica name. Without this rule, the one that arrives
@@ -90,7 +90,7 @@ impl Edit {
                 last.is_some_and(|seq| came_before(ElementId { seq, ..*target }))
                     && came_before(*target)
             }
-            // What takes back itself does nothing.
+            // An operation that undoes itself is a no-op.
             What::Restore { seq } => *seq <= id.seq,
             What::RestoreOthers { deletion } => {
                 let last = deletion.seq.checked_add(self.len);
@@ -165,7 +165,7 @@ impl Replica {
         self.take_in(Update { names, changes })
     }
 
-    /// Leaves a rule out from now on, or none.
+    /// Sets the rule that this replica leaves out.
     pub fn leave_out(&mut self, rule: Option<Omission>) {
         self.log.omitted = rule;
     }

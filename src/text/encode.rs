@@ -1,5 +1,5 @@
-//! Changes and documents as bytes, and back. A byte says the format and its version, a checksum ends
-//! each message, and whatever is read is checked: bad bytes give an error, never a panic.
+//! Encodes and decodes changes and documents. The first byte names the format and its version, and a checksum
+//! ends each message. The decoder validates all input: invalid bytes give an error, never a panic.
 
 mod bytes;
 mod column;
@@ -19,7 +19,7 @@ use super::{Error, ME, Replica, ReplicaId, Version};
 
 use document::DOCUMENT;
 
-/// The first byte of a message: what it is, in the first version of the format.
+/// The first byte of a message, which names its kind and format version.
 pub(super) const UPDATE: u8 = 0xA1;
 
 /// Whether the bytes claim to be a whole document.

@@ -1,4 +1,4 @@
-//! What can be wrong with an edit, or with bytes from outside.
+//! Errors for invalid edits and invalid bytes.
 
 use std::fmt;
 
@@ -22,11 +22,11 @@ pub enum Error {
     Full,
     /// The bytes end too early.
     Truncated,
-    /// The bytes are of no format, or of no version, that is known here.
+    /// The format or its version is unknown.
     UnknownFormat,
     /// The checksum does not match: the bytes were damaged on the way.
     Checksum,
-    /// The bytes are whole, but say something impossible.
+    /// The checksum is right, but the content is invalid.
     Corrupt(&'static str),
 }
 

@@ -5,7 +5,7 @@ use super::oplog::{Op, restore};
 use super::{Extent, Replica};
 use std::collections::BTreeMap;
 
-/// A stretch of text that one replica wrote.
+/// A range of text that one replica wrote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Author {
     /// The replica that wrote it.
@@ -38,7 +38,7 @@ impl Snapshot {
 }
 
 impl Replica {
-    /// Who wrote the text as it is now.
+    /// The authors of the current text.
     pub fn attribution(&self) -> Vec<Author> {
         let mut snapshot = Snapshot::default();
         for span in self.tree.spans().filter(|span| span.dels == 0) {
@@ -63,10 +63,10 @@ impl Replica {
         snapshot
     }
 
-    /// Of every replica, which stretches of its elements are deleted by operations below `limit`.
+    /// For each replica, the ranges of its elements that operations below `limit` have deleted.
     pub(super) fn deleted(&self, limit: &impl Fn(ReplicaId) -> u32) -> Vec<Vec<(u32, u32)>> {
         let agents = &self.log.agents;
-        // First where the number of deletions in force changes, then where it is not zero.
+        // First collect where the deletion count changes, then find where it is not zero.
         let mut changes: Vec<Vec<(u32, i32)>> = vec![Vec::new(); agents.len()];
         let mut count = |(target, len): (Id, u32), delta: i32| {
             let own = &mut changes[target.agent as usize];
@@ -103,7 +103,7 @@ impl Replica {
         self.log.agents.iter().map(|a| u64::from(a.next)).sum()
     }
 
-    /// The version after the first `n` operations, in the order in which they came here.
+    /// The version after the first `n` operations, in order of arrival.
     pub fn version_after(&self, n: u64) -> Version {
         let mut version = Version::new();
         let mut rest = n;
@@ -121,7 +121,7 @@ impl Replica {
     }
 }
 
-/// The stretches from `start` to `end` that are in none of these, which are sorted.
+/// The parts of the range from `start` to `end` that these sorted ranges do not cover.
 pub(super) fn outside(stretches: &[(u32, u32)], start: u32, end: u32) -> Vec<(u32, u32)> {
     let mut found = Vec::new();
     let mut next = stretches.partition_point(|stretch| stretch.1 <= start);

@@ -41,7 +41,7 @@ pub struct ElementId {
     pub seq: u32,
 }
 
-/// A version vector: of each replica, how many operations are known (they are known without gaps).
+/// A version vector: the number of known operations of each replica. They are known without gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Version(BTreeMap<ReplicaId, u32>);
 
@@ -56,7 +56,7 @@ impl Version {
         self.0.get(&replica).copied().unwrap_or(0)
     }
 
-    /// Notes that `count` operations of `replica` are known. Zero forgets the replica.
+    /// Sets the number of known operations of `replica`. Zero removes the replica.
     pub fn set(&mut self, replica: ReplicaId, count: u32) {
         if count == 0 {
             self.0.remove(&replica);
@@ -110,7 +110,7 @@ impl Version {
         Ok(version)
     }
 
-    /// Adds what `other` knows.
+    /// Merges `other` into this version.
     pub fn join(&mut self, other: &Version) {
         for (replica, n) in other.iter() {
             self.set(replica, n.max(self.of(replica)));

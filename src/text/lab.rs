@@ -1,9 +1,9 @@
-//! Ways to order a shared text, side by side: for the lab, where people look at them.
+//! Four algorithms that order a shared text, for comparison in the lab.
 //!
-//! Each [`Algorithm`] makes replicas behind one small trait, [`Sequence`]: edit, take the changes,
-//! carry them to the others in any order and as often as you like, and look at every element.
-//! They are built for looking at, and search plainly through lists; the editor's own
-//! [`Replica`](super::Replica) is only one of the things shown.
+//! Each [`Algorithm`] creates replicas that implement [`Sequence`]. You can edit a replica, take its changes,
+//! deliver them in any order and any number of times, and inspect every element. These replicas are for
+//! teaching, so they use plain linear searches. One of them wraps the editor's own
+//! [`Replica`](super::Replica).
 //!
 //! | algorithm | an element's place is | deleting | typed at once, forwards | backwards |
 //! |---|---|---|---|---|
@@ -28,10 +28,10 @@
 //!
 //! # Units
 //!
-//! Indexes and lengths count Unicode scalars. [`Row::bytes`] counts what one element on its own has
-//! to carry to say who it is and where it stands, in bytes, each number written in groups of seven
-//! bits. Sites are best given small numbers, or their names make up most of that. It is a measure
-//! for comparing growth, not what is sent: FugueMax and RGA pay for a run of letters only once.
+//! Indexes and lengths count Unicode scalars. [`Row::bytes`] is the size of one element's identity and
+//! position, with each number encoded in groups of seven bits. Give sites small numbers, or their names
+//! dominate that size. It compares growth, and is not the size on the wire: FugueMax and RGA send a run of
+//! letters as one unit.
 
 pub mod fugue;
 pub mod logoot;
@@ -50,9 +50,9 @@ pub enum Algorithm {
     Logoot,
     /// Dense identifiers from levels that grow wider with depth.
     Lseq,
-    /// Letters hang from the letter they were typed behind, the newest first.
+    /// Each letter is a child of the letter to its left when it was typed. The newest child comes first.
     Rga,
-    /// The editor's own: letters hang from either neighbour.
+    /// The editor's algorithm: each letter is a child of one of its two neighbours.
     FugueMax,
 }
 
@@ -61,7 +61,7 @@ impl Algorithm {
     pub const ALL: [Algorithm; 4] =
         [Algorithm::Logoot, Algorithm::Lseq, Algorithm::Rga, Algorithm::FugueMax];
 
-    /// What it is called.
+    /// Its name.
     pub fn name(self) -> &'static str {
         match self {
             Algorithm::Logoot => "Logoot",
@@ -82,9 +82,9 @@ impl Algorithm {
     }
 }
 
-/// A replica of a text, built for looking at.
+/// A replica of a text that exposes its elements.
 pub trait Sequence: fmt::Debug {
-    /// Where it is edited.
+    /// The site that edits it.
     fn site(&self) -> ReplicaId;
 
     /// Puts `text` before the `index`-th scalar, or at the end. It is one change.
@@ -96,13 +96,12 @@ pub trait Sequence: fmt::Debug {
     /// The changes made here since this was last called, oldest first.
     fn take_changes(&mut self) -> Vec<Change>;
 
-    /// Takes in a change made elsewhere. One that comes early is kept until what it builds on is
-    /// there, if the algorithm needs that; one that is known, or is of another algorithm, is ignored.
-    /// (Logoot and LSEQ understand each other: they differ in how they pick positions, not in how
-    /// they read them.)
+    /// Applies a remote change. If the algorithm needs causal order, an early change waits for its
+    /// dependencies. Duplicates and changes of another algorithm are ignored. Logoot and LSEQ accept each
+    /// other's changes, because they differ only in how they pick positions.
     fn apply(&mut self, change: &Change);
 
-    /// How many changes wait for others that they build on.
+    /// How many changes wait for their dependencies.
     fn held_back(&self) -> usize;
 
     /// The visible text.
@@ -117,7 +116,7 @@ pub trait Sequence: fmt::Debug {
 pub struct Change {
     /// Where it was made.
     pub site: ReplicaId,
-    /// What its author did, for showing.
+    /// What its author did, for display.
     pub edit: Edit,
     body: Body,
 }
@@ -138,9 +137,9 @@ impl Change {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Edit {
-    /// This was put in.
+    /// This text was inserted.
     Insert(String),
-    /// So many scalars were removed.
+    /// This many scalars were deleted.
     Delete(usize),
 }
 
@@ -167,20 +166,20 @@ pub struct Row {
     pub levels: usize,
     /// Whether it is in the text. If not, it is a tombstone.
     pub visible: bool,
-    /// What it hangs from; none with Logoot and LSEQ, whose identifiers stand alone.
+    /// Its origins. `None` for Logoot and LSEQ, whose identifiers refer to no other element.
     pub origin: Option<Origin>,
 }
 
-/// What an element hangs from: indexes into the list of rows, none being the edge of the document.
+/// The origins of an element, as indexes into the list of rows. `None` means the edge of the document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Origin {
-    /// The element it was typed behind.
+    /// Its left neighbour when it was typed.
     pub left: Option<usize>,
-    /// What stood right behind that then. RGA does not look at it, and has none.
+    /// Its right neighbour when it was typed. RGA does not record it.
     pub right: Option<usize>,
     /// Its parent in the tree whose in-order traversal is the document. `None` means the root.
     pub parent: Option<usize>,
-    /// On which side of its parent it hangs.
+    /// Whether it is a left or a right child.
     pub side: Side,
 }
 
@@ -223,7 +222,7 @@ impl Totals {
     }
 }
 
-/// How a site is called in identifiers: A to Z for 1 to 26, any other by its number.
+/// A site's name in identifiers: A to Z for 1 to 26, otherwise its number.
 pub fn site_name(site: ReplicaId) -> String {
     match site.0 {
         number @ 1..=26 => char::from(b'A' + (number - 1) as u8).to_string(),

@@ -86,15 +86,15 @@ impl From<Count> for Extent {
     }
 }
 
-/// One change of the visible text. A list of them is to be carried out in order: each index is that
-/// of the text after the ones before it.
+/// One change of the visible text. Apply a list of them in order: each index refers to the text after the
+/// previous changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Patch {
     /// Where.
     pub at: Extent,
     /// How much is removed there.
     pub deleted: Extent,
-    /// What is put there instead.
+    /// The inserted text.
     pub text: String,
 }
 
@@ -105,7 +105,7 @@ pub struct Replica {
     tree: Tree,
     steps: undo::Steps,
     held: remote::Held,
-    /// How many of our own operations were taken to be sent.
+    /// How many of our own operations the caller has taken for sending.
     taken: u32,
     writer: encode::Writer,
     /// What [`save`](Replica::save) keeps.
@@ -113,7 +113,7 @@ pub struct Replica {
 }
 
 impl Replica {
-    /// An empty document, edited under a name that nobody else has or had.
+    /// An empty document. No other replica may ever use the same name.
     pub fn new(name: ReplicaId) -> Replica {
         let mut log = Log::default();
         log.intern(name);
@@ -138,7 +138,7 @@ impl Replica {
         self.replace(index, len, "")
     }
 
-    /// Puts `text` in the place of `len` scalars from the `index`-th on: one step of undo.
+    /// Replaces `len` scalars from the `index`-th on with `text`, as one undo step.
     pub fn replace(&mut self, index: usize, len: usize, text: &str) -> Result<(), Error> {
         let (chars, wide) = measure(text);
         let end = index.saturating_add(len);

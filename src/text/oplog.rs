@@ -1,8 +1,8 @@
 //! What every replica did, in runs: the history that versions, undo and saving read.
 //!
-//! Each replica's operations are numbered without gaps. A run is a stretch of them of one kind:
-//! scalars typed one behind the other, deletions that walk through consecutive elements (forwards,
-//! or backwards as a backspace does), or deletions taken back.
+//! Each replica's operations are numbered without gaps. A run is a range of operations of one kind:
+//! consecutive insertions, deletions of consecutive elements (forwards, or backwards as with Backspace), or
+//! undone deletions.
 
 use super::Omission;
 use super::content::Content;
@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 /// What one run does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Op {
-    /// Inserts scalars: the first behind `left`, each other behind its predecessor, all before
-    /// `right`. `text` is where they lie in the replica's content.
+    /// Inserts scalars between `left` and `right`, each after the previous one. `text` is their offset in the
+    /// replica's content.
     Insert { left: Id, right: Id, text: u32 },
     /// Deletes `target`, then the element after it by sequence number, and so on.
     Delete { target: Id },
@@ -24,7 +24,7 @@ pub(super) enum Op {
 }
 
 impl Op {
-    /// What is left of the run behind its first `n` operations; `me` is its first operation.
+    /// The rest of the run after its first `n` operations. `me` is its first operation.
     pub fn skip(self, n: u32, me: Id) -> Op {
         match self {
             _ if n == 0 => self,
@@ -55,7 +55,7 @@ pub(super) struct Agent {
     pub next: u32,
     pub runs: Vec<Run>,
     pub content: Content,
-    /// Which of its deletions were taken back: disjoint stretches, start to end.
+    /// Its undone deletions, as disjoint ranges.
     pub restored: BTreeMap<u32, u32>,
 }
 
@@ -120,7 +120,7 @@ impl Agent {
     }
 }
 
-/// Marks `[start, end)` as taken back; calls `f` with each stretch that was not yet.
+/// Marks `[start, end)` as undone. Calls `f` with each range that was not undone before.
 pub(super) fn restore(
     restored: &mut BTreeMap<u32, u32>,
     start: u32,
@@ -130,7 +130,7 @@ pub(super) fn restore(
     if start == end {
         return;
     }
-    // What was taken back there already becomes one stretch with it.
+    // Merge it with the undone ranges that it touches.
     let (mut first, mut at) = (start, start);
     if let Some((&from, &to)) = restored.range(..start).next_back()
         && to >= start
@@ -173,7 +173,7 @@ impl Piece {
     }
 }
 
-/// Iterates over the runs within a stretch of one replica's operations, cut to the stretch.
+/// Iterates over the runs within a range of one replica's operations, clipped to that range.
 pub(super) struct Pieces<'a> {
     agent: &'a Agent,
     me: u32,
@@ -200,12 +200,12 @@ impl Iterator for Pieces<'_> {
     }
 }
 
-/// All replicas known here, and the order in which their operations came.
+/// All known replicas, and the order in which their operations arrived.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Log {
     pub agents: Vec<Agent>,
     by_name: BTreeMap<ReplicaId, u32>,
-    /// Whose operations came, and up to which number: the order of history as seen from here.
+    /// The order of arrival: each entry is a replica and the sequence number that it reached.
     pub arrivals: Vec<(u32, u32)>,
     /// The rule that is left out, if one is.
     pub omitted: Option<Omission>,
@@ -227,7 +227,7 @@ impl Log {
         self.by_name.get(&name).copied()
     }
 
-    /// The number of the replica called `name`, given to it now if it has none.
+    /// The number of the replica called `name`. A new name gets the next number.
     pub fn intern(&mut self, name: ReplicaId) -> u32 {
         if let Some(found) = self.find(name) {
             return found;
@@ -264,7 +264,7 @@ impl Log {
         self.arrive(agent);
     }
 
-    /// Notes that the last operations of `agent` came.
+    /// Records the arrival of the last operations of `agent`.
     pub fn arrive(&mut self, agent: u32) {
         let next = self.next(agent);
         match self.arrivals.last_mut() {

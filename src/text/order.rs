@@ -1,4 +1,4 @@
-//! Where a new element goes among those that others put there at the same time: FugueMax.
+//! FugueMax: the order of elements that replicas insert concurrently at one place.
 //!
 //! The rule is Weidner and Kleppmann's ("The Art of the Fugue: Minimizing Interleaving in
 //! Collaborative Text Editing", IEEE TPDS 36(11), 2025; arXiv 2305.00583). Each element remembers
@@ -46,8 +46,8 @@ pub(super) fn possible(tree: &mut Tree, log: &Log, left: Id, right: Id) -> (Id, 
     (left, own)
 }
 
-/// Whether `right` can have stood right behind `left`: it is behind it, but what it was typed behind
-/// is not, and it is not behind the right origin of `left`. (Either would have stood between them.)
+/// Whether `right` can have directly followed `left`. It must come after `left`, its own left origin must
+/// not, and it must not come after the right origin of `left`. Otherwise one of those was between them.
 fn can_follow(tree: &Tree, log: &Log, at_left: Option<Place>, left: Id, right: Id) -> bool {
     let bound = log.origins(left).map_or(Id::EDGE, |(_, bound)| bound);
     if right == bound {
@@ -67,7 +67,7 @@ fn can_follow(tree: &Tree, log: &Log, at_left: Option<Place>, left: Id, right: I
     is_behind && bound.is_none_or(|bound| tree.precedes(at, bound))
 }
 
-/// Finds the place behind which a new element goes, given its origins, which are known.
+/// Finds the element after which a new element goes. Its origins must be known.
 /// `None` means: before everything.
 pub(super) fn integrate(tree: &mut Tree, log: &Log, new: Id, left: Id, right: Id) -> Option<Place> {
     let at_left = tree.locate(left);
@@ -75,7 +75,7 @@ pub(super) fn integrate(tree: &mut Tree, log: &Log, new: Id, left: Id, right: Id
         Some(place) => tree.after(place),
         None => tree.first(),
     };
-    // Nobody typed here at the same time: what stands behind the left origin is the right one.
+    // There is no concurrent insertion here: the right origin directly follows the left one.
     if next.is_none_or(|place| tree.id(place) == right) {
         return at_left;
     }
@@ -89,15 +89,14 @@ pub(super) fn integrate(tree: &mut Tree, log: &Log, new: Id, left: Id, right: Id
     Scan { tree, log, new, left, right, at_left, at_right }.run(next)
 }
 
-/// Whether the new element is a left child of `right`, and the first to be one: then it goes right
-/// before it, whatever else was typed between. Typing backwards, each letter in front of the last,
-/// is a chain of these.
+/// Whether the new element is the first left child of `right`. It then goes directly before `right`, whatever
+/// else was inserted between the origins. Typing backwards makes a chain of such elements.
 fn only_left_child(tree: &mut Tree, log: &Log, left: Id, right: Id, at: Place) -> bool {
     let Some((origin, _)) = log.origins(right) else {
         return false;
     };
-    // Had `right` left children, the last element below them would stand right before it and have
-    // it as right origin.
+    // If `right` had left children, their last descendant would directly precede it and have it as right
+    // origin.
     origin == left
         && tree.previous(at).is_some_and(|place| {
             let before = tree.id(place);
@@ -151,8 +150,8 @@ impl Scan<'_> {
         behind
     }
 
-    /// The last element behind this one that is of the same run and stands right behind it. (A span
-    /// may go further, if bad changes put runs side by side.)
+    /// The last of the directly following elements that belong to the same run. A span may be longer, if
+    /// invalid changes put two runs side by side.
     fn last_of_run(&self, place: Place, id: Id) -> Place {
         let agent = &self.log.agents[id.agent as usize];
         let rest = agent.run_end(agent.run_at(id.seq)) - id.seq;
@@ -160,13 +159,13 @@ impl Scan<'_> {
         Place { offset: stop - 1, ..place }
     }
 
-    /// Whether the new element goes before a rival with the same origins: rule 3, without which the
-    /// one that came later stands first, wherever it came later.
+    /// Rule 3: whether the new element goes before a rival with the same origins. Without the rule, the later
+    /// arrival goes first, and arrival order differs between replicas.
     fn goes_first(&self, other: Id) -> bool {
         self.log.omits(Omission::Ties) || lower(self.log, self.new, other)
     }
 
-    /// Where the other's right origin stands, compared with the new element's.
+    /// Compares the other element's right origin with the new element's.
     fn compare_right(&self, right: Id) -> std::cmp::Ordering {
         use std::cmp::Ordering::{Equal, Greater, Less};
         if self.log.omits(Omission::RightOrigins)

@@ -14,7 +14,7 @@ pub(super) struct Held {
     waiting: BTreeMap<Id, BTreeMap<Id, Early>>,
 }
 
-/// A change that came early. Its names are this replica's numbers.
+/// A change that arrived before its dependencies. It uses this replica's numbers for replicas.
 #[derive(Clone, Debug)]
 struct Early {
     id: Id,
@@ -47,7 +47,7 @@ impl Held {
     }
 }
 
-/// What became of a change.
+/// The result of trying to apply a change.
 enum Outcome {
     Applied,
     Known,
@@ -82,7 +82,7 @@ impl Replica {
         Ok(self.apply_all(&changes))
     }
 
-    /// Takes in everything that another replica knows.
+    /// Merges all operations of another replica.
     pub fn merge(&mut self, other: &Replica) -> Vec<Patch> {
         let bytes =
             if self.is_untouched() { other.encode() } else { other.news_since(&self.version()) };
@@ -94,7 +94,7 @@ impl Replica {
         self.log.arrivals.is_empty() && self.held.waiting.is_empty()
     }
 
-    /// Takes over what another replica knows, where nothing is known yet.
+    /// Takes over another replica's state. This replica must be empty.
     fn become_copy(&mut self, other: Replica) -> Vec<Patch> {
         let omitted = self.log.omitted;
         self.log = other.log;
@@ -108,12 +108,12 @@ impl Replica {
         patches
     }
 
-    /// How many changes wait for others that they build on.
+    /// How many changes wait for their dependencies.
     pub fn held_back(&self) -> usize {
         self.held.waiting.values().map(BTreeMap::len).sum()
     }
 
-    /// Applies changes, grouped by replica, each as soon as another group lets it.
+    /// Applies changes, grouped by replica. A group may have to wait for another.
     fn apply_all(&mut self, changes: &[Change<'_>]) -> Vec<Patch> {
         let mut patches = Vec::new();
         let mut groups: Vec<&[Change<'_>]> =
@@ -142,7 +142,7 @@ impl Replica {
         patches
     }
 
-    /// Applies what waited for `agent`, and what waited for that.
+    /// Applies the changes that waited for `agent`, and those that waited for them.
     fn wake(&mut self, agent: u32, patches: &mut Vec<Patch>) {
         if self.held.waiting.is_empty() {
             return;
@@ -178,7 +178,8 @@ impl Replica {
             Op::Insert { left, right, .. } => unknown(left).or_else(|| unknown(right)),
             Op::Delete { target } => unknown(target.plus(change.len - 1)),
             Op::Backspace { target } => unknown(target),
-            // One's own deletions are known, and what takes back itself waits for nothing.
+            // A replica's own deletions are always known, and an operation that undoes itself has no
+            // dependency.
             Op::Restore { deletion } if deletion.agent == id.agent => None,
             Op::Restore { deletion } => unknown(deletion.plus(change.len - 1)),
         }
@@ -220,7 +221,7 @@ impl Replica {
         Outcome::Applied
     }
 
-    /// Carries out the next `len` operations of `agent`, whose origins and targets are known.
+    /// Applies the next `len` operations of `agent`. Their origins and targets must be known.
     pub(super) fn execute(
         &mut self,
         agent: u32,
@@ -408,10 +409,10 @@ fn skip_chars(text: &str, n: u32) -> &str {
     start.map_or("", |(at, _)| &text[at..])
 }
 
-/// A patch of more bytes is not added to.
+/// A patch of more bytes is not extended.
 const LONG: usize = 1024;
 
-/// Adds an insertion to a list of patches, to the last of them where it goes on.
+/// Adds an insertion to a list of patches. Extends the last patch if the two are adjacent.
 fn note_insert(patches: &mut Vec<Patch>, at: Extent, text: &str) {
     if let Some(last) = patches.last_mut()
         && last.deleted.chars == 0
@@ -424,7 +425,7 @@ fn note_insert(patches: &mut Vec<Patch>, at: Extent, text: &str) {
     patches.push(Patch { at, deleted: Extent::default(), text: text.to_owned() });
 }
 
-/// Adds a deletion to a list of patches, to the last of them where it goes on.
+/// Adds a deletion to a list of patches. Extends the last patch if the two are adjacent.
 fn note_delete(patches: &mut Vec<Patch>, at: Extent, deleted: Extent) {
     if let Some(last) = patches.last_mut()
         && last.text.is_empty()

@@ -1,4 +1,4 @@
-//! Bringing back a past version of the text.
+//! Restores a past version of the text.
 //!
 //! A restore undoes deletions and inserts no copies. So the text appears once, even if two replicas restore
 //! the same version concurrently.
@@ -8,12 +8,12 @@ use super::id::{Id, Version};
 use super::oplog::{Op, Piece};
 use super::{ME, Patch, Replica};
 
-/// Stretches of one replica's elements or operations: the first, and how many.
+/// Ranges of one replica's elements or operations, as start and length.
 type Stretches = Vec<(Id, u32)>;
 
 impl Replica {
-    /// Makes the text again what it was at `version`, as one step of undo. What was inserted since `seen`
-    /// stays: it was written by others while somebody looked at the past. Returns how the text changed.
+    /// Restores the text of `version`, as one undo step. Insertions after `seen` stay: others wrote them
+    /// while the user looked at the past. Returns how the text changed.
     pub fn revert(&mut self, version: &Version, seen: &Version) -> Vec<Patch> {
         let (shown, hidden) = self.differences(version, seen);
         let restored = self.deletions_of(&hidden);
@@ -33,8 +33,8 @@ impl Replica {
         patches
     }
 
-    /// The elements that show now and did not at `version`, as far as they are in `seen`; and those that
-    /// showed then and do not now, by replica.
+    /// By replica: the elements in `seen` that are visible but were not at `version`, and the elements that
+    /// were visible at `version` but are deleted.
     fn differences(&self, version: &Version, seen: &Version) -> (Stretches, Vec<Vec<(u32, u32)>>) {
         let deleted = self.deleted(&|name| version.of(name));
         let mut shown = Vec::new();
@@ -57,7 +57,7 @@ impl Replica {
         (shown, hidden)
     }
 
-    /// All deletions in force of these elements.
+    /// All deletions of these elements that have not been undone.
     pub(super) fn deletions_of(&self, elements: &[Vec<(u32, u32)>]) -> Stretches {
         let mut found = Vec::new();
         for (agent, number) in self.log.agents.iter().zip(0..) {

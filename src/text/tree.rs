@@ -1,9 +1,9 @@
 //! The document: every element ever inserted, in order, as runs in the leaves of a B-tree whose
 //! nodes count what is visible below them.
 //!
-//! It answers: which element is the n-th visible one, where does an element stand, and which of two
-//! comes first; each in logarithmic time, and next to the last edit in constant time. Elements are
-//! never removed, a deleted one is only counted as deleted.
+//! The tree finds the n-th visible element, finds the position of an element, and compares two positions.
+//! Each takes logarithmic time, or constant time next to the last edit. A deleted element stays in the tree,
+//! with a deletion count.
 
 mod build;
 mod edit;
@@ -16,14 +16,13 @@ use std::collections::BTreeMap;
 const LEAF: usize = 32;
 const FAN: usize = 16;
 
-/// A run of elements that stand side by side, made by one replica one after the other, and deleted
-/// equally often.
+/// Adjacent elements with consecutive ids of one replica and the same deletion count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Span {
     pub agent: u32,
     pub seq: u32,
     pub len: u32,
-    /// Deletions in force. The elements are visible if there are none.
+    /// The deletion count, without undone deletions. The elements are visible if it is zero.
     pub dels: u32,
     /// How many of the scalars take two UTF-16 units.
     pub wide: u32,
@@ -58,7 +57,7 @@ impl Span {
         content.wide(self.text + offset, len)
     }
 
-    /// Whether `next`, standing right behind, is the same run going on.
+    /// Whether the adjacent span `next` continues this one.
     fn continues_in(&self, next: &Span) -> bool {
         self.agent == next.agent && self.seq + self.len == next.seq && self.dels == next.dels
     }
@@ -87,7 +86,7 @@ impl std::ops::AddAssign for Count {
 impl std::ops::Sub for Count {
     type Output = Count;
 
-    /// The difference; it wraps, since it is only ever added again.
+    /// The difference. It may wrap, because it is only ever added to another count.
     fn sub(self, other: Count) -> Count {
         Count {
             chars: self.chars.wrapping_sub(other.chars),
@@ -164,7 +163,7 @@ impl Default for Tree {
 
 // Reading.
 impl Tree {
-    /// What is visible in all.
+    /// The size of the visible text.
     pub fn total(&self) -> Count {
         self.total
     }
@@ -201,7 +200,7 @@ impl Tree {
         (self.leaves[0].len > 0).then_some(Place { leaf: 0, index: 0, offset: 0 })
     }
 
-    /// The element right behind a place, deleted ones included.
+    /// The next element after a place, deleted ones included.
     pub fn after(&self, place: Place) -> Option<Place> {
         if place.offset + 1 < self.span(place).len {
             return Some(Place { offset: place.offset + 1, ..place });
@@ -245,7 +244,7 @@ impl Tree {
         None
     }
 
-    /// The first element of the span behind this one.
+    /// The first element of the next span.
     pub fn next_span(&self, place: Place) -> Option<Place> {
         let leaf = &self.leaves[place.leaf as usize];
         if place.index as usize + 1 < leaf.len {
@@ -254,13 +253,13 @@ impl Tree {
         (leaf.next != NONE).then_some(Place { leaf: leaf.next, index: 0, offset: 0 })
     }
 
-    /// Where an element stands; `None` if there is no such element.
+    /// The place of an element; `None` if there is no such element.
     pub fn locate(&mut self, id: Id) -> Option<Place> {
         self.map();
         self.locate_mapped(id)
     }
 
-    /// The same, once the map is kept.
+    /// The same, after the map from elements to leaves has been built.
     pub fn locate_mapped(&self, id: Id) -> Option<Place> {
         let homes = self.homes.get(id.agent as usize)?;
         let leaf = match homes.last_key_value() {
@@ -272,7 +271,7 @@ impl Tree {
         Some(Place { leaf, index: index as u32, offset: id.seq - spans[index].seq })
     }
 
-    /// What is visible before a place.
+    /// The size of the visible text before a place.
     pub fn before(&mut self, place: Place, agents: &[Agent]) -> Count {
         self.settle();
         let leaf = &self.leaves[place.leaf as usize];

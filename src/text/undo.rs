@@ -1,8 +1,8 @@
-//! Undo and redo of one's own edits, and of nobody else's.
+//! Undo and redo of this replica's own edits.
 //!
-//! A step is a stretch of our own operations. Undoing deletes what it inserted and takes back its
-//! deletions; what others typed in between stays, and what others deleted as well stays deleted. What
-//! undoing does is again a stretch of operations, and redoing undoes that.
+//! A step is a range of our own operations. Undo deletes what the step inserted and undoes its deletions.
+//! Others' insertions stay, and text that others also deleted stays deleted. An undo is itself a range of
+//! operations, and redo undoes that range.
 //!
 //! Undoing a [`Replica::revert`] brings back all that it deleted, even if others reverted at the same time.
 
@@ -32,8 +32,7 @@ pub(super) struct Steps {
 }
 
 impl Steps {
-    /// Notes the operations from `start` on as a step, or as more of the last one: typing on is one
-    /// step until it is sealed.
+    /// Records the operations from `start` on as a new step, or extends the last step if it is not sealed.
     pub fn record(&mut self, log: &Log, start: u32) {
         let agent = &log.agents[ME as usize];
         if agent.next == start {
@@ -53,7 +52,7 @@ impl Steps {
         self.undo.push(Step { start, end: agent.next, reverts: false });
     }
 
-    /// Notes the operations from `start` on as a revert: a step that nothing else belongs to.
+    /// Records the operations from `start` on as a revert, which is always a step of its own.
     pub fn record_revert(&mut self, log: &Log, start: u32) {
         (self.sealed, self.joined) = (true, false);
         self.record(log, start);
@@ -81,7 +80,7 @@ impl Replica {
         patches
     }
 
-    /// Does again what was undone last.
+    /// Redoes the last undone step.
     pub fn redo(&mut self) -> Vec<Patch> {
         let mut patches = Vec::new();
         while patches.is_empty()
@@ -103,12 +102,12 @@ impl Replica {
         !self.steps.redo.is_empty()
     }
 
-    /// Ends the step that typing on would continue: after a pause, say.
+    /// Ends the current undo step, for example after a pause.
     pub fn seal_step(&mut self) {
         self.steps.sealed = true;
     }
 
-    /// Makes the next edit part of the last step: the second cursor's, say.
+    /// Adds the next edit to the last step, for example the edit of a second cursor.
     pub fn join_step(&mut self) {
         self.steps.joined = true;
     }
@@ -119,13 +118,13 @@ impl Replica {
         let start = self.log.next(ME);
         let agent = &self.log.agents[ME as usize];
         let pieces: Vec<Piece> = agent.pieces(ME, step.start, step.end).collect();
-        // After a revert, other deletions may hide the same elements. These are taken back too.
+        // After a revert, other deletions may hide the same elements. Undo these too.
         let mut wanted = vec![BTreeMap::new(); self.log.agents.len()];
         for piece in &pieces {
             if let Some((first, len)) = piece.targets()
                 && (step.reverts || self.was_reverted(piece))
             {
-                // Also where it was taken back already: redoing has to find it in the step.
+                // Log it even if it is already undone, because redo must find it in the step.
                 let deletion = Id { agent: ME, seq: piece.seq };
                 self.execute(ME, len, Op::Restore { deletion }, "", patches);
                 oplog::restore(
@@ -156,13 +155,13 @@ impl Replica {
         Step { start, end: self.log.next(ME), ..step }
     }
 
-    /// Whether some of these deletions of ours were taken back already.
+    /// Whether some of these deletions of ours are already undone.
     fn was_reverted(&self, piece: &Piece) -> bool {
         let restored = &self.log.agents[ME as usize].restored;
         restored.range(..piece.seq + piece.len).next_back().is_some_and(|(_, &end)| end > piece.seq)
     }
 
-    /// Deletes anew what these deletions deleted.
+    /// Deletes the targets of these deletions again.
     fn delete_again(&mut self, deletion: Id, len: u32, patches: &mut Vec<Patch>) {
         let Id { agent, seq } = deletion;
         let pieces = self.log.agents[agent as usize].pieces(agent, seq, seq + len);

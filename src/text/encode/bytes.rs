@@ -74,7 +74,7 @@ impl<'a> Reader<'a> {
         u32::try_from(n).map_err(|_| Error::Corrupt("a number of more than 32 bits"))
     }
 
-    /// A count of things of which each takes at least `least` more bytes.
+    /// Reads a count of items. Each item needs at least `least` of the remaining bytes.
     pub fn count(&mut self, least: usize) -> Result<usize, Error> {
         let n = self.number()?;
         let most = self.0.len() / least;
@@ -91,8 +91,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// A 32-bit checksum of words mixed one after the other; as long as there are many, in four lanes
-/// side by side, which is as good and several times as fast.
+/// A 32-bit checksum. Long input is mixed in four independent lanes, which is several times faster.
 pub(super) fn checksum(bytes: &[u8]) -> u32 {
     const ODD: u64 = 0xd6e8_feb8_6659_fd93;
     let mix = |sum: u64, word: [u8; 8]| {
@@ -128,7 +127,7 @@ pub(super) fn seal(out: &mut Vec<u8>) {
     out.extend(sum.to_le_bytes());
 }
 
-/// The message without its checksum, which is right.
+/// Verifies the checksum, and returns the message without it.
 pub(super) fn unseal(bytes: &[u8]) -> Result<&[u8], Error> {
     let (body, sum) = bytes.split_last_chunk::<4>().ok_or(Error::Truncated)?;
     if checksum(body) != u32::from_le_bytes(*sum) {

@@ -9,13 +9,13 @@
 use super::super::Error;
 use super::bytes::{Reader, put};
 
-/// The longest code word: what is read is looked up in a table of so many bits.
+/// The longest code word in bits. The decoder's lookup table is indexed by this many bits.
 const LONGEST: u32 = 11;
 const LANES: usize = 4;
-/// How many code words surely fit what a lane holds ready.
+/// How many code words always fit into a lane's bit buffer.
 const READY: usize = 5;
 
-/// Numbers below are bytes as they are.
+/// Smaller numbers are stored as plain bytes.
 const PLAIN: u32 = 32;
 
 /// Splits a number into a byte, which encodes its leading bits and its size, and the count of the remaining
@@ -48,7 +48,7 @@ const FIRSTS: [(u32, u32); 256] = {
 #[derive(Default)]
 struct Bits {
     bytes: Vec<u8>,
-    /// Bits that are no whole byte yet.
+    /// Bits that do not fill a byte yet.
     rest: u64,
     len: u32,
 }
@@ -72,14 +72,14 @@ impl Bits {
     }
 }
 
-/// Reads bits. Behind the last one there are only zeros.
+/// Reads bits. Reading past the end gives zeros.
 #[derive(Clone, Copy, Default)]
 struct Lane<'a> {
     bytes: &'a [u8],
     at: usize,
     /// The next bits, the first one highest.
     next: u64,
-    /// How many of them are ready.
+    /// How many bits are buffered.
     len: u32,
 }
 
@@ -88,7 +88,7 @@ impl<'a> Lane<'a> {
         Lane { bytes, ..Lane::default() }
     }
 
-    /// Makes at least 56 bits ready.
+    /// Buffers at least 56 bits.
     #[inline(always)]
     fn fill(&mut self) {
         let eight = match self.bytes.get(self.at..self.at + 8) {
@@ -133,13 +133,13 @@ impl<'a> Lane<'a> {
         (found >> 4) as u8
     }
 
-    /// How many bytes were taken, the last one perhaps in part.
+    /// How many bytes were read, including a partly read one.
     fn taken(&self) -> usize {
         (self.at * 8 - self.len as usize).div_ceil(8)
     }
 }
 
-/// How long each byte's code word is, so that frequent bytes have short ones; 0 for what is absent.
+/// The length of each byte's code word. Frequent bytes get short words, and unused bytes get 0.
 fn lengths(mut counts: [u32; 256]) -> [u8; 256] {
     let mut lengths = [0; 256];
     loop {
@@ -155,14 +155,15 @@ fn lengths(mut counts: [u32; 256]) -> [u8; 256] {
             }
             return lengths;
         }
-        // Too deep: then rare bytes count for more than they are.
+        // The tree is too deep, so raise the counts of rare bytes.
         counts = counts.map(|count| count.div_ceil(2));
     }
 }
 
 /// How deep in Huffman's tree each node is, the leaves first.
 fn depths(used: &[u64]) -> Vec<u8> {
-    // Each node's count and parent: first the leaves, then what joins the two rarest that are left.
+    // Each node's count and parent. The leaves come first; each later node joins the two rarest remaining
+    // nodes.
     let mut nodes: Vec<(u64, u32)> = used.iter().map(|leaf| (leaf >> 8, 0)).collect();
     let (mut leaf, mut joined) = (0, used.len());
     while nodes.len() + 1 < 2 * used.len() {
@@ -185,7 +186,7 @@ fn depths(used: &[u64]) -> Vec<u8> {
     depths
 }
 
-/// The bytes that have code words, the shortest word first: in this order words count upwards.
+/// The bytes that have code words, sorted by word length. Code words are assigned in this order.
 fn in_order(lengths: &[u8; 256]) -> impl Iterator<Item = u8> {
     let used = (0..256).zip(lengths).filter(|&(_, &len)| len > 0);
     let mut used: Vec<u64> = used.map(|(byte, &len)| u64::from(len) << 8 | byte).collect();
@@ -230,7 +231,7 @@ fn read_lengths(reader: &mut Reader<'_>) -> Result<[u8; 256], Error> {
     Ok(lengths)
 }
 
-/// By the next bits: the byte whose word they start with, times 16, and how long the word is.
+/// The lookup table. An entry is the decoded byte times 16, plus the length of its code word.
 fn table(lengths: &[u8; 256]) -> Result<[u16; 1 << LONGEST], Error> {
     const WRONG: Error = Error::Corrupt("the code of a column");
     let mut table = [0; 1 << LONGEST];
@@ -252,7 +253,7 @@ fn table(lengths: &[u8; 256]) -> Result<[u16; 1 << LONGEST], Error> {
     Ok(table)
 }
 
-/// Writes bytes of one meaning.
+/// Writes a column of bytes.
 pub(super) fn put_bytes(out: &mut Vec<u8>, bytes: &[u8]) {
     let start = out.len();
     put(out, (bytes.len() as u64) << 1 | 1);
@@ -336,7 +337,7 @@ pub(super) fn bytes(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     }
 }
 
-/// Writes numbers of one meaning.
+/// Writes a column of numbers.
 pub(super) fn put_numbers(out: &mut Vec<u8>, numbers: &[u32]) {
     let mut bits = Bits::default();
     let mut firsts = Vec::with_capacity(numbers.len());
@@ -368,7 +369,7 @@ pub(super) fn numbers(reader: &mut Reader<'_>) -> Result<Vec<u32>, Error> {
 mod tests {
     use super::*;
 
-    /// Each number is as frequent as the two before it together, which makes the deepest of trees.
+    /// Fibonacci frequencies give the deepest Huffman tree.
     fn skewed(scale: u32) -> Vec<u32> {
         let (mut numbers, mut count, mut last) = (Vec::new(), 1, 1);
         for n in 0..22 {

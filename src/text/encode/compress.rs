@@ -1,28 +1,28 @@
 //! LZ77 compression: repeated text becomes a reference, the rest stays literal. Both go into columns.
 //!
-//! Deleted text is often pasted again far from where it was, so a match may be as far back as it likes.
+//! People often paste deleted text far from its old place, so the distance of a match has no limit.
 
 use super::super::Error;
 use super::bytes::Reader;
 use super::column::{bytes, numbers, put_bytes, put_numbers};
 
-/// A match is at least this long.
+/// The minimum length of a match.
 const LEAST: usize = 4;
-/// And at most this, so that no few bytes can claim to be a huge text.
+/// The maximum length of a match, so that a few bytes cannot expand to a huge text.
 const MOST: usize = 255;
 /// A length of this or more is stored in two parts.
 const LONG: usize = 15;
-/// How many earlier places are looked at for each one.
+/// How many earlier positions are searched for a match.
 const TRIES: usize = 8;
-/// A match that saves so many bits is taken without looking for a better one at the next place.
+/// A match that saves this many bits is taken without checking the next position for a better one.
 const ENOUGH: usize = 60;
-/// How many places at the end of a long match are listed.
+/// How many positions at the end of a long match are indexed.
 const PASSED: usize = 32;
-/// How much text before what was added is searched.
+/// How much old text is searched when text is added.
 const WINDOW: usize = 1 << 17;
-/// How much text at the end is looked at again when there is more.
+/// How much text at the end is compressed again when text is added.
 const UNSURE: usize = 2 * MOST;
-/// Log2 of the number of lists of places that may have four bytes in common.
+/// Log2 of the number of hash chains. A chain lists the positions with the same hash of four bytes.
 const LISTS: u32 = 15;
 /// How many bytes are copied at once.
 const CHUNK: usize = 16;
@@ -45,10 +45,10 @@ pub(super) struct Compressed {
 }
 
 impl Compressed {
-    /// Writes a text that starts with the last one.
+    /// Writes a text that extends the previous one.
     pub fn write(&mut self, out: &mut Vec<u8>, text: &[u8]) {
         let mut places = Places::new(text, self.len);
-        // What is near the end is not kept: more text may make for longer matches there.
+        // Don't keep the matches near the end: added text may make them longer.
         self.follow(&mut places, text.len().saturating_sub(UNSURE));
         let kept = [&self.runs, &self.lengths, &self.backs].map(Vec::len);
         let (literals, len) = (self.literals.len(), self.len);
@@ -98,7 +98,7 @@ impl Compressed {
     }
 }
 
-/// What of a length goes into the head; the rest goes into its column.
+/// Returns the part of a length that fits the head byte, and adds the rest to its column.
 fn short(len: usize, rests: &mut Vec<u32>) -> u8 {
     if let Some(rest) = len.checked_sub(LONG) {
         rests.push(rest as u32);
@@ -106,7 +106,7 @@ fn short(len: usize, rests: &mut Vec<u32>) -> u8 {
     len.min(LONG) as u8
 }
 
-/// An earlier place that goes on in the same way.
+/// An earlier position with the same text.
 struct Match {
     back: usize,
     len: usize,
@@ -115,7 +115,7 @@ struct Match {
 }
 
 impl Match {
-    /// By how much it can start earlier.
+    /// How far the match extends backwards.
     fn before(&self, bytes: &[u8], at: usize, covered: usize) -> usize {
         let most = (at - covered).min(at - self.back).min(MOST - self.len);
         let same = |&n: &usize| bytes[at - n] == bytes[at - n - self.back];
@@ -123,12 +123,12 @@ impl Match {
     }
 }
 
-/// Where each four bytes were seen, the last place first.
+/// Hash chains: the positions of each four bytes, the latest first.
 struct Places<'a> {
     bytes: &'a [u8],
     /// Positions start at 1, so 0 means an empty list.
     heads: Vec<u32>,
-    /// By place: the one before it.
+    /// For each position, the previous one in its chain.
     before: Vec<u32>,
 }
 
@@ -148,7 +148,7 @@ impl Places<'_> {
         u32::from_le_bytes(*four.unwrap_or(&[0; 4]))
     }
 
-    /// Puts the places before one into the lists.
+    /// Adds all earlier positions to the chains.
     fn list(&mut self, end: usize) {
         for at in self.before.len()..end {
             let list = self.word(at).wrapping_mul(0x9E37_79B1) >> (32 - LISTS);
@@ -158,13 +158,13 @@ impl Places<'_> {
         }
     }
 
-    /// Leaves out what a long match holds, but for its end: it is listed where it was copied from.
+    /// Indexes only the end of a long match. The rest is already indexed at its source.
     fn pass(&mut self, end: usize) {
         let listed = self.before.len().max(end.saturating_sub(PASSED));
         self.before.resize(listed, 0);
     }
 
-    /// The match for what starts at `at` that saves most, and more than `least` bits.
+    /// The best match at `at`, if it saves more than `least` bits.
     fn find(&mut self, at: usize, least: usize) -> Option<Match> {
         self.list(at + 1);
         let here = &self.bytes[at..self.bytes.len().min(at + MOST)];
@@ -183,7 +183,7 @@ impl Places<'_> {
                 continue;
             }
             let (len, back) = (same(here, &self.bytes[from..]), at - from);
-            // A byte as it is takes about 5 bits.
+            // A literal takes about 5 bits.
             let saved = (5 * len).saturating_sub(6 + back.ilog2() as usize);
             if saved > best.saved {
                 best = Match { back, len, saved };
@@ -193,7 +193,7 @@ impl Places<'_> {
     }
 }
 
-/// How many bytes are the same from the start on.
+/// The length of the common prefix.
 fn same(a: &[u8], b: &[u8]) -> usize {
     let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
     let mut len = 0;
@@ -222,7 +222,7 @@ pub(super) fn expand(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     let len = literals.len() + short.sum::<usize>() + long.sum::<usize>();
     let (mut runs, mut lengths) = (runs.iter(), lengths.iter());
     let mut text = Vec::new();
-    // Whole chunks are copied, so that there has to be room behind the last one on either side.
+    // Whole chunks are copied, so source and target both need padding at the end.
     text.try_reserve_exact(len + 2 * CHUNK).map_err(|_| Error::Full)?;
     text.resize(len + 2 * CHUNK, 0);
     let mut rest = literals.len();
@@ -283,7 +283,7 @@ fn copy_within(text: &mut [u8], start: usize, at: usize) {
 mod tests {
     use super::*;
 
-    /// Words that come again near and far, a long run of one letter, and what never comes again.
+    /// Test input with near and distant repeats, a long run of one letter, and unique text.
     fn sample() -> Vec<u8> {
         let mut text = Vec::new();
         for n in 0..3000_u32 {

@@ -1,8 +1,8 @@
-//! How often each element is deleted, as stretches of each insertion.
+//! How often each element is deleted, stored as ranges within each insertion.
 
 use super::weave::Typed;
 
-/// Elements of one insertion that are deleted once more, or once less.
+/// A range of one insertion whose deletion count rises or falls by one.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Deletion {
     pub home: u32,
@@ -11,8 +11,8 @@ pub(super) struct Deletion {
     pub delta: i32,
 }
 
-/// From an offset on, an insertion's elements are deleted so often; while the cuts are made, so much more often
-/// than before. The offset is the higher half of the number.
+/// An offset, and the deletion count of an insertion's elements from that offset on. During construction the
+/// count is a difference from the previous cut. The offset is in the high half of the number.
 type Cut = u64;
 
 fn cut(offset: u32, dels: i32) -> Cut {
@@ -23,10 +23,10 @@ fn offset(cut: Cut) -> u32 {
     (cut >> 32) as u32
 }
 
-/// The cuts of all insertions, asked for from the last one of each to the first.
+/// The cuts of all insertions. The cuts of one insertion are read from last to first.
 pub(super) struct Cuts {
     cuts: Vec<Cut>,
-    /// By insertion: where its cuts are.
+    /// For each insertion, the range of its cuts.
     ranges: Vec<(u32, u32)>,
 }
 
@@ -54,8 +54,8 @@ impl Cuts {
         Cuts { cuts, ranges }
     }
 
-    /// Of the elements of `home` between two offsets, the longest stretch at the end that is deleted
-    /// equally often: where it starts, and how often.
+    /// Finds the last range with one deletion count among the elements of `home` between two offsets. Returns
+    /// its start and that count.
     pub fn last_before(&mut self, home: u32, from: u32, to: u32) -> (u32, u32) {
         let (start, end) = &mut self.ranges[home as usize];
         while end > start {
@@ -69,7 +69,7 @@ impl Cuts {
     }
 }
 
-/// Makes sums of changes, and returns how many cuts are left.
+/// Turns differences into running sums, and returns how many cuts remain.
 fn sum_up(own: &mut [Cut]) -> usize {
     if own.len() > 2 {
         own.sort_unstable();

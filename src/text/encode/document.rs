@@ -29,13 +29,13 @@ pub(super) const DOCUMENT: u8 = 0xD3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Kind {
-    /// An insertion at the cursor; its right origin is the expected one: what the left one's entry
-    /// has next, or behind its last element that entry's own right origin.
+    /// An insertion at the cursor, with the expected right origin. That is the next element in the left
+    /// origin's entry or, at the end of that entry, the entry's own right origin.
     InsertHere,
-    /// The same away from the cursor.
+    /// The same, away from the cursor.
     Insert,
-    /// The right origin is the first element of the replica's last insertion, as it is when
-    /// something is typed anew in front of what was just deleted.
+    /// The right origin is the first element of the replica's last insertion. This happens when somebody
+    /// deletes text and types a replacement.
     InsertBefore,
     /// The right origin is stored.
     InsertBetween,
@@ -45,8 +45,8 @@ pub(super) enum Kind {
     BackspaceHere,
     /// The same away from the cursor.
     Backspace,
-    /// Deletions taken back: 0 and how many operations ago they were made if they are one's own, or else
-    /// which replica's they are, counted from 1, and the first one's number.
+    /// Undone deletions. For the replica's own: 0, then how many operations ago it made them. For another
+    /// replica's: its number counted from 1, then the first sequence number.
     Restore,
 }
 
@@ -63,7 +63,7 @@ impl Kind {
     ];
 }
 
-/// A length of this or more is in a column of its own; the head of its entry has only this.
+/// A length of this or more goes into a separate column, and the entry's head holds this value.
 pub(super) const LONG: u32 = 31;
 
 /// The contents of a document. Each column holds values of one kind.
@@ -77,13 +77,13 @@ pub(super) struct Columns {
     pub turns: Vec<u32>,
     /// The kind of each entry, and eight times its length less one, or [`LONG`].
     pub heads: Vec<u8>,
-    /// By how much longer the long ones are.
+    /// The excess of long entries over [`LONG`].
     pub lengths: Vec<u32>,
     /// How far from the cursor something is inserted, as signed numbers.
     pub inserted: Vec<u32>,
-    /// The same of what is deleted.
+    /// The same for deletions.
     pub deleted: Vec<u32>,
-    /// Right origins that are stored, by how many elements ago they were inserted, and deletions taken back.
+    /// Explicit right origins, as distances in insertion order, and undone deletions.
     pub others: Vec<u32>,
     pub text: Vec<u8>,
 }
@@ -160,7 +160,7 @@ pub(in super::super) fn visible_text(bytes: &[u8]) -> Result<Option<String>, Err
 /// the edge of the document.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Cursor {
-    /// Typing on would have this left origin.
+    /// The left origin of the next letter, if the replica continues typing.
     pub place: u32,
     /// The first element of the last insertion.
     pub last: u32,
@@ -183,7 +183,7 @@ struct Written {
 struct Writing {
     /// How many of its operations are in the columns.
     known: u32,
-    /// How many scalars of its content are.
+    /// How many scalars of its content are in the columns.
     scalars: u32,
     cursor: Cursor,
     own: Vec<Written>,
@@ -204,18 +204,18 @@ struct Mark {
     others: usize,
 }
 
-/// Writes the whole document. It can be kept, so that the next time only what is new is looked at.
+/// Writes the whole document. If the caller keeps the writer, the next save encodes only new operations.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct Writer {
     columns: Columns,
     compressed: Compressed,
-    /// The replicas in the order in which they first did something.
+    /// The replicas, in the order of their first operation.
     names: Vec<u32>,
     /// How many elements there are.
     elements: u32,
     /// By number.
     replicas: Vec<Writing>,
-    /// Whose turns there were, and how many entries there are at the end of each.
+    /// The replica of each turn, and the number of entries at the end of that turn.
     turns: Vec<(u32, u32)>,
     mark: Option<Mark>,
 }
@@ -225,7 +225,7 @@ impl Writer {
     pub fn write(&mut self, log: &Log, tree: &Tree) -> Vec<u8> {
         self.replicas.resize_with(log.agents.len(), Writing::default);
         self.go_back();
-        // The last turn may have gone on.
+        // The last turn may have grown.
         self.turns.pop();
         for &(number, upto) in &log.arrivals[self.turns.len()..] {
             self.turn(log, number, upto);
@@ -257,7 +257,7 @@ impl Writer {
         if known == 0 && !self.names.contains(&number) {
             self.names.push(number);
         }
-        // What a replica inserts lies in its content in one piece.
+        // A replica's inserted text is contiguous in its content.
         let start = self.replicas[number as usize].scalars;
         let mut end = start;
         for piece in agent.pieces(number, known, upto) {
@@ -292,7 +292,7 @@ impl Writer {
         }
     }
 
-    /// Takes back the last entry. Its text stays: if there is more, it starts with this.
+    /// Removes the last entry. Its text stays, because the grown entry starts with the same text.
     fn go_back(&mut self) {
         let Some(mark) = self.mark.take() else {
             return;
@@ -410,7 +410,7 @@ impl Writer {
         self.elements += piece.len;
     }
 
-    /// Deletes forwards, an entry for each insertion that it takes from.
+    /// Deletes forwards, with one entry for each affected insertion.
     fn delete(&mut self, number: u32, target: Id, len: u32) {
         let (mut id, end) = (target, target.seq + len);
         while id.seq < end {
@@ -445,7 +445,7 @@ impl Writer {
     }
 }
 
-/// From one place to another. Places have 31 bits.
+/// The distance between two places. Places have 31 bits.
 fn distance(from: u32, to: u32) -> u32 {
     zigzag(i64::from(to) - i64::from(from)) as u32
 }

@@ -8,7 +8,7 @@ use super::document::{Columns, Kind};
 
 pub(super) const DOCUMENT: u8 = 0xD2;
 
-/// The most by which a block can grow when it is read.
+/// The maximum factor by which a block grows when it is decompressed.
 const GROWTH: usize = 255;
 
 pub(super) fn read(mut reader: Reader<'_>) -> Result<Columns, Error> {
@@ -26,7 +26,7 @@ pub(super) fn read(mut reader: Reader<'_>) -> Result<Columns, Error> {
             columns.skipped.push((turn % choices) as u32);
         }
     }
-    // How many operations each replica has made, and who was the last to make some.
+    // How many operations each replica has made, and which replica made the last one.
     let mut made = vec![0; names];
     let mut last = names.saturating_sub(1);
     for turn in 0..turns {
@@ -46,7 +46,7 @@ fn short(n: u64) -> Result<u32, Error> {
     u32::try_from(n).map_err(|_| Error::Corrupt("a number of more than 32 bits"))
 }
 
-/// Reads an entry of a replica that has `made` so many operations.
+/// Reads an entry of a replica that has `made` operations so far.
 fn entry(reader: &mut Reader<'_>, columns: &mut Columns, made: &mut u64) -> Result<(), Error> {
     let head = reader.number()?;
     let kind = Kind::ALL[head as usize & 7];
@@ -60,7 +60,7 @@ fn entry(reader: &mut Reader<'_>, columns: &mut Columns, made: &mut u64) -> Resu
             columns.others.push(reader.short()?);
         }
         Kind::Delete | Kind::Backspace => columns.deleted.push(reader.short()?),
-        // What would be before the first operation names another replica.
+        // A number before the first operation stands for another replica.
         Kind::Restore => {
             let back = reader.number()?;
             let deletion = match back.checked_sub(*made) {
@@ -74,7 +74,7 @@ fn entry(reader: &mut Reader<'_>, columns: &mut Columns, made: &mut u64) -> Resu
     Ok(())
 }
 
-/// The `len` bytes that a block holds, and no others.
+/// Decompresses a block, which must hold exactly `len` bytes.
 fn expand(block: &[u8], len: usize) -> Result<Vec<u8>, Error> {
     if len > block.len().saturating_mul(GROWTH) {
         return Err(Error::Truncated);

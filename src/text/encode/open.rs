@@ -1,4 +1,4 @@
-//! A document read back: see `document` for its form.
+//! Reads a saved document. `document` describes the format.
 //!
 //! Nothing is replayed. The operations go into the log as they are, and the tree is built in one
 //! go from the order of all elements, which `weave` finds out.
@@ -65,7 +65,7 @@ struct Author {
     inserted: u32,
 }
 
-/// Elements between two noted insertions.
+/// The number of elements per entry of the page index.
 const PAGE: u32 = 16;
 
 struct Opening<'a> {
@@ -83,12 +83,12 @@ struct Opening<'a> {
     deletions: Vec<Deletion>,
     /// Whether any insertion is [`odd`].
     odd: bool,
-    /// Deletions taken back: whose, from which on, how many.
+    /// Undone deletions: the replica, the first sequence number and the count.
     restores: Vec<(u32, u32, u32)>,
     elements: u32,
     /// How many elements the text can hold at most.
     most: u32,
-    // What is left of the columns.
+    // The unread parts of the columns.
     heads: Iter<'a, u8>,
     lengths: Iter<'a, u32>,
     inserted: Iter<'a, u32>,
@@ -106,7 +106,7 @@ impl Opening<'_> {
         let names = columns.names.len();
         for &name in &columns.names {
             let (fresh, number) = (self.log.agents.len() as u32, self.log.intern(name));
-            // Our own name was known before.
+            // The document already has operations under our own name.
             let is_first =
                 number == fresh || number == ME && !self.authors.iter().any(|a| a.number == ME);
             if !is_first {
@@ -202,7 +202,7 @@ impl Opening<'_> {
         Ok(())
     }
 
-    /// The first of `len` deletions that our operation number `seq` takes back.
+    /// The first of `len` deletions that our operation `seq` undoes.
     fn deletion(&mut self, seq: u32, len: u32) -> Result<Id, Error> {
         const YET: Error = Error::Corrupt("a deletion that is yet to be made");
         let (other, stored) = (next(&mut self.others)?, next(&mut self.others)?);
@@ -225,7 +225,7 @@ impl Opening<'_> {
         }
     }
 
-    /// Which insertion made an element, which there is.
+    /// The insertion that made an element. The element must exist.
     fn home(&self, element: u32) -> u32 {
         let page = self.pages[(element / PAGE) as usize];
         let behind = self.starts[page as usize + 1..].iter();
@@ -239,7 +239,7 @@ impl Opening<'_> {
         }
     }
 
-    /// Notes a deletion of `len` elements from one on. All must be of one insertion.
+    /// Records a deletion of `len` consecutive elements. All must belong to one insertion.
     fn targets(&mut self, first: u32, len: u32) -> Result<Id, Error> {
         if first >= self.elements {
             return Err(Error::Corrupt("a deletion of what cannot be"));
@@ -292,8 +292,8 @@ impl Opening<'_> {
         Ok(())
     }
 
-    /// Where an element with these origins hangs in the tree that `order` describes: from which
-    /// insertion, and in which slot.
+    /// The parent insertion and the slot of an element with these origins, in the tree that `order`
+    /// describes.
     fn parent(&self, left: Origin, right: Origin) -> (u32, u32) {
         if !right.is_edge() && left_of(&self.typed, right) == left {
             let offset = right.element - self.typed[right.home as usize].start;
@@ -345,7 +345,7 @@ impl Opening<'_> {
         });
         self.now.inserted += len;
         self.now.cursor = Cursor { place: self.elements, last: start + 1 };
-        // Within a turn, what goes on an insertion was written as one with it.
+        // Within a turn, the writer merges an insertion with its continuation.
         if self.fresh {
             return self.push(len, op);
         }
@@ -372,7 +372,7 @@ impl Opening<'_> {
         Ok(plain)
     }
 
-    /// Takes deletions back, as the log records.
+    /// Applies the undone deletions of the log.
     fn take_back(&mut self) {
         if self.restores.is_empty() {
             return;

@@ -1,4 +1,4 @@
-//! Changes as bytes: the runs of each replica that has news.
+//! The format of an update: the new runs of each replica.
 //!
 //! `0xA1`, the names that are mentioned (eight bytes each), then for each replica with news its
 //! index among the names, the first operation's number, and the runs. A run starts with its length
@@ -10,7 +10,7 @@ use super::super::id::{Id, NONE, ReplicaId};
 use super::super::oplog::{Log, Op};
 use super::bytes::{Reader, SEAL, put, put_len, put_signed, seal, unseal};
 
-/// A change as it is read. Its ids count among the names of the message until renumbered.
+/// A decoded change. Its ids index the message's list of names until they are renumbered.
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct Change<'a> {
     pub id: Id,
@@ -20,7 +20,7 @@ pub(in super::super) struct Change<'a> {
 }
 
 impl Change<'_> {
-    /// Puts the reader's own numbers in the place of the message's.
+    /// Replaces the message's replica numbers with the reader's own.
     pub fn renumber(&mut self, numbers: &[u32]) {
         let number = |id: &mut Id| {
             if !id.is_edge() {
@@ -39,7 +39,7 @@ impl Change<'_> {
     }
 }
 
-/// A message as it is read.
+/// A decoded message.
 pub(in super::super) struct Update<'a> {
     pub names: Vec<ReplicaId>,
     pub changes: Vec<Change<'a>>,
@@ -49,7 +49,7 @@ const INSERT: u64 = 0;
 const DELETE: u64 = 1;
 const BACKSPACE: u64 = 2;
 const RESTORE: u64 = 3;
-/// Deletions of another replica are taken back: the first of them is stored in full.
+/// Another replica's deletions are undone. The id of the first is stored in full.
 const RESTORE_OTHERS: u64 = 4 | RESTORE;
 
 /// How an origin is encoded: omitted, implied, or in full. The implied left origin is the previous element;
@@ -164,7 +164,7 @@ impl Writer {
     }
 }
 
-/// Reads a message; all of it is checked that can be checked without the document.
+/// Reads a message, and validates everything that does not depend on the document.
 pub(in super::super) fn read(format: u8, bytes: &[u8]) -> Result<Update<'_>, Error> {
     match bytes.first() {
         None => return Err(Error::Truncated),

@@ -1,11 +1,10 @@
 //! Derives the FugueMax order of all elements from their origins, without replaying the edits.
 //!
-//! `order` says how origins make a tree. Here that tree is built, a node a run, and walked in full,
-//! backwards: then what is behind the elements that are to be placed has its place already, and the
-//! right origins by which siblings are sorted can be compared. That takes constant time a run where
-//! nobody typed at the same place at the same time. The tree holds no order but FugueMax's, so
-//! that no document can bring in another one; what is left to check is that the right origins are
-//! possible ones (`order::possible`).
+//! `order` describes how origins form a tree. This module builds that tree, with one node per run, and walks
+//! it backwards. All later elements then have their position already, so the right origins that sort siblings
+//! can be compared. Without concurrent insertions at one place, each run takes constant time. The tree can
+//! only express FugueMax's order, so a document cannot impose another one. The only remaining check is that
+//! each right origin is valid (`order::possible`).
 
 use super::super::Error;
 use super::super::id::{Id, NONE, ReplicaId};
@@ -30,7 +29,7 @@ impl Origin {
     }
 }
 
-/// An insertion. The elements of the document are counted through in the order in which they came.
+/// An insertion. Elements are numbered in order of arrival.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Typed {
     pub agent: u32,
@@ -44,8 +43,8 @@ pub(super) struct Typed {
     pub right: Origin,
     /// The parent insertion in the tree; `NONE` means the root.
     pub parent: u32,
-    /// Where there it hangs. Element `n` has its left children in slot `2n` and its right ones, but
-    /// for the element that goes on the insertion, in slot `2n + 1`.
+    /// Its slot in the parent. The left children of element `n` are in slot `2n`. Its right children are in
+    /// slot `2n + 1`, except the element that continues the insertion.
     pub slot: u32,
 }
 
@@ -60,8 +59,8 @@ impl Typed {
     }
 }
 
-/// A child of an insertion's element: in which slot it hangs, then which insertion it is. It is one number since
-/// these are sorted, which takes code for each type that is.
+/// A child of an insertion's element: its slot, then its insertion. Both are packed into one number, because
+/// sorting another type would add code to the wasm module.
 type Kid = u64;
 
 fn slot(kid: Kid) -> u32 {
@@ -72,14 +71,14 @@ fn home(kid: Kid) -> u32 {
     kid as u32
 }
 
-/// What is still to be done, the last thing first.
+/// A task on the stack of the walk.
 #[derive(Clone, Copy, Debug)]
 enum Task {
-    /// Walk over an insertion and all below it.
+    /// Visit an insertion and its descendants.
     Visit(u32),
-    /// Place an insertion's elements from this one on, as far as they have no place yet.
+    /// Place the insertion's remaining elements, starting at this one.
     Place(u32, u32),
-    /// Visit the kids from one to another, which share a slot of this parent.
+    /// Visit a range of children that share a slot of this parent.
     Siblings(u32, u32, u32, Side),
 }
 
@@ -125,8 +124,8 @@ pub(super) fn weave(
     Ok(weaver.spans)
 }
 
-/// All kids by parent, those of one parent by slot, and where each parent's start; and whether any
-/// share a slot. The root comes behind all insertions.
+/// Sorts all children by parent, then by slot. Also returns where each parent's children start, and whether
+/// any share a slot. The root comes after all insertions.
 fn kids(typed: &[Typed]) -> (Vec<Kid>, Vec<u32>, bool) {
     let root = typed.len() as u32;
     let mut starts = vec![0; typed.len() + 2];
@@ -171,13 +170,13 @@ fn right_of(typed: &[Typed], of: Origin) -> Origin {
     }
 }
 
-/// Whether a right child has the same right origin as what it hangs from. That is always possible.
+/// Whether a right child has the same right origin as its parent. Such an origin is always valid.
 fn is_expected(typed: &[Typed], left: Origin, right: Origin) -> bool {
     right == right_of(typed, left)
 }
 
-/// Whether places have to be compared for what hangs in this slot: to tell if its right origin can
-/// be, or to sort it with what goes on its parent.
+/// Whether a child in this slot needs a comparison of positions: to validate its right origin, or to sort it
+/// against the continuation of its parent.
 pub(super) fn odd(
     typed: &[Typed],
     left: Origin,
@@ -199,10 +198,9 @@ struct Weaver<'a> {
     kids: Vec<Kid>,
     starts: Vec<u32>,
     cuts: Cuts,
-    /// By insertion: its elements from this one on have their place.
+    /// For each insertion, the first element that is already placed.
     low: Vec<u32>,
-    /// Where siblings have to be sorted: for each stretch of elements that has a place, how many
-    /// had one before.
+    /// Only if siblings need sorting: for each placed range, how many elements were placed before it.
     ranks: Option<BTreeMap<u32, u32>>,
     placed: u32,
     tasks: Vec<Task>,
@@ -265,9 +263,8 @@ impl Weaver<'_> {
         }
     }
 
-    /// Whether the right origin is a possible one, as `order::possible` has it: it is behind the left
-    /// one, its own left origin is not, and it is not behind the left one's. For a left child that is
-    /// so by its place.
+    /// Whether the right origin is valid, as `order::possible` defines it. A left child's position already
+    /// guarantees this.
     fn check(&self, typed: &Typed) -> Result<(), Error> {
         if typed.slot.is_multiple_of(2) || is_expected(self.typed, typed.left, typed.right) {
             return Ok(());
@@ -281,7 +278,7 @@ impl Weaver<'_> {
         Err(Error::Corrupt("a right origin that cannot be"))
     }
 
-    /// Whether an element is behind those that are being placed. The start of the document never is.
+    /// Whether an element comes after those that are being placed. The start of the document never does.
     fn has_place(&self, of: Origin) -> bool {
         !of.is_edge() && {
             let offset = of.element - self.typed[of.home as usize].start;
@@ -315,7 +312,7 @@ impl Weaver<'_> {
         Ok((rank, self.log.name(id.agent), id.seq))
     }
 
-    /// Lower numbers are further behind in the document.
+    /// Lower numbers come later in the document.
     fn rank(&self, of: Origin) -> Result<u64, Error> {
         if of.is_edge() {
             return Ok(0);

@@ -27,7 +27,7 @@ impl Fugue {
         Fugue { replica: Replica::new(site), outbox: Vec::new() }
     }
 
-    /// What was done since this was last called, if anything.
+    /// The changes since the last call, if any.
     fn body(&mut self) -> Option<Body> {
         let bytes = self.replica.take_changes();
         (!bytes.is_empty()).then_some(Body::Fugue(bytes))
@@ -61,7 +61,7 @@ impl Sequence for Fugue {
 
     fn apply(&mut self, change: &Change) {
         if let Body::Fugue(bytes) = &change.body {
-            // A replica wrote them, so they are sound; were they not, nothing would change.
+            // A replica wrote these bytes, so they are valid. Invalid bytes would change nothing.
             let _ = self.replica.apply(bytes);
         }
     }

@@ -10,9 +10,9 @@
 //! 72 pairs of sites that type "Hello" and "World" at once, 53 mix the letters of words typed
 //! forwards, and all those of words typed backwards.)
 //!
-//! Deleting removes the letter and its position. What stays is which counters of each site were seen
-//! (as ranges, so a few numbers in all): a letter whose deletion came first, or that comes once more
-//! after it was deleted, is thereby known and not put back. So nothing ever has to wait.
+//! Deleting removes the letter and its position. The replica only remembers which counters of each site it
+//! has seen, as a few ranges. So it recognises a letter that arrives after its deletion, and does not insert
+//! it. No change ever has to wait.
 //!
 //! # Growth
 //!
@@ -84,7 +84,7 @@ impl Logoot {
         self.letters.iter().map(|(position, _)| position)
     }
 
-    /// Positions for a run before the `index`-th letter: each as if typed behind the one before it.
+    /// Positions for a run before the `index`-th letter. Each follows the previous one.
     fn allocate(&self, index: usize, text: &str) -> Result<Vec<(Position, char)>, Error> {
         let before = index.checked_sub(1).and_then(|at| self.letters.get(at));
         let right = self.letters.get(index).map(|(position, _)| position);
@@ -123,7 +123,7 @@ impl Logoot {
         }
     }
 
-    /// Notes that a position was used. Returns whether that is news.
+    /// Records that a position was used. Returns whether it is new.
     fn note(&mut self, position: &Position) -> bool {
         let author = position.author();
         if author.replica == self.site {
@@ -198,12 +198,12 @@ impl Sequence for Logoot {
     }
 }
 
-/// Which counters of each site were seen: start to end of each range, the end left out.
+/// The seen counters of each site, as half-open ranges.
 #[derive(Clone, Debug, Default)]
 struct Seen(BTreeMap<ReplicaId, BTreeMap<u32, u32>>);
 
 impl Seen {
-    /// Returns whether it is news.
+    /// Returns whether the counter is new.
     fn add(&mut self, id: ElementId) -> bool {
         let ranges = self.0.entry(id.replica).or_default();
         let next = id.seq.saturating_add(1);

@@ -19,11 +19,11 @@ use std::fmt;
 /// One level of a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Step {
-    /// What decides first.
+    /// The digit, which is compared first.
     pub digit: u32,
-    /// The site that made the step: decides between equal digits.
+    /// The site that made the step. It breaks ties between equal digits.
     pub site: ReplicaId,
-    /// Which of that site's positions it was made for: decides then.
+    /// That site's counter. It breaks the remaining ties.
     pub count: u32,
 }
 
@@ -44,7 +44,7 @@ impl Position {
         &self.0
     }
 
-    /// Who made it, and which of that site's positions it is: this alone names it.
+    /// The site that made it and that site's counter. Together they identify the position.
     pub fn author(&self) -> ElementId {
         let last = self.0.last();
         ElementId {
@@ -76,8 +76,8 @@ impl fmt::Display for Position {
 /// How wide a level is, and where in a gap a new digit goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
-    /// Every level has 1024 digits, and the new one is close to the left neighbour. Good for who
-    /// types on, until a level is full: then each next one is one level longer.
+    /// Every level has 1024 digits, and the new digit is close to the left neighbour. This suits typing
+    /// forwards. Once a level is full, each new position needs one more level.
     Logoot,
     /// The first level has 32 digits and each next one twice as many. The new digit is close to the
     /// left neighbour on one level, to the right one on the next, so that whatever end people type
@@ -101,7 +101,7 @@ impl Strategy {
         self == Strategy::Lseq && level % 2 == 1
     }
 
-    /// A digit between two others, which leave `room`.
+    /// A digit between two others that are `room` apart.
     fn pick(self, level: usize, (from, to): (u32, u32), room: u32, chance: u64) -> u32 {
         let reach = u64::from(room.min(BOUNDARY));
         let offset = 1 + (chance % reach) as u32;

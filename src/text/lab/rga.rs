@@ -3,10 +3,10 @@
 //! insertion tree (Attiya, Burckhardt, Gotsman, Morrison, Yang and Zawirski, "Specification and
 //! Complexity of Collaborative Text Editing", PODC 2016).
 //!
-//! Each letter has a Lamport timestamp, a counter and its site, and hangs from the letter that it
-//! was typed behind: its left origin. The document is that tree read from the root, each letter
-//! before what hangs from it, siblings newest first. An identifier in the lab reads `3@A`. Deleting
-//! leaves a tombstone, for others may hang something from it yet.
+//! Each letter has a Lamport timestamp: a counter and its site. Its parent is its left origin, the letter to
+//! its left when it was typed. The document is the pre-order traversal of that tree, with the newest sibling
+//! first. An identifier in the lab reads `3@A`. Deleting leaves a tombstone, because a concurrent insertion
+//! may name the letter as its parent.
 //!
 //! **Why it keeps forward runs apart.** Typing forwards makes each letter a child of the previous one. A word
 //! is a chain, and a subtree is never split.
@@ -35,8 +35,8 @@ impl Stamp {
 /// A message between replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Op {
-    /// Letters with timestamps from `first` on, the first of them behind `left`, each other behind
-    /// the one before it.
+    /// Letters with timestamps from `first` on. The first follows `left`, and each other follows the previous
+    /// one.
     Insert {
         first: Stamp,
         left: Option<Stamp>,
@@ -79,7 +79,7 @@ impl Rga {
         self.nodes.iter().position(|node| node.stamp == stamp)
     }
 
-    /// Whether everything is known that the operation builds on.
+    /// Whether all dependencies of the operation have arrived.
     fn is_ready(&self, op: &Op) -> bool {
         match op {
             Op::Insert { left, .. } => left.is_none_or(|left| self.find(left).is_some()),
@@ -87,7 +87,7 @@ impl Rga {
         }
     }
 
-    /// Carries out what is ready.
+    /// Applies an operation whose dependencies have arrived.
     fn carry_out(&mut self, op: &Op) {
         match op {
             Op::Insert { first, left, letters } => self.integrate(*first, *left, letters),
@@ -101,10 +101,10 @@ impl Rga {
         }
     }
 
-    /// Puts a run behind its left origin and behind what hangs from that and is newer.
+    /// Inserts a run after its left origin, and after all newer children of that origin.
     ///
-    /// It suffices to pass what has a larger timestamp: what hangs from a newer sibling is newer
-    /// still, and what hangs from nothing below `left` is older than `left`, and so than the run.
+    /// It is enough to skip larger timestamps. Descendants of a newer sibling are newer still. The first
+    /// letter outside the subtree of `left` is older than `left`, and so older than the run.
     fn integrate(&mut self, first: Stamp, left: Option<Stamp>, letters: &[char]) {
         if self.find(first).is_some() {
             return;
@@ -125,7 +125,7 @@ impl Rga {
         self.clock = self.clock.max(last.counter);
     }
 
-    /// Carries out what came early and is ready now, until nothing is.
+    /// Applies buffered operations until none is ready.
     fn wake(&mut self) {
         while let Some(at) = self.early.iter().position(|op| self.is_ready(op)) {
             let op = self.early.remove(at);

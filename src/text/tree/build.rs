@@ -1,10 +1,10 @@
-//! A tree of spans that are known already, built from the leaves up.
+//! Builds a tree from known spans, bottom up.
 
 use super::super::id::NONE;
 use super::{Count, FAN, LEAF, Leaf, Node, Span, Tree};
 use std::collections::BTreeMap;
 
-/// How full the leaves and nodes are made: edits that come then find room.
+/// How full new leaves and nodes are. The rest is room for later edits.
 const LEAF_FILL: usize = LEAF * 3 / 4;
 const FAN_FILL: usize = FAN * 3 / 4;
 

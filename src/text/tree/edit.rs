@@ -55,7 +55,7 @@ impl Node {
 
 // Changing.
 impl Tree {
-    /// Puts a new span right behind `left`, or first of all, and returns its place.
+    /// Inserts a span directly after `left`, or at the start, and returns its place.
     pub fn insert(&mut self, left: Option<Place>, span: Span, agents: &[Agent]) -> Place {
         self.total += span.shown();
         if self.homes.len() < agents.len() {
@@ -76,7 +76,7 @@ impl Tree {
         self.insert_span(at.0, at.1, span)
     }
 
-    /// Lets the span at a place grow by `span`, which goes on where it ends.
+    /// Extends the span at a place with `span`, which must continue it.
     fn extend(&mut self, place: Place, span: &Span) -> Place {
         let grown = &mut self.leaves[place.leaf as usize].spans[place.index as usize];
         grown.len += span.len;
@@ -89,7 +89,7 @@ impl Tree {
     }
 
     /// Adds `delta` deletions to `len` elements from a place on, all in one span.
-    /// Returns how much text went out of sight, or came back.
+    /// Returns how much text became hidden or visible.
     pub fn mark(&mut self, place: Place, len: u32, delta: i32, agents: &[Agent]) -> Count {
         let (leaf, index) = (place.leaf, place.index as usize);
         let span = *self.span(place);
@@ -197,7 +197,7 @@ impl Tree {
         self.put(leaf, index + 1, tail)
     }
 
-    /// Puts a span into a leaf whose count holds it already.
+    /// Inserts a span into a leaf whose count already includes it.
     fn put(&mut self, leaf: u32, index: usize, span: Span) -> (u32, usize) {
         let (at, index) = self.room(leaf, index);
         self.leaves[at as usize].insert(index, span);
@@ -222,15 +222,14 @@ impl Tree {
     }
 }
 
-// What the changes rest on.
+// Helpers of the operations above.
 impl Tree {
-    /// Notes where the next look-up by position is likely to fall: a span before which `start`
-    /// scalars are visible.
+    /// Caches the likely place of the next lookup by index: a span with `start` visible scalars before it.
     pub fn remember(&mut self, place: Place, start: u32) {
         self.near = Some((place.leaf, place.index, start));
     }
 
-    /// A change at a span leaves what is known of that place, and of those before it, true.
+    /// A change at a span keeps the cache valid for that span and all earlier ones.
     fn keep_near(&mut self, leaf: u32, index: usize) {
         if let Some((near, at, _)) = self.near
             && (near != leaf || at as usize > index)
@@ -289,7 +288,7 @@ impl Tree {
         if index < cut || (index == cut && cut < LEAF) { (leaf, index) } else { (new, index - cut) }
     }
 
-    /// Adds an empty leaf right behind another one.
+    /// Adds an empty leaf directly after another one.
     fn append_leaf(&mut self, leaf: u32) -> u32 {
         let new = self.leaves.len() as u32;
         let old = &mut self.leaves[leaf as usize];
@@ -395,7 +394,7 @@ impl Tree {
         homes.insert(start, leaf);
     }
 
-    /// Makes the map from elements to leaves, which nothing needs until somebody else's edit comes.
+    /// Builds the map from elements to leaves. Only remote edits need it.
     pub(super) fn map(&mut self) {
         if self.mapped {
             return;
