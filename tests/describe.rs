@@ -11,7 +11,7 @@ fn everybody() -> impl Iterator<Item = ProtocolInfo> {
 }
 
 #[test]
-fn every_part_of_a_protocol_has_its_words() {
+fn every_part_of_a_protocol_is_described() {
     for info in everybody() {
         let ProtocolInfo { name, details, .. } = &info;
         let mut described: Vec<_> = details.options.iter().map(|it| it.name.to_owned()).collect();

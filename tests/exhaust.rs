@@ -234,7 +234,7 @@ fn two_phase_commit_has_the_states_that_were_published() {
 }
 
 #[test]
-fn what_is_wrong_is_found_by_a_shortest_way() {
+fn a_violation_is_found_by_a_shortest_path() {
     // Two ballots of three steps each after their prepares, and two quorums of promises.
     let heedless = AbstractPaxos { acceptors: 3, ballots: 2, values: 2, heeds: false };
     let found = exhaust(&heedless, usize::MAX, &mut |_| true).found;
@@ -247,7 +247,7 @@ fn what_is_wrong_is_found_by_a_shortest_way() {
 }
 
 #[test]
-fn a_search_ends_where_it_is_told_to() {
+fn a_search_stops_at_its_limit() {
     let space = TwoPhase { managers: 3, waits: true };
     let bounded = exhaust(&space, 100, &mut |_| true);
     assert!(!bounded.complete && bounded.distinct == 100);

@@ -1,5 +1,5 @@
-//! The hunt: what is left out is found from fresh seeds, nothing is found where all rules are in place,
-//! and what is found is made small without becoming something else.
+//! The hunt finds mutants from fresh seeds, finds nothing in a protocol with all its rules, and shrinks a
+//! counterexample without changing its violation.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "hunt/liveness.rs"]
@@ -23,7 +23,7 @@ fn order(protocol: &str, mutant: Option<&str>, strategy: Strategy, seed: u64) ->
     }
 }
 
-/// The first catch within so many events.
+/// The first counterexample within `events` events.
 fn first(order: &Order, events: u64) -> Option<Catch> {
     let mut hunt = Hunt::new(order).expect("there is such a mutant");
     loop {
@@ -59,14 +59,14 @@ fn each<T: Send>(items: impl IntoIterator<Item = T>, check: impl Fn(T) + Sync) {
     });
 }
 
-/// The seeds of what is tried in bulk: `SYNOD_HUNTS` of them (one where it is not set), from `SYNOD_SEED` on.
+/// The seeds to try: `SYNOD_HUNTS` of them (one by default), from `SYNOD_SEED` on.
 fn hunts() -> std::ops::Range<u64> {
     let number = |name: &str| std::env::var(name).ok()?.parse().ok();
     let first = number("SYNOD_SEED").unwrap_or(0);
     first..first + number("SYNOD_HUNTS").unwrap_or(1)
 }
 
-/// What can be found quickly in a test; benches/hunt.rs goes through all of them.
+/// Mutants that are found quickly. benches/hunt.rs hunts all of them.
 const SAMPLE: &[(&str, &str)] = &[
     ("paxos", "lowest_accepted"),
     ("paxos", "half_quorum"),
@@ -84,7 +84,7 @@ const SAMPLE: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn rules_that_are_left_out_are_found_out() {
+fn the_hunt_finds_mutants() {
     each(SAMPLE, |(protocol, mutant)| {
         for seed in 100..103 {
             let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
@@ -99,9 +99,9 @@ fn rules_that_are_left_out_are_found_out() {
     });
 }
 
-/// In bulk each seed is another hunt of every protocol.
+/// Each seed is another hunt of every protocol.
 #[test]
-fn a_protocol_with_all_its_rules_is_not_found_wanting() {
+fn a_protocol_with_all_its_rules_has_no_violation() {
     each(protocols(), |protocol| {
         for seed in hunts() {
             let found = first(&order(protocol, None, Strategy::Mixed, seed), 700_000);
@@ -114,7 +114,7 @@ fn a_protocol_with_all_its_rules_is_not_found_wanting() {
 }
 
 #[test]
-fn a_hunt_that_is_repeated_finds_the_same() {
+fn a_repeated_hunt_finds_the_same_run() {
     for strategy in
         [Strategy::Mixed, Strategy::Swarm, Strategy::Pct, Strategy::Rounds, Strategy::Guided]
     {
@@ -126,20 +126,20 @@ fn a_hunt_that_is_repeated_finds_the_same() {
 }
 
 #[test]
-fn the_search_of_every_order_finds_the_shortest() {
+fn the_exhaustive_search_finds_the_shortest_run() {
     let order = order("paxos", Some("half_quorum"), Strategy::Exhaustive, 1);
     let found = first(&order, u64::MAX).expect("two halves are found");
-    // A request, and of one ballot a prepare, a promise, an accept and an accepted: two of four, the
-    // proposer among them, then take for chosen what is not.
+    // One request, then a prepare, a promise, an accept and an accepted of one ballot. Two of four nodes,
+    // including the proposer, then wrongly treat the value as chosen.
     assert_eq!(found.scenario.script.len(), 5);
     let again = breach(&found.scenario, Micros::ZERO);
     assert_eq!(again, Some(found.breach));
 }
 
-/// What built-in clients ask, written as entries of a script, is all of what they ask and nothing else: a
-/// node that joins has something asked for it, and still will when its join is left in the script.
+/// The script entries are exactly the requests of the built-in clients. They leave out the request that a
+/// join causes, because the join stays in the script and causes it again.
 #[test]
-fn requests_are_spelt_out_with_who_asked_whom() {
+fn client_requests_become_script_entries_with_client_and_node() {
     let text = r#"{ "protocol": "raft", "nodes": 3, "clients": { "count": 2 }, "until_ms": 3000,
         "script": [{ "at_ms": 1000, "do": "join" }] }"#;
     let scenario = Scenario::parse(text).expect("sound");
@@ -180,18 +180,18 @@ fn the_violation_grows_likelier_along_its_run() {
 }
 
 #[test]
-fn what_is_still_to_come_of_a_script_may_never_come() {
+fn a_continuation_may_skip_the_remaining_script_entries() {
     let text = std::fs::read_to_string("tests/scenarios/kv/mutant-drop-concurrent.json");
     let scenario = Scenario::parse(&text.expect("it is stored")).expect("it is sound");
     let breach = breach(&scenario, Micros::ZERO).expect("it violates something");
     let fate = no_return(&scenario, &breach, 0, 200, 1).expect("sound");
-    // Two writes, each of which comes or does not.
+    // There are two writes, and each may or may not happen.
     let share = f64::from(fate.violated) / f64::from(fate.tried);
     assert!((0.1..0.4).contains(&share), "about a quarter, not {share}");
 }
 
 #[test]
-fn orders_that_make_no_sense_are_refused() {
+fn invalid_settings_are_refused() {
     for (protocol, mutant, path) in
         [("raft", Some("no_such_rule"), "mutant"), ("gossip", None, "protocol")]
     {
@@ -203,7 +203,7 @@ fn orders_that_make_no_sense_are_refused() {
 }
 
 #[test]
-fn a_budget_of_nothing_brings_no_faults() {
+fn an_empty_budget_allows_no_faults() {
     let mut quiet = order("raft", None, Strategy::Swarm, 9);
     let text = r#"{ "faults": 0, "crashes": false, "cuts": false, "network": false, "pauses": false,
         "clocks": false, "timers": false, "disks": false, "liars": false, "members": false }"#;
@@ -216,9 +216,9 @@ fn a_budget_of_nothing_brings_no_faults() {
 }
 
 #[test]
-fn timers_that_keep_their_time_still_go_off() {
+fn timers_still_fire_if_early_timers_are_off() {
     for strategy in [Strategy::Rounds, Strategy::Pct] {
-        // With timers that never go off there is neither a leader nor a log.
+        // If no timer fired, there would be no leader and no log.
         let mut order = order("raft", Some("no_log_check"), strategy, 3);
         order.budget = serde_json::from_str(r#"{ "timers": false }"#).expect("a budget");
         let found = first(&order, 20_000_000).unwrap_or_else(|| panic!("{strategy:?}"));
@@ -229,9 +229,9 @@ fn timers_that_keep_their_time_still_go_off() {
     }
 }
 
-/// Neither the hunt nor making small brings a fault into a run that is to have none.
+/// Neither the hunt nor shrinking adds a fault if none is allowed.
 #[test]
-fn where_there_may_be_no_fault_none_comes() {
+fn a_fault_limit_of_zero_adds_no_faults() {
     use Action::{Deliver, Manual, Request};
     let mut tried = 0;
     for strategy in [Strategy::Rounds, Strategy::Pct, Strategy::Mixed] {
@@ -263,9 +263,9 @@ fn where_there_may_be_no_fault_none_comes() {
     assert!(tried > 3, "{tried}");
 }
 
-/// What holds for a whole run is not counted, and is a fault all the same.
+/// Faults that last for the whole run are not counted, but a limit of 0 also excludes them.
 #[test]
-fn where_there_may_be_no_fault_the_network_is_whole_and_nobody_lies() {
+fn a_fault_limit_of_zero_allows_no_loss_and_no_liars() {
     let mut tried = 0;
     for (protocol, mutant) in [
         ("raft", "half_quorum"),
@@ -292,7 +292,7 @@ fn where_there_may_be_no_fault_the_network_is_whole_and_nobody_lies() {
     assert!(tried > 3, "{tried}");
 }
 
-/// How many nodes lie, or are there twice.
+/// How many nodes lie or have a twin.
 fn liars(scenario: &Scenario) -> usize {
     let lies = |entry: &&ScriptEntry| matches!(entry.0.action, Action::Conduct { .. });
     let twins = scenario.options.get("twins").and_then(Value::as_array);
@@ -300,7 +300,7 @@ fn liars(scenario: &Scenario) -> usize {
 }
 
 #[test]
-fn where_nobody_may_lie_nobody_is_there_twice() {
+fn a_hunt_without_liars_has_no_twins() {
     let (mut with, mut without) = (0, 0);
     for strategy in [Strategy::Swarm, Strategy::Rounds, Strategy::Pct] {
         for seed in 0..4 {
@@ -317,7 +317,7 @@ fn where_nobody_may_lie_nobody_is_there_twice() {
 }
 
 #[test]
-fn the_search_of_every_order_says_how_far_it_came() {
+fn the_exhaustive_search_reports_its_bounds() {
     let reaches = |protocol: &str, mutant: Option<&str>, budget: &str| {
         let mut order = order(protocol, mutant, Strategy::Exhaustive, 1);
         order.budget = serde_json::from_str(budget).expect("a budget");
@@ -345,7 +345,7 @@ fn the_search_of_every_order_says_how_far_it_came() {
         [(2, Some(End::All)), (3, Some(End::All))]
     );
     assert!(all[0].states < all[1].states, "{all:?}");
-    // Whoever finds something within some bounds has not seen all of them.
+    // A search that found a violation has not seen all states within its bounds.
     let (all, found) = reaches("paxos", Some("half_quorum"), calm);
     assert_eq!(found, 2);
     assert!(all.iter().all(|reach| reach.end == Some(End::Found)), "{all:?}");

@@ -27,7 +27,7 @@ fn more_nodes_than_a_protocol_takes_are_refused_with_their_path() {
 }
 
 #[test]
-fn what_is_wrong_is_said_with_its_place() {
+fn an_error_names_its_json_path() {
     for (extra, path) in [
         (r#", "nodes": 0"#, "nodes"),
         (r#", "colour": 1"#, "colour"),
@@ -73,7 +73,7 @@ fn a_scripted_request_is_shown_in_words() {
 
 /// What is said to a person: nothing of Rust's types, and nothing twice.
 #[test]
-fn what_is_wrong_is_said_in_plain_words() {
+fn an_error_is_a_plain_sentence() {
     for (extra, said) in [
         (
             r#", "options": { "heartbeat_ms": 0 }"#,
@@ -164,7 +164,7 @@ fn nodes_are_there_from_the_moment_they_join() {
 
 /// What is shared, saved and searched is the scenario as its run tells it: no option may be lost there.
 #[test]
-fn a_run_tells_the_options_that_it_was_given() {
+fn a_run_reports_its_options() {
     for protocol in protocols() {
         for mutant in describe(protocol).expect("it is there").mutants {
             let text =

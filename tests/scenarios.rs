@@ -58,7 +58,7 @@ fn without_mutant(
 }
 
 #[test]
-fn scenarios_come_to_what_they_expect() {
+fn scenarios_meet_their_expectations() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut paths = Vec::new();
     files(&root.join("www/lessons"), &mut paths);

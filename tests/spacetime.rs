@@ -179,7 +179,7 @@ fn sums(run: &mut dyn Simulation, from: u64, width: u64, count: u32, quiet: bool
 }
 
 #[test]
-fn parts_of_time_add_up_to_what_happened_however_they_are_cut() {
+fn bins_add_up_to_all_events_for_any_width() {
     for protocol in ["raft", "kv", "pbft"] {
         let mut run = troubled(protocol);
         let all = run.events(0, run.length());
@@ -209,7 +209,7 @@ fn parts_of_time_add_up_to_what_happened_however_they_are_cut() {
 }
 
 #[test]
-fn heartbeats_are_those_that_nothing_came_of() {
+fn only_heartbeats_without_effects_are_hidden() {
     let mut run = run_of(json!({ "protocol": "raft", "nodes": 5 }));
     run.advance(Micros::from_ms(3_000)).expect("within budget");
     let found = window(run.as_ref(), 2_000, 3_000, u32::MAX);
@@ -242,7 +242,7 @@ fn a_lost_heartbeat_is_not_left_out() {
 }
 
 #[test]
-fn what_is_shown_is_shown_with_where_it_began() {
+fn a_shown_event_is_shown_with_its_cause() {
     let reads = json!({
         "protocol": "raft",
         "nodes": 5,
@@ -299,7 +299,7 @@ fn losses(run: &dyn Simulation) -> Vec<(TraceEvent, MessageDetail, Option<TraceE
 }
 
 #[test]
-fn a_loss_names_the_deed_that_it_is_for() {
+fn a_loss_names_the_action_that_caused_it() {
     let mut run = run_of(json!({
         "protocol": "raft",
         "nodes": 4,
@@ -397,7 +397,7 @@ fn after_a_cut_the_overview_is_that_of_the_new_run() {
 }
 
 #[test]
-fn lives_begin_end_and_stand_still() {
+fn lifelines_show_starts_crashes_and_pauses() {
     let run = troubled("raft");
     let mut out = Vec::new();
     run.lives(0, &mut out);

@@ -216,7 +216,7 @@ fn check_siblings_of_rga(rows: &[Row]) {
 }
 
 #[test]
-fn what_is_wrong_or_not_meant_for_it_changes_nothing() {
+fn invalid_or_foreign_changes_are_ignored() {
     for algorithm in Algorithm::ALL {
         let mut replica = algorithm.replica(ReplicaId(1));
         replica.insert(0, "a😀b").unwrap();
@@ -263,7 +263,7 @@ fn a_deletion_that_comes_first_wins_and_leaves_nothing() {
 }
 
 #[test]
-fn what_comes_early_is_held_back_where_that_is_needed() {
+fn early_changes_wait_if_the_algorithm_needs_causal_order() {
     for algorithm in Algorithm::ALL {
         let mut ann = algorithm.replica(ReplicaId(1));
         for (at, letter) in ["x", "y", "z"].into_iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The wasm face, in a real browser.
+//! The wasm exports, in a real browser.
 #![cfg(target_arch = "wasm32")]
 
 use js_sys::{JSON, Reflect};

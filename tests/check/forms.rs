@@ -253,7 +253,7 @@ fn blamed_answers_that_read_the_same_are_told_apart() {
 }
 
 #[test]
-fn what_is_wrong_is_said_with_its_place() {
+fn an_error_names_its_json_path() {
     let entry = json!({ "process": 1, "op": "read", "call": 5, "return": 6, "result": 1 });
     let with = |field: &str, value: Value| {
         let mut changed = entry.clone();

@@ -41,7 +41,7 @@ fn a_request_without_an_answer_after_everything_healed_is_a_violation() {
 }
 
 #[test]
-fn nothing_is_expected_while_a_member_is_down() {
+fn no_response_is_required_while_a_member_is_down() {
     let crashes = |nodes: &[u16]| {
         let crash = |node| json!({ "at_ms": 2_000, "do": "crash", "node": node });
         nodes.iter().map(crash).collect()
@@ -53,7 +53,7 @@ fn nothing_is_expected_while_a_member_is_down() {
 }
 
 #[test]
-fn nothing_is_expected_where_the_options_promise_nothing() {
+fn no_response_is_required_if_the_options_guarantee_none() {
     // Without the no-op a read waits for the first write of the term.
     let options = json!({ "no_op": false, "reads": "read_index" });
     let waits = healed(3, options, Vec::new(), json!({ "get": "x" }));

@@ -1,4 +1,4 @@
-//! What is found is made small without becoming something else.
+//! Shrinking makes a counterexample smaller and keeps its violation.
 
 use super::{breach, each, first, hunts, order, without_mutant};
 use synod::base::Micros;
@@ -16,7 +16,7 @@ fn can_spare(scenario: &Scenario, what: &Breach, timeout: Micros) -> bool {
 }
 
 #[test]
-fn what_is_shrunk_stays_what_it_was_and_can_spare_nothing() {
+fn shrinking_keeps_the_violation_and_gives_a_minimal_script() {
     let finds = [
         ("paxos", "keeps_own_value", 1),
         ("paxos", "lowest_accepted", 2),
@@ -62,18 +62,18 @@ fn what_is_shrunk_stays_what_it_was_and_can_spare_nothing() {
 }
 
 #[test]
-fn what_is_shrunk_names_nothing_that_is_not_needed() {
+fn shrinking_removes_unneeded_arguments() {
     let small = small("locks", "release_unchecked", 0, 0);
     let mut ops = small.script.iter().filter_map(|entry| match &entry.0.action {
         Action::Request { op, .. } => Some(op),
         _ => None,
     });
-    // Whoever releases under the token of nobody has made it up.
+    // A release under a token that nobody got has an invented argument.
     let release = ops.find_map(|op| op.get("release"));
     assert_eq!(release, Some(&serde_json::json!(["a"])));
 }
 
-/// Entries of a script, each client that asks by itself counted as three.
+/// The entries of a script. Each built-in client counts as three.
 fn length(scenario: &Scenario) -> usize {
     scenario.script.len() + 3 * usize::from(scenario.clients.count)
 }
@@ -86,7 +86,7 @@ fn stored(protocol: &str, mutant: &str) -> usize {
     length(&Scenario::parse(&text).expect("it is sound"))
 }
 
-/// What is found of a mutant, made small until it has no more than `enough` entries.
+/// A counterexample to a mutant, shrunk until it has at most `enough` entries.
 fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
     let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
     let found = first(&order, 20_000_000);
@@ -108,9 +108,9 @@ fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
     shrunk.scenario
 }
 
-/// In bulk each seed is another find of every mutant.
+/// Each seed gives another counterexample to every mutant.
 #[test]
-fn what_is_shrunk_is_as_short_as_the_shortest_there_is() {
+fn shrinking_matches_the_exhaustive_search() {
     let mutants = [
         "shared_ballots",
         "half_quorum",
@@ -131,9 +131,9 @@ fn what_is_shrunk_is_as_short_as_the_shortest_there_is() {
     });
 }
 
-/// In bulk each seed is another find of every mutant.
+/// Each seed gives another counterexample to every mutant.
 #[test]
-fn what_is_shrunk_is_hardly_longer_than_what_is_stored() {
+fn shrinking_comes_close_to_the_stored_counterexamples() {
     let mutants = [
         ("pbft", "single_checkpoint"),
         ("pbft", "second_pre_prepare"),
@@ -161,17 +161,17 @@ fn what_is_shrunk_is_hardly_longer_than_what_is_stored() {
     });
 }
 
-/// Two finds of which nothing can be spared, and the most entries that they are to come to: half as
-/// many again as are stored.
+/// Two counterexamples from which no single entry can be removed, and their target lengths: 1.5 times the
+/// stored ones.
 const LONG: [(&str, &str, usize); 2] = [
-    // Messages travel by themselves; what is smaller is some changes away.
+    // Automatic delivery. A shorter run is several changes away.
     (include_str!("../finds/single-change.json"), "election safety", 9),
-    // By hand, where every delivery is an entry.
+    // Manual delivery, so every delivery is an entry.
     (include_str!("../finds/figure-8.json"), "leader completeness", 16),
 ];
 
 #[test]
-fn what_can_spare_nothing_is_left_for_what_is_smaller() {
+fn shrinking_escapes_a_local_minimum() {
     for (text, property, most) in LONG {
         let found = Scenario::parse(text).expect("it is sound");
         let mutant = found.options["mutant"].as_str().expect("there is one");
@@ -184,7 +184,7 @@ fn what_can_spare_nothing_is_left_for_what_is_smaller() {
             Micros::ZERO,
             Some(&order),
             20_000,
-            // What is hunted anew after that is not what this is about.
+            // Stop before the search for other counterexamples, which this test is not about.
             &mut |progress, _| progress.entries > most,
         );
         assert_eq!(breach(&shrunk.scenario, Micros::ZERO), Some(what));
@@ -194,9 +194,9 @@ fn what_can_spare_nothing_is_left_for_what_is_smaller() {
     }
 }
 
-/// What is tried beside a find is not taken from what is kept for seeing that nothing can be spared.
+/// The random walk must leave enough of the budget for the final check of minimality.
 #[test]
-fn what_is_looked_at_beside_a_find_leaves_it_minimal() {
+fn the_random_walk_leaves_the_result_minimal() {
     let order = order("paxos", Some("acceptor_forgets"), Strategy::Mixed, 0);
     let found = first(&order, 20_000_000).expect("it is found");
     let timeout = found.patience;
@@ -213,7 +213,7 @@ fn what_is_looked_at_beside_a_find_leaves_it_minimal() {
         },
     );
     assert!(shrunk.minimal, "{} tried", shrunk.tried);
-    // Other runs on their way are not reported as the smallest.
+    // Progress reports never present a longer run as the smallest.
     let again = reported.iter().filter(|(progress, _)| progress.again);
     let lengths: Vec<usize> = again.filter_map(|(_, length)| *length).collect();
     assert!(lengths.is_sorted_by(|a, b| a >= b), "{lengths:?}");
@@ -222,7 +222,7 @@ fn what_is_looked_at_beside_a_find_leaves_it_minimal() {
 }
 
 #[test]
-fn a_shrink_that_is_stopped_gives_what_it_has() {
+fn a_stopped_shrink_returns_its_best_result() {
     let order = order("raft", Some("vote_not_persisted"), Strategy::Swarm, 5);
     let found = first(&order, 50_000_000).expect("it is found");
     let shrunk =

@@ -85,7 +85,7 @@ fn documents_are_read_back_as_they_were() {
 
 /// Incremental saving writes the same document as a fresh encoding.
 #[test]
-fn saving_again_and_again_tells_the_same() {
+fn repeated_saves_give_the_same_document() {
     for seed in 0..100 {
         let mut rng = Rng::new(seed);
         let mut saved = sample(seed);
@@ -117,7 +117,7 @@ fn saving_again_and_again_tells_the_same() {
 
 /// What was opened goes on like what was saved, whoever else there is.
 #[test]
-fn what_was_opened_goes_on_with_the_others() {
+fn an_opened_document_keeps_merging_with_other_replicas() {
     for seed in 0..100 {
         let mut rng = Rng::new(seed);
         let mut saved = sample(seed);
@@ -207,7 +207,7 @@ fn a_document_in_the_earlier_form_is_read() {
 }
 
 #[test]
-fn an_empty_document_is_one_too() {
+fn an_empty_document_is_valid() {
     let empty = Replica::new(ReplicaId(1));
     let opened = Replica::decode(&empty.encode(), ReplicaId(2)).unwrap();
     assert!(opened.is_empty() && opened.version() == Version::new());
@@ -244,7 +244,7 @@ fn damaged_bytes_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn errors_say_what_is_wrong() {
+fn errors_name_their_cause() {
     let replica = sample(5);
     let decode = |bytes: &[u8]| Replica::decode(bytes, ReplicaId(2)).unwrap_err();
     let mut bytes = replica.encode();

@@ -99,7 +99,7 @@ fn heal(all: &mut [Person], rng: &mut Rng) {
 }
 
 #[test]
-fn the_last_first_waits_and_is_counted() {
+fn changes_in_reverse_order_wait_and_are_counted() {
     let mut ann = Replica::new(ReplicaId(1));
     let mut sent = Vec::new();
     for i in 0..50 {

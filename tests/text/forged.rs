@@ -114,7 +114,7 @@ fn no_document_claims_more_than_it_holds() {
 /// A document tells no order: who opens it and who plays its changes have the same one, whatever
 /// origins it makes up.
 #[test]
-fn no_document_brings_in_another_order() {
+fn a_document_cannot_impose_another_order() {
     let mut rng = Rng::new(2);
     let (mut accepted, mut refused) = (0, 0);
     for _ in 0..40_000 {
@@ -145,7 +145,7 @@ fn no_document_brings_in_another_order() {
 /// Two who know the same, though it came in another order, read the same in any bytes; so does who
 /// hears of it later, and who opens what they saved.
 #[test]
-fn forged_updates_change_everybody_alike() {
+fn forged_updates_change_all_replicas_alike() {
     let (mut ann, mut bob) = two();
     let sound = [
         ann.changes_since(&ann.version_after(3)),
@@ -183,7 +183,7 @@ fn forged_updates_change_everybody_alike() {
 
 /// Whoever hears of made-up operations in whatever order has the same in the end, and can save it.
 #[test]
-fn made_up_operations_change_everybody_alike() {
+fn random_operations_change_all_replicas_alike() {
     let mut rng = Rng::new(4);
     let (mut same, mut held) = (0, 0);
     for _ in 0..40_000 {

@@ -36,7 +36,7 @@ fn words_typed_at_once_stay_whole() {
 }
 
 #[test]
-fn the_case_that_tells_fuguemax_from_fugue() {
+fn fuguemax_differs_from_fugue_in_one_case() {
     // Three people put A, B and C at the front at once. Somebody who knows A and C puts X between
     // them; somebody who knows A and B puts Y between those. The last element with right origin B
     // is to stand right before B: Y, not X.

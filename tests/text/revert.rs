@@ -5,7 +5,7 @@ use crate::pair::{Rng, carry_out};
 use synod::text::{Replica, ReplicaId};
 
 #[test]
-fn two_who_bring_back_the_same_have_it_once() {
+fn two_restores_of_one_version_do_not_double_the_text() {
     let (mut ann, mut bob) = two("The first draft.");
     let first = ann.version();
     bob.replace(0, 16, "nonsense").unwrap();
@@ -68,7 +68,7 @@ fn undo_and_redo_pass_through_reverts() {
 }
 
 #[test]
-fn what_was_not_seen_stays() {
+fn a_restore_keeps_unseen_edits() {
     let (mut ann, mut bob) = two("Minutes.");
     let first = ann.version();
     ann.insert(8, " Nonsense.").unwrap();
@@ -84,7 +84,7 @@ fn what_was_not_seen_stays() {
 }
 
 #[test]
-fn any_version_comes_back_as_it_was() {
+fn every_version_can_be_restored() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed);
         let mut all: Vec<Replica> = (1..4).map(|i| Replica::new(ReplicaId(i))).collect();

@@ -17,7 +17,7 @@ pub fn meet(ann: &mut Replica, bob: &mut Replica) {
 }
 
 #[test]
-fn what_others_typed_inside_stays() {
+fn undo_keeps_text_that_others_typed_inside() {
     let (mut ann, mut bob) = two("hello");
     bob.insert(2, "[bob]").unwrap();
     meet(&mut ann, &mut bob);
@@ -34,7 +34,7 @@ fn what_others_typed_inside_stays() {
 }
 
 #[test]
-fn what_others_deleted_too_stays_deleted() {
+fn undo_keeps_text_deleted_that_others_also_deleted() {
     let (mut ann, mut bob) = two("abcdef");
     ann.delete(1, 3).unwrap();
     bob.delete(2, 3).unwrap();
@@ -77,7 +77,7 @@ fn a_replacement_is_one_step() {
 }
 
 #[test]
-fn typing_on_is_one_step_until_it_is_sealed() {
+fn continued_typing_is_one_step_until_it_is_sealed() {
     let mut ann = Replica::new(ReplicaId(1));
     for (at, letter) in ["a", "b", "c"].into_iter().enumerate() {
         ann.insert(at, letter).unwrap();
@@ -103,7 +103,7 @@ fn typing_on_is_one_step_until_it_is_sealed() {
 }
 
 #[test]
-fn an_edit_forgets_what_was_undone() {
+fn an_edit_clears_the_redo_stack() {
     let (mut ann, _) = two("first");
     ann.undo();
     ann.insert(0, "second").unwrap();
@@ -114,7 +114,7 @@ fn an_edit_forgets_what_was_undone() {
 }
 
 #[test]
-fn a_step_that_no_longer_shows_is_passed_over() {
+fn undo_skips_a_step_without_visible_effect() {
     let (mut ann, mut bob) = two("base ");
     ann.seal_step();
     ann.insert(5, "doomed").unwrap();
