@@ -1,5 +1,5 @@
-//! Puts the page into `synod`, where that is what is being built to be installed: a release build that somebody asked
-//! for by name. Any other build, that of a program which uses the library among them, needs neither Node nor wasm.
+//! Embeds the page in the program `synod`, but only in a release build of this package itself. Other builds, such as
+//! that of a program which uses the library, need neither Node nor the wasm target.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -8,8 +8,8 @@ use std::{env, fs};
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed=SYNOD_PAGE");
-    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo says where"));
-    let page = wanted(&out).then(|| made(&out));
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets this variable"));
+    let page = wanted(&out).then(|| build_page(&out));
     let mut files = Vec::new();
     if let Some(page) = &page {
         collect(page, page, &mut files);
@@ -23,10 +23,10 @@ fn main() {
     fs::write(out.join("page.rs"), text).expect("OUT_DIR can be written");
 }
 
-/// Whether the page belongs into what is being built. `SYNOD_PAGE=none` says no, as the benchmarks do.
+/// Whether this build embeds the page. `SYNOD_PAGE=none` turns that off, as the benchmarks do.
 fn wanted(out: &Path) -> bool {
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|it| it == value);
-    // Of cargo's own profiles `release` alone writes there; those of the modules and the long tests have other names.
+    // Only the profile `release` writes there. The profiles of the modules and the long tests have other names.
     let is_release = out.components().any(|part| part.as_os_str() == "release");
     option_env!("CARGO_PRIMARY_PACKAGE").is_some()
         && env::var_os("CARGO_FEATURE_CLI").is_some()
@@ -35,10 +35,10 @@ fn wanted(out: &Path) -> bool {
         && is_release
 }
 
-/// The folder of the page, which the checkout's own build makes.
-fn made(out: &Path) -> PathBuf {
-    let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo says where"));
-    // What the build itself writes is no reason to build again.
+/// Builds the page and returns its folder.
+fn build_page(out: &Path) -> PathBuf {
+    let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo sets this variable"));
+    // The build's own output must not trigger another build.
     let page = fs::read_dir(root.join("www")).expect("the page's sources are there");
     let page = page.flatten().map(|entry| entry.path());
     let sources = ["src", "modules", "tools", "Cargo.lock"].map(|name| root.join(name));
@@ -52,12 +52,12 @@ fn made(out: &Path) -> PathBuf {
     if major.is_none_or(|major: u32| major < 20) {
         missing("Node 20 or later (https://nodejs.org), which makes the page");
     }
-    // Beside this build's own folder, which cargo holds: so modules that `./build.sh build` has compiled are not compiled again.
+    // Share the target folder with `./build.sh build`, to reuse its modules. Cargo locks only this profile's folder.
     let release = out.ancestors().find(|path| path.ends_with("release"));
     let target = release.and_then(Path::parent).unwrap_or(out);
     let mut build = Command::new("node");
     build.args(["tools/cli.js", "build"]).current_dir(&root);
-    // What cargo tells this script is about another build. The user's own settings stay.
+    // Cargo's variables describe the outer build, so remove them. The user's own settings stay.
     let inherited = [
         "CARGO_CFG_",
         "CARGO_FEATURE_",
@@ -80,24 +80,24 @@ fn made(out: &Path) -> PathBuf {
             String::from_utf8_lossy(&done.stdout),
             String::from_utf8_lossy(&done.stderr)
         );
-        missing("what is named above, with which the page is built");
+        missing("the tool that the message above names");
     }
     root.join("dist")
 }
 
 fn missing(what: &str) -> ! {
-    println!("cargo::error=synod holds its page, and building that needs {what}");
+    println!("cargo::error=synod embeds its page, and building the page needs {what}");
     std::process::exit(1)
 }
 
-/// The files in a folder with their names as addresses, without the maps that only debuggers read.
+/// Collects the files in a folder with their URL paths. Skips source maps.
 fn collect(root: &Path, folder: &Path, files: &mut Vec<(String, PathBuf)>) {
     for entry in fs::read_dir(folder).expect("the page has been built").flatten() {
         let path = entry.path();
         if path.is_dir() {
             collect(root, &path, files);
         } else if path.extension().is_none_or(|it| it != "map") {
-            let name = path.strip_prefix(root).expect("it is in there");
+            let name = path.strip_prefix(root).expect("the file is in the folder");
             files.push((name.to_string_lossy().replace('\\', "/"), path));
         }
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ./build.sh help lists what it can do. The work is done by tools/cli.js, which needs Node; this finds out whether it is there.
+# ./build.sh help lists what it can do. The work is done by tools/cli.js, which needs Node; this script checks for it.
 set -eu
 cd "$(dirname "$0")"
 
@@ -11,6 +11,6 @@ case ${major%%.*} in
     exit 1
     ;;
 esac
-command -v npm >/dev/null || { echo "build.sh: npm is missing, which comes with Node." >&2; exit 1; }
+command -v npm >/dev/null || { echo "build.sh: npm is missing. It comes with Node (https://nodejs.org)." >&2; exit 1; }
 
 exec node tools/cli.js "$@"

@@ -24,11 +24,11 @@ const verbs = {
     },
   },
   test: {
-    help: "every test, or only the kinds named: native js page wasm; and before a release: packages, and long (those and seeds in bulk)",
+    help: "every test, or only the kinds named: native js page wasm; and before a release: packages, and long (those and many random runs)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
-    help: `every benchmark, or only the kinds named: ${BENCHES.join(" ")} (QUICK=1 measures text against others less often)`,
+    help: `every benchmark, or only the kinds named: ${BENCHES.join(" ")} (QUICK=1 repeats the comparison of text libraries less often)`,
     run: bench,
   },
   lint: { help: "formatting, clippy, docs, types of the page, shell scripts", run: lint },
@@ -49,8 +49,8 @@ const usage = () =>
   [
     "usage: ./build.sh VERB",
     ...Object.entries(verbs).map(([name, { help }]) => `  ${name.padEnd(7)} ${help}`),
-    "What is missing is installed first, by locked version: tools into $SYNOD_CACHE (by default ~/.cache/synod),",
-    "npm packages into node_modules, and on Debian the browser of the tests with apt.",
+    "Each verb first installs what is missing, in the locked version: tools into $SYNOD_CACHE (by default ~/.cache/synod),",
+    "npm packages into node_modules, and on Debian the browsers for the tests with apt.",
   ].join("\n");
 
 /** @param {string} command @param {string[]} args @param {Record<string, string>} [env] */
@@ -90,7 +90,7 @@ async function lint() {
   const steps = new Steps(ofRust.length + ofPage.length + 1);
   /** @type {string[]} */
   const failed = [];
-  // Every check is made, so that one run names all there is to mend.
+  // Run every check, so that one run lists all failures.
   const take = async (/** @type {typeof ofRust} */ checks) => {
     for (const [what, command, args, env] of checks) {
       const { code, output } = await steps.take(what, (step) => step.output(command, args, { env }));
@@ -118,7 +118,7 @@ const verb = verbs[name.replace(/^-+(h|help)$/, "help")];
 try {
   if (!verb) throw new Failure(`There is no verb “${name}”.\n${usage()}`);
   if (args.length > 0 && !["test", "bench"].includes(name))
-    throw new Failure(`The verb “${name}” stands alone, without “${args.join(" ")}”.`);
+    throw new Failure(`The verb “${name}” takes no arguments, but got “${args.join(" ")}”.`);
   await verb.run(args);
 } catch (error) {
   endCommands();

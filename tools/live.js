@@ -1,5 +1,5 @@
-// `./build.sh serve`: builds the page quickly, serves it, and builds it again when something of it is saved. Pages that are
-// open hear of each new build; www/panels/new-build.js says what they do then.
+// `./build.sh serve`: builds the page quickly, serves it, and rebuilds it when a source file is saved. The server
+// notifies open pages of each new build, and www/panels/new-build.js handles the notification.
 import { existsSync, watch } from "node:fs";
 import { join } from "node:path";
 import { compileBindgen, hasPackages, installPackages, bindgenPath, needRust, target } from "./needs.js";
@@ -49,7 +49,7 @@ function hold(open, response) {
   return true;
 }
 
-/** All that is missing or out of date. What does not wait for each other goes on at the same time. */
+/** Builds everything that is missing or out of date. Independent steps run in parallel. */
 async function buildAll() {
   const packages = hasPackages();
   const bindgen = existsSync(bindgenPath());
@@ -71,10 +71,10 @@ async function makeThePage() {
 }
 
 /**
- * Builds again whenever something is saved, and tells of it.
- * @param {(kind: "page" | "style" | "failed", words: string) => void} tell
+ * Rebuilds whenever a source file is saved, and reports the result.
+ * @param {(kind: "page" | "style" | "failed", words: string) => void} notify
  */
-function follow(tell) {
+function follow(notify) {
   /** What has been saved since the last build began. @type {Set<string>} */
   let saved = new Set();
   let building = false;
@@ -87,27 +87,27 @@ function follow(tell) {
     try {
       if (paths.some(isRust)) await compileAgain();
       await makeThePage();
-      tell(paths.every((path) => path.endsWith(".css")) ? "style" : "page", paths.join(", "));
+      notify(paths.every((path) => path.endsWith(".css")) ? "style" : "page", paths.join(", "));
       say(`${paths.join(", ")}: built in ${seconds(performance.now() - started)}`);
     } catch (error) {
       const words = error instanceof Failure ? error.message : String(error);
-      say(`${words}\nThe page is still that of the last build.`);
-      tell("failed", words);
+      say(`${words}\nThe server keeps serving the last good build.`);
+      notify("failed", words);
     }
     building = false;
     await rebuild();
   };
   /** @type {NodeJS.Timeout | undefined} */
   let settling;
-  const heed = (/** @type {string} */ path) => {
+  const onSave = (/** @type {string} */ path) => {
     if (!concerns(path)) return;
     saved.add(path);
     clearTimeout(settling);
     settling = setTimeout(rebuild, SETTLE_MS);
   };
   for (const folder of ["www", "exercises", "src", "macros", "modules", join("tests", "scenarios")])
-    watchTree(folder, heed);
-  watch(".", (_event, name) => heed(name ?? ""));
+    watchTree(folder, onSave);
+  watch(".", (_event, name) => onSave(name ?? ""));
 }
 
 async function compileAgain() {
@@ -119,7 +119,7 @@ async function compileAgain() {
 }
 
 const isRust = (/** @type {string} */ path) => /\.rs$|(^|[\\/])Cargo\.(toml|lock)$/.test(path);
-/** What editors leave beside a file that they save is not part of the page. Their other files and folders have no ending. */
+/** Whether a path is a source file. Editors' backup and swap files are not, and neither are names without an extension. */
 const concerns = (/** @type {string} */ path) =>
   !/(^|[\\/])(pkg[\\/]|\.)|~$|\.sw.$|\.tmp$/.test(path) &&
   (isRust(path) || /^(www|exercises|tests)[\\/].*\.\w+$/.test(path));

@@ -1,5 +1,5 @@
 // The wasm modules of the page, one for each folder in modules/, with the JavaScript around them.
-// They link one compilation of the library, so that all nine take little longer than one.
+// They link one compilation of the library, so it is compiled only once.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,8 +8,8 @@ import { bindgenPath, target } from "./needs.js";
 /** @typedef {import("./run.js").Step} Step */
 
 /**
- * The two ways to build: `quick` for `./build.sh serve`, where somebody waits, and `module` for what is published and tested.
- * Less inlining than by default makes the published modules smaller. What a run does for each event asks for inlining by
+ * The two ways to build: `quick` for `./build.sh serve`, and `module` for what is published and tested.
+ * Less inlining than by default makes the published modules smaller. Functions that run for each event are marked
  * `#[inline]`. With SIMD, which every supported browser has, a message is copied in half as many steps; vectorised loops
  * would only add code.
  */

@@ -1,4 +1,4 @@
-// What a verb needs on this machine: found, installed where that is possible, or named with what to do about it.
+// Finds the tools that a verb needs. If one is missing, installs it or says how to install it.
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
@@ -7,7 +7,7 @@ import { Failure, ask, say } from "./run.js";
 
 /** @typedef {import("./run.js").Step} Step */
 
-/** Where tools are kept that outlive a checkout. */
+/** The folder of installed tools, which all checkouts share. */
 export const cache =
   process.env.SYNOD_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "synod");
 /** Cargo's output. */
@@ -47,14 +47,12 @@ export async function needRust({ wasm }) {
   if (!reaches(found, least))
     throw new Failure(`Rust ${least} or later is needed; this is ${found}. Run: rustup update stable`);
   if (!(await ask("cargo", "--version")))
-    throw new Failure(
-      "cargo is missing, which builds Rust programs. Install Rust with rustup (https://rustup.rs).",
-    );
+    throw new Failure("cargo is missing. Install Rust with rustup (https://rustup.rs).");
   if (!(await ask("cc", "--version")))
     throw new Failure(
       process.platform === "darwin"
-        ? "A C compiler is missing, with which Rust links. Run: xcode-select --install"
-        : "A C compiler is missing, with which Rust links. Install gcc (on Debian and Ubuntu: apt install gcc libc6-dev).",
+        ? "Rust needs a C compiler for linking, and none was found. Run: xcode-select --install"
+        : "Rust needs a C compiler for linking, and none was found. Install gcc (on Debian and Ubuntu: apt install gcc libc6-dev).",
     );
   if (!wasm) return;
   const library = await ask("rustc", "--print", "target-libdir", "--target", "wasm32-unknown-unknown");
@@ -74,7 +72,8 @@ export function hasPackages() {
 /** @param {Step} step */
 export async function installPackages(step) {
   const npm = windows ? "npm.cmd" : "npm";
-  if (!(await ask(npm, "--version"))) throw new Failure("npm is missing, which comes with Node.");
+  if (!(await ask(npm, "--version")))
+    throw new Failure("npm is missing. It comes with Node (https://nodejs.org).");
   await step.run(npm, ["ci", "--prefer-offline"]);
   copyFileSync("package-lock.json", "node_modules/.installed.json");
 }
@@ -91,7 +90,7 @@ export function bindgenPath() {
   return join(cache, `bindgen-${bindgen}-${made}`);
 }
 
-/** Compiles tools/bindgen, aside from all else, so that it can go on at the same time. @param {Step} step */
+/** Compiles tools/bindgen in its own target folder, so that it can run beside the other build. @param {Step} step */
 export async function compileBindgen(step) {
   const aside = join(cache, "bindgen-target");
   const args = [
@@ -111,7 +110,7 @@ export async function compileBindgen(step) {
 }
 
 /**
- * A Debian package, where apt can install it.
+ * Installs Debian packages.
  * @param {Step} step
  * @param {string[]} packages
  */
@@ -126,7 +125,7 @@ const MAC = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 /** Chromium without windows starts pages in half the time. */
 const SHELL = "chromium-headless-shell";
 const BROWSERS = [SHELL, "chromium", "google-chrome", "google-chrome-stable", "chromium-browser", MAC];
-/** Where Debian's own packages are browsers; Ubuntu's of the same names only ask for a snap. */
+/** Debian's browser packages are real browsers. Ubuntu's packages of the same names are stubs for snaps. */
 const isDebian = () =>
   existsSync("/etc/os-release") && /^ID="?debian"?$/m.test(readFileSync("/etc/os-release", "utf8"));
 
@@ -142,7 +141,7 @@ function placesOf(program) {
   return folders.map((folder) => join(folder, program)).filter((path) => existsSync(path));
 }
 
-/** Playwright's own browser, where somebody has installed it. */
+/** The path of Playwright's own browser, if it is installed. */
 async function playwrights() {
   const { chromium } = await import("@playwright/test");
   const path = chromium.executablePath();
@@ -162,10 +161,24 @@ export async function needChromium(step) {
   }
   if (!found)
     throw new Failure(
-      "Chromium or Chrome is missing, in which the page's tests run. Install Chrome, or run:\n" +
+      "The page's tests need Chromium or Chrome, and neither was found. Install Chrome, or run:\n" +
         "  npx playwright install --with-deps chromium\nor put the path of one into CHROMIUM.",
     );
   process.env.CHROMIUM = found;
+}
+
+/**
+ * Firefox for some tests of the editor. Its path goes into $FIREFOX. Without it, those tests are skipped.
+ * @param {Step} step
+ */
+export async function needFirefox(step) {
+  const find = async () => (await firstThatRuns(["firefox", "firefox-esr"])) ?? "";
+  process.env.FIREFOX ||= await find();
+  if (!process.env.FIREFOX && isDebian()) {
+    await apt(step, "firefox-esr");
+    process.env.FIREFOX = await find();
+  }
+  if (!process.env.FIREFOX) say("Firefox is missing, so the editor's tests in Firefox are skipped.");
 }
 
 /** ChromeDriver, whose path goes into $CHROMEDRIVER, and wasm-pack with what it runs. @param {Step} step */
@@ -179,12 +192,12 @@ export async function needWasmTests(step) {
   }
   if (!process.env.CHROMEDRIVER)
     throw new Failure(
-      "ChromeDriver is missing, through which wasm-pack runs its tests. Install the one of your Chrome's version\n" +
+      "The wasm tests need ChromeDriver, and it was not found. Install the version that matches your Chrome\n" +
         "(https://googlechromelabs.github.io/chrome-for-testing), or put its path into CHROMEDRIVER.",
     );
   const whole = await ask("wasm-bindgen-test-runner", "--version");
   if (!whole?.includes(bindgen)) await cargoInstall(step, "wasm-bindgen-cli", bindgen, bindgenTools);
-  // It only starts others: without optimisation it is there sooner.
+  // wasm-pack only starts other programs, so a debug build is fast enough and compiles sooner.
   if (!(await ask("wasm-pack", "--version")))
     await cargoInstall(step, "wasm-pack", WASM_PACK, cache, "--debug");
 }
@@ -197,7 +210,7 @@ export async function needShellcheck(step) {
 }
 
 /**
- * With the crate's own lock file, or without where what that names cannot be had.
+ * Installs a crate with its own lock file. If a locked version is unavailable, tries again without it.
  * @param {Step} step
  * @param {string} crate
  * @param {string} version

@@ -17,7 +17,7 @@ import { writeServiceWorker } from "./offline.js";
 import { isMain } from "./run.js";
 
 const SCENARIOS = "tests/scenarios";
-/** What the page runs before its modules, and what browsers read that cannot read the rest. */
+/** Scripts that are not bundled: they run before the modules, and also in old browsers. */
 const AS_THEY_ARE = ["theme.js", "old-browser.js"];
 /** The interpreter of nodes that are written in Python. */
 const PYTHON = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
@@ -32,7 +32,7 @@ const ENTRIES = [
 /**
  * @param {string} out the folder to make
  * @param {string} pkg the folder of the wasm modules
- * @param {{ fresh?: boolean }} [how] `fresh`: browsers ask the network first, and what they have kept only without one
+ * @param {{ fresh?: boolean }} [how] `fresh`: the service worker tries the network first, and uses its cache only when offline
  */
 export async function makePage(out, pkg, { fresh = false } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
@@ -70,7 +70,7 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
 }
 
 /**
- * The worker of somebody's own code is one file, with the simulator's JavaScript in it: where it runs nothing can be fetched.
+ * The worker for learners' code is one file that includes the simulator's JavaScript, because its sandbox cannot fetch.
  * @param {string} out
  * @param {string} pkg
  */
@@ -96,7 +96,7 @@ async function buildNodesWorker(out, pkg) {
   });
 }
 
-/** What shows the mutants is read by the page when somebody asks for one: under the mutant's own name. @param {string} out */
+/** Copies the stored counterexamples. The page fetches each by the name of its mutant. @param {string} out */
 function copyCounterexamples(out) {
   for (const protocol of readdirSync(SCENARIOS))
     for (const file of readdirSync(join(SCENARIOS, protocol))) {

@@ -1,5 +1,4 @@
-// Runs commands and says what is being done: each step has a number, and one that takes long says every few seconds how
-// far it is.
+// Runs commands and prints progress. Each step has a number, and a long step reports every few seconds.
 import { spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { resolve } from "node:path";
@@ -16,14 +15,14 @@ function watch(child) {
   child.on("close", () => running.delete(child));
 }
 
-/** Ends the commands that still run, so that none works on after a failure. */
+/** Ends the commands that still run, so that none continues after a failure. */
 export function endCommands() {
   for (const child of running) child.kill();
 }
 
 const COLOURS = process.stdout.isTTY;
 
-/** What a user can do something about: it is printed without a stack. */
+/** An error that the user can fix. It is printed without a stack trace. */
 export class Failure extends Error {}
 
 /** @typedef {{ env?: Record<string, string | undefined> }} Options */
@@ -37,7 +36,7 @@ export class Steps {
   }
 
   /**
-   * Says what is being done, does it, and says how long it took if that was worth a line.
+   * Announces a step and runs it. Prints its duration if it took more than two seconds.
    * @template T
    * @param {string} what
    * @param {(step: Step) => Promise<T>} work
@@ -52,10 +51,10 @@ export class Steps {
   }
 }
 
-/** What to say of a crate that takes much longer than the others. @type {Record<string, string>} */
+/** Labels for crates that take much longer than the others. @type {Record<string, string>} */
 const LONGEST = { synod: "synod itself, which takes longest" };
 
-/** One step, which says how far it is while it lasts. */
+/** One step, which prints its progress while it runs. */
 export class Step {
   /**
    * @param {string} place
@@ -111,13 +110,13 @@ export class Step {
     });
     watch(child);
     let output = "";
-    const hear = (/** @type {Buffer} */ chunk) => {
+    const collect = (/** @type {Buffer} */ chunk) => {
       const text = chunk.toString();
       output += text;
       this.progress = progressIn(text, output) ?? this.progress;
     };
-    child.stdout.on("data", hear);
-    child.stderr.on("data", hear);
+    child.stdout.on("data", collect);
+    child.stderr.on("data", collect);
     return new Promise((resolve) => {
       child.on("error", (error) => resolve({ code: null, output: `${output}${error.message}\n` }));
       child.on("close", (code) => resolve({ code, output: output.replaceAll(CARGO_BAR, "") }));
@@ -175,7 +174,7 @@ export function follow(command, args, { env = {}, log } = {}) {
 }
 
 /**
- * What a command prints; null where it cannot be run or fails.
+ * The output of a command; null if it cannot start or fails.
  * @param {string} command
  * @param {...string} args
  * @returns {Promise<string | null>}

@@ -1,5 +1,5 @@
 // Serves a folder on 127.0.0.1 and prints the address: `node tools/serve.js [folder]`.
-// $PORT, or 8080, or the next free one. Every answer is revalidated (ETag), so a rebuilt page is never stale.
+// $PORT, or 8080, or the next free one. Every response is revalidated (ETag), so a rebuilt page is never stale.
 import { createServer } from "node:http";
 import { readFile, stat } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
@@ -8,7 +8,7 @@ import { Failure, isMain } from "./run.js";
 const HOST = "127.0.0.1";
 /** How many ports are tried after the first. */
 const PORTS = 20;
-/** Where a server says which checkout it serves. */
+/** The path at which a server names the checkout that it serves. */
 const WHO = "/.synod-serve";
 
 /** @type {Record<string, string>} */
@@ -81,7 +81,7 @@ function wantedPort() {
 }
 
 /**
- * A server of this checkout, at whichever port it had to take; else what takes the wanted port; or nothing.
+ * Finds a server of this checkout on any port that it may have taken. Otherwise returns the program on the wanted port, or null.
  * @returns {Promise<{ address: string, ours: boolean } | null>}
  */
 export async function occupant() {

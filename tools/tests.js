@@ -2,13 +2,13 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "./build.js";
-import { needChromium, needRust, needWasmTests } from "./needs.js";
+import { needChromium, needFirefox, needRust, needWasmTests } from "./needs.js";
 import { Failure, Steps, say } from "./run.js";
 
 /** @typedef {import("./run.js").Step} Step */
 
-/** Runs of each protocol in the long tests. */
-const LONG_RUNS = "20000";
+/** Runs of each protocol in the long tests. At least 20,000 of them change members or have a liar, and must recover. */
+const LONG_RUNS = "32000";
 
 /** Unit tests need a second compilation of the library. Optimising it takes longer than they run without. */
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
@@ -34,11 +34,12 @@ const KINDS = {
     what: "Tests of the page",
     run: async (step) => {
       await needChromium(step);
+      await needFirefox(step);
       return step.output("playwright", ["test"]);
     },
   },
   wasm: {
-    what: "Tests of the wasm face in Chrome",
+    what: "Tests of the wasm exports in Chrome",
     run: async (step) => {
       await needChromium(step);
       await needWasmTests(step);
@@ -59,7 +60,7 @@ const KINDS = {
     run: (step) => step.output("node", ["--test", "--test-reporter=spec", "tests/packages/install.test.js"]),
   },
   long: {
-    what: `Seeds in bulk, ${LONG_RUNS} runs a protocol`,
+    what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
     run: (step) => {
       const bulk = filesIn("tests", ".rs").filter((file) =>
         readFileSync(file, "utf8").includes("common/seeds.rs"),
@@ -95,7 +96,7 @@ export async function test(kinds) {
     for (const key of /** @type {const} */ (["passed", "failed", "skipped"])) total[key] += counts[key];
     if (code !== 0) say(`${what}: failed`);
   };
-  // The page's tests have time limits, so they have the machine to themselves. The others fill each other's gaps.
+  // The page's tests have time limits, so they have the machine to themselves. The other kinds run side by side.
   const besides = async () => {
     if (needsBuild) await build();
     await take("js");
