@@ -1,7 +1,6 @@
 // Checks one history in a worker, so that the page stays responsive. The page cancels by terminating the worker.
 
 import { judge, started } from "./wasm-check.js";
-import { NOT_LOADED } from "./checker-missing.js";
 import { listed } from "./lib/format.js";
 import { TITLES } from "./lib/titles.js";
 import { simulate, startRuns } from "./wasm.js";
@@ -16,7 +15,7 @@ addEventListener("message", async (/** @type {MessageEvent<Question>} */ { data 
   try {
     await started();
   } catch {
-    return postMessage({ error: NOT_LOADED });
+    return postMessage(null); // The checker could not be fetched.
   }
   try {
     const text = "text" in data ? await textOf(data.text) : await historyOf(data.scenario, data.until_ms);

@@ -135,10 +135,14 @@ export interface StageState<V = unknown> {
 }
 
 /** Everything the page knows about one protocol: how it looks, and what it tells of itself. */
-export type View = Omit<OwnView, "glyphs" | "rings" | "signs"> & Description;
+export type View = Omit<OwnView, "glyphs" | "rings" | "signs"> &
+  Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> &
+  Description;
 
 /** What a view has from the protocol itself, by `describe`. */
 export interface Description {
+  protocol: string;
+  title: string;
   /** What the protocol calls its epoch: term, ballot, view. */
   epochName: string;
   /** What a space-time diagram may leave out, in words: messages that only tell that their sender is there (`Wire::is_heartbeat`) and their answers; empty where there are none. */
@@ -156,8 +160,6 @@ export interface Description {
 
 /** How one protocol looks: what its file in views/ says. Some parts are handed what the protocol tells of itself. */
 export interface OwnView {
-  protocol: string;
-  title: string;
   /** Of the kinds of messages; a disc where none is named. */
   glyphs?: Record<string, MessageLook["glyph"]>;
   /** Of the roles; one ring where none is named. */
@@ -166,7 +168,7 @@ export interface OwnView {
   signs?: [shape: string, words: string][];
   node(node: NodeSummary, detail?: NodeDetail | null): NodeLook;
   /** Whether `node` reads more than the glance. */
-  wantsDetail: (node: NodeSummary) => boolean;
+  wantsDetail?: (node: NodeSummary) => boolean;
   headline(
     state: StageState,
     details?: Details,
@@ -180,6 +182,7 @@ export interface OwnView {
   };
   explain(detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details): string[];
   facts(detail: NodeDetail, details?: Details): [name: string, value: string][];
+  /** What one may ask about a node that is not down. */
   question: (node: NodeSummary) => string;
   diagramTitle: string;
   /** What is shown first, if not the diagram alone. */
@@ -190,15 +193,15 @@ export interface OwnView {
   /** Whether who is said to have sent it did. */
   seal?: (message: MessageDetail) => { text: string; good: boolean } | null;
   /** What the protocol adds to a node's menu. */
-  actions: NodeAction[];
+  actions?: NodeAction[];
   /** What else there is to know, in the help. */
   notes?: [title: string, sentences: string[]][];
   /** What to warn of beside an option, by all of them. */
   warn?: Record<string, (options: ProtocolOptions) => string | null>;
   /** What an option is set to, in words, where its name and value say too little. */
   settings?: Record<string, (value: unknown) => string>;
-  /** Whether clients can ask for put, get, cas and delete. */
-  requests: boolean;
+  /** False where clients can ask for nothing. Otherwise they can ask for put, get, cas and delete. */
+  requests?: boolean;
   /** What they can ask for instead, under these options. */
   asks?: (options: ProtocolOptions) => RequestKind[] | undefined;
   /** What somebody should know who asks for this by hand; empty for nothing. */

@@ -3,7 +3,7 @@
 import { once } from "./lib/once.js";
 import start, { TextLab, TextReplica, labAlgorithms } from "./pkg/text.js";
 
-export { labAlgorithms };
+export { TextLab, labAlgorithms };
 export const { siteName } = TextLab;
 
 export const startTexts = once(start);
@@ -11,13 +11,4 @@ export const startTexts = once(start);
 /** An empty text, edited under `name`: 16 hexadecimal digits that nobody else has or had. @param {string} name */
 export function textReplica(name) {
   return new TextReplica(name);
-}
-
-/**
- * Some empty replicas of one text, ordered by one of `labAlgorithms()`.
- * @param {string} algorithm
- * @param {number} sites
- */
-export function textLab(algorithm, sites) {
-  return new TextLab(algorithm, sites);
 }

@@ -1,7 +1,5 @@
 // Runs the checker in a worker that can be cancelled.
 
-import { NOT_LOADED } from "../checker-missing.js";
-
 /** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {import("../check-worker.js").Question} Question */
 
@@ -10,6 +8,12 @@ import { NOT_LOADED } from "../checker-missing.js";
  * @typedef {{ message: string, path?: string, found?: string, expected?: string, missing?: boolean }} CheckError `missing`: the
  *   checker itself could not be fetched
  */
+
+/** @type {CheckError} */
+const NOT_LOADED = {
+  message: "The checker could not be loaded. Check the connection, then try again.",
+  missing: true,
+};
 
 export class Judge {
   busy = false;
@@ -33,7 +37,7 @@ export class Judge {
         resolve(answer);
       };
       this.stop = () => end(null);
-      worker.onmessage = ({ data }) => end(data);
+      worker.onmessage = ({ data }) => end(data ?? { error: NOT_LOADED });
       worker.onerror = ({ message }) => end({ error: message ? { message } : NOT_LOADED });
       worker.postMessage(question);
     });

@@ -1,6 +1,6 @@
 // A few replicas of one text, and the network between them.
 
-import { textLab } from "../wasm-text.js";
+import { TextLab } from "../wasm-text.js";
 
 /** @typedef {{ to: number, change: number }} Flight a change on its way to a replica */
 
@@ -27,7 +27,7 @@ export class Session {
 
   /** @param {string} algorithm @param {number} sites */
   constructor(algorithm, sites) {
-    this.lab = textLab(algorithm, sites);
+    this.lab = new TextLab(algorithm, sites);
     this.sites = sites;
   }
 

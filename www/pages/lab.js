@@ -3,7 +3,7 @@
 import { toneOf } from "../lib/color.js";
 import { html, nothing, render, valueOf } from "../lib/dom.js";
 import { tick, toggle } from "../lib/fields.js";
-import { counted } from "../lib/format.js";
+import { counted, shortened } from "../lib/format.js";
 import { drawSoon } from "../lib/frames.js";
 import { table } from "../lib/table.js";
 import { leastChange } from "../lib/text.js";
@@ -228,7 +228,7 @@ export class LabPage {
       html`<span class=${kept ? "good" : "bad"}>${kept ? "✓ whole" : "✗ torn apart"}</span>`;
     const rows = this.results.map(({ algorithm, kept, replica: { text, totals } }) => [
       algorithm,
-      html`<span class="mono">${text.length > 40 ? `${text.slice(0, 40)}…` : text}</span>`,
+      html`<span class="mono">${shortened(text, 41)}</span>`,
       words ? verdict(kept) : nothing,
       totals.bytes_mean.toFixed(1),
       totals.bytes_max,

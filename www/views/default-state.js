@@ -1,7 +1,7 @@
 // The state of any protocol's nodes, in words and as a table.
 
 import { html, nothing, render } from "../lib/dom.js";
-import { capital, spaced } from "../lib/format.js";
+import { capital, shortened, spaced } from "../lib/format.js";
 import { NODE_HEAD, logTable, more } from "./parts.js";
 
 /** So many entries of a long list or map are shown: the last ones. */
@@ -38,9 +38,6 @@ export function valueWords(value) {
   return (parts.length > SHOWN ? "… " : "") + parts.slice(-SHOWN).join(", ");
 }
 
-const shortened = (/** @type {string} */ text) =>
-  text.length > CELL_MOST ? `${text.slice(0, CELL_MOST)}…` : text;
-
 /**
  * One row a node, one column a field. Fields that are empty at every node have none.
  * @param {HTMLElement} host
@@ -61,7 +58,7 @@ export function drawState(host, { nodes, summaries }) {
     const values = new Map(fieldsOf(node).map(({ name, value }) => [name, valueWords(value)]));
     return html`<tr class=${`is-${node.status}`}>
       <th scope="row">${node.id}</th>
-      ${names.map((name) => html`<td>${shortened(values.get(name) || "–")}</td>`)}
+      ${names.map((name) => html`<td>${shortened(values.get(name) || "–", CELL_MOST)}</td>`)}
     </tr>`;
   });
   const heads = [NODE_HEAD, ...names.map((name) => html`<th scope="col">${name}</th>`)];

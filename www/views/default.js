@@ -3,7 +3,6 @@
 import { counted, spaced } from "../lib/format.js";
 import { requestKinds } from "./default-requests.js";
 import { drawState, stateFacts } from "./default-state.js";
-import { TITLES } from "../lib/titles.js";
 import { nodeLook, pausedWords, said, subject } from "./words.js";
 
 /** @typedef {NodeDetail<{ role?: string } | undefined>} AnyNode */
@@ -28,8 +27,6 @@ export function defaultView({ name, roles, kinds, requests, details }) {
   // What a message of a user's own code means is not known, whatever its name.
   const helps = new Map(name === "custom" ? [] : details.messages.map((kind) => [kind.name, kind.help]));
   return {
-    protocol: name,
-    title: TITLES[name],
     rings,
     glyphs: inTurn(kinds, GLYPHS),
     node: (node) => {
@@ -44,7 +41,6 @@ export function defaultView({ name, roles, kinds, requests, details }) {
         spoken: said(role, paused, epoch).join(", "),
       });
     },
-    wantsDetail: () => false,
     headline: (state) => {
       const roles = whoIsWhat(state.nodes, called);
       if (state.nodes.every((node) => node.status !== "up"))
@@ -67,11 +63,10 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       ["Role", detail.status === "up" ? roleOf(detail.view) : detail.status],
       ...stateFacts(detail),
     ],
-    question: (node) => (node.status === "crashed" ? "Why is it down?" : "What led to this?"),
+    question: () => "What led to this?",
     diagramTitle: "State",
     face: "both",
     diagram: drawState,
-    actions: [],
     requests: requests.length > 0,
     asks: () => requestKinds(requests),
   };

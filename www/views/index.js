@@ -2,6 +2,7 @@
 // default view.
 
 import { NONE, choiceWords } from "../lib/options.js";
+import { TITLES } from "../lib/titles.js";
 import { TERMS } from "./terms.js";
 
 /** Fetches the views that protocols have of their own. @type {Record<string, (info: ProtocolInfo) => Promise<OwnView>>} */
@@ -45,7 +46,13 @@ export function viewOf(info) {
     details.messages.map((kind) => [kind.name, { ...kind, glyph: glyphs[kind.name] ?? "disc" }]),
   );
   return {
+    wantsDetail: () => false,
+    actions: [],
+    requests: true,
     ...view,
+    protocol: info.name,
+    title: TITLES[info.name],
+    question: (node) => (node.status === "crashed" ? "Why is it down?" : view.question(node)),
     headline: (state) => view.headline(state, details),
     explain: (detail, now, options) => view.explain(detail, now, options, details),
     facts: (detail) => view.facts(detail, details),

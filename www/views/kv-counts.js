@@ -4,8 +4,12 @@ import { html } from "../lib/dom.js";
 import { table } from "../lib/table.js";
 import { region } from "./parts.js";
 
+/** A run has all its options written out, also the defaults. @param {ProtocolOptions} options */
+export const kvOptions = (options) => /** @type {Required<import("../pkg/types.js").KvOptions>} */ (options);
+
 /** What the quorums promise. @param {ProtocolOptions} options */
-export function promise({ n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", resolver = "siblings" }) {
+export function promise(options) {
+  const { n, r, w, sloppy, clocks, resolver } = kvOptions(options);
   const sum = `R + W = ${r + w}, N = ${n}`;
   if (resolver === "lww")
     return `${sum}. Last writer wins: only the write with the latest timestamp is sure to stay.`;
@@ -25,7 +29,8 @@ export function promise({ n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", re
  * @param {string[]} names
  * @param {ProtocolOptions} options
  */
-export function claims(names, { n = 3, r = 2, w = 2, sloppy = true, clocks = "dvv", resolver = "siblings" }) {
+export function claims(names, options) {
+  const { n, r, w, sloppy, clocks, resolver } = kvOptions(options);
   const meet = !sloppy && r + w > n && clocks === "dvv" && resolver !== "lww";
   return names
     .filter((name) => meet || name !== "quorum intersection")

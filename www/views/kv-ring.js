@@ -3,6 +3,7 @@
 import { toneOf } from "../lib/color.js";
 import { html, svg } from "../lib/dom.js";
 import { listed, nodesListed } from "../lib/format.js";
+import { kvOptions } from "./kv-counts.js";
 
 /** How thick the ring is, and how far inside its keys stand. */
 const BAND = 16;
@@ -53,7 +54,7 @@ export function drawRing({ key, height, width, data, choose }) {
   /** Whether a number fits beside the one before. */
   const isLabelled = (/** @type {number} */ k) =>
     tokens.length <= 64 && (k === 0 || tokens[k][0] - tokens[k - 1][0] > 0.012);
-  const places = seer.view.members.length * (data.callbacks.options.virtual_nodes ?? 8);
+  const places = seer.view.members.length * kvOptions(data.callbacks.options).virtual_nodes;
   const all = tokens.length >= places;
   // The first range begins at the last token, on the other side of zero: if that is among those shown.
   const before = (/** @type {number} */ k) => (k > 0 || all ? (tokens.at(k - 1)?.[0] ?? 0) : 0);

@@ -1,18 +1,17 @@
 // The versioned key-value store as the page sees it: data in, data out. Only `diagram` draws.
 
 import { counted, duration, listed, nodesListed } from "../lib/format.js";
-import { claims } from "./kv-counts.js";
+import { claims, kvOptions } from "./kv-counts.js";
 import { drawKv } from "./kv-diagram.js";
 import { clockWords, fullName, valueWords } from "./kv-events.js";
 import { kvHeadline } from "./kv-headline.js";
+import { COMPARE } from "./parts.js";
 import { factsOf, nodeLook, pausedWords, said } from "./words.js";
 
 /** @typedef {import("./kv-events.js").KvNode} KvNode */
 
 /** @type {OwnView} */
 export const kv = {
-  protocol: "kv",
-  title: "Key-value",
   node: look,
   wantsDetail: (node) => node.glance.suspects > 0,
   glyphs: {
@@ -37,21 +36,12 @@ export const kv = {
   headline: kvHeadline,
   explain,
   facts,
-  question: ({ status, glance }) => {
-    if (status === "crashed") return "Why is it down?";
-    return glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?";
-  },
+  question: ({ glance }) =>
+    glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
   diagramTitle: "Store",
   face: "both",
   diagram: drawKv,
-  actions: [
-    {
-      id: "compare",
-      label: "Compare with the next node",
-      when: (node) => node.status === "up",
-      action: (node) => ({ do: "timeout", node: node.id, timer: "anti_entropy" }),
-    },
-  ],
+  actions: [COMPARE],
   signs: [
     ["leader", "two rings: has conflicting versions"],
     ["candidate", "dashed halo: works on a request"],
@@ -72,18 +62,18 @@ export const kv = {
     ],
   ],
   warn: {
-    r: ({ n = 3, r = 2, w = 2, sloppy = true }) => {
+    r: (options) => {
+      const { n, r, w, sloppy } = kvOptions(options);
       if (r + w <= n) return `R + W is not more than N = ${n}, so a read may miss a finished write.`;
       return sloppy
         ? "With a sloppy quorum, R + W > N guarantees nothing: a read may ask nodes that did not store the write."
         : null;
     },
-    resolver: ({ resolver, clocks = "dvv" }) =>
+    resolver: ({ resolver, clocks }) =>
       resolver === "lww" && clocks !== "dvv"
         ? "“Last writer wins” works only with dotted version vectors."
         : null,
   },
-  requests: true,
   asks,
   claims,
   marks: { leadership: "a conflict is found", decision: "a write is confirmed" },

@@ -10,8 +10,6 @@ import { raft } from "./raft.js";
 /** @type {OwnView} */
 export const locks = {
   ...raft,
-  protocol: "locks",
-  title: "Lock manager",
   headline: locksHeadline,
   explain,
   facts,
@@ -105,9 +103,9 @@ export function asks() {
  */
 function caution({ acquire }, { options, clients }) {
   if (!acquire) return "";
-  const { timeout_ms: wait = Infinity, ttl_ms: lease = options?.machine?.ttl_ms ?? 1000 } =
+  const { timeout_ms: wait = Infinity, ttl_ms: lease = Number(options?.machine?.ttl_ms) } =
     typeof acquire[1] === "object" ? acquire[1] : {};
-  const again = clients?.timeout_ms ?? 500;
+  const again = Number(clients?.timeout_ms);
   if (lease === 0 || lease > again || wait <= lease) return "";
   return `A waiting client repeats its request every ${again} ms. With a lease of ${lease} ms, its session ends before that, and it loses its place in the queue.`;
 }

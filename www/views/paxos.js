@@ -13,8 +13,6 @@ const rings = { leader: "double", proposing: "double", preparing: "halo", learne
 
 /** @type {OwnView} */
 export const paxos = {
-  protocol: "paxos",
-  title: "Paxos",
   node: look,
   wantsDetail: (node) => node.status !== "crashed" && (node.glance.single === 1 || isAtWork(node)),
   glyphs: {
@@ -62,7 +60,6 @@ export const paxos = {
     unsafe_quorums: ({ unsafe_quorums: unsafe }) =>
       unsafe ? "If two quorums share no acceptor, two values can be chosen." : null,
   },
-  requests: true,
   asks: (options) => (options.mode === "single" ? [propose] : undefined),
 };
 
@@ -249,7 +246,6 @@ function facts(detail) {
 
 /** @param {NodeSummary} node */
 function question(node) {
-  if (node.status === "crashed") return "Why is it down?";
   if (node.role === "leader") return "Why does it lead?";
   if (isAtWork(node)) return "Why does it propose?";
   return node.role === "decided" ? "How does it know?" : "Why is it in this state?";

@@ -13,10 +13,7 @@ const rings = { primary: "double", "changing view": "halo" };
 
 /** @type {OwnView} */
 export const pbft = {
-  protocol: "pbft",
-  title: "PBFT",
   node: look,
-  wantsDetail: () => false,
   glyphs: {
     PrePrepare: "diamond",
     Commit: "square",
@@ -35,10 +32,8 @@ export const pbft = {
   explain,
   facts,
   seal,
-  question: ({ status, role }) => {
-    if (status === "crashed") return "Why is it down?";
-    return role === "changing view" ? "Why has it left its view?" : "Why is it in this state?";
-  },
+  question: ({ role }) =>
+    role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
   diagramTitle: "Phases",
   diagram: drawPhases,
   actions: [
@@ -65,7 +60,6 @@ export const pbft = {
   settings: {
     twins: (nodes) => `a second copy of ${nodesListed(/** @type {number[]} */ (nodes))} under the same key`,
   },
-  requests: true,
 };
 
 /** @param {NodeSummary} node @returns {NodeLook} */

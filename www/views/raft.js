@@ -10,8 +10,6 @@ const rings = { leader: "double", candidate: "halo", "pre-candidate": "faint-hal
 
 /** @type {OwnView} */
 export const raft = {
-  protocol: "raft",
-  title: "Raft",
   node: look,
   wantsDetail: (node) => node.status !== "crashed" && (isStanding(node) || node.role === "learner"),
   glyphs: {
@@ -40,7 +38,6 @@ export const raft = {
     },
   ],
   signs: [["candidate", "dots: the votes that a candidate has, waits for or was refused"]],
-  requests: true,
 };
 
 /** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] @returns {NodeLook} */
@@ -180,7 +177,6 @@ function facts(detail) {
 
 /** @param {NodeSummary} node */
 function question(node) {
-  if (node.status === "crashed") return "Why is it down?";
   if (node.role === "leader") return "Why is it the leader?";
   return isStanding(node) ? "Why did it start an election?" : "Why is it in this state?";
 }

@@ -2,6 +2,7 @@
 
 import { counted, duration, listed, nodesListed } from "../lib/format.js";
 import { fullName } from "./kv-events.js";
+import { COMPARE } from "./parts.js";
 import { drawSequence } from "./sequence-diagram.js";
 import { sequenceHeadline } from "./sequence-headline.js";
 import { quoted } from "./sequence-words.js";
@@ -15,8 +16,6 @@ const SHORT = 18;
 
 /** @type {OwnView} */
 export const sequence = {
-  protocol: "sequence",
-  title: "Replicated text",
   node: look,
   wantsDetail: (node) => node.glance.length > 0 && node.glance.length <= SHORT,
   glyphs: { Edits: "square", Repair: "diamond" },
@@ -24,16 +23,11 @@ export const sequence = {
   headline: sequenceHeadline,
   explain,
   facts,
-  question: ({ status }) => (status === "crashed" ? "Why is it down?" : "What happened here last?"),
+  question: () => "What happened here last?",
   diagramTitle: "Text",
   diagram: drawSequence,
   actions: [
-    {
-      id: "compare",
-      label: "Compare with the next node",
-      when: (node) => node.status === "up",
-      action: (node) => ({ do: "timeout", node: node.id, timer: "anti_entropy" }),
-    },
+    COMPARE,
     {
       id: "undo",
       label: "Undo its last edit",
@@ -60,7 +54,6 @@ export const sequence = {
     anti_entropy_ms: (options) =>
       options.anti_entropy_ms === 0 ? "No node looks for missing edits, so a lost message stays lost." : null,
   },
-  requests: true,
   asks,
   marks: { leadership: "", decision: "an edit is made" },
 };
