@@ -68,6 +68,11 @@ test("roles differ by their rings, and the legend tells which is which", () => {
   assert.ok(view.legend.some(([shape, words]) => shape === "leader" && words.startsWith("coordinator")));
 });
 
+test("each node shows its role and its epoch, however long their names are", () => {
+  const { label, figure } = view.node(seen("all-agree", 60).nodes[1]);
+  assert.deepEqual([label, figure], ["participant", "decisions 1"]);
+});
+
 test("of a node that is down only its disk is shown", () => {
   const { sim } = seen("coordinator-crashes", 500);
   const names = (/** @type {number} */ id) =>

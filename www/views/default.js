@@ -11,8 +11,6 @@ import { nodeLook, pausedWords, said, subject } from "./words.js";
 const RINGS = /** @type {const} */ (["plain", "dashed", "double", "halo"]);
 /** How kinds of messages are distinguished, in the same way. */
 const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "hexagon"]);
-/** So many letters have room inside a node. */
-const FIGURE_MOST = 10;
 /** How long a fact is the headline, in virtual milliseconds, though lesser ones have followed. */
 const FRESH_MS = 150;
 /** The role of a node whose code names none. */
@@ -34,9 +32,9 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       const paused = pausedWords(node);
       const epoch = node.epoch > 0 ? `${details.epoch} ${node.epoch}` : "";
       return nodeLook(node, {
-        label: said(node.role !== roles[0] && role, paused).join(", "),
+        label: said(node.role !== NO_ROLE && role, paused).join(", "),
         role,
-        figure: epoch.length > FIGURE_MOST ? "" : epoch,
+        figure: epoch,
         ring: rings[node.role],
         spoken: said(role, paused, epoch).join(", "),
       });
