@@ -91,7 +91,7 @@ function drawPiece({ text, node, deleted, fresh, carets }) {
   const caret =
     carets.length > 0
       ? html`<i class="seq-caret" title=${`cursor of client ${carets.join(", ")}`}
-          ><sup>${carets.join(" ")}</sup></i
+          ><sup>${carets.join("\u00a0")}</sup></i
         >`
       : nothing;
   if (text === "") return caret;
