@@ -1,17 +1,17 @@
-// Stands in for a node: sends node 0 what a client asks for, and gives the client what node 0 answers.
+// A test node. It sends a client's message to the learner's node, and gives the client that node's answer.
 const asked = {};
 let waiting = null; // the client that asked last, and the type of answer that it waits for
 
-function on_request(client, { send: message, until }) {
-  if (asked[client]) return; // the client asks again while it waits
+function on_request(client, { send: message, to = 0, until }) {
+  if (asked[client]) return; // the client retries while it waits
   asked[client] = true;
-  // What node 0 sends from now on answers this request: an earlier one stays without an answer.
+  // The next message answers this request. An earlier request stays unanswered.
   waiting = { client, until };
-  send(0, message);
+  send(to, message);
 }
 
 function on_message(sender, message) {
-  if (!waiting || (waiting.until && waiting.until !== message.type)) return;
+  if (!waiting || (waiting.until && waiting.until !== message?.type)) return;
   reply(waiting.client, message);
   waiting = null;
 }

@@ -1,7 +1,7 @@
-// A store in which every node takes writes at any time. Vector clocks tell which write knew of which.
+// A store in which every node accepts writes at any time. Vector clocks detect concurrent writes.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
-// A clock counts the writes of each node: { n0: 2, n1: 1 }. A count that is missing is 0.
+// A clock counts the writes of each node: { n0: 2, n1: 1 }. A missing counter is 0.
 
 const name = "n" + me;
 
@@ -12,7 +12,7 @@ function on_start(saved) {
   // ---- solution
   if (saved) store = saved;
   // ---- starter
-  // // Part 6: go on with what was saved before a crash. `saved` is null at the first start.
+  // // Part 6: restore the state from `saved` after a crash. `saved` is null at the first start.
   // ---- end
   set_timer("sync", 100);
 }
@@ -21,8 +21,8 @@ function remember() {
   // ---- solution
   save(store);
   // ---- starter
-  // // Part 6: save what this node must still know after a crash.
-  // // One call is there already. Call it in Part 5 too.
+  // // Part 6: call save(…) with the state that must survive a crash.
+  // // Call remember() in Part 5 too.
   // ---- end
 }
 
@@ -38,24 +38,24 @@ function compare(a, b) {
   if (less && more) return "concurrent";
   return less ? "before" : more ? "after" : "equal";
   // ---- starter
-  // // Part 1: compare the counts of every node that is in one of the two.
+  // // Part 1: compare the counters of every node that is in either clock.
   // return "equal";
   // ---- end
 }
 
-/** The smallest clock that has seen all that `a` and `b` have seen. */
+/** The smallest clock that includes all writes of `a` and of `b`. */
 function merge(a, b) {
   // ---- solution
   const merged = { ...a };
   for (const node of Object.keys(b)) merged[node] = Math.max(merged[node] ?? 0, b[node]);
   return merged;
   // ---- starter
-  // // Part 2: take the greater count of each node.
+  // // Part 2: take the greater counter for each node.
   // return a;
   // ---- end
 }
 
-/** Those of `versions` that no other one replaces, each once. */
+/** The versions that no other version replaces, without duplicates. */
 function newest(versions) {
   // ---- solution
   return versions.filter((one, place) =>
@@ -65,7 +65,8 @@ function newest(versions) {
     }),
   );
   // ---- starter
-  // // Part 3: leave out each version whose clock is before that of another one, and second copies.
+  // // Part 3: drop each version whose clock is before another version's clock.
+  // // Of versions with equal clocks, keep one.
   // return versions;
   // ---- end
 }
@@ -77,8 +78,8 @@ function put(key, value, context) {
   const counts = versions.map((version) => version.clock[name] ?? 0);
   const clock = { ...context, [name]: Math.max(context[name] ?? 0, ...counts) + 1 };
   // ---- starter
-  // // Part 4: this write knows what its client has read, and is one more write of this node. No other write of this
-  // // node may have the same count.
+  // // Part 4: the new clock is `context` with a new counter for this node, `name`.
+  // // That counter must be greater than this node's counters in `context` and in `versions`.
   // const clock = { ...context };
   // ---- end
   store[key] = newest([...versions, { value, clock }]);
@@ -86,13 +87,13 @@ function put(key, value, context) {
   broadcast({ type: "write", store: { [key]: store[key] } });
 }
 
-/** Takes in what another node has. */
+/** Merges another node's store into this one. */
 function take(other) {
   // ---- solution
   for (const key of Object.keys(other)) store[key] = newest([...(store[key] ?? []), ...other[key]]);
   remember();
   // ---- starter
-  // // Part 5: keep the newest versions of both sides, for each key.
+  // // Part 5: for each key, keep the newest versions from both stores.
   // ---- end
 }
 
@@ -103,18 +104,18 @@ function on_message(sender, message) {
 }
 
 function on_timer() {
-  // Now and then a node compares with another one, since messages are lost and nodes are down.
+  // Sync with a random node, to recover from lost messages and crashes.
   const others = nodes.filter((node) => node !== me);
   if (others.length > 0) send(others[Math.floor(random() * others.length)], { type: "sync", store });
   set_timer("sync", 100);
 }
 
-/** One value in place of several that were written at the same time: here, lists that are put together. */
+/** Combines concurrent values into one. Each value is a list. */
 function resolve(values) {
   // ---- solution
   return [...new Set(values.flat())].sort();
   // ---- starter
-  // // Part 7: make one list with everything that is in one of the lists, each once, in order.
+  // // Part 7: return one sorted list with the items of all lists, without duplicates.
   // return values[0];
   // ---- end
 }

@@ -1,7 +1,7 @@
-# A store in which every node takes writes at any time. Vector clocks tell which write knew of which.
+# A store in which every node accepts writes at any time. Vector clocks detect concurrent writes.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
-# A clock counts the writes of each node: {"n0": 2, "n1": 1}. A count that is missing is 0.
+# A clock counts the writes of each node: {"n0": 2, "n1": 1}. A missing counter is 0.
 
 name = "n%d" % me
 
@@ -15,7 +15,7 @@ def on_start(saved):
     if saved:
         store = saved
     # ---- starter
-    # # Part 6: go on with what was saved before a crash. `saved` is None at the first start.
+    # # Part 6: restore the state from `saved` after a crash. `saved` is None at the first start.
     # ---- end
     set_timer("sync", 100)
 
@@ -24,8 +24,8 @@ def remember():
     # ---- solution
     save(store)
     # ---- starter
-    # # Part 6: save what this node must still know after a crash.
-    # # One call is there already. Call it in Part 5 too.
+    # # Part 6: call save(…) with the state that must survive a crash.
+    # # Call remember() in Part 5 too.
     # pass
     # ---- end
 
@@ -40,23 +40,23 @@ def compare(a, b):
         return "concurrent"
     return "before" if less else "after" if more else "equal"
     # ---- starter
-    # # Part 1: compare the counts of every node that is in one of the two.
+    # # Part 1: compare the counters of every node that is in either clock.
     # return "equal"
     # ---- end
 
 
 def merge(a, b):
-    """The smallest clock that has seen all that `a` and `b` have seen."""
+    """The smallest clock that includes all writes of `a` and of `b`."""
     # ---- solution
     return {node: max(a.get(node, 0), b.get(node, 0)) for node in set(a) | set(b)}
     # ---- starter
-    # # Part 2: take the greater count of each node.
+    # # Part 2: take the greater counter for each node.
     # return a
     # ---- end
 
 
 def newest(versions):
-    """Those of `versions` that no other one replaces, each once."""
+    """The versions that no other version replaces, without duplicates."""
     # ---- solution
     kept = []
     for one in versions:
@@ -66,7 +66,8 @@ def newest(versions):
             kept.append(one)
     return kept
     # ---- starter
-    # # Part 3: leave out each version whose clock is before that of another one, and second copies.
+    # # Part 3: drop each version whose clock is before another version's clock.
+    # # Of versions with equal clocks, keep one.
     # return versions
     # ---- end
 
@@ -79,8 +80,8 @@ def put(key, value, context):
     clock = dict(context)
     clock[name] = max([context.get(name, 0)] + counts) + 1
     # ---- starter
-    # # Part 4: this write knows what its client has read, and is one more write of this node. No other write of this
-    # # node may have the same count.
+    # # Part 4: the new clock is `context` with a new counter for this node, `name`.
+    # # That counter must be greater than this node's counters in `context` and in `versions`.
     # clock = dict(context)
     # ---- end
     store[key] = newest(versions + [{"value": value, "clock": clock}])
@@ -89,13 +90,13 @@ def put(key, value, context):
 
 
 def take(other):
-    """Takes in what another node has."""
+    """Merges another node's store into this one."""
     # ---- solution
     for key in other:
         store[key] = newest(store.get(key, []) + other[key])
     remember()
     # ---- starter
-    # # Part 5: keep the newest versions of both sides, for each key.
+    # # Part 5: for each key, keep the newest versions from both stores.
     # pass
     # ---- end
 
@@ -109,7 +110,7 @@ def on_message(sender, message):
 
 
 def on_timer(timer):
-    # Now and then a node compares with another one, since messages are lost and nodes are down.
+    # Sync with a random node, to recover from lost messages and crashes.
     others = [node for node in nodes if node != me]
     if others:
         send(others[int(random() * len(others))], {"type": "sync", "store": store})
@@ -117,11 +118,11 @@ def on_timer(timer):
 
 
 def resolve(values):
-    """One value in place of several that were written at the same time: here, lists that are put together."""
+    """Combines concurrent values into one. Each value is a list."""
     # ---- solution
     return sorted({item for value in values for item in value})
     # ---- starter
-    # # Part 7: make one list with everything that is in one of the lists, each once, in order.
+    # # Part 7: return one sorted list with the items of all lists, without duplicates.
     # return values[0]
     # ---- end
 

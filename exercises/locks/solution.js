@@ -7,8 +7,8 @@
 const lease = 1000; // an owner that is silent for this many milliseconds has lost its locks
 
 let locks = {}; // { lock: { owner, token, count } }
-let queues = {}; // who waits for a lock, in order: { lock: [{ owner, client, index }] }
-let heard = {}; // when each owner was heard of last
+let queues = {}; // who waits for a lock, in order: { lock: [{ owner, client }] }
+let heard = {}; // when each owner last sent a request
 let clock = 0; // the time of the last tick
 let grants = 0; // how many grants there were
 let newest = {}; // the greatest token that each resource has seen
@@ -25,7 +25,7 @@ function execute(op, client) {
   return "ok";
 }
 
-/** Gives a free lock to an owner, with a token that is greater than all before. */
+/** Gives a free lock to an owner, with a token that is greater than all earlier ones. */
 function grant(lock, owner) {
   grants += 1;
   locks[lock] = { owner, token: grants, count: 1 };
@@ -41,7 +41,8 @@ function acquire(lock, owner, client) {
     return { granted: held.token };
   }
   // ---- starter
-  // // Part 1: return grant(lock, owner) for a free lock. An owner that has the lock already gets it once more, with the same token.
+  // // Part 1: if the lock is free, return grant(lock, owner).
+  // // If `owner` already holds it, increase its `count` and return the same token: { granted: … }
   // ---- end
   if (is_deadlock(owner, lock)) return { refused: "deadlock" };
   queues[lock] ??= [];
@@ -57,23 +58,24 @@ function release(lock, owner, token) {
   if (held.count === 0) pass_on(lock);
   return "released";
   // ---- starter
-  // // Part 2: only the holder may release a lock, with its token. Taken twice, it has to be released twice. Then call
-  // // pass_on(lock). Answer "released", or { refused: "not yours" }.
+  // // Part 2: unless `owner` holds the lock with this token, return { refused: "not yours" }.
+  // // Otherwise, decrease its `count` and return "released". When `count` reaches 0, call pass_on(lock).
   // ---- end
 }
 
-/** A lock has become free: who comes next? */
+/** Frees a lock, and gives it to the next owner in its queue. */
 function pass_on(lock) {
   delete locks[lock];
   // ---- solution
   const next = queues[lock]?.shift();
   if (next) answer(next.client, grant(lock, next.owner));
   // ---- starter
-  // // Part 3: grant it to the owner that has waited longest, and notify its client with answer(client, result).
+  // // Part 3: grant the lock to the owner that has waited longest.
+  // // Send the result to its client with answer(client, result).
   // ---- end
 }
 
-/** Whether `owner` would wait for ever if it waited for `lock`: does its holder wait, directly or through others, for `owner`? */
+/** Whether `owner` would wait forever if it waited for `lock`: does its holder wait, directly or through others, for `owner`? */
 function is_deadlock(owner, lock) {
   // ---- solution
   const seen = new Set();
@@ -88,7 +90,7 @@ function is_deadlock(owner, lock) {
   }
   return false;
   // ---- starter
-  // // Part 4: follow who waits for whom. A circle may have more than two members.
+  // // Part 4: follow who waits for whom. A cycle can have more than two owners.
   // return false;
   // ---- end
 }
@@ -100,7 +102,8 @@ function tick(now) {
     queues[lock] = queues[lock].filter(({ owner }) => clock - heard[owner] <= lease);
   for (const lock of Object.keys(locks)) if (clock - heard[locks[lock].owner] > lease) pass_on(lock);
   // ---- starter
-  // // Part 5: an owner that has been silent for longer than `lease` loses its locks, and its places in the queues.
+  // // Part 5: find the owners that have been silent for longer than `lease`.
+  // // Remove them from the queues, and pass on their locks.
   // ---- end
   return LATER;
 }
@@ -112,7 +115,8 @@ function write(resource, token) {
   newest[resource] = token;
   return "written";
   // ---- starter
-  // // Part 6: refuse a token that is older than one that the resource has seen, with { refused: "old token" }.
+  // // Part 6: if the resource has seen a greater token, return { refused: "old token" }.
+  // // Keep track of the tokens in `newest`.
   // return "written";
   // ---- end
 }

@@ -9,7 +9,7 @@ lease = 1000  # an owner that is silent for this many milliseconds has lost its 
 
 locks = {}  # {lock: {"owner": …, "token": …, "count": …}}
 queues = {}  # who waits for a lock, in order: {lock: [{"owner": …, "client": …}]}
-heard = {}  # when each owner was heard of last
+heard = {}  # when each owner last sent a request
 clock = 0  # the time of the last tick
 grants = 0  # how many grants there were
 newest = {}  # the greatest token that each resource has seen
@@ -34,7 +34,7 @@ def execute(op, client):
 
 
 def grant(lock, owner):
-    """Gives a free lock to an owner, with a token that is greater than all before."""
+    """Gives a free lock to an owner, with a token that is greater than all earlier ones."""
     global grants
     grants += 1
     locks[lock] = {"owner": owner, "token": grants, "count": 1}
@@ -50,7 +50,8 @@ def acquire(lock, owner, client):
         held["count"] += 1
         return {"granted": held["token"]}
     # ---- starter
-    # # Part 1: return grant(lock, owner) for a free lock. An owner that has the lock already gets it once more, with the same token.
+    # # Part 1: if the lock is free, return grant(lock, owner).
+    # # If `owner` already holds it, increase its `count` and return the same token: {"granted": …}
     # ---- end
     if is_deadlock(owner, lock):
         return {"refused": "deadlock"}
@@ -68,26 +69,27 @@ def release(lock, owner, token):
         pass_on(lock)
     return "released"
     # ---- starter
-    # # Part 2: only the holder may release a lock, with its token. Taken twice, it has to be released twice. Then call
-    # # pass_on(lock). Answer "released", or {"refused": "not yours"}.
+    # # Part 2: unless `owner` holds the lock with this token, return {"refused": "not yours"}.
+    # # Otherwise, decrease its `count` and return "released". When `count` reaches 0, call pass_on(lock).
     # pass
     # ---- end
 
 
 def pass_on(lock):
-    """A lock has become free: who comes next?"""
+    """Frees a lock, and gives it to the next owner in its queue."""
     del locks[lock]
     # ---- solution
     if queues.get(lock):
         first = queues[lock].pop(0)
         answer(first["client"], grant(lock, first["owner"]))
     # ---- starter
-    # # Part 3: grant it to the owner that has waited longest, and notify its client with answer(client, result).
+    # # Part 3: grant the lock to the owner that has waited longest.
+    # # Send the result to its client with answer(client, result).
     # ---- end
 
 
 def is_deadlock(owner, lock):
-    """Whether `owner` would wait for ever for `lock`: does its holder wait, directly or through others, for `owner`?"""
+    """Whether `owner` would wait forever for `lock`: does its holder wait, directly or through others, for `owner`?"""
     # ---- solution
     seen = set()
     ways = [lock]
@@ -103,7 +105,7 @@ def is_deadlock(owner, lock):
                 ways.append(other)
     return False
     # ---- starter
-    # # Part 4: follow who waits for whom. A circle may have more than two members.
+    # # Part 4: follow who waits for whom. A cycle can have more than two owners.
     # return False
     # ---- end
 
@@ -118,7 +120,8 @@ def tick(now):
         if clock - heard[locks[lock]["owner"]] > lease:
             pass_on(lock)
     # ---- starter
-    # # Part 5: an owner that has been silent for longer than `lease` loses its locks, and its places in the queues.
+    # # Part 5: find the owners that have been silent for longer than `lease`.
+    # # Remove them from the queues, and pass on their locks.
     # ---- end
     return LATER
 
@@ -131,6 +134,7 @@ def write(resource, token):
     newest[resource] = token
     return "written"
     # ---- starter
-    # # Part 6: refuse a token that is older than one that the resource has seen, with {"refused": "old token"}.
+    # # Part 6: if the resource has seen a greater token, return {"refused": "old token"}.
+    # # Keep track of the tokens in `newest`.
     # return "written"
     # ---- end

@@ -1,14 +1,14 @@
-// Paxos: the nodes choose one value of those that clients propose, and never another one.
+// Paxos: the nodes agree on one of the values that clients propose.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 
 const majority = Math.floor(nodes.length / 2) + 1;
 
 // As an acceptor: what this node has promised and accepted.
-let promised = 0; // it takes part in no ballot below this one
+let promised = 0; // it refuses ballots below this one
 let accepted = null; // the last value that it accepted: { ballot, value }
 
-// As a proposer: the ballot that this node runs.
-let highest = 0; // the highest ballot that it has heard of
+// As a proposer: this node's current proposal.
+let highest = 0; // the highest ballot that it has seen
 let proposal = null; // { ballot, value, promises: { node: accepted }, asks, votes: { node: true } }
 
 let chosen = null; // { value }, once this node knows it
@@ -19,8 +19,8 @@ function on_start(saved) {
   if (saved) ({ promised, accepted } = saved);
   highest = promised;
   // ---- starter
-  // // Part 5: go on with what was saved before a crash. `saved` is null at the first start.
-  // // A proposer must not use an old ballot again: `highest` has to go on too.
+  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
+  // // Restore `highest` too: a proposer must not use a ballot again.
   // ---- end
 }
 
@@ -28,8 +28,8 @@ function remember() {
   // ---- solution
   save({ promised, accepted });
   // ---- starter
-  // // Part 5: save what this node must still know after a crash.
-  // // Nothing calls this function yet. Call it in Parts 1 and 2, before the node answers.
+  // // Part 5: call save(…) with the state that must survive a crash.
+  // // Call remember() in Parts 1 and 2, before the node answers.
   // ---- end
 }
 
@@ -43,7 +43,7 @@ function next_ballot() {
   // ---- solution
   return (Math.floor(highest / nodes.length) + 1) * nodes.length + me;
   // ---- starter
-  // // Part 4: two nodes must never use the same ballot.
+  // // Part 4: return a ballot above `highest` that no other node can ever use.
   // return highest + 1;
   // ---- end
 }
@@ -75,10 +75,10 @@ function handle_prepare(sender, { ballot }) {
   remember();
   send(sender, { type: "promise", ballot, accepted });
   // ---- starter
-  // // Part 1: promise to take part in no lower ballot. Answer with
+  // // Part 1: if `ballot` is lower than `promised`, refuse it:
+  // //   send(sender, { type: "refuse", ballot, promised })
+  // // Otherwise, update `promised` and send
   // //   { type: "promise", ballot, accepted }
-  // // or, where this node has promised a higher ballot, with
-  // //   { type: "refuse", ballot, promised }
   // ---- end
 }
 
@@ -87,15 +87,16 @@ function handle_promise(sender, { ballot, accepted }) {
   proposal.promises[sender] = accepted;
   const promises = Object.values(proposal.promises);
   if (promises.length < majority || proposal.asks) return;
-  proposal.asks = true; // once: a ballot has one value
+  proposal.asks = true; // send only one value per ballot
   // ---- solution
   let last = null;
   for (const each of promises) if (each && (!last || each.ballot > last.ballot)) last = each;
   broadcast({ type: "accept", ballot, value: last ? last.value : proposal.value });
   // ---- starter
-  // // Part 3: a majority has promised. Ask all nodes to accept a value:
-  // //   { type: "accept", ballot, value }
+  // // Part 3: a majority has promised. Broadcast
+  // //   { type: "accept", ballot, value: … }
   // // Which value? An earlier ballot may have chosen one already.
+  // // `promises` lists what each node has accepted. An item is null if that node has accepted nothing.
   // ---- end
 }
 
@@ -107,10 +108,10 @@ function handle_accept(sender, { ballot, value }) {
   remember();
   send(sender, { type: "accepted", ballot, value });
   // ---- starter
-  // // Part 2: accept the value, unless this node has promised a higher ballot. Answer with
-  // //   { type: "accepted", ballot, value }
-  // // or with
+  // // Part 2: if `ballot` is lower than `promised`, send
   // //   { type: "refuse", ballot, promised }
+  // // Otherwise, update `accepted` and `promised`, and send
+  // //   { type: "accepted", ballot, value }
   // ---- end
 }
 

@@ -1,14 +1,14 @@
-# Paxos: the nodes choose one value of those that clients propose, and never another one.
+# Paxos: the nodes agree on one of the values that clients propose.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 
 majority = len(nodes) // 2 + 1
 
 # As an acceptor: what this node has promised and accepted.
-promised = 0  # it takes part in no ballot below this one
+promised = 0  # it refuses ballots below this one
 accepted = None  # the last value that it accepted: {"ballot": …, "value": …}
 
-# As a proposer: the ballot that this node runs.
-highest = 0  # the highest ballot that it has heard of
+# As a proposer: this node's current proposal.
+highest = 0  # the highest ballot that it has seen
 proposal = None  # {"ballot": …, "value": …, "promises": {node: accepted}, "asks": …, "votes": {node, …}}
 
 chosen = None  # {"value": …}, once this node knows it
@@ -23,8 +23,8 @@ def on_start(saved):
         accepted = saved["accepted"]
         highest = promised
     # ---- starter
-    # # Part 5: go on with what was saved before a crash. `saved` is None at the first start.
-    # # A proposer must not use an old ballot again: `highest` has to go on too.
+    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
+    # # Restore `highest` too: a proposer must not use a ballot again.
     # pass
     # ---- end
 
@@ -33,8 +33,8 @@ def remember():
     # ---- solution
     save({"promised": promised, "accepted": accepted})
     # ---- starter
-    # # Part 5: save what this node must still know after a crash.
-    # # Nothing calls this function yet. Call it in Parts 1 and 2, before the node answers.
+    # # Part 5: call save(…) with the state that must survive a crash.
+    # # Call remember() in Parts 1 and 2, before the node answers.
     # pass
     # ---- end
 
@@ -52,7 +52,7 @@ def next_ballot():
     # ---- solution
     return (highest // len(nodes) + 1) * len(nodes) + me
     # ---- starter
-    # # Part 4: two nodes must never use the same ballot.
+    # # Part 4: return a ballot above `highest` that no other node can ever use.
     # return highest + 1
     # ---- end
 
@@ -96,10 +96,10 @@ def handle_prepare(sender, ballot):
     remember()
     send(sender, {"type": "promise", "ballot": ballot, "accepted": accepted})
     # ---- starter
-    # # Part 1: promise to take part in no lower ballot. Answer with
+    # # Part 1: if `ballot` is lower than `promised`, refuse it:
+    # #   send(sender, {"type": "refuse", "ballot": ballot, "promised": promised})
+    # # Otherwise, update `promised` and send
     # #   {"type": "promise", "ballot": ballot, "accepted": accepted}
-    # # or, where this node has promised a higher ballot, with
-    # #   {"type": "refuse", "ballot": ballot, "promised": promised}
     # ---- end
 
 
@@ -110,7 +110,7 @@ def handle_promise(sender, ballot, accepted):
     promises = list(proposal["promises"].values())
     if len(promises) < majority or proposal["asks"]:
         return
-    proposal["asks"] = True  # once: a ballot has one value
+    proposal["asks"] = True  # send only one value per ballot
     # ---- solution
     last = None
     for each in promises:
@@ -119,9 +119,10 @@ def handle_promise(sender, ballot, accepted):
     value = last["value"] if last else proposal["value"]
     broadcast({"type": "accept", "ballot": ballot, "value": value})
     # ---- starter
-    # # Part 3: a majority has promised. Ask all nodes to accept a value:
+    # # Part 3: a majority has promised. Broadcast
     # #   {"type": "accept", "ballot": ballot, "value": …}
     # # Which value? An earlier ballot may have chosen one already.
+    # # `promises` lists what each node has accepted. An item is None if that node has accepted nothing.
     # ---- end
 
 
@@ -135,10 +136,10 @@ def handle_accept(sender, ballot, value):
     remember()
     send(sender, {"type": "accepted", "ballot": ballot, "value": value})
     # ---- starter
-    # # Part 2: accept the value, unless this node has promised a higher ballot. Answer with
-    # #   {"type": "accepted", "ballot": ballot, "value": value}
-    # # or with
+    # # Part 2: if `ballot` is lower than `promised`, send
     # #   {"type": "refuse", "ballot": ballot, "promised": promised}
+    # # Otherwise, update `accepted` and `promised`, and send
+    # #   {"type": "accepted", "ballot": ballot, "value": value}
     # ---- end
 
 

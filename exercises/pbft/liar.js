@@ -1,31 +1,54 @@
-// Stands in for a node that lies. A client tells it how.
-const sealed = (body, from = me) => ({ ...body, from, signature: sign(body) });
-const request = (client, write) => ({ client, op: { write } });
+// A Byzantine test node. A client chooses the attack, or asks which requests another node has voted for.
+const PHASES = ["pre_prepare", "prepare", "commit"];
+const others = nodes.filter((node) => node !== me);
+const received = [];
 
-function on_request(client, how) {
+const signed = (body, from = me) => ({ ...body, from, signature: sign(body) });
+const proposal = (write, client = "c9#1") => ({ view: 0, number: 1, request: { client, op: { write } } });
+
+function send_all_phases(node, fields) {
+  for (const type of PHASES) send(node, signed({ type, ...fields }));
+}
+
+const ATTACKS = {
+  "Forge votes."() {
+    // The messages name other nodes, but the signatures are this node's.
+    for (const type of PHASES)
+      for (const from of nodes) send(1, signed({ type, ...proposal("forged") }, from));
+  },
+  "Repeat a commit."() {
+    for (let copy = 0; copy < 3; copy++) send(1, signed({ type: "commit", ...proposal("repeated") }));
+  },
+  "Act as the primary."() {
+    for (const node of others) send_all_phases(node, proposal("not from the primary"));
+  },
+  "Propose two requests with one number."() {
+    send(1, signed({ type: "pre_prepare", ...proposal("first") }));
+    send(1, signed({ type: "pre_prepare", ...proposal("second", "c9#2") }));
+  },
+  "Send different requests to different nodes."() {
+    for (const node of others)
+      send_all_phases(node, node === 1 ? proposal("left") : proposal("right", "c9#2"));
+  },
+  "Forge a proof."() {
+    const fields = proposal("forged ");
+    const proof = Object.fromEntries(nodes.map((node) => [node, sign({ type: "prepare", ...fields })]));
+    for (const node of others)
+      send(node, signed({ type: "view_change", view: 1, prepared: [{ ...fields, proof }] }));
+  },
+};
+
+function on_message(sender, message) {
+  received.push({ sender, message });
+}
+
+function on_request(client, op) {
+  if (op.votes) {
+    const votes = received.filter(
+      ({ sender, message }) => sender === op.of_node && message.type === op.votes,
+    );
+    return reply(client, [...new Set(votes.map(({ message }) => message.request?.op?.write))]);
+  }
+  ATTACKS[op]?.();
   reply(client, "done");
-  if (how === "forge votes") {
-    // Signs for others, which it cannot: the signatures are its own.
-    const of = { view: 0, number: 1, request: request("c9#1", "forged") };
-    for (const type of ["pre_prepare", "prepare", "commit"])
-      for (const from of nodes) send(1, sealed({ type, ...of }, from));
-  }
-  if (how === "propose") {
-    const of = { view: 0, number: 1, request: request("c9#1", "usurped") };
-    for (const node of nodes)
-      if (node !== me)
-        for (const type of ["pre_prepare", "prepare", "commit"]) send(node, sealed({ type, ...of }));
-  }
-  if (how === "two faces") {
-    // As primary it tells node 1 one thing, and the others another one.
-    for (const node of nodes) {
-      if (node === me) continue;
-      const of = {
-        view: 0,
-        number: 1,
-        request: node === 1 ? request("c9#1", "left") : request("c9#2", "right"),
-      };
-      for (const type of ["pre_prepare", "prepare", "commit"]) send(node, sealed({ type, ...of }));
-    }
-  }
 }

@@ -11,7 +11,7 @@ let view = 0; // the view's number determines the primary
 let changing = false; // whether this node waits for a new view to begin
 let last = 0; // the last number that the primary has given to a request
 let proposals = {}; // what the primary of this view proposes: { number: request }
-let prepares = {}; // signatures by what they are for: { digest: { node: signature } }
+let prepares = {}; // the signatures of each vote: { digest: { node: signature } }
 let commits = {};
 let prepared = {}; // what was prepared here: { number: { view, request, proof } }
 let committed = {}; // { number: request }
@@ -35,7 +35,8 @@ function is_genuine(message) {
   const { from, signature, ...body } = message;
   return verify(from, body, signature);
   // ---- starter
-  // // Part 1: a liar can write any name into `from`. Check the signature: it is for all fields but these two.
+  // // Part 1: a faulty node can put any node into `from`. Verify the signature.
+  // // It covers all fields except `from` and `signature`.
   // return true;
   // ---- end
 }
@@ -72,7 +73,8 @@ function handle_pre_prepare({ from, view: its_view, number, request }) {
   // ---- solution
   if (changing || its_view !== view || from !== primary(view) || number in proposals) return;
   // ---- starter
-  // // Part 2: ignore what is not from the primary of this view, and a second proposal for one number.
+  // // Part 2: ignore the message unless it is for this view and from its primary.
+  // // Also ignore it while the view is `changing`, or if its number already has a proposal.
   // ---- end
   proposals[number] = request;
   say({ type: "prepare", view, number, request });
@@ -87,9 +89,10 @@ function handle_prepare({ from, signature, view: its_view, number, request }) {
   prepared[number] = { view, request, proof: prepares[key] };
   say({ type: "commit", view, number, request });
   // ---- starter
-  // // Part 3: count the nodes that say the same. Once there is a quorum for what the primary has proposed here, note it
-  // // in `prepared`, with the signatures as proof, and say
-  // //   { type: "commit", view, number, request }
+  // // Part 3: collect in `prepares` the signatures for each view, number and request.
+  // // Wait until a quorum matches the primary's proposal in this view.
+  // // Then store it in `prepared`, with the signatures as `proof`, and call once
+  // //   say({ type: "commit", view, number, request })
   // ---- end
 }
 
@@ -100,7 +103,8 @@ function handle_commit({ from, signature, view: its_view, number, request }) {
   if (Object.keys(commits[key]).length < quorum) return;
   committed[number] = request;
   // ---- starter
-  // // Part 4: count the nodes that say the same. With a quorum the request is committed: put it into `committed`.
+  // // Part 4: collect in `commits` the nodes that name the same view, number and request.
+  // // Once they are a quorum, put the request into `committed`.
   // ---- end
   execute_committed();
 }
@@ -122,7 +126,7 @@ function on_timer() {
   // ---- solution
   ask_for_view(view + 1);
   // ---- starter
-  // // Part 5: a request has waited for too long. Ask for the next view.
+  // // Part 5: a request has timed out. Ask for the next view.
   // ---- end
 }
 
@@ -139,7 +143,7 @@ function handle_view_change(message) {
   if (message.view < view || (message.view === view && !changing)) return;
   changes[message.view] = { ...changes[message.view], [message.from]: message };
   const wanted = Object.values(changes[message.view]);
-  // More than the liars want it, so an honest node does.
+  // More than `faulty` nodes ask for this view, so at least one of them is honest.
   if (message.view > view && wanted.length > faulty) ask_for_view(message.view);
   if (primary(message.view) === me && wanted.length === quorum)
     say({ type: "new_view", view: message.view, changes: wanted });
@@ -177,9 +181,11 @@ function what_stays(changes) {
       if (!(one.number in kept) || kept[one.number].view < one.view) kept[one.number] = one;
     }
   // ---- starter
-  // // Part 6: what was prepared may have been executed somewhere. Each of `changes` lists under `prepared` what its
-  // // sender had prepared: { number, view, request, proof }. Keep what has a proof from a quorum; of two for one number,
-  // // that of the later view.
+  // // Part 6: some node may have executed a prepared request, so it must keep its number.
+  // // Each item of `changes` has a list `prepared` of
+  // //   { number: …, view: …, request: …, proof: … }
+  // // Keep the entries whose proof has valid signatures from a quorum.
+  // // If two have the same number, keep the one from the later view.
   // ---- end
   return kept;
 }

@@ -11,7 +11,7 @@ view = 0  # the view's number determines the primary
 changing = False  # whether this node waits for a new view to begin
 last = 0  # the last number that the primary has given to a request
 proposals = {}  # what the primary of this view proposes: {number: request}
-prepares = {}  # signatures by what they are for: {digest: {node: signature}}
+prepares = {}  # the signatures of each vote: {digest: {node: signature}}
 commits = {}
 prepared = {}  # what was prepared here: {number: {"view": …, "request": …, "proof": …}}
 committed = {}  # {number: request}
@@ -42,7 +42,8 @@ def is_genuine(message):
     body = {name: message[name] for name in message if name not in ("from", "signature")}
     return verify(message["from"], body, message["signature"])
     # ---- starter
-    # # Part 1: a liar can write any name into "from". Check the signature: it is for all fields but "from" and "signature".
+    # # Part 1: a faulty node can put any node into `from`. Verify the signature.
+    # # It covers all fields except `from` and `signature`.
     # return True
     # ---- end
 
@@ -95,7 +96,8 @@ def handle_pre_prepare(message):
     if changing or message["view"] != view or message["from"] != primary(view) or number in proposals:
         return
     # ---- starter
-    # # Part 2: ignore what is not from the primary of this view, and a second proposal for one number.
+    # # Part 2: ignore the message unless it is for this view and from its primary.
+    # # Also ignore it while the view is `changing`, or if its number already has a proposal.
     # ---- end
     proposals[number] = message["request"]
     say({"type": "prepare", "view": view, "number": number, "request": message["request"]})
@@ -115,9 +117,10 @@ def handle_prepare(message):
     prepared[number] = {"view": view, "request": request, "proof": dict(votes)}
     say({"type": "commit", "view": view, "number": number, "request": request})
     # ---- starter
-    # # Part 3: count the nodes that say the same. Once there is a quorum for what the primary has proposed here, note it
-    # # in `prepared`, with the signatures as proof, and say
-    # #   {"type": "commit", "view": view, "number": number, "request": request}
+    # # Part 3: collect in `prepares` the signatures for each view, number and request.
+    # # Wait until a quorum matches the primary's proposal in this view.
+    # # Then store it in `prepared`, with the signatures as `proof`, and call once
+    # #   say({"type": "commit", "view": view, "number": number, "request": request})
     # ---- end
 
 
@@ -130,7 +133,8 @@ def handle_commit(message):
         return
     committed[message["number"]] = message["request"]
     # ---- starter
-    # # Part 4: count the nodes that say the same. With a quorum the request is committed: put it into `committed`.
+    # # Part 4: collect in `commits` the nodes that name the same view, number and request.
+    # # Once they are a quorum, put the request into `committed`.
     # ---- end
     execute_committed()
 
@@ -156,7 +160,7 @@ def on_timer(name):
     # ---- solution
     ask_for_view(view + 1)
     # ---- starter
-    # # Part 5: a request has waited for too long. Ask for the next view.
+    # # Part 5: a request has timed out. Ask for the next view.
     # pass
     # ---- end
 
@@ -179,7 +183,7 @@ def handle_view_change(message):
         return
     wanted = changes.setdefault(wanted_view, {})
     wanted[message["from"]] = message
-    # More than the liars want it, so an honest node does.
+    # More than `faulty` nodes ask for this view, so at least one of them is honest.
     if wanted_view > view and len(wanted) > faulty:
         ask_for_view(wanted_view)
     if primary(wanted_view) == me and len(wanted) == quorum:
@@ -221,8 +225,10 @@ def what_stays(changes):
             if number not in kept or kept[number]["view"] < one["view"]:
                 kept[number] = one
     # ---- starter
-    # # Part 6: what was prepared may have been executed somewhere. Each of `changes` lists under "prepared" what its
-    # # sender had prepared: {"number": …, "view": …, "request": …, "proof": …}. Keep what has a proof from a quorum; of
-    # # two for one number, that of the later view.
+    # # Part 6: some node may have executed a prepared request, so it must keep its number.
+    # # Each item of `changes` has a list `prepared` of
+    # #   {"number": …, "view": …, "request": …, "proof": …}
+    # # Keep the entries whose proof has valid signatures from a quorum.
+    # # If two have the same number, keep the one from the later view.
     # ---- end
     return kept

@@ -1,18 +1,18 @@
-// Raft: a leader puts what clients ask into a log, and all nodes apply the log in the same order.
+// Raft: a leader puts client requests into a log, and all nodes apply the log in the same order.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 
 const majority = Math.floor(nodes.length / 2) + 1;
 
-// What a node must still know after a crash.
-let term = 0; // terms are counted up; each has one leader at most
-let voted_for = null; // the node that has this node's vote in this term
+// The state that must survive a crash.
+let term = 0; // each term has at most one leader
+let voted_for = null; // the candidate that this node voted for in this term
 let entries = []; // the log: { term, client, op }. Entry 1 is entries[0].
 
 let role = "follower"; // or "candidate" or "leader"
 let leader = null;
 let votes = {}; // a candidate's votes: { node: true }
-let next_index = {}; // a leader's guess of what each node needs next
-let match_index = {}; // how far each node's log is known to agree
+let next_index = {}; // the index of the next entry to send to each node
+let match_index = {}; // the last index at which each node's log is known to match
 
 let commit = 0; // how many entries are committed
 let applied = 0; // how many of them are applied
@@ -21,7 +21,7 @@ function on_start(saved) {
   // ---- solution
   if (saved) ({ term, voted_for, entries } = saved);
   // ---- starter
-  // // Part 5: go on with what was saved before a crash. `saved` is null at the first start.
+  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
   // ---- end
   wait();
 }
@@ -30,8 +30,8 @@ function remember() {
   // ---- solution
   save({ term, voted_for, entries });
   // ---- starter
-  // // Part 5: save what this node must still know after a crash.
-  // // Some calls are there already. Call it in Parts 1 and 2 too, before the node answers.
+  // // Part 5: call save(…) with the state that must survive a crash.
+  // // Call remember() in Parts 1 and 2, before the node answers.
   // ---- end
 }
 
@@ -88,8 +88,11 @@ function handle_vote(sender, message) {
   }
   send(sender, { type: "vote_reply", term, granted });
   // ---- starter
-  // // Part 1: answer with { type: "vote_reply", term, granted }. A node has one vote a term, and gives it to nobody
-  // // whose log lacks entries that its own log has: compare `last_term` first, then `last_index`.
+  // // Part 1: answer the candidate's request, which has `term`, `last_term` and `last_index`. Send
+  // //   { type: "vote_reply", term, granted: … }
+  // // Vote only in the current term, and for only one candidate.
+  // // Refuse a log that is older than yours: compare `last_term` first, then `last_index`.
+  // // After granting a vote, call wait() to reset the election timeout.
   // ---- end
 }
 
@@ -104,7 +107,7 @@ function handle_vote_reply(sender, message) {
     next_index[node] = entries.length + 1;
     match_index[node] = 0;
   }
-  // An entry of its own term: those of older terms are committed with it.
+  // Committing this empty entry also commits the entries of older terms.
   entries.push({ term, client: `start of term ${term}`, op: null });
   remember();
   set_timer("election", null);
@@ -155,10 +158,11 @@ function handle_append(sender, message) {
   apply_committed();
   send(sender, { type: "append_reply", term, ok: true, match: index });
   // ---- starter
-  // // Part 2: take the entries, if this log has the entry before them: `prev_index` with `prev_term`. Where an entry
-  // // differs from one of the leader's, it and all behind it go. Answer with
-  // //   { type: "append_reply", term, ok, match }
-  // // `match` is the index up to which the logs agree, or 0 in a refusal. Then set `commit` and call apply_committed().
+  // // Part 2: refuse unless your log has an entry at `prev_index` with `prev_term`. Index 0 always matches.
+  // // Add the message's `entries`. If one of yours has a different term, delete it and all later ones. Send
+  // //   { type: "append_reply", term, ok: …, match: … }
+  // // `match` is `prev_index` plus the number of entries in the message, or 0 in a refusal.
+  // // Raise `commit` to the leader's, but not beyond `match`. Then call apply_committed().
   // ---- end
 }
 
@@ -172,7 +176,8 @@ function handle_append_reply(sender, message) {
   match_index[sender] = Math.max(match_index[sender], message.match);
   next_index[sender] = match_index[sender] + 1;
   // ---- starter
-  // // Part 3: note in match_index and next_index how far the sender's log agrees. If it refused, try one entry earlier.
+  // // Part 3: if the reply is `ok`, update `match_index` and `next_index` for the sender.
+  // // If not, lower its `next_index` by one, but not below 1, and send the entries again.
   // ---- end
   advance();
 }
@@ -184,7 +189,8 @@ function advance() {
     if (holders.length >= majority) commit = index;
   }
   // ---- starter
-  // // Part 4: set `commit` to the last entry that a majority holds. An entry of an older term does not count by itself.
+  // // Part 4: raise `commit` to the last entry of the current term that a majority has.
+  // // The leader counts too, although `match_index` does not track its log.
   // ---- end
   apply_committed();
 }
@@ -200,7 +206,7 @@ function on_request(client, op) {
 }
 
 const LATER = "later"; // what execute returns if the answer is not known yet
-let results = {}; // what each request came to: one that is repeated must not be applied twice
+let results = {}; // the result of each request, so that a retry is not applied twice
 
 function apply_committed() {
   while (applied < commit) {
@@ -221,7 +227,7 @@ function answer(client, result) {
 // let next_tick = 0;
 // ---- machine
 
-// What the log is for: a store of values.
+// The state machine: a key-value store.
 let store = {};
 
 function execute(op) {

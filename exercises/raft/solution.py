@@ -1,18 +1,18 @@
-# Raft: a leader puts what clients ask into a log, and all nodes apply the log in the same order.
+# Raft: a leader puts client requests into a log, and all nodes apply the log in the same order.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 
 majority = len(nodes) // 2 + 1
 
-# What a node must still know after a crash.
-term = 0  # terms are counted up; each has one leader at most
-voted_for = None  # the node that has this node's vote in this term
+# The state that must survive a crash.
+term = 0  # each term has at most one leader
+voted_for = None  # the candidate that this node voted for in this term
 entries = []  # the log: {"term": …, "client": …, "op": …}. Entry 1 is entries[0].
 
 role = "follower"  # or "candidate" or "leader"
 leader = None
 votes = set()  # the nodes that vote for this candidate
-next_index = {}  # a leader's guess of what each node needs next
-match_index = {}  # how far each node's log is known to agree
+next_index = {}  # the index of the next entry to send to each node
+match_index = {}  # the last index at which each node's log is known to match
 
 commit = 0  # how many entries are committed
 applied = 0  # how many of them are applied
@@ -26,7 +26,7 @@ def on_start(saved):
         voted_for = saved["voted_for"]
         entries = saved["entries"]
     # ---- starter
-    # # Part 5: go on with what was saved before a crash. `saved` is None at the first start.
+    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
     # ---- end
     wait()
 
@@ -35,8 +35,8 @@ def remember():
     # ---- solution
     save({"term": term, "voted_for": voted_for, "entries": entries})
     # ---- starter
-    # # Part 5: save what this node must still know after a crash.
-    # # Some calls are there already. Call it in Parts 1 and 2 too, before the node answers.
+    # # Part 5: call save(…) with the state that must survive a crash.
+    # # Call remember() in Parts 1 and 2, before the node answers.
     # pass
     # ---- end
 
@@ -103,8 +103,11 @@ def handle_vote(sender, message):
         wait()
     send(sender, {"type": "vote_reply", "term": term, "granted": granted})
     # ---- starter
-    # # Part 1: answer with {"type": "vote_reply", "term": term, "granted": …}. A node has one vote a term, and gives it
-    # # to nobody whose log lacks entries that its own log has: compare "last_term" first, then "last_index".
+    # # Part 1: answer the candidate's request, which has `term`, `last_term` and `last_index`. Send
+    # #   {"type": "vote_reply", "term": term, "granted": …}
+    # # Vote only in the current term, and for only one candidate.
+    # # Refuse a log that is older than yours: compare `last_term` first, then `last_index`.
+    # # After granting a vote, call wait() to reset the election timeout.
     # ---- end
 
 
@@ -121,7 +124,7 @@ def handle_vote_reply(sender, message):
     for node in nodes:
         next_index[node] = len(entries) + 1
         match_index[node] = 0
-    # An entry of its own term: those of older terms are committed with it.
+    # Committing this empty entry also commits the entries of older terms.
     entries.append({"term": term, "client": "start of term %d" % term, "op": None})
     remember()
     set_timer("election", None)
@@ -177,10 +180,11 @@ def handle_append(sender, message):
     apply_committed()
     send(sender, {"type": "append_reply", "term": term, "ok": True, "match": index})
     # ---- starter
-    # # Part 2: take the entries, if this log has the entry before them: "prev_index" with "prev_term". Where an entry
-    # # differs from one of the leader's, it and all behind it go. Answer with
+    # # Part 2: refuse unless your log has an entry at `prev_index` with `prev_term`. Index 0 always matches.
+    # # Add the message's `entries`. If one of yours has a different term, delete it and all later ones. Send
     # #   {"type": "append_reply", "term": term, "ok": …, "match": …}
-    # # "match" is the index up to which the logs agree, or 0 in a refusal. Then set `commit` and call apply_committed().
+    # # `match` is `prev_index` plus the number of entries in the message, or 0 in a refusal.
+    # # Raise `commit` to the leader's, but not beyond `match`. Then call apply_committed().
     # ---- end
 
 
@@ -194,7 +198,8 @@ def handle_append_reply(sender, message):
     match_index[sender] = max(match_index[sender], message["match"])
     next_index[sender] = match_index[sender] + 1
     # ---- starter
-    # # Part 3: note in match_index and next_index how far the sender's log agrees. If it refused, try one entry earlier.
+    # # Part 3: if the reply is `ok`, update `match_index` and `next_index` for the sender.
+    # # If not, lower its `next_index` by one, but not below 1, and send the entries again.
     # ---- end
     advance()
 
@@ -207,7 +212,8 @@ def advance():
         if term_at(index) == term and len(holders) >= majority:
             commit = index
     # ---- starter
-    # # Part 4: set `commit` to the last entry that a majority holds. An entry of an older term does not count by itself.
+    # # Part 4: raise `commit` to the last entry of the current term that a majority has.
+    # # The leader counts too, although `match_index` does not track its log.
     # ---- end
     apply_committed()
 
@@ -226,7 +232,7 @@ def on_request(client, op):
 
 
 LATER = "later"  # what execute returns if the answer is not known yet
-results = {}  # what each request came to: one that is repeated must not be applied twice
+results = {}  # the result of each request, so that a retry is not applied twice
 
 
 def apply_committed():
@@ -252,7 +258,7 @@ def answer(client, result):
 # ---- machine
 
 
-# What the log is for: a store of values.
+# The state machine: a key-value store.
 store = {}
 
 

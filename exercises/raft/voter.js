@@ -1,5 +1,4 @@
-// Stands in for a node that votes for everybody. At first it takes entries of older terms only. It tells what the leader says
-// is committed.
+// A test node that votes for every candidate. At first it stores only entries of older terms. It reports the leader's commit index.
 let term = 0;
 let commit = 0;
 let takes_all = false;
@@ -16,13 +15,11 @@ function on_message(sender, message) {
 }
 
 function on_request(client, op) {
-  if (op === "what is committed") return reply(client, commit);
-  if (op === "take all") {
-    takes_all = true;
-    return reply(client, "done");
+  if (op === "What is the leader's commit index?") return reply(client, commit);
+  if (op === "Store all entries.") takes_all = true;
+  if (op === "Send an entry of term 1.") {
+    const old = { term: 1, client: "c9#1", op: { put: ["x", 1] } };
+    send(0, { type: "append", term: 1, prev_index: 0, prev_term: 0, entries: [old], commit: 0 });
   }
-  // Puts an entry of term 1 into the log of node 0.
-  const old = { term: 1, client: "c9#1", op: { put: ["x", 1] } };
-  send(0, { type: "append", term: 1, prev_index: 0, prev_term: 0, entries: [old], commit: 0 });
-  reply(client, "sent");
+  reply(client, "done");
 }

@@ -1,4 +1,4 @@
-// A text that several people edit at once, each at a node of their own, without a server in the middle.
+// A text that several people edit at once, each on their own node, without a server.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
 // Every letter has a position that never changes: a list of steps, and each step is [place, node, count]. The text is the
@@ -12,7 +12,7 @@ function on_start(saved) {
   // ---- solution
   if (saved) ({ letters, count } = saved);
   // ---- starter
-  // // Part 5: go on with what was saved before a crash. `saved` is null at the first start.
+  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
   // ---- end
   set_timer("sync", 100);
 }
@@ -21,7 +21,7 @@ function remember() {
   // ---- solution
   save({ letters, count });
   // ---- starter
-  // // Part 5: save what this node must still know after a crash.
+  // // Part 5: call save(…) with the state that must survive a crash.
   // ---- end
 }
 
@@ -41,13 +41,14 @@ function between(left, right) {
   const place = goes_on ? right[start.length][0] / 2 : 1;
   return [...start, [place, me, count]];
   // ---- starter
-  // // Part 1: two positions always have room between them, since a position can be longer than another one. Make it
-  // // begin with all steps of `left`: then what one person types in one go stays together.
+  // // Part 1: return all steps of `left`, followed by one new step [place, me, count].
+  // // Choose `place` so that the result comes before `right`. It can be any number.
+  // // The shared prefix keeps the letters of one word together.
   // return [[1, me, count]];
   // ---- end
 }
 
-/** Takes in a letter that was typed here or elsewhere, maybe for the second time. */
+/** Adds a letter that was typed on any node. It may arrive more than once. */
 function add(one) {
   // ---- solution
   const known = letters.find((other) => compare(other.position, one.position) === 0);
@@ -58,27 +59,27 @@ function add(one) {
   letters.push({ ...one });
   letters.sort((a, b) => compare(a.position, b.position));
   // ---- starter
-  // // Part 2: keep `letters` in order, and each letter once. A letter that was deleted stays deleted.
+  // // Part 2: keep `letters` sorted by position, without duplicates. A deleted letter stays deleted.
   // letters.push(one);
   // ---- end
 }
 
-/** Deletes a letter for good, here and elsewhere. */
+/** Deletes a letter on this node. */
 function remove(position) {
   // ---- solution
   const known = letters.find((other) => compare(other.position, position) === 0);
   add({ position, letter: known ? known.letter : "", deleted: true });
   // ---- starter
-  // // Part 3: mark the letter with this position as deleted. The deletion may arrive before the letter does.
+  // // Part 3: mark the letter at this position as deleted. The deletion may arrive before the letter.
   // ---- end
 }
 
-/** Takes in all letters of another node. */
+/** Merges all letters of another node into this node's. */
 function merge(others) {
   // ---- solution
   for (const one of others) add(one);
   // ---- starter
-  // // Part 4: after this, the node knows what both knew.
+  // // Part 4: add the other node's letters and deletions to this node's.
   // ---- end
 }
 
@@ -89,7 +90,7 @@ function type(at, text) {
   for (const letter of text) {
     const shown = visible();
     const left = at > 0 ? shown[at - 1].position : null;
-    // Deleted letters count too: the new one goes right behind its left neighbour.
+    // Deleted letters count too: the new one goes directly after its left neighbour.
     const next = letters.find((one) => left === null || compare(one.position, left) > 0);
     const one = { position: between(left, next ? next.position : null), letter, deleted: false };
     add(one);

@@ -1,4 +1,4 @@
-# A text that several people edit at once, each at a node of their own, without a server in the middle.
+# A text that several people edit at once, each on their own node, without a server.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
 # Every letter has a position that never changes: a list of steps, and each step is [place, node, count]. The text is the
@@ -15,7 +15,7 @@ def on_start(saved):
         letters = saved["letters"]
         count = saved["count"]
     # ---- starter
-    # # Part 5: go on with what was saved before a crash. `saved` is None at the first start.
+    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
     # ---- end
     set_timer("sync", 100)
 
@@ -24,7 +24,7 @@ def remember():
     # ---- solution
     save({"letters": letters, "count": count})
     # ---- starter
-    # # Part 5: save what this node must still know after a crash.
+    # # Part 5: call save(…) with the state that must survive a crash.
     # pass
     # ---- end
 
@@ -40,8 +40,9 @@ def between(left, right):
         place = right[len(start)][0] / 2
     return start + [[place, me, count]]
     # ---- starter
-    # # Part 1: two positions always have room between them, since a position can be longer than another one. Make it
-    # # begin with all steps of `left`: then what one person types in one go stays together.
+    # # Part 1: return all steps of `left`, followed by one new step [place, me, count].
+    # # Choose `place` so that the result comes before `right`. It can be any number.
+    # # The shared prefix keeps the letters of one word together.
     # return [[1, me, count]]
     # ---- end
 
@@ -53,7 +54,7 @@ def find(position):
 
 
 def add(one):
-    """Takes in a letter that was typed here or elsewhere, maybe for the second time."""
+    """Adds a letter that was typed on any node. It may arrive more than once."""
     # ---- solution
     known = find(one["position"])
     if known:
@@ -62,28 +63,28 @@ def add(one):
         letters.append(dict(one))
         letters.sort(key=lambda other: other["position"])
     # ---- starter
-    # # Part 2: keep `letters` in order, and each letter once. A letter that was deleted stays deleted.
+    # # Part 2: keep `letters` sorted by position, without duplicates. A deleted letter stays deleted.
     # letters.append(one)
     # ---- end
 
 
 def remove(position):
-    """Deletes a letter for good, here and elsewhere."""
+    """Deletes a letter on this node."""
     # ---- solution
     add({"position": position, "letter": "", "deleted": True})
     # ---- starter
-    # # Part 3: mark the letter with this position as deleted. The deletion may arrive before the letter does.
+    # # Part 3: mark the letter at this position as deleted. The deletion may arrive before the letter.
     # pass
     # ---- end
 
 
 def merge(others):
-    """Takes in all letters of another node."""
+    """Merges all letters of another node into this node's."""
     # ---- solution
     for one in others:
         add(one)
     # ---- starter
-    # # Part 4: after this, the node knows what both knew.
+    # # Part 4: add the other node's letters and deletions to this node's.
     # pass
     # ---- end
 
@@ -96,7 +97,7 @@ def type_text(at, text):
     at = min(at, len(visible()))
     for letter in text:
         left = visible()[at - 1]["position"] if at > 0 else None
-        # Deleted letters count too: the new one goes right behind its left neighbour.
+        # Deleted letters count too: the new one goes directly after its left neighbour.
         behind = [one["position"] for one in letters if left is None or one["position"] > left]
         one = {"position": between(left, behind[0] if behind else None), "letter": letter, "deleted": False}
         add(one)

@@ -63,7 +63,7 @@ test("a hunt that cannot check its property is refused", () => {
 
 test("a run that fails a check is made small, and still shows the mistake", async () => {
   const { exercise, code } = await codeOf("paxos", ["last ? last.value : proposal.value", "proposal.value"]);
-  const check = exercise.checks.find(({ name }) => name === "Storm");
+  const check = exercise.checks.find(({ name }) => name === "Stress test");
   assert.ok(check);
   const verdict = runCheck(simulator.run, exercise, check, "javascript", code);
   const small = shrinkFailure(simulator.run, exercise, check, verdict, () => true);

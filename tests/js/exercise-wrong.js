@@ -11,56 +11,66 @@ export const WRONG = {
         'if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });\n  promised = ballot;\n  remember();',
         "promised = ballot;\n  remember();",
       ],
-      fails: ["Promise", "Memory of a promise"],
+      fails: ["Promise", "Promise after a crash"],
     },
-    { change: ["accepted = { ballot, value };", ""], fails: ["Accept", "Memory of a value", "Storm"] },
+    {
+      change: ["accepted = { ballot, value };", ""],
+      fails: ["Accept", "Value after a crash", "Stress test"],
+    },
     {
       change: [
         'if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });\n  promised = ballot;\n  accepted',
         "accepted",
       ],
-      fails: ["No late acceptance", "Storm"],
+      fails: ["Late accept", "Stress test"],
     },
     {
       change: ['broadcast({ type: "accept"', 'send(sender, { type: "accept"'],
-      fails: ["One proposer", "Earlier values first", "Storm"],
+      fails: ["One proposer", "Earlier values first", "Stress test"],
     },
     {
       change: ["last ? last.value : proposal.value", "proposal.value"],
-      fails: ["Earlier values first", "Storm"],
+      fails: ["Earlier values first", "Stress test"],
     },
     { change: ["each.ballot > last.ballot", "each.ballot < last.ballot"], fails: ["Earlier values first"] },
     {
       change: ["(Math.floor(highest / nodes.length) + 1) * nodes.length + me", "highest + 1"],
-      fails: ["Ballots of its own", "Storm"],
+      fails: ["Unique ballots", "Stress test"],
     },
     {
       change: ["save({ promised, accepted })", "save({ promised: 0, accepted })"],
-      fails: ["Memory of a promise", "Memory of a ballot"],
+      fails: ["Promise after a crash", "Ballot after a crash"],
     },
-    { change: ["highest = promised;", ""], fails: ["Memory of a ballot"] },
+    { change: ["highest = promised;", ""], fails: ["Ballot after a crash"] },
     {
       change: ["save({ promised, accepted })", "save({ promised, accepted: null })"],
-      fails: ["Memory of a value", "Storm"],
+      fails: ["Value after a crash", "Stress test"],
     },
+    {
+      change: ["(Math.floor(highest / nodes.length) + 1) * nodes.length + me", "highest + 1 + me"],
+      fails: ["Unique ballots"],
+    },
+    { change: ["each && (!last || each.ballot > last.ballot)", "each"], fails: ["Earlier values first"] },
+    { change: ["each.ballot > last.ballot", "each.value > last.value"], fails: ["Earlier values first"] },
+    { change: ["promised = ballot;\n  accepted = {", "accepted = {"], fails: ["Late accept"] },
   ],
   raft: [
     {
       change: [" && (voted_for === null || voted_for === sender)", ""],
-      fails: ["One vote a term", "Memory of a vote"],
+      fails: ["One vote per term", "Vote after a crash"],
     },
     { change: ["&& has_all &&", "&&"], fails: ["No vote for an old log"] },
     {
       change: ["prev_index > entries.length || term_at(prev_index) !== prev_term", "false"],
-      fails: ["No gaps", "Log repair", "Storm"],
+      fails: ["No gaps", "Conflicting entries", "Log repair", "Stress test"],
     },
     {
       change: ["let index = prev_index;", "let index = prev_index;\n  entries.length = index;"],
-      fails: ["Late copies do no harm"],
+      fails: ["Late duplicates"],
     },
     {
       change: ["match_index[sender] = Math.max(match_index[sender], message.match);", ""],
-      fails: ["A leader at work", "Log repair", "Only its own term", "Storm"],
+      fails: ["Replication", "Log repair", "Commit rule", "Stress test"],
     },
     {
       change: [
@@ -69,55 +79,86 @@ export const WRONG = {
       ],
       fails: ["Log repair"],
     },
-    { change: ["index > commit && term_at(index) === term", "index > commit"], fails: ["Only its own term"] },
+    { change: ["index > commit && term_at(index) === term", "index > commit"], fails: ["Commit rule"] },
     {
       change: ["save({ term, voted_for, entries })", "save({ term, voted_for: null, entries })"],
-      fails: ["Memory of a vote"],
+      fails: ["Vote after a crash"],
     },
     {
       change: ["save({ term, voted_for, entries })", "save({ term, voted_for, entries: [] })"],
-      fails: ["Log repair"],
+      fails: ["Log repair", "Log after a crash"],
     },
+    { change: ["voted_for === null", "!voted_for"], fails: ["One vote per term"] },
+    { change: ["message.term === term && has_all", "has_all"], fails: ["One vote per term"] },
+    { change: [" && message.last_index >= entries.length", ""], fails: ["No vote for an old log"] },
+    {
+      change: ["message.last_term > own || (message.last_term === own &&", "(message.last_term >= own &&"],
+      fails: ["No vote for an old log"],
+    },
+    { change: [" || term_at(prev_index) !== prev_term", ""], fails: ["No gaps"] },
+    { change: ["entries.length = index - 1", "entries[index - 1] = entry"], fails: ["Conflicting entries"] },
+    {
+      change: ["Math.min(message.commit, index)", "Math.min(message.commit, entries.length)"],
+      fails: ["Follower's commit index"],
+    },
+    { change: ["remember();\n  commit =", "commit ="], fails: ["Log after a crash"] },
+    { change: ["holders.length >= majority", "holders.length >= 2"], fails: ["Commit rule", "Stress test"] },
   ],
   clocks: [
     {
       change: ["Object.keys({ ...a, ...b })", "Object.keys(a)"],
-      fails: ["Before and after", "One cart again", "Storm"],
+      fails: ["Comparing clocks", "Stress test"],
     },
     {
       change: ['relation !== "before" && ', ""],
-      fails: ["A later write replaces", "Two writes at one node", "One cart again"],
+      fails: [
+        "A later write replaces",
+        "Two writes at one node",
+        "Resolving a conflict",
+        "Writes after a crash",
+      ],
     },
     {
       change: [
         'relation !== "before" &&',
         'relation !== "before" && !(relation === "concurrent" && at < place) &&',
       ],
-      fails: ["Both stay", "One cart again", "Storm"],
+      fails: ["Concurrent writes", "Resolving a conflict", "Stress test"],
     },
     {
       change: ["Math.max(context[name] ?? 0, ...counts) + 1", "(context[name] ?? 0) + 1"],
-      fails: ["Two writes at one node"],
+      fails: ["Two writes at one node", "Writes after a crash"],
     },
     {
       change: [
         "for (const key of Object.keys(other)) store",
         "for (const key of Object.keys(other)) if (key in store) store",
       ],
-      fails: ["Both stay", "Catching up", "Joining late", "Counting on after a crash", "Storm"],
+      fails: [
+        "Concurrent writes",
+        "Catching up",
+        "Joining late",
+        "Resolving a conflict",
+        "Writes after a crash",
+        "Stress test",
+      ],
     },
-    { change: ["[...new Set(values.flat())].sort()", "values.flat().sort()"], fails: ["One cart again"] },
-    { change: ["save(store);", ""], fails: ["Counting on after a crash"] },
+    {
+      change: ["[...new Set(values.flat())].sort()", "values.flat().sort()"],
+      fails: ["Resolving a conflict"],
+    },
+    { change: ["save(store);", ""], fails: ["Writes after a crash"] },
+    { change: ["Math.max(merged[node] ?? 0, b[node])", "b[node]"], fails: ["Resolving a conflict"] },
   ],
   text: [
     { change: ["right[start.length][0] / 2", "1"], fails: ["Typing", "The right letter"] },
     {
       change: ["letters.sort((a, b) => compare(a.position, b.position));", ""],
-      fails: ["Typing", "Same for all", "The right letter", "Twice is once", "Storm"],
+      fails: ["Typing", "Same on all nodes", "The right letter", "Duplicate messages", "Stress test"],
     },
     {
       change: ['letter : "", deleted: true', 'letter : "", deleted: false'],
-      fails: ["The right letter", "Deleted before it arrived", "Offline edits", "Storm"],
+      fails: ["The right letter", "Deleted before it arrived", "Offline edits", "Stress test"],
     },
     {
       change: [
@@ -128,58 +169,84 @@ export const WRONG = {
     },
     {
       change: ["if (known) {", "if (false) {"],
-      fails: ["The right letter", "Deleted before it arrived", "Twice is once", "Offline edits", "Storm"],
+      fails: [
+        "The right letter",
+        "Deleted before it arrived",
+        "Duplicate messages",
+        "Offline edits",
+        "Stress test",
+      ],
     },
-    { change: ["for (const one of others) add(one);", ""], fails: ["Offline edits", "Storm"] },
-    { change: ["save({ letters, count });", ""], fails: ["Nothing forgotten", "Storm"] },
+    { change: ["for (const one of others) add(one);", ""], fails: ["Offline edits", "Stress test"] },
+    { change: ["save({ letters, count });", ""], fails: ["Text after a crash", "Stress test"] },
     {
       change: [
         "const start = left ?? [];",
         "const low = left ? left[0][0] : 0;\n  const high = right ? right[0][0] : low + 2;\n  return [[(low + high) / 2, me, count]];\n  const start = left ?? [];",
       ],
-      fails: ["Whole words"],
+      fails: ["No interleaving"],
     },
     {
       change: ["known.deleted = known.deleted || one.deleted", "known.deleted = one.deleted"],
-      fails: ["Offline edits", "Storm"],
+      fails: ["Offline edits", "Stress test"],
     },
   ],
   pbft: [
     {
       change: ['say({ type: "commit", view, number, request });', ""],
-      fails: ["One order", "A silent primary", "Prepared stays", "Storm"],
+      fails: ["One order", "A silent primary", "Prepared requests", "Forged proof", "Stress test"],
     },
     { change: ["return verify(from, body, signature);", "return true;"], fails: ["Forged votes"] },
     { change: [" || from !== primary(view)", ""], fails: ["Only the primary"] },
-    { change: ["quorum = 2 * faulty + 1", "quorum = 2 * faulty"], fails: ["Two faces", "Prepared stays"] },
-    { change: ["ask_for_view(view + 1);", ""], fails: ["A silent primary", "Prepared stays", "Storm"] },
-    { change: ["kept[one.number] = one;", "continue;"], fails: ["Prepared stays", "Storm"] },
+    {
+      change: ["quorum = 2 * faulty + 1", "quorum = 2 * faulty"],
+      fails: ["A lying primary", "Prepared requests"],
+    },
+    {
+      change: ["ask_for_view(view + 1);", ""],
+      fails: ["A silent primary", "Prepared requests", "Forged proof", "Stress test"],
+    },
+    { change: ["kept[one.number] = one;", "continue;"], fails: ["Prepared requests", "Stress test"] },
+    {
+      change: ["commits[key], [from]: signature", "commits[key], [random()]: signature"],
+      fails: ["Repeated votes"],
+    },
+    {
+      change: [" || number in proposals) return", ") return"],
+      fails: ["One request per number", "Stress test"],
+    },
+    {
+      change: ["Object.keys(prepares[key]).length < quorum || ", ""],
+      fails: ["A lying primary", "Prepared requests", "Stress test"],
+    },
+    { change: ["if (signers.length < quorum) continue;", ""], fails: ["Forged proof"] },
   ],
   locks: [
     {
       change: ["if (!held) return grant", "return grant"],
       fails: [
         "One holder",
-        "Taken twice",
+        "Reentrant locks",
         "First come, first served",
-        "A circle of three",
-        "A holder is gone",
-        "Rush hour",
+        "Deadlock",
+        "Lease expiry",
+        "Ten owners",
       ],
     },
-    { change: ["if (held.owner === owner) {", "if (false) {"], fails: ["Taken twice"] },
-    { change: [" || held.token !== token", ""], fails: ["Not yours"] },
-    { change: ["?.shift()", "?.pop()"], fails: ["First come, first served", "Rush hour"] },
+    { change: ["if (held.owner === owner) {", "if (false) {"], fails: ["Reentrant locks"] },
+    { change: [" || held.token !== token", ""], fails: ["Only the holder releases"] },
+    { change: ["?.shift()", "?.pop()"], fails: ["First come, first served", "Ten owners"] },
     {
       change: ["seen.add(holder);", "if (seen.size > 0) return false;\n    seen.add(holder);"],
-      fails: ["A circle of three"],
+      fails: ["Deadlock"],
     },
-    { change: ["clock - heard[owner] <= lease", "true"], fails: ["A holder is gone"] },
-    { change: ["token < (newest[resource] ?? 0)", "false"], fails: ["An old token"] },
+    { change: ["clock - heard[owner] <= lease", "true"], fails: ["Lease expiry"] },
+    { change: ["token < (newest[resource] ?? 0)", "false"], fails: ["Fencing tokens"] },
     {
       change: ["if (op.alive) heard[op.alive] = clock;", ""],
-      fails: ["A holder is gone", "A leader crashes"],
+      fails: ["Lease expiry", "A leader crashes"],
     },
+    { change: ["token < (newest", "token <= (newest"], fails: ["Fencing tokens"] },
   ],
 };
 
