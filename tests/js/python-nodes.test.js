@@ -147,3 +147,11 @@ test("common mistakes are reported with their line and with advice", () => {
   ]))
     assert.match(answerOf(code), error);
 });
+
+test("common mistakes of beginners come with advice", () => {
+  assert.match(answerOf("if me == 0\n    answer = 1"), /line 1: .*colon missing/);
+  assert.match(answerOf("if me == 0:\n# comment\nanswer = 1"), /line 3: .*needs an indented statement/);
+  assert.match(answerOf("answer = 1 +"), /invalid syntax$/);
+  assert.match(answerOf("answer = null"), /Python writes None/);
+  assert.match(answerOf("answer = {}.ballot"), /read a field of a dict/);
+});

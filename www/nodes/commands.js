@@ -4,6 +4,8 @@
 const COMMANDS_MOST = 1000;
 /** The greatest length of one message, answer or saved value, as JSON. */
 const TEXT_MOST = 200_000;
+/** The signer of a digest. It is no node, so a digest cannot pass as a node's signature. */
+export const NOBODY = -1;
 
 /**
  * What a node starts from.
@@ -50,7 +52,9 @@ export class Commands {
   /** @param {string} line */
   add(line) {
     if (this.lines.length >= COMMANDS_MOST)
-      throw new Error(`one handler may send, log and set timers ${COMMANDS_MOST} times`);
+      throw new Error(
+        `a handler may send, log and set timers at most ${COMMANDS_MOST} times; is there an endless loop?`,
+      );
     this.lines.push(line);
   }
 
@@ -86,7 +90,9 @@ export class Commands {
   /** @param {unknown} client what on_request was given @param {string} text JSON */
   reply(client, text) {
     if (typeof client !== "string" || !/^c\d+#\d+$/.test(client))
-      throw new TypeError(`reply needs the client that on_request was given, not ${shown(client)}`);
+      throw new TypeError(
+        `reply needs the client from on_request, not ${shown(client)}; to answer a node, use send`,
+      );
     this.add(`reply ${client} ${text}`);
   }
 
@@ -110,7 +116,7 @@ export class Commands {
   }
 
   /**
-   * What proves that a node has said something. Others can check it, and cannot make it.
+   * A simulated signature. It is no cryptography: the API just offers no way to sign for another node.
    * @param {string} text
    * @param {number} [node]
    */

@@ -1,7 +1,8 @@
 // A node written in JavaScript: a function makes its handlers, so that its variables are its own.
 
-import { Commands, plain, written } from "./commands.js";
+import { Commands, NOBODY, plain, written } from "./commands.js";
 import { REACHED, ROUND, cached, faultyLine, prepare } from "./guard.js";
+import { holdsMoreThan } from "./limits.js";
 
 /** @typedef {import("./commands.js").Start} Start */
 /** @typedef {import("./program.js").NodeCode} NodeCode */
@@ -86,6 +87,7 @@ export function startJavascript(start, traced) {
       });
     },
     memory: () => handlers.$memory?.() ?? {},
+    holdsMoreThan: (limit) => holdsMoreThan(handlers.$memory?.() ?? {}, limit),
     reached: () => [...reached],
   };
 }
@@ -111,7 +113,7 @@ function apiOf(commands) {
     sign: (value) => commands.sign(written(value, "sign", true)),
     verify: (node, value, signature) =>
       signature === commands.sign(written(value, "verify", true), Number(node)),
-    digest: (value) => commands.sign(written(value, "digest", true), 0),
+    digest: (value) => commands.sign(written(value, "digest", true), NOBODY),
   };
   return {
     ...calls,

@@ -3,6 +3,7 @@
 
 import { plain } from "./commands.js";
 import { startJavascript } from "./javascript.js";
+import { MemoryGuard, floodError, trafficAfter } from "./limits.js";
 import { Tree } from "./tree.js";
 
 /** @typedef {import("./commands.js").Start} Start */
@@ -14,6 +15,7 @@ import { Tree } from "./tree.js";
  * @typedef {object} NodeCode
  * @property {(input: Input) => Outcome} handle
  * @property {() => object} memory
+ * @property {(limit: number) => boolean} holdsMoreThan whether its variables hold more than this many values
  * @property {() => number[]} reached the lines that its last handler reached, in that order, if it is traced
  * @property {() => void} [end] gives back what it holds; from then on it takes no more input
  */
@@ -21,9 +23,6 @@ import { Tree } from "./tree.js";
 
 /** Memory longer than this is not shown. */
 const MEMORY_MOST = 50_000;
-/** A node that takes more within a second of its run is in a flood, which would never end. */
-const TAKEN_MOST = 2000;
-const FLOOD = `more than ${TAKEN_MOST.toLocaleString("en")} messages and timers came within one second; do the nodes answer each other without end?`;
 /** After how many handlers a heartbeat is sent. */
 const BEAT = 100;
 
@@ -33,6 +32,7 @@ export const LANGUAGES = { javascript: startJavascript };
 export class Program extends Tree {
   /** Nodes that run, by the state that they are in. @type {Map<number, NodeCode>} */
   running = new Map();
+  memoryGuard = new MemoryGuard();
 
   /**
    * @param {object} [how]
@@ -67,14 +67,15 @@ export class Program extends Tree {
   /** @param {number} before @param {Input} input */
   find(before, input) {
     if (this.states.length % BEAT === 0) this.onBeat();
-    const last = this.states[before];
-    const taken = secondOf(last.input) === secondOf(input) ? (last.taken ?? 0) + 1 : 1;
+    const traffic = trafficAfter(this.states[before], input);
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
-    const { commands, failed } = taken > TAKEN_MOST ? { commands: "", failed: FLOOD } : code.handle(input);
+    const flood = floodError(traffic);
+    const { commands, failed: error } = flood ? { commands: "", failed: flood } : code.handle(input);
+    const failed = error ?? this.memoryGuard.error(code);
     const lines =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */
-    const state = { before, input, commands: lines, next: 0, older: 0, dead: failed !== null, taken };
+    const state = { before, input, commands: lines, next: 0, older: 0, dead: failed !== null, traffic };
     if (this.traced) state.memory = memoryOf(code);
     const place = this.add(state);
     this.running.delete(before);
@@ -99,8 +100,6 @@ export class Program extends Tree {
     return code;
   }
 }
-
-const secondOf = (/** @type {Input} */ { now }) => Math.floor(now / 1000);
 
 /** @param {Start} start @param {boolean} traced */
 function begin(start, traced) {

@@ -5,6 +5,8 @@ const ADVICE = [
   [/^SyntaxError/, /(^|\{|\{.*,)\s*\*\*/, "MicroPython has no {**a, **b}; write a | b"],
   [/\*x must be assignment target/, /^/, "MicroPython has no [*a, b]; write list(a) + [b]"],
   [/^SyntaxError/, /^\s*match\b.*:/, "MicroPython has no match statement; use if and elif"],
+  [/^NameError.*'(null|true|false)'/, /^/, "Python writes None, True and False"],
+  [/'dict' object has no attribute/, /^/, 'To read a field of a dict, write message["field"]'],
   [
     /local variable referenced before/,
     /^/,
@@ -21,6 +23,17 @@ const ADVICE = [
 /** Addresses differ from run to run, so they must not get into a trace. @param {string} text */
 export const withoutAddresses = (text) => text.replaceAll(/ at (?:0x)?[0-9a-f]{4,}(?=[>,])/g, "");
 
+/** MicroPython says only “invalid syntax”. This names the two most common causes. @param {string[]} lines up to the one with the error */
+function syntaxAdvice(lines) {
+  const [last = "", before = ""] = lines.filter((line) => !/^\s*(#|$)/.test(line)).reverse();
+  const indent = (/** @type {string} */ line) => line.search(/\S/);
+  if (/^[^#]*:\s*(#.*)?$/.test(before) && indent(last) <= indent(before))
+    return "After a line that ends with a colon, Python needs an indented statement";
+  if (/^\s*(if|elif|else|for|while|def|class|try|except)\b[^:]*$/.test(last))
+    return "Is a colon missing at the end of this line?";
+  return null;
+}
+
 /** The error, with its line first. @param {string} traceback @param {string} code */
 export function describeTraceback(traceback, code) {
   const lines = code.split("\n");
@@ -33,6 +46,8 @@ export function describeTraceback(traceback, code) {
   // A handler with the wrong parameters fails before any of its lines runs.
   const handler = /\bon_[a-z]+(?=\(\))/.exec(error)?.[0];
   const line = frame ? Number(frame[1]) : lines.findIndex((text) => text.startsWith(`def ${handler}(`)) + 1;
-  const advice = ADVICE.find(([kind, source]) => kind.test(error) && source.test(lines[line - 1] ?? ""))?.[2];
+  const advice =
+    ADVICE.find(([kind, source]) => kind.test(error) && source.test(lines[line - 1] ?? ""))?.[2] ??
+    (error.startsWith("SyntaxError") ? syntaxAdvice(lines.slice(0, line)) : null);
   return `${line ? `line ${line}: ` : ""}${withoutAddresses(error).slice(0, 500)}${advice ? `. ${advice}` : ""}`;
 }

@@ -1,6 +1,7 @@
 // Python source that runs before the code of any node: it gives each node its own variables and the API. A node's `bridge` calls
 // JavaScript. It returns errors as text, because an exception must not cross the interpreter.
 
+import { NOBODY } from "./commands.js";
 import { CLASSES } from "./python-classes.js";
 import { MODULES } from "./python-modules.js";
 
@@ -78,7 +79,7 @@ def verify(node, value, signature):
     return signature == _signature("verify", int(node), value)
 
 def digest(value):
-    return _signature("digest", 0, value)
+    return _signature("digest", ${NOBODY}, value)
 
 def _round():
     _node.rounds += 1
@@ -151,6 +152,27 @@ def _memory(key):
         name: _plain(value) for name, value in _nodes[key].variables.items()
         if name not in ("__name__", "me", "nodes") and not callable(value) and type(value) not in (type(sys), _Module)
     })
+
+def _holds_more_than(key, limit):
+    try:
+        return _exceeds(_nodes[key].variables, limit)
+    except Exception:  # from a method of the learner's own container
+        return False
+
+def _exceeds(variables, limit):
+    todo, seen = [variables], set()
+    while todo and limit >= 0:
+        value = todo.pop()
+        if isinstance(value, (str, bytes, bytearray)):
+            limit -= len(value) >> 3
+        elif id(value) not in seen and not callable(value) and type(value) not in (type(sys), _Module):
+            seen.add(id(value))
+            items = value if isinstance(value, (dict, list, tuple, set)) else getattr(value, "__dict__", ())
+            limit -= len(items)
+            # Visiting each item is slow, so a list that ends with a number counts as a list of numbers.
+            if limit >= 0 and not (items and isinstance(items, list) and isinstance(items[-1], (int, float))):
+                todo.extend(items.values() if isinstance(items, dict) else items)
+    return limit < 0
 
 def _end(key):
     _nodes.pop(key, None)

@@ -19,9 +19,8 @@ export async function loadPython(url) {
   const python = await loadMicroPython({ ...(url && { url }), stdout: () => {} });
   const prepare = cached(preparePython);
   python.runPython(PRELUDE);
-  const [guarded, start, handle, memory, end] = ["_guarded", "_start", "_handle", "_memory", "_end"].map(
-    (name) => python.globals.get(name),
-  );
+  const names = ["_guarded", "_start", "_handle", "_memory", "_holds_more_than", "_end"];
+  const [guarded, start, handle, memory, holdsMoreThan, end] = names.map((name) => python.globals.get(name));
   let keys = 0;
   return (given, traced) => {
     const commands = new Commands(given);
@@ -48,6 +47,7 @@ export async function loadPython(url) {
         return run(start, node, given.node, prepare(given.code, traced), given.saved);
       },
       memory: () => JSON.parse(memory(node.key)),
+      holdsMoreThan: (limit) => Boolean(holdsMoreThan(node.key, limit)),
       reached: () => [...lines],
       end: () => end(node.key),
     };

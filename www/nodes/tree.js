@@ -18,7 +18,7 @@
  * @property {number} next the newest of the states that followed; 0 for none
  * @property {number} older the one that followed the same state before this one; 0 for none
  * @property {string} [memory] JSON
- * @property {number} [taken] how many inputs the node has taken in this second of the run
+ * @property {import("./limits.js").Traffic} [traffic] what the node has handled in this second of the run
  */
 
 export class Tree {

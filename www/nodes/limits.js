@@ -1,0 +1,81 @@
+// Limits that span several handlers of a node: floods, and variables that keep growing. docs/CUSTOM.md lists all limits.
+
+/** @typedef {import("./tree.js").Input} Input */
+/** @typedef {import("./tree.js").State} State */
+/**
+ * What a node has handled within one second of its run.
+ * @typedef {object} Traffic
+ * @property {number} inputs
+ * @property {number} characters of the messages that it received, and of what it sent and saved
+ */
+
+const INPUTS_MOST = 2000;
+const CHARACTERS_MOST = 20_000_000;
+/** How many values a node's variables may hold. Eight characters of a string count as one value. */
+const VALUES_MOST = 1_000_000;
+/** The shortest pause between two measurements of memory, in real milliseconds. */
+const PAUSE_MS = 50;
+
+const inWords = (/** @type {number} */ count) => count.toLocaleString("en");
+const secondOf = (/** @type {Input} */ { now }) => Math.floor(now / 1000);
+
+/** A node's traffic, including the input that follows a state. @param {State} last @param {Input} input @returns {Traffic} */
+export function trafficAfter(last, input) {
+  const { traffic } = last;
+  if (!traffic || secondOf(last.input) !== secondOf(input))
+    return { inputs: 1, characters: input.text.length };
+  return {
+    inputs: traffic.inputs + 1,
+    characters: traffic.characters + last.commands.length + input.text.length,
+  };
+}
+
+/** The error for too much traffic, or null. @param {Traffic} traffic */
+export function floodError({ inputs, characters }) {
+  if (inputs > INPUTS_MOST)
+    return `more than ${inWords(INPUTS_MOST)} messages and timers came within one second; do the nodes answer each other without end?`;
+  if (characters > CHARACTERS_MOST)
+    return `it received, sent and saved more than ${inWords(CHARACTERS_MOST)} characters within one second`;
+  return null;
+}
+
+/** Measures the variables of nodes at intervals of real time, because filling memory takes real time. */
+export class MemoryGuard {
+  next_ms = 0;
+
+  /** The error for a node that uses too much memory, or null. @param {import("./program.js").NodeCode} code */
+  error(code) {
+    const start = Date.now();
+    if (start < this.next_ms) return null;
+    const isTooLarge = code.holdsMoreThan(VALUES_MOST);
+    const end = Date.now();
+    if (!isTooLarge) {
+      this.next_ms = end + Math.max(PAUSE_MS, 4 * (end - start));
+      return null;
+    }
+    return `it uses too much memory: its variables hold more than ${inWords(VALUES_MOST)} values; does a list grow without end?`;
+  }
+}
+
+/** Whether more than `limit` values can be reached from a JavaScript object. @param {object} root @param {number} limit */
+export function holdsMoreThan(root, limit) {
+  const found = new Set([root]);
+  let count = 0;
+  for (const object of found) {
+    const isBinary = ArrayBuffer.isView(object) || object instanceof ArrayBuffer;
+    const items = isBinary ? [] : itemsOf(object);
+    count += isBinary ? object.byteLength / 8 : items.length;
+    if (count > limit) return true;
+    for (const item of items)
+      if (typeof item === "string") count += item.length >> 3;
+      else if (typeof item === "object" && item !== null) found.add(item);
+  }
+  return count > limit;
+}
+
+/** Calls no getter, so that measuring cannot change a run. @param {object} object @returns {unknown[]} */
+function itemsOf(object) {
+  if (Array.isArray(object)) return object;
+  if (object instanceof Map || object instanceof Set) return [...object.values()];
+  return Object.keys(object).map((name) => Object.getOwnPropertyDescriptor(object, name)?.value);
+}
