@@ -1,16 +1,52 @@
-// How soon the exercises answer: from the last key to the first verdict and to the last one, and how many messages a second
-// reach nodes written in JavaScript. Needs a built dist/ and Chromium ($CHROMIUM).
+// How fast the exercises are: the time from the last key to the first verdicts, the time of a full grading in the page and with
+// tools/grade.js, and how many messages per second reach nodes in JavaScript. Needs a built dist/ and Chromium ($CHROMIUM).
 import { chromium } from "@playwright/test";
-import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { spawn, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { textOf } from "../www/exercises/format.js";
 
-/** How often each is measured: `node benches/exercises.mjs 1` is quick. The best is reported, since other work only adds to it. */
-const KEYS = Number(process.argv[2] ?? 7);
-/** So many balls are passed to and fro so often, once a second: more would count as a flood. */
-const [BALLS, PASSES] = [800, 500];
+/** @typedef {import("@playwright/test").Page} Page */
+
+/** How often each figure is measured; the median is reported. `node benches/exercises.mjs 1` is quick. */
+const REPEATS = Number(process.argv[2] ?? 3);
+/** How many checks count as the first checks of an exercise. */
+const FIRST_CHECKS = 3;
+const LANGUAGES = [
+  { language: "javascript", ending: "js", first_ms: 1000 },
+  { language: "python", ending: "py", first_ms: 2000 },
+];
+const GRADING_MS = 15_000;
+const MESSAGES_PER_SECOND = 100_000;
+/** Two nodes exchange this many messages in each round. A round takes one simulated second, to stay below the flood limit. */
+const [MESSAGES, ROUNDS] = [800, 500];
+
+/** @type {string[]} */
+const exercises = JSON.parse(readFileSync("exercises/index.json", "utf8")).map(
+  (/** @type {{ id: string }} */ { id }) => id,
+);
+const solutionOf = (/** @type {string} */ id, /** @type {string} */ ending) =>
+  textOf(readFileSync(`exercises/${id}/solution.${ending}`, "utf8"), "solution");
+
+/** @template T @param {() => T | Promise<T>} measure */
+async function repeat(measure) {
+  const results = [];
+  for (let count = 0; count < REPEATS; count++) results.push(await measure());
+  return results;
+}
+const median = (/** @type {number[]} */ values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+const seconds = (/** @type {number} */ ms) => `${(ms / 1000).toFixed(2)} s`;
+/** @param {number[]} times @param {number} target_ms */
+const withTarget = (times, target_ms) =>
+  `${seconds(median(times))} (target ${target_ms / 1000} s${median(times) < target_ms ? "" : ", MISSED"})`;
 
 const server = spawn("node", ["tools/serve.js", "dist"], { env: { ...process.env, PORT: "0" } });
+const folder = mkdtempSync(join(tmpdir(), "synod-bench-"));
+process.on("exit", () => {
+  server.kill();
+  rmSync(folder, { recursive: true });
+});
 const address = await new Promise((resolve) => {
   server.stdout.on("data", (data) => resolve(/http:\S+/.exec(String(data))?.[0]));
 });
@@ -19,13 +55,13 @@ const browser = await chromium.launch({
   args: ["--no-sandbox", "--disable-gpu"],
 });
 
-/** Opens an exercise with that work in it, in a browser that has never been here. @param {string} id @param {string} language @param {string} code */
+/** Opens an exercise with this code in a new browser profile. @param {string} id @param {string} language @param {string} code */
 async function open(id, language, code) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   const works = { [id]: { [language]: { code, hints: 0, shown: false, passed: [] } } };
   await page.addInitScript(
     ([language, works]) => {
-      if (origin === "null") return; // the frame of the code
+      if (origin === "null") return; // the sandbox
       localStorage.setItem("synod-exercises-language", language);
       localStorage.setItem("synod.exercises", works);
     },
@@ -36,80 +72,110 @@ async function open(id, language, code) {
   return page;
 }
 
-/** Types a key, and gives the milliseconds until the first and the last check have ended. @param {import("@playwright/test").Page} page */
-const typeKey = (page) =>
-  page.evaluate(
-    () =>
+/**
+ * Types two keys, the second while the checks for the first are running. Returns the milliseconds from the second key until the first
+ * checks have ended, and until all have.
+ * @param {Page} page
+ */
+const typeAndWait = (page) =>
+  page.evaluate(async (firstChecks) => {
+    const { editor, grader } = window.synod.exercises;
+    const { onVerdict } = grader;
+    const type = () => editor.view.dispatch({ changes: { from: editor.code.length, insert: "\n" } });
+    /** Resolves once the page has drawn a state of the grader that meets the condition. @param {() => boolean} condition */
+    const until = (condition) =>
       new Promise((done) => {
-        const { editor, grader } = window.synod.exercises;
-        const tell = grader.onVerdict;
-        const start = performance.now();
-        let first = 0;
         grader.onVerdict = () => {
-          tell();
-          if (grader.verdicts.length > 0) first ||= performance.now() - start;
-          if (grader.state !== "done") return;
-          grader.onVerdict = tell;
-          done([
-            first,
-            performance.now() - start,
-            grader.verdicts.every((/** @type {any} */ it) => it.passed),
-          ]);
+          onVerdict();
+          if (condition()) done(null);
         };
-        editor.view.dispatch({ changes: { from: editor.view.state.doc.length, insert: "\n" } });
-      }),
+      });
+    type();
+    await until(() => grader.state === "running");
+    await new Promise((done) => setTimeout(done));
+    const start = performance.now();
+    type();
+    await until(() => grader.verdicts.length >= firstChecks || grader.state === "done");
+    const first = performance.now() - start;
+    if (grader.state !== "done") await until(() => grader.state === "done");
+    grader.onVerdict = onVerdict;
+    if (grader.verdicts.some((/** @type {{ passed: boolean }} */ { passed }) => !passed))
+      throw new Error("The reference solution fails a check.");
+    return { first, all: performance.now() - start };
+  }, FIRST_CHECKS);
+
+/** Delivered messages per second. @param {Page} page */
+const messageRate = (page) =>
+  page.evaluate(
+    async ([messages, rounds]) => {
+      const { sandbox } = window.synod.exercises.grader;
+      // Each node answers with the number of messages that it has received.
+      const code = `
+        let received = 0;
+        function on_request(client, op) {
+          if (op === "start") for (let count = 0; count < ${messages}; count++) send(1, ${rounds});
+          reply(client, received);
+        }
+        function on_message(sender, left) {
+          received++;
+          if (left > 1) send(sender, left - 1);
+        }`;
+      const end_ms = 1000 * (rounds + 1);
+      const scenario = {
+        nodes: 2,
+        network: { latency_ms: [1000, 1000] },
+        script: [
+          { at_ms: 1, node: 0, op: "start" },
+          ...[0, 1].map((node) => ({ at_ms: end_ms, node, op: "count" })),
+        ],
+        until_ms: end_ms + 100,
+      };
+      const each = (messages * rounds) / 2;
+      const exercise = { parts: {}, library: { javascript: "" } };
+      const check = { name: "Speed", scenario, expect: { results: [0, each, each] } };
+      const start = performance.now();
+      const { failure } = await sandbox.ask("check", { exercise, check, language: "javascript", code });
+      if (failure) throw new Error(failure.text);
+      return (1000 * messages * rounds) / (performance.now() - start);
+    },
+    [MESSAGES, ROUNDS],
   );
 
-const page = await open("own", "javascript", "");
-/** @type {number[]} */
-const rates = [];
-for (let k = 0; k < KEYS; k++)
-  rates.push(
-    await page.evaluate(
-      async ([balls, passes]) => {
-        const { sandbox } = window.synod.exercises.grader;
-        const code = `
-          function on_request(client) {
-            for (let ball = 0; ball < ${balls}; ball++) send(1, ${passes});
-            reply(client, "go");
-          }
-          function on_message(sender, left) {
-            if (left > 1) send(sender, left - 1);
-          }`;
-        const scenario = {
-          nodes: 2,
-          network: { latency_ms: [1000, 1000] },
-          script: [{ at_ms: 1, node: 0, op: "go" }],
-          until_ms: 1000 * (passes + 2),
-        };
-        const exercise = { parts: {}, library: { javascript: "" } };
-        const check = { name: "Speed", scenario, expect: { answered: true } };
-        const start = performance.now();
-        const { passed } = await sandbox.ask("check", { exercise, check, language: "javascript", code });
-        if (!passed) throw new Error("the balls are lost");
-        return (1000 * balls * passes) / (performance.now() - start);
-      },
-      [BALLS, PASSES],
-    ),
-  );
-console.log(`messages delivered to nodes in JavaScript: ${Math.round(Math.max(...rates))} a second`);
-await page.close();
+/** Milliseconds that tools/grade.js takes for the reference solutions, from start to exit. @param {string[]} ids @param {typeof LANGUAGES[number]} of */
+function gradeFile(ids, { language, ending }) {
+  const works = Object.fromEntries(ids.map((id) => [id, { [language]: { code: solutionOf(id, ending) } }]));
+  const path = join(folder, "export.json");
+  writeFileSync(path, JSON.stringify({ synod_exercises: 1, works }));
+  const start = performance.now();
+  const { status, stdout, stderr } = spawnSync("node", ["tools/grade.js", path], { encoding: "utf8" });
+  if (status !== 0) throw new Error(stdout + stderr);
+  return performance.now() - start;
+}
 
-for (const { id } of JSON.parse(readFileSync("exercises/index.json", "utf8")))
-  for (const [language, ending] of [
-    ["javascript", "js"],
-    ["python", "py"],
-  ]) {
-    const code = textOf(readFileSync(`exercises/${id}/solution.${ending}`, "utf8"), "solution");
-    const page = await open(id, language, code);
-    /** @type {any[]} */
-    const times = [];
-    for (let key = 0; key < KEYS; key++) times.push(await typeKey(page));
-    const of = (/** @type {number} */ place) => Math.round(Math.min(...times.map((time) => time[place])));
-    const all = times.every(([, , passed]) => passed) ? "" : " (NOT ALL PASS)";
-    console.log(`${id}, ${language}: first verdict after ${of(0)} ms, all after ${of(1)} ms${all}`);
+const blank = await open("own", "javascript", "");
+const rate = Math.round(median(await repeat(() => messageRate(blank))));
+const missed = rate >= MESSAGES_PER_SECOND ? "" : ", MISSED";
+console.log(
+  `messages delivered to nodes in JavaScript: ${rate} per second (target ${MESSAGES_PER_SECOND}${missed})`,
+);
+await blank.close();
+
+for (const each of LANGUAGES) {
+  const { language, ending, first_ms } = each;
+  for (const id of exercises) {
+    const page = await open(id, language, solutionOf(id, ending));
+    const times = await repeat(() => typeAndWait(page));
     await page.close();
+    const [first, all] = [times.map(({ first }) => first), times.map(({ all }) => all)];
+    const graded = await repeat(() => gradeFile([id], each));
+    console.log(
+      `${id}, ${language}: first checks ${withTarget(first, first_ms)}, all checks ${withTarget(all, GRADING_MS)}, ` +
+        `grade.js ${withTarget(graded, GRADING_MS)}`,
+    );
   }
+  const whole = await repeat(() => gradeFile(exercises, each));
+  console.log(`all exercises in one file, ${language}: grade.js ${withTarget(whole, GRADING_MS)}`);
+}
 
 await browser.close();
 server.kill();
