@@ -43,6 +43,40 @@ test("nodes that answer each other without end are stopped", () => {
   assert.match(failure?.text ?? "", /more than 2,000 messages/);
 });
 
+test("large messages and growing variables are stopped", () => {
+  const [own] = all.filter(({ id }) => id === "own");
+  const errorOf = (/** @type {"javascript" | "python"} */ language, /** @type {string} */ code) =>
+    checkAll(own, language, code)[0].failure?.text ?? "";
+  const everyMs = (/** @type {string} */ statement) => `
+    const all = [];
+    function on_start() { if (me === 0) set_timer("again", 1); }
+    function on_timer() { ${statement}; on_start(); }`;
+  assert.match(errorOf("javascript", everyMs('send(1, "x".repeat(100_000))')), /20,000,000 characters/);
+  assert.match(errorOf("javascript", everyMs("all.push(new Array(100_000).fill(0))")), /too much memory/);
+  const python = `
+all = {}
+def on_start(saved):
+    if me == 0:
+        set_timer("again", 1)
+def on_timer(name):
+    all[time()] = [0] * 50000
+    on_start(None)`;
+  assert.match(errorOf("python", python), /too much memory/);
+});
+
+test("a digest does not pass as a signature", () => {
+  const [own] = all.filter(({ id }) => id === "own");
+  const code = {
+    javascript:
+      "function on_request(client) { reply(client, nodes.some((node) => verify(node, 1, digest(1)))); }",
+    python:
+      "def on_request(client, op):\n    reply(client, any(verify(node, 1, digest(1)) for node in nodes))",
+  };
+  const check = { ...own.checks[0], expect: { results: [false] } };
+  for (const language of /** @type {const} */ (["javascript", "python"]))
+    assert.equal(runCheck(run, own, check, language, code[language]).failure, undefined);
+});
+
 /** What the first failed check says of the Paxos solution with a change. @param {string} name @param {[string, string][]} changes */
 function complaint(name, ...changes) {
   const paxos = all[0];
@@ -63,6 +97,13 @@ test("a check says of a message without an answer that it has none", () => {
   );
 });
 
+test("a wrong answer lists its fields in the order of the expected one", () => {
+  assert.match(
+    complaint("Promise", ['"promise", ballot, accepted }', '"promise", ballot, accepted: 0 }']),
+    /was \{type: "promise", ballot: 8, accepted: 0\}\. Expected: \{type: "promise", ballot: 8, accepted: null\}/,
+  );
+});
+
 test("a check tells a refusal from silence, and leaves texts as they are", () => {
   const reply = "for (const client of waiting) reply(client, value);";
   assert.equal(
@@ -74,14 +115,14 @@ test("a check tells a refusal from silence, and leaves texts as they are", () =>
     'The answer to {propose: "green"} was "a,b". Expected: "green".',
   );
   assert.equal(
-    complaint("Storm", [reply, ""], ["return reply(client, chosen.value)", "return"]),
+    complaint("Stress test", [reply, ""], ["return reply(client, chosen.value)", "return"]),
     'There was no answer to {propose: "a"}.',
   );
 });
 
 test("a check names the clients that received different values", () => {
   assert.match(
-    complaint("Storm", ["last ? last.value : proposal.value", "proposal.value"]),
+    complaint("Stress test", ["last ? last.value : proposal.value", "proposal.value"]),
     /^Client \d received [a-e], (but client \d received|and later) [a-e]\.$/,
   );
 });
@@ -151,7 +192,8 @@ test("a starter says in which parts remember() is still to be called", () => {
   for (const { id, source } of exercises)
     for (const text of Object.values(source)) {
       const starter = textOf(text, "starter");
-      if (calls(starter) < calls(textOf(text, "solution"))) assert.match(starter, /Call it in Part/, id);
+      if (calls(starter) < calls(textOf(text, "solution")))
+        assert.match(starter, /Call remember\(\) in Part/, id);
     }
 });
 

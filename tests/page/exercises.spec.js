@@ -64,7 +64,7 @@ test("the first exercise is solved by typing, and the work is still there after 
 test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
   await open(page);
   await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
-  const failing = check(page, "Storm");
+  const failing = check(page, "Stress test");
   await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   const stage = page.frameLocator(".exercise-stage iframe");
@@ -243,12 +243,12 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await type(page, solution.replace("save({ promised, accepted })", "save({ promised, accepted: null })"));
   const hunt = page.locator(".exercise-hunt");
   await hunt.getByRole("button", { name: "Hunt" }).click();
-  await expect(hunt).toContainText("has failed", { timeout: 60_000 });
+  await expect(hunt).toContainText(/Run \d+ failed:/, { timeout: 60_000 });
   await hunt.getByRole("button", { name: "Watch it fail" }).click();
   await expect(page.frameLocator(".exercise-stage iframe").locator("#stage")).toBeVisible();
   await type(page, solution);
   await hunt.getByRole("button", { name: "Hunt" }).click();
-  await expect(hunt).toContainText("nothing is wrong yet");
+  await expect(hunt).toContainText("No failure in");
   await page.locator(".exercise-editor .cm-content").press("Enter");
   await expect(hunt.getByRole("button", { name: "Hunt", exact: true })).toBeVisible();
 });

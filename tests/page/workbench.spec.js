@@ -47,7 +47,7 @@ test("lines are marked only while a node acts that runs the learner's code, and 
   await open(page);
   await type(page, solution.replace("promised = ballot\n", "promised = 0\n"));
   await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Storm")).not.toHaveClass(/pending/);
+  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
   const frame = await watch(page, "Promise");
   await frame.evaluate(() => {
     window.synod.player.pause();
@@ -75,8 +75,8 @@ test("once the code is mended, the stage says that its run is of the code before
   await open(page);
   await type(page, wrong);
   await expect(check(page, "Earlier values first").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Storm")).not.toHaveClass(/pending/);
-  await watch(page, "Storm");
+  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  await watch(page, "Stress test");
   const caption = page.locator(".exercise-stage > p:not([hidden])");
   await expect(caption.locator(".bad")).toBeVisible();
   await type(page, solution);
@@ -84,15 +84,33 @@ test("once the code is mended, the stage says that its run is of the code before
   await expect(caption).toContainText("You have changed your code since this run.");
   await expect(caption.locator(".bad")).toHaveCount(0);
   await caption.getByRole("button", { name: "Play it with the new code" }).click();
-  await expect(caption).toHaveText("Storm");
+  await expect(caption).toHaveText("Stress test");
+});
+
+test("a check that is watched right after an edit shows its failure, and names the test node", async ({
+  page,
+}) => {
+  await open(page);
+  // In one task, so that no check can run between the edit and the click.
+  await page.evaluate(
+    (insert) => {
+      const { editor } = window.synod.exercises;
+      editor.view.dispatch({ changes: { from: 0, to: editor.code.length, insert } });
+      document.querySelector(".exercise-checks li button")?.dispatchEvent(new Event("click"));
+    },
+    solution.replace("promised = ballot\n", "promised = 0\n"),
+  );
+  const caption = page.locator(".exercise-stage > p:not([hidden])");
+  await expect(caption.locator(".bad")).toContainText('Expected: {"type": "refuse"');
+  await expect(caption).toContainText("Node 1 is a test node");
 });
 
 test("words about a failure leave the choice of pictures free", async ({ page }) => {
   await open(page);
   await type(page, wrong);
   await expect(check(page, "Earlier values first").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Storm")).not.toHaveClass(/pending/);
-  const frame = await watch(page, "Storm");
+  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  const frame = await watch(page, "Stress test");
   await frame.evaluate(() => {
     const { player } = window.synod;
     player.pause();
@@ -112,7 +130,7 @@ test("Undo does not bring in the code of another exercise, and a part's link lea
   await page.getByRole("button", { name: "Part 1" }).click();
   await page.keyboard.type("\nx = 1");
   const code = () => page.evaluate(() => window.synod.exercises.editor.code);
-  expect(await code()).toContain('"promised": promised}\n    x = 1\n');
+  expect(await code()).toContain('"accepted": accepted}\n    x = 1\n');
   await page.getByRole("link", { name: "Your own" }).click();
   await expect(content(page)).toContainText("Your own protocol");
   await content(page).press("ControlOrMeta+z");

@@ -9,9 +9,9 @@ export const CALLS = [
     "set_timer(name, ms)",
     "calls on_timer(name) after ms milliseconds; without ms, cancels the timer",
   ],
-  ["save", "save(value)", "on_start gets the last saved value after a crash"],
-  ["reply", "reply(client, result)", "answers a request"],
-  ["log", "log(…)", "shows a line on the run"],
+  ["save", "save(value)", "writes a value to disk, replacing the previous one"],
+  ["reply", "reply(client, result)", "answers a client's request"],
+  ["log", "log(…)", "shows a line in the run's events"],
   ["time", "time()", "this node's clock, in milliseconds"],
   ["random", "random()", "a number from 0 to 1"],
   ["me", "me", "this node's number"],
@@ -23,8 +23,8 @@ export const CALLS = [
 
 /** @type {[name: string, form: string, help: string][]} */
 export const HANDLERS = [
-  ["on_start", "on_start(saved)", "the node starts"],
+  ["on_start", "on_start(saved)", "the node starts or restarts; saved is the last saved value"],
   ["on_message", "on_message(sender, message)", "a message arrives"],
-  ["on_timer", "on_timer(name)", "a timer goes off"],
-  ["on_request", "on_request(client, op)", "a client asks for something"],
+  ["on_timer", "on_timer(name)", "a timer fires"],
+  ["on_request", "on_request(client, op)", "a client sends a request"],
 ];

@@ -13,6 +13,7 @@ import { python } from "@codemirror/lang-python";
 import {
   HighlightStyle,
   bracketMatching,
+  forceParsing,
   indentOnInput,
   indentUnit,
   syntaxHighlighting,
@@ -34,6 +35,8 @@ import { CALLS, HANDLERS } from "./api.js";
 /** @typedef {import("./format.js").Language} Language */
 
 const LANGUAGES = { javascript, python };
+/** How long parsing may delay showing code, in milliseconds. */
+const PARSE_MS = 500;
 
 const highlighting = syntaxHighlighting(
   HighlightStyle.define([
@@ -161,6 +164,8 @@ export class CodeEditor {
     const extensions = [this.extensions, LANGUAGES[language](), indent];
     this.view.setState(EditorState.create({ doc: code, extensions }));
     this.view.scrollDOM.scrollTop = 0;
+    // Enter indents only code that is parsed, and a busy browser leaves no idle time for parsing.
+    forceParsing(this.view, code.length, PARSE_MS);
   }
 
   /** Shows what is wrong on its line. @param {import("./judge.js").Failure} [failure] */

@@ -2,6 +2,7 @@
 
 import { html, nothing } from "../lib/dom.js";
 import { counted } from "../lib/format.js";
+import { programsOf } from "../nodes/options.js";
 import { CALLS, HANDLERS } from "./api.js";
 import { textOf } from "./format.js";
 import { solutionView } from "./solution.js";
@@ -134,12 +135,22 @@ export function drawChecks(exercise, grader, playing, { watch, goTo }) {
 }
 
 /**
- * What stands above a run: whose it is, and what goes wrong in it.
+ * The caption of a run: its check, what goes wrong in it, and which nodes do not run the learner's code.
  * @param {string} name
+ * @param {Scenario} run
  * @param {import("./judge.js").Failure} [failure]
  */
-export const drawCaption = (name, failure) =>
-  html`<p><strong>${name}</strong> ${failure ? html`<span class="bad">${failure.text}</span>` : nothing}</p>`;
+export function drawCaption(name, run, failure) {
+  const others = programsOf(run).flatMap(({ node }) => node ?? []);
+  const note =
+    others.length === 1
+      ? `Node ${others[0]} is a test node: it does not run your code.`
+      : `Nodes ${others.join(", ")} are test nodes: they do not run your code.`;
+  return html`<p>
+    <strong>${name}</strong> ${failure ? html`<span class="bad">${failure.text}</span>` : nothing}
+    ${others.length > 0 ? html`<span class="soft">${note}</span>` : nothing}
+  </p>`;
+}
 
 /**
  * The same, once the code in the editor is another one than that of the run.
@@ -168,12 +179,10 @@ export const drawRunActions = ({ share, enlarge }) =>
 export function drawHunt(hunt, { isBusy, state, runs, verdict, trouble }, { start, stop, watch }) {
   const tried = counted(runs, "run");
   const news = {
-    idle: "Random crashes, cuts and lost messages, in as many runs as fit into 20 seconds.",
-    hunting: runs === 0 ? "The hunt begins." : `${tried}, and nothing is wrong yet.`,
-    shrinking: `Run ${runs} fails. It is being made smaller.`,
-    over:
-      trouble ||
-      (verdict ? `Run ${runs} has failed: ${verdict.failure?.text}` : `${tried}, and nothing was wrong.`),
+    idle: "The hunt tries random crashes, partitions and lost messages for up to 20 seconds.",
+    hunting: runs === 0 ? "Starting the hunt…" : `No failure in ${tried} so far.`,
+    shrinking: `Run ${runs} failed. Shrinking it…`,
+    over: trouble || (verdict ? `Run ${runs} failed: ${verdict.failure?.text}` : `No failure in ${tried}.`),
   }[state];
   return html`<div class="exercise-hunt">
     <div>

@@ -34,8 +34,10 @@ export class Grader {
   grade(exercise, language, code, after_ms) {
     clearTimeout(this.timer);
     const turn = ++this.turn;
-    if (this.given?.exercise !== exercise || this.given.language !== language)
-      this.former = this.verdicts = [];
+    if (this.given?.exercise !== exercise || this.given.language !== language) this.former = [];
+    else if (this.verdicts.length > 0) this.former = this.verdicts;
+    this.verdicts = [];
+    this.state = "running";
     this.given = { exercise, language, code };
     this.timer = setTimeout(() => void this.run(turn), after_ms);
   }
@@ -43,9 +45,6 @@ export class Grader {
   /** @param {number} turn */
   async run(turn) {
     const { exercise, language, code } = /** @type {NonNullable<typeof this.given>} */ (this.given);
-    if (this.verdicts.length > 0) this.former = this.verdicts;
-    this.verdicts = [];
-    this.state = "running";
     this.onVerdict();
     for (const check of exercise.checks) {
       // One at a time: where code has to be stopped, what waits behind it would be stopped too.
@@ -101,11 +100,14 @@ export class Grader {
 
   /** How a check has failed, in its smallest run. @param {string} name @returns {Promise<Verdict | null>} */
   async smallest(name) {
-    const verdict = this.verdictOf(name);
-    if (!this.given || !verdict?.scenario) return verdict;
-    const { exercise, language } = this.given;
-    const check = exercise.checks.find((each) => each.name === name);
-    if (!check) return verdict;
+    const check = this.given?.exercise.checks.find((each) => each.name === name);
+    if (!this.given || !check) return null;
+    const { exercise, language, code } = this.given;
+    // Right after an edit, the check has not run on the new code yet.
+    const verdict =
+      this.verdicts.find((each) => each.name === name) ??
+      (await this.check(this.turn, exercise, check, language, code));
+    if (!verdict?.scenario) return verdict;
     await this.sandbox.load(language); // a later check may have had to stop the worker
     return inLanguage(await this.sandbox.ask("shrink", { exercise, check, verdict }), language);
   }

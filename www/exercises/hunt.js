@@ -19,8 +19,8 @@ const BUDGET = { clocks: false, disks: false, liars: false, members: false };
 
 /** How a liveness failure is described. @type {Record<string, string>} */
 const WORDS = {
-  silence: "Everything works again, and yet the last request is not answered.",
-  storm: "Everything works again, and yet the nodes go on sending masses of messages.",
+  silence: "All faults have ended, but the last request gets no answer.",
+  storm: "All faults have ended, but the nodes keep flooding the network.",
 };
 
 /**
@@ -44,7 +44,7 @@ export function hunt(simulator, program, target, goOn) {
 /** @param {Finding} finding */
 function resultOf({ runs, found }) {
   if (!found) return { runs, verdict: null };
-  const scenario = { ...found.scenario, title: "What the hunt has found" };
+  const scenario = { ...found.scenario, title: "A failing run from the hunt" };
   return { runs, verdict: { name: "Hunt", passed: false, failure: found.failure, scenario } };
 }
 

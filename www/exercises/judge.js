@@ -37,7 +37,7 @@ export function failureOf(expect, report) {
     const operation = history[place];
     if (fits(operation?.result, expected)) continue;
     const became = isAnswered(operation)
-      ? `The answer to ${said(operation.op)} was ${said(operation.result)}.`
+      ? `The answer to ${said(operation.op)} was ${said(inOrderOf(expected, operation.result))}.`
       : withoutAnswer(operation);
     return wrong(`${became} Expected: ${said(expected)}.`, operation);
   }
@@ -55,7 +55,7 @@ export function failureOf(expect, report) {
   const long = history.find((it) => String(it.result ?? "").length > (expect.longest ?? Infinity));
   if (long)
     return wrong(
-      `The answer to ${said(long.op)} was ${said(long.result)}. More than ${expect.longest} letters: something counts twice.`,
+      `The answer to ${said(long.op)} was ${said(long.result)}. It is longer than ${expect.longest} letters. Was a request executed twice?`,
       long,
     );
   if (expect.linearizable && report.linearizable === false)
@@ -123,7 +123,7 @@ export function lockFigures({ history }, { script }) {
   const crashes = script.filter((entry) => entry.do === "crash").length;
   const rate = (grants.length * 1000) / (last - first);
   return [
-    `${rate.toFixed(rate < 10 ? 1 : 0)} locks a second`,
+    `${rate.toFixed(rate < 10 ? 1 : 0)} locks per second`,
     `longest wait ${Math.round(Math.max(...waits))} ms`,
     inTurn ? "fair: granted in the order of the requests" : "unfair: some requests were overtaken",
     ...(crashes ? [`${crashes} crashes survived`] : []),
@@ -144,6 +144,13 @@ function fits(value, expected) {
   return (
     names.length === Object.keys(value).length && names.every((name) => fits(value[name], expected[name]))
   );
+}
+
+/** A value with its fields in the order of the expected one, so that the two are easy to compare. @param {unknown} expected @param {unknown} value */
+function inOrderOf(expected, value) {
+  if (!isObject(expected) || !isObject(value) || Array.isArray(value)) return value;
+  const shared = Object.keys(expected).filter((name) => Object.hasOwn(value, name));
+  return { ...Object.fromEntries(shared.map((name) => [name, null])), ...value };
 }
 
 /** A value in a sentence. Of what a node was sent on behalf of a client, that is the message. @param {unknown} value @returns {string} */

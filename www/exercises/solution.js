@@ -19,12 +19,14 @@ export function solutionView(exercise, language, code) {
     return html`<p class="soft">Your code is the same as our solution.</p>`;
   const near = (/** @type {number} */ place) =>
     rows.slice(Math.max(0, place - AROUND), place + AROUND + 1).some(([sign]) => sign !== " ");
-  return html`<p class="soft">Lines with a minus are yours, those with a plus are ours.</p>
+  return html`<p class="soft">Lines with a minus are yours. Lines with a plus are from our solution.</p>
     <pre class="exercise-diff" tabindex="0" aria-label="Your code and the solution">
 ${rows.map(([sign, line], place) =>
         near(place)
           ? html`<span class=${sign === "+" ? "good" : sign === "-" ? "bad" : "soft"}>${sign} ${line} </span>`
-          : "",
+          : place > 0 && near(place - 1)
+            ? html`<span class="soft">⋮ </span>`
+            : "",
       )}</pre>`;
 }
 

@@ -179,7 +179,7 @@ export class ExercisesPage {
     if (!exercise || !check) return;
     await this.play(name, async () => {
       const verdict = await this.grader.smallest(name);
-      // While somebody types, the last verdict is on earlier code.
+      // The learner may have typed while the run was being shrunk.
       if (verdict?.scenario && this.isOfThisCode(verdict.scenario)) return verdict;
       return { scenario: scenarioOf(exercise, check, this.language, this.work.code) };
     });
@@ -257,7 +257,7 @@ export class ExercisesPage {
   drawCaption() {
     const { playing, shownRun, shownFailure, exercise } = this;
     if (!shownRun) return html`<p><strong>${playing}</strong> Preparing the run…</p>`;
-    if (this.isOfThisCode(shownRun)) return drawCaption(playing, shownFailure);
+    if (this.isOfThisCode(shownRun)) return drawCaption(playing, shownRun, shownFailure);
     const isCheck = exercise?.checks.some(({ name }) => name === playing);
     return drawEarlier(playing, isCheck ? () => void this.watch(playing) : null);
   }
@@ -333,7 +333,7 @@ export class ExercisesPage {
           aria-busy=${this.playing && !this.shownRun ? "true" : "false"}
         >
           <p class="soft" ?hidden=${this.playing !== ""}>
-            Choose “Watch” at a check to see your nodes at work.
+            Choose “Watch” next to a check to see your nodes run.
           </p>
           ${this.playing ? this.drawCaption() : nothing}
           ${
