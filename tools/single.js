@@ -1,16 +1,16 @@
-// `./build.sh single`: the finished page as one HTML file that opens by a double click. Browsers let a file fetch nothing, so
-// that it holds all others: modules are given to the browser by an import map, and the rest by a `fetch` that looks into the file.
+// `./build.sh single`: the finished page as one HTML file that opens by a double click. Browsers do not let a file fetch
+// other files, so it embeds them all. An import map provides the modules, and a replacement for `fetch` provides the rest.
 import { build, transform } from "esbuild";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { gzipSync } from "node:zlib";
 
-/** Where the files of the page are said to be. Nothing is ever asked there. */
+/** The made-up base address of the embedded files. No request goes there. */
 const PLACE = "https://synod.invalid/";
-/** Served pages alone have a use for them. */
+/** Files that are inlined, or that only a served page needs. */
 const ASIDE =
   /\.map$|\.LEGAL\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^style\.css$|^icon\.svg$/;
-/** It is one file already, which the page reads as a text. */
+/** This worker is bundled already, and the page reads it as text. */
 const WHOLE = "nodes-worker.js";
 
 /** `unsafe-eval` is for the frame of the exercises (www/nodes/sandbox.js), where this policy holds too. */
@@ -75,7 +75,7 @@ async function placed(path, code, modules) {
   });
 }
 
-/** Import maps do not reach workers, so that each is one script; www/single/loader.js imports the rest. @param {string} path */
+/** Import maps do not reach workers, so each is bundled into one script. www/single/loader.js imports the rest. @param {string} path */
 async function bundleWorker(path) {
   const made = await build({
     entryPoints: [join("www", path)],

@@ -40,7 +40,7 @@ test("words and characters are counted as a reader counts them", () => {
 
 test("that nothing is kept is said before anything else", () => {
   const failed = { ...CALM, keeping: { state: /** @type {const} */ ("failed"), why: "no room" } };
-  assert.match(keepingWords({ ...failed, replica: { heldBack: 1 }, damaged: 1 }).text, /^Not kept: no room/);
+  assert.match(keepingWords({ ...failed, replica: { heldBack: 1 }, damaged: 1 }).text, /^Not saved: no room/);
 });
 
 test("a tab is in sync only if nobody lacks what it wrote", () => {
@@ -48,14 +48,17 @@ test("a tab is in sync only if nobody lacks what it wrote", () => {
   assert.equal(syncWords(two).text, "In sync with 1 other tab");
   assert.equal(
     syncWords({ ...two, room: { behind: 0, lagging: 3 } }).text,
-    "1 other tab 3 operations behind this one",
+    "3 operations ahead of 1 other tab",
   );
   assert.equal(syncWords({ ...two, room: { behind: 1, lagging: 3 } }).text, "1 operation behind 1 other tab");
 });
 
 test("a headline names no more people than it has room for", () => {
   const others = Array.from({ length: 60 }, (_, k) => `P${k}`);
-  assert.equal(storyWords({ ...CALM, others })[0], "You, P0, P1, P2, P3, P4 and 55 others edit this text");
+  assert.equal(
+    storyWords({ ...CALM, others })[0],
+    "You, P0, P1, P2, P3, P4 and 55 others are editing this text",
+  );
 });
 
 test("a verdict cuts what is very long, and shows that it did", () => {

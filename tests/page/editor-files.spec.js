@@ -60,7 +60,7 @@ test("a text goes to another device as a file, is edited on both, and merged bac
   const back = await save(bob, ".synod");
   await openFile(ann, back.name, back.bytes);
   await expect.poll(() => textOf(ann)).toBe("Minutes. We met on Monday. Bob was late.");
-  await expect(ann.locator("#notices")).toContainText("which is the same text");
+  await expect(ann.locator("#notices")).toContainText("was merged into “minutes”");
   // What Ann wrote has her name there.
   await bob.getByRole("button", { name: "Versions" }).click();
   await expect(bob.locator("#editor-versions")).toContainText(/\d:\d\d\s+Ann/);
@@ -120,7 +120,7 @@ test("a text in an older encoding is shown before it is imported", async ({ cont
   );
   await expect(page.locator("dialog .sample")).toContainText("Grüße aus Köln – café");
   await expect(page.getByLabel("Encoding", { exact: true })).toHaveValue("windows-1252");
-  await page.getByRole("button", { name: "Import it" }).click();
+  await page.getByRole("button", { name: "Import", exact: true }).click();
   expect(await textOf(page)).toBe("Grüße aus Köln – café\nJürgen");
   const { bytes } = await save(page, "Plain text");
   expect(bytes.toString()).toBe("Grüße aus Köln – café\r\nJürgen");

@@ -120,7 +120,7 @@ test("what is not stored is announced", async ({ context }) => {
   await context.addInitScript(() => Object.defineProperty(window, "indexedDB", { get: () => undefined }));
   const page = await openTab(context);
   await put(page, 0, "x");
-  await expect(page.locator("#editor-status").getByRole("alert")).toContainText("Not kept");
+  await expect(page.locator("#editor-status").getByRole("alert")).toContainText("Not saved");
 });
 
 test("phones correct and capitalise", async ({ context }) => {

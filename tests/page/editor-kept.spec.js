@@ -70,7 +70,7 @@ test("without storage the editor goes on, and says so", async ({ context }) => {
   await openIn(page);
   await page.locator(".cm-content").focus();
   await page.keyboard.type("unkept");
-  await expect(page.locator("#editor-status")).toContainText("Not kept: this browser does not let the page");
+  await expect(page.locator("#editor-status")).toContainText("Not saved: this browser does not let the page");
   expect(await textOf(page)).toBe("unkept");
 });
 
@@ -84,7 +84,7 @@ test("full storage is said, and what waited is kept once there is room", async (
     Object.assign(window, { makeRoom: () => (IDBObjectStore.prototype.add = add) });
   });
   await put(page, 0, "first ");
-  await expect(page.locator("#editor-status")).toContainText("Not kept: this browser's storage is full");
+  await expect(page.locator("#editor-status")).toContainText("Not saved: this browser's storage is full");
   await page.evaluate(() => /** @type {any} */ (window).makeRoom());
   await put(page, 6, "second");
   await stored(page);
@@ -97,7 +97,7 @@ test("full storage is said, and what waited is kept once there is room", async (
     };
   });
   await comment(page, 0, 5, "A comment needs room too.");
-  await expect(page.locator("#editor-status")).toContainText("Not kept: this browser's storage is full");
+  await expect(page.locator("#editor-status")).toContainText("Not saved: this browser's storage is full");
 });
 
 test("many pieces on the shelf are put together, and none is lost", async ({ context }) => {
@@ -130,7 +130,7 @@ test("what one tab cannot keep, another does", async ({ context }) => {
   await bob.evaluate(() => void (window.synod.editor.text.keep = () => {}));
   await put(ann, 0, "by Ann, ");
   await converge([ann, bob], "by Ann, ");
-  await expect(ann.locator("#editor-status")).toContainText("Not kept");
+  await expect(ann.locator("#editor-status")).toContainText("Not saved");
   await bob.evaluate(() => delete window.synod.editor.text.keep);
   await put(bob, 8, "by Bob");
   await stored(bob);
@@ -204,10 +204,10 @@ test("what was kept is read once storage answers, and only then is anything kept
   });
   await openIn(later);
   await put(later, 0, "new");
-  await expect(later.locator("#editor-status")).toContainText("Not kept");
+  await expect(later.locator("#editor-status")).toContainText("Not saved");
   expect(await textOf(later)).toBe("new");
   await later.evaluate(() => Object.assign(window, { storage: true }));
-  await expect(later.locator("#editor-status")).toContainText("Kept in this browser");
+  await expect(later.locator("#editor-status")).toContainText("Saved in this browser");
   expect(await textOf(later)).toContain("old words");
 });
 

@@ -105,7 +105,7 @@ test("two who restore the same version have it once", async ({ context }) => {
   await toggle(ann, "Offline");
   await inSync([ann, bob]);
   expect(await textOf(ann)).toBe("The first draft.");
-  for (const tab of [ann, bob]) await expect(tab.locator("#notices")).toContainText("has brought back");
+  for (const tab of [ann, bob]) await expect(tab.locator("#notices")).toContainText("has restored");
   // And it is read back like that.
   await stored(ann);
   await reload(ann);
@@ -139,7 +139,7 @@ test("restoring keeps what others wrote meanwhile, and everybody is notified", a
   await converge([ann, bob], "Minutes. A whole paragraph.");
   const nameOf = (/** @type {Page} */ page) => page.getByLabel("Your name").inputValue();
   await expect(ann.locator("#notices")).toContainText(`What ${await nameOf(bob)} wrote in the meantime`);
-  await expect(bob.locator("#notices")).toContainText(`${await nameOf(ann)} has brought back`);
+  await expect(bob.locator("#notices")).toContainText(`${await nameOf(ann)} has restored`);
   // A tab that joins later gets no notice.
   const eve = await openTab(context);
   await expect(eve.locator("#editor-status")).toContainText("In sync with 2 other tabs");
@@ -180,7 +180,7 @@ test("the page promises to keep a text on the device only if the browser does", 
 }) => {
   const page = await openTab(context);
   await put(page, 0, "a");
-  await expect(page.locator("#editor-status")).toContainText("Kept in this browser");
+  await expect(page.locator("#editor-status")).toContainText("Saved in this browser");
   const session = await browser.newBrowserCDPSession();
   const { browserContextIds } = await session.send("Target.getBrowserContexts");
   for (const browserContextId of browserContextIds)
@@ -191,7 +191,7 @@ test("the page promises to keep a text on the device only if the browser does", 
     });
   const other = await openTab(context, "other");
   await put(other, 0, "a");
-  await expect(other.locator("#editor-status")).toContainText("Kept on this device");
+  await expect(other.locator("#editor-status")).toContainText("Saved on this device");
 });
 
 /** @param {Page} page @param {number} version makes the database anew, without what Synod puts into it */

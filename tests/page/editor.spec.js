@@ -181,7 +181,7 @@ test("garbage on the channel changes nothing and is counted", async ({ context }
       channel.postMessage(message);
     channel.postMessage({ ...ours, protocol: 2, kind: "hello" });
   });
-  await expect(ann.locator("#editor-side")).toContainText("13 messages that made no sense");
+  await expect(ann.locator("#editor-side")).toContainText("13 invalid messages");
   await expect(ann.locator("#editor-status")).toContainText("another version of Synod");
   expect(await textOf(ann)).toBe("sound");
   await put(bob, 5, " still");
@@ -372,7 +372,7 @@ test("the past is shown with its authors, and brought back as one more edit", as
 
 test("a second editor beside the first is another tab to it", async ({ context }) => {
   const page = await openTab(context);
-  await page.getByRole("button", { name: "A second editor beside" }).click();
+  await page.getByRole("button", { name: "Second editor" }).click();
   const second = page.frameLocator("#editor-second iframe");
   await second.locator(".cm-content").click();
   await page.keyboard.type("from beside");

@@ -1,5 +1,5 @@
-// What is known about a text besides its letters: its title, comments, names of versions, and who wrote when. Each entry has
-// a key, and the newest revision of an entry wins wherever two meet, so that tabs and files can be merged in any order.
+// A text's metadata: its title, comments, names of versions, and who wrote when. Each entry has a key, and its newest
+// revision wins. So tabs and files can be merged in any order.
 
 import { openDB } from "idb";
 import { isReplicaName } from "./people.js";
@@ -15,12 +15,12 @@ import { fieldsOf, isInteger } from "../lib/unchecked.js";
  */
 
 const KEY_MOST = 200;
-/** An entry is shorter than that when it is written as JSON. */
+/** The maximum length of a value as JSON. */
 export const VALUE_MOST = 50_000;
 const ENTRIES_MOST = 100_000;
 
 /**
- * A database of its own, so that tabs of earlier versions go on with theirs.
+ * A separate database, so that tabs with an earlier version of Synod can still open the database of texts.
  * @param {() => void} [onLost] the browser has cleared the storage
  * @returns {Promise<import("idb").IDBPDatabase>}
  */
@@ -39,7 +39,7 @@ export const openAnnotations = (onLost) =>
 export class Annotations {
   /** @type {Map<string, Entry>} */
   entries = new Map();
-  /** The same wherever the entries are the same. */
+  /** A hash of all entries, for comparing them with another tab's. */
   digest = 0;
   /** @type {Promise<import("idb").IDBPDatabase> | null} */
   database = null;
@@ -49,13 +49,13 @@ export class Annotations {
   paused = false;
   /** Entries that are not stored yet. @type {Map<string, Entry>} */
   waiting = new Map();
-  /** The writing that goes on. */
+  /** The write in progress. */
   work = Promise.resolve();
 
   /**
    * @param {string} doc
    * @param {string} by the replica that writes here
-   * @param {(own?: Entry) => void} onChange gets what was changed here: the others should hear of it
+   * @param {(own?: Entry) => void} onChange gets the entry if this tab changed it and must send it
    */
   constructor(doc, by, onChange) {
     this.doc = doc;
@@ -85,7 +85,7 @@ export class Annotations {
   }
 
   /**
-   * Takes in entries from another tab, a file or the storage. Throws and changes nothing if one of them is invalid.
+   * Applies entries from another tab, a file or the storage. Throws and changes nothing if one of them is invalid.
    * @param {unknown} entries
    * @returns {Entry[]} the new ones
    */
@@ -99,7 +99,7 @@ export class Annotations {
     return news;
   }
 
-  /** Takes in entries and stores them, in case their sender could not. @param {unknown} entries */
+  /** Applies entries and stores them, in case their sender could not. @param {unknown} entries */
   merge(entries) {
     return this.store(this.take(entries));
   }

@@ -1,17 +1,17 @@
-// Whether a tab is offline on purpose. All tabs share one storage, so what such a tab writes could be read
-// there before it is online again.
+// Tracks which tabs have their Offline switch on. All tabs share one storage, so the others could otherwise read
+// such a tab's edits there before it is online again.
 
 const nameOf = (/** @type {string} */ doc) => `synod-offline/${doc}`;
 
 /**
- * Lets the other tabs know that this one is offline, for as long as it lives.
+ * Lets the other tabs know that this one is offline, until it closes or goes online.
  * @param {string} doc
  * @returns {() => void} to be called when it is online again
  */
 export function standApart(doc) {
   let end = () => {};
   const until = new Promise((done) => (end = () => done(undefined)));
-  // Without a secure connection there are no locks, and nobody is known to be offline.
+  // Without a secure connection there are no locks, so no tab counts as offline.
   navigator.locks?.request(nameOf(doc), { mode: "shared" }, () => until).catch(() => {});
   return end;
 }

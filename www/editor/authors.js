@@ -12,7 +12,7 @@ export const authorMarks = marksSet((/** @type {Written[]} */ written) =>
 );
 
 /**
- * Where each author's stretches are.
+ * The ranges that each author wrote.
  * @param {{ replica: string, len: number }[]} authors in the order of the text
  * @param {(replica: string) => import("./message.js").Person} personOf
  * @returns {Written[]}

@@ -6,11 +6,11 @@ import { EditorView, ViewPlugin } from "@codemirror/view";
 
 /** Characters below this one never join the character before them. */
 const FIRST_JOINING = 0x300;
-/** A cluster has fewer units than that. */
+/** The maximum length of a cluster, in UTF-16 units. */
 const REACH = 256;
-/** A stretch that may hold clusters, with the character that it may join. */
+/** A range that may contain clusters, with the character before it. */
 const JOINING = /[\0-\u02ff]?[^\0-\u02ff]+/g;
-/** A cluster whose last code point is one of these is a picture: it goes as a whole. */
+/** A cluster that ends in one of these is an emoji, which Backspace deletes whole. */
 const PICTURE =
   /[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\p{Variation_Selector}\u20e3\u{e0020}-\u{e007f}]/u;
 
@@ -20,7 +20,7 @@ const segmenter = new Intl.Segmenter();
 const clustersOf = (text) => [...segmenter.segment(text)];
 
 /**
- * How many units Backspace takes away before `at`, as in the browser's own text fields: a whole emoji, but
+ * How many units Backspace deletes before `at`, as in the browser's own text fields: a whole emoji, but
  * only the last accent or vowel sign of a letter.
  * @param {string} line
  * @param {number} at
@@ -36,7 +36,7 @@ export function backspaceLength(line, at) {
 }
 
 /**
- * How many units Delete takes away from `at` on: a whole cluster.
+ * How many units Delete removes after `at`: a whole cluster.
  * @param {string} line
  * @param {number} at
  */
@@ -45,7 +45,7 @@ export const deleteLength = (line, at) => clustersOf(line.slice(at, at + REACH))
 class Cluster extends RangeValue {}
 const cluster = new Cluster();
 
-/** @param {EditorView} view the clusters of what is drawn, as far as they have several units */
+/** @param {EditorView} view the visible clusters that are longer than one unit */
 function clustersIn(view) {
   const found = [];
   for (const { from, to } of view.visibleRanges)
@@ -60,7 +60,7 @@ function clustersIn(view) {
 /** Cursors do not stop inside a cluster, and Delete takes a whole one. */
 export const wholeClusters = ViewPlugin.define(
   () => ({
-    /** Found when somebody asks for them. @type {RangeSet<Cluster> | null} */
+    /** Computed on demand. @type {RangeSet<Cluster> | null} */
     ranges: null,
     /** @param {import("@codemirror/view").ViewUpdate} update */
     update({ docChanged, viewportChanged }) {

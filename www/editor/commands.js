@@ -1,4 +1,4 @@
-// What keys do in a text where the library has it for code only.
+// Editing commands for prose. CodeMirror's own are made for code.
 
 import { simplifySelection } from "@codemirror/commands";
 import { EditorSelection } from "@codemirror/state";

@@ -1,5 +1,5 @@
-// Comments on passages. A comment holds on to the letters of its passage, so that it stays with them whatever is edited around
-// them; once they are all deleted it has no place any more and is only listed.
+// Comments on passages. A comment is anchored to the letters of its passage, so edits around it do not move it. If
+// the whole passage is deleted, the comment appears only in the list.
 
 import { Decoration } from "@codemirror/view";
 import { marksSet } from "./marks.js";
@@ -18,7 +18,7 @@ import { fieldsOf, isInteger } from "../lib/unchecked.js";
  * @property {number} at when, in seconds since 1970
  * @property {string} quote the passage as it was then
  * @property {number} from where the passage is now
- * @property {number} to the same as `from` where it was deleted
+ * @property {number} to equal to `from` if the passage was deleted
  */
 
 const KEY = "comment/";
@@ -27,7 +27,7 @@ const QUOTE_MOST = 200;
 
 /**
  * @param {SharedText} shared
- * @param {Uint8Array[]} ends anchors that hold on to what is in the passage
+ * @param {Uint8Array[]} ends anchors on the first and the last letter of the passage
  * @param {string} quote
  * @param {string} text
  */
@@ -45,7 +45,7 @@ export function addComment({ annotations, person, name }, [from, to], quote, tex
 /** @param {SharedText} shared @param {string} id */
 export const removeComment = ({ annotations }, id) => annotations.set(KEY + id, null);
 
-/** @param {SharedText} shared @returns {Comment[]} in the order of the text; those whose passage has not come here are left out */
+/** @param {SharedText} shared @returns {Comment[]} in the order of the text; without those whose passage has not arrived yet */
 export function commentsOf({ replica, annotations }) {
   return annotations
     .under(KEY)

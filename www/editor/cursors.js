@@ -21,7 +21,7 @@ function caretOf({ name, tone, primary, at }) {
   });
 }
 
-/** The others' cursors; they move along with the text until their owners say otherwise. */
+/** The others' cursors; they move with the text until their owners send new positions. */
 export const cursorMarks = marksSet((/** @type {Place[]} */ places, length) =>
   places.flatMap((place) => {
     const [anchor, head] = [Math.min(place.anchor, length), Math.min(place.head, length)];

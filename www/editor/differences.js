@@ -1,12 +1,12 @@
-// What one text has that an earlier one had not, and what it lost: marked in the later one.
+// Marks what a version added and deleted, compared with an earlier one.
 
 import { presentableDiff } from "@codemirror/merge";
 import { Decoration } from "@codemirror/view";
 import { Between, marksSet } from "./marks.js";
 
-/** Long texts that have nothing in common are not compared for longer than that. */
+/** The time limit for comparing two long, very different texts. */
 const COMPARE_MS = 200;
-/** Of what was deleted, so many letters are shown. */
+/** How many letters of a deletion are shown. */
 const SHOWN_MOST = 2000;
 
 /** @typedef {{ fromA: number, toA: number, fromB: number, toB: number }} Difference from the earlier text A to the later B */

@@ -1,4 +1,4 @@
-// The texts that this browser holds, and a form to open another one.
+// The list of texts in this browser, and a form to start a new one.
 
 import { fieldOf, html, nothing, onSubmit } from "../lib/dom.js";
 import { routeHash } from "../route.js";
@@ -7,7 +7,7 @@ import { NAME_MOST, cleanDoc } from "./texts.js";
 /**
  * @param {string} current the text that is open
  * @param {import("./texts.js").ListedText[]} texts
- * @param {(name: string) => void} open opens the text of that name, or begins one
+ * @param {(name: string) => void} open opens the text of that name, or creates it
  */
 export function drawDocuments(current, texts, open) {
   const submit = onSubmit((event) => {
@@ -36,15 +36,15 @@ export function drawDocuments(current, texts, open) {
         name="name"
         dir="auto"
         maxlength=${NAME_MOST}
-        placeholder="Another text"
+        placeholder="New text"
         autocomplete="off"
       />
-      <button type="submit">Open</button>
+      <button type="submit">Add</button>
     </form>
     <h2>How it works</h2>
     <p class="soft">
-      Every letter has an identity and remembers its neighbours. Deleted letters stay, unseen, so that what
-      others write next to them finds its place.
+      Every letter has a unique ID and records its neighbours. Deleted letters are only hidden, so other
+      people's edits next to them still land in the right place.
     </p>
     <p><a href=${routeHash("lab")}>See it in the lab</a></p>`;
 }

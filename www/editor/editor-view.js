@@ -1,5 +1,5 @@
-// The editor itself, bound to a shared text change by change: what is typed goes into the replica
-// first, and shows once the replica has taken it.
+// The CodeMirror editor, bound to a shared text. Each edit goes to the replica first, and appears only if the
+// replica accepts it.
 
 import { search } from "@codemirror/search";
 import { EditorState, Transaction } from "@codemirror/state";
@@ -19,12 +19,12 @@ import { specialCharacters } from "./specials.js";
 
 /** @typedef {import("../types.js").TextPatch} TextPatch */
 
-/** So long after the end of a composition the editor has read the letters from the page. */
+/** How long CodeMirror needs after a composition to read its letters from the page. */
 const COMPOSED_MS = 80;
 /** A tab sends at most this many cursors. */
 const CURSORS_MOST = 20;
 
-/** What is the same for an editor and for a text that is only looked at. */
+/** Extensions for both the editor and the read-only viewer. */
 const common = [
   // One line break, one code unit: positions are those of the replica.
   EditorState.lineSeparator.of("\n"),
@@ -38,8 +38,8 @@ const common = [
 /**
  * @param {HTMLElement} parent
  * @param {import("./shared-text.js").SharedText} text
- * @param {{ onRefused: (error: unknown) => void, onFiles: (files: FileList, at: number) => void }} on what the
- *   replica would not do, and files that were dropped before the letter `at`
+ * @param {{ onRefused: (error: unknown) => void, onFiles: (files: FileList, at: number) => void }} on called
+ *   when the replica refuses an edit, and when files are dropped at position `at`
  */
 export function createEditor(parent, text, { onRefused, onFiles }) {
   const goBack = (/** @type {"undo" | "redo"} */ which) => () => {
@@ -113,13 +113,13 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
         try {
           text.edit(editsOf(transaction.changes), isTyping(transaction));
         } catch (error) {
-          // The replica would not: then the editor does not either, and the two stay together.
+          // The replica refused the edit. The editor drops it too, so both have the same text.
           onRefused(error);
           return;
         }
       }
       target.update(transactions);
-      // What others did moves no cursor that holds on to a letter.
+      // Cursors are anchored to letters, so they need not be sent again after others' edits.
       const moves = (/** @type {Transaction} */ each) =>
         each.selection || (each.docChanged && !each.annotation(Transaction.remote));
       if (transactions.some(moves)) pointIn(target, text);
@@ -129,10 +129,10 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
   return view;
 }
 
-/** @param {Transaction} transaction whether it goes on with what was typed before */
+/** @param {Transaction} transaction whether it continues the typing before it */
 function isTyping(transaction) {
   const is = (/** @type {string} */ event) => transaction.isUserEvent(event);
-  // A line break by the Enter key has no finer name.
+  // CodeMirror labels the Enter key only as "input".
   const breaksLine = transaction.annotation(Transaction.userEvent) === "input";
   return is("input.type") || breaksLine || (is("delete") && !is("delete.cut"));
 }
@@ -149,7 +149,7 @@ function releaseSoon(view, text) {
   }, COMPOSED_MS);
 }
 
-/** A past text, to be looked at. @param {HTMLElement} parent */
+/** A read-only view for earlier versions. @param {HTMLElement} parent */
 export function createViewer(parent) {
   return new EditorView({
     parent,
@@ -167,7 +167,7 @@ export function createViewer(parent) {
 }
 
 /**
- * Shows what the replica has done by itself: what came from others, or what undoing did. Then the cursor goes there.
+ * Applies the replica's patches to the editor: others' edits, or an undo. After an undo the cursor moves to the change.
  * @param {EditorView} view
  * @param {TextPatch[]} patches
  * @param {boolean} [undoes]
@@ -192,7 +192,7 @@ function pointIn(view, text) {
   const others = ranges.filter((range) => range !== main).slice(0, CURSORS_MOST - 1);
   text.room.point(
     [main, ...others].map(({ anchor, head, empty }) => ({
-      // The ends of a selection hold on to what is in it.
+      // The ends of a selection are anchored to the letters inside it.
       anchor: text.replica.anchor(anchor, !empty && anchor < head),
       head: text.replica.anchor(head, !empty && head < anchor),
     })),
@@ -200,7 +200,7 @@ function pointIn(view, text) {
 }
 
 /**
- * Shows where the others are, as far as what they hold on to has come here.
+ * Shows the others' cursors, except those on letters that have not arrived yet.
  * @param {EditorView} view
  * @param {import("./shared-text.js").SharedText} text
  */
@@ -227,7 +227,7 @@ export function goTo(view, anchor, head = anchor) {
 }
 
 /**
- * Shows a past text, what it changed in the one before it, and who did.
+ * Shows an earlier version, and marks its changes and their authors.
  * @param {EditorView} view
  * @param {string} text
  * @param {string} before

@@ -1,8 +1,8 @@
-// Older encodings: which one a text is in cannot be known, so the likeliest ones are offered.
+// Legacy encodings. A file does not say which one it uses, so the page offers the likeliest first.
 
 import { analyse } from "chardet";
 
-/** What browsers can read, with the names that people know. @type {[label: string, name: string][]} */
+/** Encodings that browsers can decode, with their common names. @type {[label: string, name: string][]} */
 const NAMES = [
   ["windows-1252", "Western European (Windows-1252)"],
   ["windows-1250", "Central European (Windows-1250)"],
@@ -29,7 +29,7 @@ const NAMES = [
 /** @param {Uint8Array} bytes the encodings that it may be in, the likeliest first */
 export function encodingsFor(bytes) {
   const all = NAMES.filter(([label]) => decode(bytes, label) !== null);
-  // What browsers read as Latin 1 is Windows-1252, and so on: the decoder knows.
+  // The decoder resolves aliases. For example, browsers read Latin 1 as Windows-1252.
   const guesses = analyse(bytes).map(({ name }) => labelOf(name));
   const rank = (/** @type {string} */ label) => [...guesses, label].indexOf(label);
   return all.sort(([a], [b]) => rank(a) - rank(b));
@@ -44,7 +44,7 @@ function labelOf(name) {
   }
 }
 
-/** @param {Uint8Array} bytes @param {string} label @returns {string | null} null where some bytes mean nothing in it */
+/** @param {Uint8Array} bytes @param {string} label @returns {string | null} null if the bytes are invalid in this encoding */
 export function decode(bytes, label) {
   try {
     return new TextDecoder(label, { fatal: true }).decode(bytes);
@@ -53,7 +53,7 @@ export function decode(bytes, label) {
   }
 }
 
-/** Letters that are shown, and how many of them before the first that tells encodings apart. */
+/** The length of the sample, and how much of it comes before the first letter outside ASCII. */
 const [PREVIEW, BEFORE] = [600, 120];
 
 /** The part of a text that shows whether the encoding is right. @param {string} text */

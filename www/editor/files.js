@@ -1,4 +1,4 @@
-// Reads a file: a text in Unicode, a text in an older encoding that somebody has to confirm, or a text of Synod's own.
+// Reads a file: Unicode text, text in a legacy encoding that the user must confirm, or a .synod file.
 
 import { megabytes } from "../lib/format.js";
 import { mayBeText, unpackText } from "./synod-file.js";
@@ -20,7 +20,7 @@ export async function readFile(file) {
   const refused = (/** @type {string} */ why, bad = true) =>
     /** @type {const} */ ({ kind: "refused", why: `${file.name} ${why}`, bad });
   const tooLarge = (/** @type {number} */ most) =>
-    refused(`has ${megabytes(file.size)}; at most ${megabytes(most)} can be read.`);
+    refused(`is too large: ${megabytes(file.size)}. The limit is ${megabytes(most)}.`);
   try {
     const packed = mayBeText(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
     if (packed) {
@@ -37,16 +37,18 @@ export async function readFile(file) {
     if (file.size > FILE_MOST) return tooLarge(FILE_MOST);
     const bytes = new Uint8Array(await file.arrayBuffer());
     const text = unicodeOf(bytes);
-    if (text === "") return refused("is empty; nothing was imported.", false);
+    if (text === "") return refused("is empty. Nothing was imported.", false);
     if (text === null)
-      return bytes.includes(0) ? refused("is not a text; nothing was imported.") : { kind: "older", bytes };
+      return bytes.includes(0)
+        ? refused("is not a text file. Nothing was imported.")
+        : { kind: "older", bytes };
     return { kind: "text", ...withLineEnd(text) };
   } catch {
     return refused("could not be read.");
   }
 }
 
-/** The text of bytes in UTF-8, or in UTF-16 where they say so; null where they are neither. @param {Uint8Array} bytes */
+/** Decodes UTF-8, or UTF-16 with a byte order mark; null for anything else. @param {Uint8Array} bytes */
 function unicodeOf(bytes) {
   const [first, second] = bytes;
   const wide =

@@ -1,4 +1,4 @@
-// The past of a text: each version with its time and who wrote it, what it changed, and a way back to it.
+// The history of a text: the slider, the list of versions, and the view of an earlier version.
 
 import { byId, html, nothing, render, valueOf } from "../lib/dom.js";
 import { listed } from "../lib/format.js";
@@ -11,32 +11,32 @@ import { countsAt, countsBefore, momentWords, stopAt, stopsOf, versionsOf, writt
 import { fieldsOf, isInteger } from "../lib/unchecked.js";
 import { countOf, readVersion, writeVersion } from "./version.js";
 
-/** All of the history is played in so many milliseconds. */
+/** How long it takes to play the whole history. */
 const PLAY_MS = 12_000;
 const NAMED = "version/";
 
-/** On a phone the text and its versions stand one below the other. @param {HTMLElement} part */
+/** On a phone the versions are below the text. @param {HTMLElement} part */
 const inSight = (part) => part.scrollIntoView({ block: "nearest" });
 
 const seconds = () => Math.round(Date.now() / 1000);
 
 export class History {
-  /** After how many stops the text is shown; null is now. @type {number | null} */
+  /** The stop that is shown, counted from 1; null for the current text. @type {number | null} */
   at = null;
   /** The version that is shown. @type {Map<string, number>} */
   shown = new Map();
-  /** Whether the versions are listed though the text is shown as it is now. */
+  /** Whether the user has opened the list of versions. */
   open = false;
   playing = false;
-  /** What was known when the past was opened, and what was looked at since. @type {Map<string, number>} */
+  /** The version when the history was opened, plus all versions shown since. @type {Map<string, number>} */
   seen = new Map();
   /** @type {import("@codemirror/view").EditorView | null} */
   viewer = null;
   /** @type {import("./timeline.js").Stop[]} */
   stops = [];
-  /** After how many operations so many of a replica's own were here. @type {Map<string, number>} */
+  /** A cache: the position in the local log at which a replica's operation arrived. @type {Map<string, number>} */
   arrived = new Map();
-  /** Where the slider goes, where the versions are listed, and where the past text is shown. */
+  /** The containers of the slider, the list of versions and the earlier text. */
   controls = byId("editor-history");
   list = byId("editor-versions");
   page = byId("editor-past");
@@ -44,9 +44,9 @@ export class History {
   /**
    * @param {import("./shared-text.js").SharedText} text
    * @param {object} hooks
-   * @param {() => void} hooks.onShown the past is shown, or the present again
-   * @param {(version: Uint8Array, seen: Uint8Array) => void} hooks.revert brings back a version; what
-   *   others wrote since they were `seen` stays
+   * @param {() => void} hooks.onShown another version is shown, or the current text again
+   * @param {(version: Uint8Array, seen: Uint8Array) => void} hooks.revert restores a version, and keeps
+   *   what others wrote after `seen`
    * @param {(name: string, use: (name: string) => void) => void} hooks.askName
    */
   constructor(text, { onShown, revert, askName }) {
@@ -56,7 +56,7 @@ export class History {
     this.askName = askName;
   }
 
-  /** Looks at what was noted by now. @param {boolean} ordered whether more than the number of stops matters */
+  /** Rebuilds the stops. @param {boolean} ordered false if only their number matters */
   refresh(ordered) {
     const { replica, annotations } = this.text;
     const known = readVersion(replica.version());
@@ -70,12 +70,12 @@ export class History {
     if (current) this.at = this.stopOf(current.replica, current.count);
   }
 
-  /** The stop, counted from 1, at which a replica had made so many operations. @param {unknown} replica @param {number} count */
+  /** The stop, counted from 1, at which a replica had made `count` operations. @param {unknown} replica @param {number} count */
   stopOf(replica, count) {
     return this.stops.findIndex((stop) => stop.replica === replica && stop.count >= count) + 1;
   }
 
-  /** In the order in which the last operation of each replica came here. @param {Map<string, number>} counts */
+  /** Sorts the replicas by when their last operation arrived. @param {Map<string, number>} counts */
   ordered(counts) {
     const { replica } = this.text;
     for (const [name, count] of counts) {
@@ -89,7 +89,7 @@ export class History {
   }
 
   /**
-   * Shows the text after so many stops, and what has changed since an earlier one.
+   * Shows the text at a stop, and marks what has changed since an earlier one.
    * @param {number} at
    * @param {number} [since]
    */
@@ -110,7 +110,7 @@ export class History {
     const { replica } = this.text;
     const then = this.text.guard(() => replica.at(writeVersion(counts)));
     const earlier = this.text.guard(() => replica.at(writeVersion(before)));
-    // The editor measures its place, so that this has to be in sight first.
+    // The viewer measures its container, so that must be visible first.
     this.onShown();
     this.viewer ??= createViewer(this.page);
     const written = writtenBy(then.authors, (id) => this.text.author(id));
@@ -124,7 +124,7 @@ export class History {
     inSight(this.page);
   }
 
-  /** Shows the text as it is now, to be edited. */
+  /** Returns to the current text. */
   close() {
     this.at = null;
     this.playing = false;
@@ -244,7 +244,7 @@ export class History {
   /** The time of a stop and who wrote. @param {number} at */
   wordsOf(at) {
     const stop = this.stops[at - 1];
-    if (!stop) return "Before the first letter";
+    if (!stop) return "Before the first edit";
     const named = this.names().find((each) => each.stop === at);
     const when = `${momentWords(stop.at, seconds())}, ${this.text.author(stop.replica).name}`;
     return named ? `${named.name}: ${when}` : when;

@@ -15,7 +15,7 @@ import {
 
 /** @typedef {import("@codemirror/view").Command} Command */
 
-/** What is made for code, and what does the same for text. @type {Map<unknown, Command>} */
+/** CodeMirror's commands for code, each with its replacement for prose. @type {Map<unknown, Command>} */
 const forText = new Map([
   [commands.insertNewlineAndIndent, commands.insertNewline],
   [commands.deleteCharBackward, deleteBackward],

@@ -1,4 +1,4 @@
-// Markdown as the editor shows it: headings, emphasis, code and links look like what they are, and every letter stays.
+// Highlights Markdown in the editor: headings, emphasis, code and links. The markup stays visible.
 
 import { Language, LanguageSupport, defineLanguageFacet, syntaxHighlighting } from "@codemirror/language";
 import { Decoration, EditorView, MatchDecorator } from "@codemirror/view";

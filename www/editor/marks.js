@@ -1,4 +1,4 @@
-// How something is drawn into a text: marks that somebody sets, marks of what is in sight, and small things between letters.
+// Helpers for CodeMirror decorations: marks set by an effect, marks on the visible lines, and widgets between letters.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, WidgetType } from "@codemirror/view";
@@ -6,7 +6,7 @@ import { Decoration, EditorView, ViewPlugin, WidgetType } from "@codemirror/view
 /** @typedef {import("@codemirror/state").Range<Decoration>} Mark */
 
 /**
- * Marks that an effect sets. They move along with the text until they are set anew.
+ * Marks that an effect sets. They move along with the text until they are set again.
  * @template T
  * @param {(value: T, length: number) => Mark[]} marksOf
  */
@@ -24,7 +24,7 @@ export function marksSet(marksOf) {
   return { set, field };
 }
 
-/** @param {(view: EditorView) => import("@codemirror/view").DecorationSet} marksIn found anew whenever other text is in sight */
+/** @param {(view: EditorView) => import("@codemirror/view").DecorationSet} marksIn called whenever the visible text changes */
 export const marksInSight = (marksIn) =>
   ViewPlugin.define(
     (view) => ({
@@ -37,7 +37,7 @@ export const marksInSight = (marksIn) =>
     { decorations: ({ marks }) => marks },
   );
 
-/** Something between two letters, drawn anew only where another `key` says that it has changed. */
+/** A widget between two letters. It is redrawn only when its `key` changes. */
 export class Between extends WidgetType {
   /** @param {string} key @param {() => HTMLElement} toDOM */
   constructor(key, toDOM) {

@@ -1,18 +1,17 @@
-// What tabs say to each other about a text. A message is a plain object; invalid messages and those
-// of another version are sorted out before use.
+// The messages that tabs exchange about a text. A message is a plain object. Invalid messages and those
+// of another protocol version are filtered out before use.
 
 import { cleanPerson, isReplicaName } from "./people.js";
 import { fieldsOf } from "../lib/unchecked.js";
 
-/** The version of the messages. Tabs that run another one are noticed, and left alone. */
+/** The version of the messages. The page reports tabs with another version, and ignores their messages. */
 const PROTOCOL = 1;
 const MARK = "synod-text";
 const NAME_MOST = 200;
 const CURSORS_MOST = 100;
 
 /**
- * Who a tab is to the others: the replica's name is fresh for each load of the page, the person's
- * name and tone are for people to tell them apart.
+ * The name and colour that others see. The replica's name is separate, and changes with each page load.
  * @typedef {{ name: string, tone: number }} Person
  */
 
@@ -37,13 +36,13 @@ const CURSORS_MOST = 100;
  * @property {Uint8Array} [changes]
  * @property {Person} [person]
  * @property {Cursors} [cursors]
- * @property {number} [reverted] how many operations the sender had made when it last brought back a past
+ * @property {number} [reverted] how many operations the sender had made when it last restored a
  *   version
  * @property {number} [digest] of the sender's annotations
  * @property {import("./annotations.js").Entry[]} [entries] annotations that others may lack
  */
 
-/** @type {Record<Message["kind"], (keyof Message)[]>} what each kind cannot do without */
+/** @type {Record<Message["kind"], (keyof Message)[]>} the required fields of each kind */
 const NEEDS = {
   hello: ["version", "person", "cursors"],
   here: ["version", "person", "cursors"],
@@ -60,7 +59,7 @@ export const packMessage = (message) => ({ mark: MARK, protocol: PROTOCOL, ...me
 /**
  * Reads what came over the channel.
  * @param {unknown} received
- * @returns {Message | "foreign" | "garbage"} `foreign`: a Synod that speaks another version
+ * @returns {Message | "foreign" | "garbage"} `foreign`: from another version of Synod
  */
 export function readMessage(received) {
   const data = fieldsOf(received);
@@ -70,7 +69,7 @@ export function readMessage(received) {
     typeof data.kind === "string" && Object.hasOwn(NEEDS, data.kind)
       ? NEEDS[/** @type {Message["kind"]} */ (data.kind)]
       : null;
-  // What a kind can do without must be sound as well, where it is there.
+  // Optional fields must be valid too, if they are present.
   const isSound = Object.entries(CHECKS).every(
     ([part, check]) => data[part] === undefined || check(data[part]),
   );

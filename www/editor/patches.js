@@ -45,7 +45,7 @@ export function editsOf(changes) {
 }
 
 /**
- * The same changes with whole pairs only, in terms of the old text; null if they are so already.
+ * The same changes with whole pairs only, in terms of the old text; null if no surrogate pair is split.
  * @param {ChangeSet} changes
  * @param {import("@codemirror/state").Text} doc
  */

@@ -31,7 +31,7 @@ export const cleanPerson = ({ name, tone }) => ({
 });
 
 /**
- * A name and a tone for a replica, the same whenever it is asked for.
+ * The default name and tone of a replica, derived from its ID.
  * @param {string} replica
  * @returns {import("./message.js").Person}
  */
@@ -41,7 +41,7 @@ export function personOf(replica) {
 }
 
 /**
- * Somebody whom nobody here can be taken for, as far as names and tones suffice. A name that the user typed stays.
+ * A name and a tone that nobody else uses, while there are enough of them. A name that the user typed stays.
  * @param {import("./message.js").Person} wish
  * @param {import("./message.js").Person[]} others
  * @returns {import("./message.js").Person}
@@ -53,7 +53,7 @@ export function freePerson({ name, tone }, others) {
 }
 
 /**
- * One of `all` that is not taken; by chance, so that two who choose at once soon differ.
+ * One of `all` that is not taken. The choice is random, so two tabs that choose at once soon differ.
  * @template T
  * @param {T} wish
  * @param {T[]} all

@@ -1,5 +1,5 @@
-// Markdown as a page. What somebody writes may hold any markup, so that only harmless elements are left, without names,
-// styles or scripts; and pictures from elsewhere become links, since this page asks nobody else for anything.
+// Renders Markdown. A text may contain any markup, so only harmless elements stay, without IDs, styles or scripts.
+// Pictures from other sites become links, because the page loads nothing from other sites.
 
 import DOMPurify from "dompurify";
 import { Marked } from "marked";

@@ -1,8 +1,8 @@
-// The editor draws only the lines in sight, so that the whole text is put beside it for as long as it is printed.
+// The editor draws only the visible lines. So the page gets a copy of the whole text while it is printed.
 
 import { byId, html, render } from "../lib/dom.js";
 
-/** @param {() => Node | string | null} content what is on paper; null where another page is shown */
+/** @param {() => Node | string | null} content what to print; null if another page is shown */
 export function printWhole(content) {
   addEventListener("beforeprint", () => {
     const shown = content();

@@ -1,5 +1,5 @@
-// A tab in the background is not drawn, so that the editor cannot keep the lines in sight where they are while others write above
-// them. The place is noted when the tab is left, and found again when somebody comes back.
+// Browsers do not draw a background tab, so the editor cannot hold its scroll position while others write above it.
+// This plugin records the position when the tab is hidden, and restores it when the tab is shown.
 
 import { ViewPlugin } from "@codemirror/view";
 

@@ -1,6 +1,6 @@
-// Keeps the tabs that edit one text in step. A tab that lacks something asks. A tab that can
-// help answers, once, after a short wait in which somebody else may have done so. What came from
-// the channel is applied and never sent on. Nobody is special: there is no first tab.
+// Syncs the tabs that edit one text. A tab that lacks operations asks for them. A tab that has them
+// answers after a short random wait, unless another tab answers first. Tabs never forward messages,
+// and no tab has a special role.
 
 import { packMessage, readMessage } from "./message.js";
 import { countOf, missingFrom } from "./version.js";
@@ -11,19 +11,19 @@ import { countOf, missingFrom } from "./version.js";
 /** @typedef {import("./message.js").Cursors} Cursors */
 /** @typedef {import("./wire.js").Wire} Wire */
 
-/** How often each tab says that it is there, and what it knows: this alone heals any loss. */
+/** The heartbeat interval. A heartbeat carries the tab's version, which is enough to repair any loss. */
 const BEAT_MS = 2000;
-/** After so long a silence a tab is asked whether it is there, and after so long more it is not. */
+/** A silent tab is pinged after SILENCE_MS, and counts as gone GRACE_MS later. */
 const SILENCE_MS = 4500;
 const GRACE_MS = 2500;
-/** An answer waits so long at most, so that not every tab answers. */
+/** The longest random delay before an answer. It keeps all tabs from answering at once. */
 const ANSWER_MS = 40;
-/** What others have and we lack may be on its way; after so long we ask, and less and less often. */
+/** Missing operations may still be on their way. We ask after this delay, with exponential backoff. */
 const ASK_MS = 300;
 const ASK_MOST_MS = 2400;
 const CURSOR_MS = 40;
 const FOREIGN_MS = 8000;
-/** What was made within this time before may be on its way. */
+/** Operations younger than this may still be on their way. */
 const TRAVEL_MS = 1000;
 /** Further tabs in one text are ignored. */
 const PEERS_MOST = 64;
@@ -37,18 +37,18 @@ const RESENDS_MOST = 8;
  * @property {Person} person
  * @property {Cursors} cursors
  * @property {Uint8Array} version
- * @property {Uint8Array} ours what we knew a while before it sent its version last, and when that was
+ * @property {Uint8Array} ours our version a while before it last sent its own; `oursAt` says when
  * @property {number} oursAt
  * @property {number} lacks how much of that it lacks
  * @property {boolean} wasFirst whether it was in the room before this tab
  * @property {number} heard
- * @property {number} pinged when it was asked whether it is there; 0 if it need not be asked
+ * @property {number} pinged when we pinged it; 0 if no ping is pending
  * @property {number} resends how often we sent it all annotations since ours or its own changed
  * @property {string} digests the two digests at that time
  */
 
 /**
- * Time, so that tests can pass it as they like.
+ * Timers and random numbers, which tests replace.
  * @typedef {object} Clock
  * @property {() => number} now
  * @property {(run: () => void, ms: number) => unknown} after
@@ -74,12 +74,12 @@ export class Room {
   counts = { sent: 0, received: 0, garbage: 0, foreign: 0 };
   /** When a tab of another version was heard last. */
   foreignAt = -Infinity;
-  /** What is to be done later. @type {Map<string, unknown>} */
+  /** Pending timers, by purpose. @type {Map<string, unknown>} */
   timers = new Map();
   askMs = ASK_MS;
-  /** How many operations we had made when we last brought back a past version. */
+  /** How many operations we had made when we last restored a version. */
   reverted = 0;
-  /** The same of others, as far as it is known here. @type {Map<string, number>} */
+  /** The same for other replicas, as far as we know. @type {Map<string, number>} */
   reverts = new Map();
 
   /**
@@ -88,8 +88,8 @@ export class Room {
    * @param {import("../types.js").TextReplica} parts.text
    * @param {Person} parts.person
    * @param {(changes: Uint8Array, from: string) => void} parts.apply throws where the bytes are bad
-   * @param {() => void} parts.onChange who is here, or what they know, has changed
-   * @param {(person: Person) => void} parts.onRevert somebody has brought back a past version
+   * @param {() => void} parts.onChange the peers or their versions have changed
+   * @param {(person: Person) => void} parts.onRevert another tab has restored a version
    * @param {import("./annotations.js").Annotations} parts.annotations
    * @param {Clock} [parts.clock]
    */
@@ -113,7 +113,7 @@ export class Room {
     this.beat();
   }
 
-  /** Says goodbye, where there is still time to, and forgets who is here. */
+  /** Sends `bye`, closes the channel and forgets the peers. */
   leave() {
     if (!this.wire) return;
     this.post({ kind: "bye" });
@@ -125,7 +125,7 @@ export class Room {
   }
 
   /**
-   * Does something later, and once, however often it is wanted until then.
+   * Starts a timer, unless one with this purpose is pending.
    * @param {string} what
    * @param {number} ms
    * @param {() => void} run
@@ -172,7 +172,7 @@ export class Room {
     return Math.max(0, ...[...this.peers.values()].map(({ version }) => this.text.behind(version)));
   }
 
-  /** How many of the operations known here somebody lacks though it had the time to hear of them. */
+  /** How many of our operations a peer lacks although they had time to arrive. */
   get lagging() {
     return Math.max(0, ...[...this.peers.values()].map(({ lacks }) => lacks));
   }
@@ -216,7 +216,7 @@ export class Room {
     this.later("beat", BEAT_MS, () => this.beat());
   }
 
-  /** Whether a tab of another version of Synod has been heard of late. */
+  /** Whether a tab of another version of Synod has sent a message recently. */
   get foreign() {
     return this.clock.now() - this.foreignAt < FOREIGN_MS;
   }
@@ -225,7 +225,7 @@ export class Room {
     return this.text.heldBack > 0 || this.behind > 0;
   }
 
-  /** Asks for what we lack, unless it comes by itself before, or somebody else asks for the same. */
+  /** Asks for missing operations after a delay, unless they have arrived by then. */
   ask() {
     this.later("ask", this.askMs * (1 + this.clock.random()), () => {
       if (!this.lacking) return;
@@ -244,7 +244,7 @@ export class Room {
     });
   }
 
-  // Hearing.
+  // Receiving.
 
   /** @param {unknown} data */
   receive(data) {
@@ -284,7 +284,7 @@ export class Room {
     if (!this.lacking) this.askMs = ASK_MS;
     // Somebody has answered `to` with all up to `version`: we need not, unless we know more.
     if (kind === "missing" && version && this.text.ahead(version) === 0) this.cancel(`answer ${to}`);
-    // Its arrival was lost, or it slept so long that it was forgotten.
+    // Its `hello` was lost, or it slept so long that we dropped it.
     if (!known && kind !== "hello" && kind !== "here") this.post({ kind: "ping", to: from });
     if (this.lacking) this.ask();
   }
@@ -303,7 +303,7 @@ export class Room {
     if (peer.resends++ < RESENDS_MOST) this.say("here", this.annotations.all());
   }
 
-  /** Notes what a message says of who sent it. False if we do not know who that is. @param {Message} message */
+  /** Updates what we know of the sender. False if the sender is unknown. @param {Message} message */
   note({ kind, from, person, cursors, version, reverted }) {
     const now = this.clock.now();
     let peer = this.peers.get(from);

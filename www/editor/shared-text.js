@@ -1,4 +1,4 @@
-// One text, as this tab holds it: the replica, the room it is shared in, the shelf it is kept on, and its annotations.
+// One text in this tab: its replica, its sync with other tabs (room), its storage (shelf), and its annotations.
 // The view edits the text through this class, which notifies it of all other changes.
 
 import { once } from "../lib/once.js";
@@ -21,23 +21,23 @@ import { IS_FILE, Wire } from "./wire.js";
 
 /** A pause in typing that ends a step of undo. */
 const STEP_MS = 700;
-/** What ends a step as well: the end of a sentence or of a line. */
+/** The end of a sentence or of a line ends a step too. */
 const SENTENCE_END = /(?:[.!?…]["'”’»)\]]?\s|[。！？]|\n)$/;
-/** After such a pause the text is as somebody wanted it for now: a version of its history. */
+/** After a pause this long, the history records a moment. */
 const MOMENT_MS = 1500;
 const LONG = 1000;
 const encoder = new TextEncoder();
 /** For this long after it opens, a tab gives up a name or a tone that another tab has. */
 const SETTLE_MS = 2000;
-/** A newcomer looks for a name of its own so often at most. */
+/** How often a new tab tries to find a free name. */
 const PICKS_MOST = 3;
 /** This long after others' changes we check the storage, in case they could not store them. */
 const CHECK_MS = 1000;
-/** What could not be kept is tried again so often. */
+/** The interval between retries of a failed write. */
 const RETRY_MS = 4000;
 /**
- * A composition that says nothing for so long is not waited for any more. Somebody may look for a character
- * for a while; but on Android every word is composed, and the cursor may rest in one.
+ * How long an idle composition holds back others' edits. Choosing a character can take a while. On Android the
+ * limit is short, because every word is composed there and the cursor may rest in one.
  */
 const COMPOSING_MOST_MS = /Android/.test(navigator.userAgent) ? 5_000 : 60_000;
 
@@ -46,29 +46,29 @@ const PERSON = "synod-person";
 const OFFLINE = "synod-offline/";
 
 /**
- * Asks the browser to promise that it clears nothing by itself, as it may when the disk is full, or when nobody has visited the
- * page for a while. Some browsers ask the user, so there should be something to keep.
+ * Asks for persistent storage. Otherwise the browser may clear it when the disk is full or the page is not visited for a
+ * while. Some browsers ask the user, so this waits for the first edit.
  */
 const askForPersistence = once(async () => navigator.storage.persist());
 
 /**
- * What the text needs of its surroundings.
+ * Callbacks to the page.
  * @typedef {object} Hooks
- * @property {(patches: TextPatch[]) => void} onPatches somebody else's changes, or what was kept
- * @property {() => void} onStatus who is here, what is kept or lacking has changed
- * @property {(person: Person) => void} onRevert somebody else has brought back a past version
- * @property {(error: unknown) => void} onFailure the replica itself has failed: nothing more can be done here
+ * @property {(patches: TextPatch[]) => void} onPatches changes from other tabs or from storage
+ * @property {() => void} onStatus the peers, the storage state or the sync state have changed
+ * @property {(person: Person) => void} onRevert another tab has restored a version
+ * @property {(error: unknown) => void} onFailure the replica has crashed and cannot be used any more
  */
 
 /** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
 
 export class SharedText {
-  /** Fresh for each load of the page and kept nowhere: two tabs under one name would diverge. */
+  /** New for each page load and never stored: two tabs under one name would diverge. */
   name = freshReplicaName();
   replica = textReplica(this.name);
-  /** Those who wrote something, by replica. @type {Map<string, Person>} */
+  /** The authors, by replica. @type {Map<string, Person>} */
   authors = new Map();
-  /** Pieces from the shelf that could not be read. */
+  /** How many stored pieces could not be read. */
   damaged = 0;
   /** @type {import("./shelf.js").Keeping} */
   shelfState = { state: "keeping", why: "" };
@@ -77,22 +77,22 @@ export class SharedText {
   hostile = false;
   channelWorks = true;
   signed = false;
-  /** What waits for the end of a composition. @type {Uint8Array[] | null} */
+  /** Others' changes that wait for the end of a composition. @type {Uint8Array[] | null} */
   held = null;
-  /** Whether an edit was made in the composition that goes on. */
+  /** Whether an edit was made in the current composition. */
   composed = false;
   openedAt = performance.now();
   picks = 0;
   closed = false;
-  /** What was typed last, if typing on at several cursors goes on with it. */
+  /** When the user last typed; 0 if the next edit starts a new undo step. */
   typedAt = 0;
   /** The last letters that were typed one after another. */
   typed = "";
-  /** When something was changed here last, since 1970. */
+  /** The time of this tab's last edit, in milliseconds since 1970. */
   editedAt = 0;
   /** The version just after that edit, until it is recorded as a moment. @type {Uint8Array | null} */
   edited = null;
-  /** When others' changes came last, since 1970, by who sent them. @type {Map<string, number>} */
+  /** When each peer's last change arrived, in milliseconds since 1970. @type {Map<string, number>} */
   heardAt = new Map();
   retry = setInterval(() => {
     if (this.keeping.state !== "failed") return;
@@ -108,7 +108,7 @@ export class SharedText {
 
   /**
    * @param {string} doc
-   * @param {boolean} remembered whether this tab is who it was before it was loaded anew
+   * @param {boolean} remembered whether the name and the Offline switch survive a reload
    * @param {Hooks} hooks
    */
   constructor(doc, remembered, hooks) {
@@ -166,8 +166,8 @@ export class SharedText {
   }
 
   /**
-   * Reads what is kept, and enters the room.
-   * @param {Uint8Array} [left] the text as it was left in this tab, if it may not be kept
+   * Reads the stored text, and joins the other tabs.
+   * @param {Uint8Array} [left] the text as this tab left it, if storing it may have failed
    */
   async open(left) {
     if (left) this.takeAll([left]);
@@ -175,7 +175,7 @@ export class SharedText {
     await Promise.all([
       this.shelf.read((kept) => (this.damaged = this.takeAll(kept))),
       this.readAuthors(),
-      inTime(() => this.annotations.read()).catch(() => {}), // They are taken in when they come.
+      inTime(() => this.annotations.read()).catch(() => {}), // Late annotations are applied when they arrive.
     ]);
     if (this.closed) return;
     if (left) this.keep();
@@ -183,7 +183,7 @@ export class SharedText {
     if (this.online) this.enter();
   }
 
-  /** Takes in what other tabs could not store before they closed. */
+  /** Applies the changes that other tabs could not store before they closed. */
   takeRescued() {
     const found = rescued(this.doc);
     if (found.length === 0 || this.held) return;
@@ -195,7 +195,7 @@ export class SharedText {
     );
   }
 
-  /** The page closes, and does not wait for the database. */
+  /** Saves pending changes at once. A closing page does not wait for the database. */
   rescue() {
     this.annotations.paused = true;
     this.noteMoment();
@@ -211,7 +211,7 @@ export class SharedText {
 
   /** @param {() => Promise<boolean>} ask */
   async notePersistence(ask) {
-    // An old browser promises nothing, nor does any to a page without a secure connection.
+    // Old browsers and pages without a secure connection have no persistent storage.
     this.persistent = await ask().catch(() => false);
     if (!this.closed) this.hooks.onStatus();
   }
@@ -219,14 +219,14 @@ export class SharedText {
   // Editing.
 
   /**
-   * Carries out edits that were made at once: one step of undo. Each index is that of the text after
-   * the edits before it. Throws, with nothing done, where the first one is not possible.
+   * Applies simultaneous edits as one undo step. Each position refers to the text after the edits
+   * before it. Throws and changes nothing if the first edit is invalid.
    * @param {{ at: number, deleted: number, text: string }[]} edits
-   * @param {boolean} [typed] whether they may go on with what was typed last
+   * @param {boolean} [typed] whether they may join the last undo step
    */
   edit(edits, typed = true) {
     const now = performance.now();
-    // What is composed is one step, however long it takes and however often it becomes something else.
+    // A composition is one step, however long it takes and however often its letters change.
     const within = this.held !== null && this.composed;
     this.composed = this.held !== null;
     const pauses = now - this.typedAt >= STEP_MS || SENTENCE_END.test(this.typed);
@@ -259,7 +259,7 @@ export class SharedText {
   }
 
   /**
-   * Makes the text again what it was at `version`, as one step of undo. What others wrote since `seen` stays.
+   * Restores `version` as one undo step. What others wrote since `seen` stays.
    * @param {Uint8Array} version
    * @param {Uint8Array} seen
    * @returns {TextPatch[]}
@@ -291,7 +291,7 @@ export class SharedText {
     return [...new Set(replicas)];
   }
 
-  /** Sends our own changes to the others and to the shelf. */
+  /** Sends our own changes to the other tabs and to storage. */
   spread() {
     const changes = this.guard(() => this.replica.takeChanges());
     if (changes.length === 0) return;
@@ -305,7 +305,7 @@ export class SharedText {
     this.hooks.onStatus();
   }
 
-  /** Makes the text as it was left a version of the history. */
+  /** Records the last edit as a moment of the history. */
   noteMoment() {
     clearTimeout(this.moment);
     if (!this.edited || this.closed) return;
@@ -313,12 +313,12 @@ export class SharedText {
     this.edited = null;
   }
 
-  /** When a replica that is here wrote last, in seconds since 1970; 0 where nobody knows. @param {string} replica */
+  /** When a connected replica last wrote, in seconds since 1970; 0 if unknown. @param {string} replica */
   wroteAt(replica) {
     return (replica === this.name ? this.editedAt : (this.heardAt.get(replica) ?? 0)) / 1000;
   }
 
-  /** Writes down who this replica is, once it has written something. */
+  /** Stores this replica's author after its first edit. */
   sign() {
     if (this.signed) return;
     this.signed = true;
@@ -328,11 +328,11 @@ export class SharedText {
     void this.shelf.keepAuthor({ replica: this.name, ...this.person });
   }
 
-  // What others did.
+  // Changes from others.
 
   /**
-   * While letters are being composed, what others did waits: a change next to them would break the
-   * composition off. The replica waits along with the editor, so that the two stay one.
+   * Holds back others' changes during a composition, because a change next to it would cancel it.
+   * The replica waits too, so it has the same text as the editor.
    */
   hold() {
     this.held ??= [];
@@ -369,7 +369,7 @@ export class SharedText {
     }, CHECK_MS);
   }
 
-  /** Passes over what is damaged. @param {Uint8Array[]} pieces @returns {number} how many of them are */
+  /** Skips damaged pieces. @param {Uint8Array[]} pieces @returns {number} how many it skipped */
   takeAll(pieces) {
     let damaged = 0;
     for (const changes of pieces) {
@@ -382,7 +382,7 @@ export class SharedText {
     return damaged;
   }
 
-  /** Takes in what somebody has brought as a file. @param {import("./synod-file.js").TextFile} file */
+  /** Merges a .synod file. @param {import("./synod-file.js").TextFile} file */
   takeFile({ document, authors, annotations }) {
     this.release();
     this.takeIn(document);
@@ -402,10 +402,10 @@ export class SharedText {
     return this.room.peers.get(replica)?.person ?? this.authors.get(replica) ?? personOf(replica);
   }
 
-  // Being there.
+  // Presence.
 
   onRoom() {
-    // Somebody is called like us already, as after a tab was duplicated: the newcomer gives way.
+    // Two tabs may have the same name, as after a tab was duplicated. The newer tab takes another one.
     const others = [...this.room.peers.values()].map((peer) => peer.person);
     // What they wrote keeps their names when they have left.
     for (const [name, { person }] of this.room.peers) this.authors.set(name, person);
@@ -426,7 +426,7 @@ export class SharedText {
   enter() {
     if (this.closed) return;
     try {
-      if (IS_FILE) throw new TypeError("a file hears no other tab");
+      if (IS_FILE) throw new TypeError("tabs of a file cannot sync");
       const wire = new Wire(new BroadcastChannel(`synod-text/${this.doc}`));
       wire.hostile = this.hostile;
       this.room.enter(wire);
@@ -445,7 +445,7 @@ export class SharedText {
     return this.room.wire;
   }
 
-  /** Comes back to the others. Those who wrote meanwhile may have left, so what they stored is read too. */
+  /** Rejoins the other tabs. It also reads the storage, because tabs that wrote meanwhile may have closed. */
   comeBack() {
     this.annotations.paused = false;
     if (!this.online || this.closed) return;
@@ -456,10 +456,10 @@ export class SharedText {
     this.takeRescued();
   }
 
-  /** Goes on after the page was out of sight. */
+  /** Catches up after the page was hidden. */
   async wakeUp() {
     this.room.say("hello");
-    // What a tab writes that is offline on purpose is to be seen only when it is online again.
+    // The edits of a tab with its Offline switch on must not appear until it is online again.
     if (!(await isSomebodyApart(this.doc))) this.comeBack();
   }
 
@@ -500,7 +500,7 @@ export class SharedText {
     }
   }
 
-  /** How many operations were made here since the switch was put to offline. */
+  /** How many operations were made here since the Offline switch was turned on. */
   get waiting() {
     const made = readVersion(this.replica.version());
     const away = Object.entries(this.away ?? {});
@@ -509,7 +509,7 @@ export class SharedText {
 
   /**
    * Leaves the text. Resolves to whether all of it is stored.
-   * @param {boolean} [keep] whether it is to be kept
+   * @param {boolean} [keep] whether to store it
    */
   async close(keep = true) {
     if (keep) this.noteMoment();

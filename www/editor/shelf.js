@@ -1,15 +1,14 @@
-// Keeps texts on this device. The shelf holds, of each text, a whole document, pieces that were added
-// since, and how many operations of each replica these cover. A tab adds what the shelf lacks of what
-// it knows: its own changes as they are made, and what others made if they could not. When there are
-// many pieces they are put together in one transaction, so that no other tab's piece gets lost.
+// Stores texts in IndexedDB. For each text it holds a whole document, the pieces added since, and how many
+// operations of each replica these cover. A tab stores its own changes at once, and others' changes if they
+// could not. When there are many pieces, one transaction compacts them, so no other tab's piece gets lost.
 
 import { openDB } from "idb";
 import { reader, transaction } from "./transaction.js";
 import { readVersion, writeVersion } from "./version.js";
 
-/** Pieces above this number are put together. */
+/** More pieces than this are compacted. */
 const PIECES_MOST = 400;
-/** Storage that has not answered by then is taken not to answer. */
+/** The timeout for a storage request. */
 const TIMEOUT_MS = 3000;
 const STORES = ["documents", "pieces", "covered"];
 
@@ -19,28 +18,28 @@ const STORES = ["documents", "pieces", "covered"];
 /** @typedef {{ replica: string, name: string, tone: number }} Author */
 
 /**
- * Whether the text is on the shelf: `failed` says why not, in plain words.
+ * Whether the text is stored: `failed` says why not, in plain words.
  * @typedef {{ state: "kept" | "keeping" | "failed", why: string }} Keeping
  */
 
 export class Shelf {
   /** @type {Promise<Database> | null} */
   database = null;
-  /** The writing that goes on. @type {Promise<void> | null} */
+  /** The write in progress. @type {Promise<void> | null} */
   work = null;
-  /** Takes in what is kept. @type {(changes: Uint8Array[]) => void} */
+  /** Receives the stored changes. @type {(changes: Uint8Array[]) => void} */
   take = () => {};
-  /** Whether all that was kept has been read: before that nothing can be said to be kept. */
+  /** Whether the stored text has been read. Until then the text does not count as stored. */
   wasRead = false;
-  /** Whether something may have changed since the last writing began. */
+  /** Whether something may have changed since the last write began. */
   wanted = false;
   /** The version of the text that is stored, as far as this tab knows. @type {Uint8Array} */
   stored = writeVersion(new Map());
-  /** How many pieces were on the shelf when it was last looked at. */
+  /** How many pieces were stored at the last check. */
   pieces = 0;
   failing = false;
   closed = false;
-  /** Whether nobody wants to hear of it any more. */
+  /** Set when the text closes. No more states are reported then. */
   leaving = false;
 
   /** @param {string} doc @param {(keeping: Keeping) => void} onKeeping */
@@ -70,8 +69,7 @@ export class Shelf {
   }
 
   /**
-   * Reads everything that is kept of the text. Storage that is slow is not waited for: what it has
-   * kept is taken in when it comes.
+   * Reads the stored text. If the storage is slow, this returns after the timeout and calls `take` later.
    * @param {(changes: Uint8Array[]) => void} take
    */
   async read(take) {
@@ -83,7 +81,7 @@ export class Shelf {
     }
   }
 
-  /** @param {TextReplica} [text] reads nothing where this text has everything already */
+  /** @param {TextReplica} [text] reads nothing if this text has everything already */
   async readIn(text) {
     const tx = transaction(await this.db, STORES, "readonly");
     this.stored = writeVersion(await this.covered(tx));
@@ -116,7 +114,7 @@ export class Shelf {
     return this.keep(text);
   }
 
-  /** @param {TextReplica} text adds what the shelf lacks of it, now or as soon as the last writing is done */
+  /** @param {TextReplica} text stores its new operations, after any write in progress */
   keep(text) {
     this.wanted = true;
     this.work ??= this.write(text).finally(() => (this.work = null));
@@ -136,19 +134,19 @@ export class Shelf {
       this.failing = false;
       this.say("kept");
     } catch (error) {
-      // What the shelf lacks is found again at the next try.
+      // The next try finds the missing operations again.
       this.fail(error);
     }
   }
 
-  /** Stores the rest before the text is closed. True if all of the text is kept. @param {TextReplica} text */
+  /** Stores the rest before the text is closed. True if the whole text is stored. @param {TextReplica} text */
   async finish(text) {
     this.leaving = true;
     await this.keep(text);
     return !this.failing;
   }
 
-  /** Begins to write, and looks at what is there. */
+  /** Starts a write transaction, and reads which operations are stored. */
   async begin() {
     const tx = transaction(await this.db, STORES, "readwrite");
     const pieces = tx.objectStore("pieces");
@@ -169,7 +167,7 @@ export class Shelf {
   }
 
   /**
-   * Notes that all that the text knows is on the shelf.
+   * Records that all operations of the text are stored.
    * @param {Transaction<"readwrite">} tx
    * @param {TextReplica} text
    * @param {Map<string, number>} before
@@ -180,11 +178,10 @@ export class Shelf {
       .map(([replica, count]) => tx.objectStore("covered").put({ doc: this.doc, replica, count }));
   }
 
-  /** @param {TextReplica} text puts all pieces together, which the text must have taken in */
+  /** @param {TextReplica} text replaces all pieces by one document, if the text contains them all */
   async tidy(text) {
     const { tx, pieces, covered, keys } = await this.begin();
-    // What another tab has put there and this one has not heard of yet must stay in its piece; and
-    // what waits for something that is not here is in no document.
+    // The document would lack pieces that this tab has not received yet, and changes that it holds back.
     if (this.closed || text.behind(writeVersion(covered)) > 0 || text.heldBack > 0) return;
     await Promise.all([
       tx.objectStore("documents").put({ doc: this.doc, bytes: text.encode(), saved: Date.now() }),
@@ -233,7 +230,7 @@ export class Shelf {
   /** @param {unknown} error */
   fail(error) {
     this.failing = true;
-    this.database = null; // It may be gone: open it anew at the next try.
+    this.database = null; // It may be gone: open it again at the next try.
     if (!this.leaving) this.onKeeping({ state: "failed", why: failureWords(error) });
   }
 
@@ -246,7 +243,7 @@ export class Shelf {
   }
 }
 
-/** Fails where there is no answer for too long. @template T @param {() => Promise<T>} run @returns {Promise<T>} */
+/** Rejects after the timeout. @template T @param {() => Promise<T>} run @returns {Promise<T>} */
 export function inTime(run) {
   return new Promise((resolve, refuse) => {
     const late = () => refuse(new DOMException("too late", "TimeoutError"));
@@ -263,7 +260,7 @@ const FAILURES = {
   SecurityError: "this browser does not let the page store anything",
   InvalidStateError: "this browser does not let the page store anything",
   UnknownError: "this browser's storage has failed",
-  VersionError: "a newer version of Synod has changed this browser's storage, so load this page again",
+  VersionError: "a newer version of Synod has changed this browser's storage, so reload this page",
   NotFoundError: "this browser's storage is older than this version of Synod can read, or damaged",
 };
 

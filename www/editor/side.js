@@ -1,4 +1,4 @@
-// Beside the text: people, comments, the channel between tabs, and what can be done with the text as a whole.
+// The side panel: people, comments, the channel between tabs, and actions on the whole text.
 
 import { html, nothing, onFile, valueOf } from "../lib/dom.js";
 import { tick } from "../lib/fields.js";
@@ -14,12 +14,12 @@ export const switchesOf = (text) => [
 ];
 
 /**
- * @typedef {object} Actions what can be done here
+ * @typedef {object} Actions
  * @property {(from: number, to: number) => void} goTo
  * @property {(replica: string) => void} goToPerson
  * @property {(id: string) => void} removeComment
  * @property {(file: File) => void} take
- * @property {Record<"save" | "print" | "rename" | "duplicate" | "askToDelete", () => void>} whole with the text as a whole
+ * @property {Record<"save" | "print" | "rename" | "duplicate" | "askToDelete", () => void>} whole actions on the whole text
  */
 
 /** @param {SharedText} text @param {import("./comments.js").Comment[]} comments @param {Actions} actions */
@@ -38,8 +38,12 @@ export function drawSide(text, comments, actions) {
     ["Received", counts.received.toLocaleString("en")],
     ["Lost", dropped.toLocaleString("en"), isHostile],
     ["Duplicated", duplicated.toLocaleString("en"), isHostile],
-    ["Held back", `${counted(text.replica.heldBack, "change")} that came early`, text.replica.heldBack > 0],
-    ["Ignored", `${counted(counts.garbage, "message")} that made no sense`, counts.garbage > 0],
+    [
+      "Held back",
+      `${counted(text.replica.heldBack, "change")} that arrived early`,
+      text.replica.heldBack > 0,
+    ],
+    ["Ignored", counted(counts.garbage, "invalid message"), counts.garbage > 0],
   ];
   return html`<section>
       <h2>People here</h2>
@@ -57,7 +61,7 @@ export function drawSide(text, comments, actions) {
               <i class="dot tone-${person.tone}"></i
               ><button
                 class="link"
-                title="Shows where ${person.name} is in the text"
+                title="Go to ${person.name}'s cursor"
                 @click=${() => actions.goToPerson(replica)}
               >
                 <bdi>${person.name}</bdi>
@@ -96,8 +100,8 @@ export function drawSide(text, comments, actions) {
         ><button ?disabled=${!isAlone} @click=${actions.whole.askToDelete}>Delete this text</button>
       </div>
       <p class="note">
-        A .synod file opens as a text of its own, or is merged into the same text. Any other file's text goes
-        to where the cursor is. You can also drop a file on this page.
+        A .synod file opens as a new text, or is merged if you have that text already. Any other file is
+        inserted at the cursor. You can also drop a file on this page.
         ${isAlone ? nothing : "You can delete a text only while you are online and nobody else has it open."}
       </p>
     </section>`;

@@ -1,5 +1,5 @@
-// Shows characters that have no look of their own: controls, joiners, marks of direction. The library's
-// own extension keeps its marks where they were when all changes of a moment are out of sight, and fails.
+// Shows invisible characters: controls, joiners and direction marks. CodeMirror's own extension does not move
+// its marks when all changes of a transaction are outside the viewport, and then throws.
 
 import { Decoration, MatchDecorator } from "@codemirror/view";
 import { Between, marksInSight } from "./marks.js";

@@ -6,7 +6,7 @@ import { cleanPerson, isReplicaName } from "./people.js";
 import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
 const FORMAT = 1;
-/** More than that is not unpacked: a small file can claim to be huge. */
+/** The limit after decompression: a small file can expand to a huge one. */
 const UNPACKED_MOST = 256 * 1024 * 1024;
 
 /**
@@ -24,11 +24,11 @@ export async function packText({ title, document, authors, annotations }) {
   return new Blob([await new Response(compressed).arrayBuffer()], { type: "application/gzip" });
 }
 
-/** @param {Uint8Array} bytes whether they may be such a file: gzip says so in its first bytes */
+/** @param {Uint8Array} bytes whether they start like a gzip file */
 export const mayBeText = (bytes) => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 /**
- * Throws an error that says why, where the file is damaged or something else.
+ * Throws an error with the reason if the file is damaged or not a .synod file.
  * @param {Uint8Array<ArrayBuffer>} bytes
  * @returns {Promise<TextFile>}
  */
@@ -80,7 +80,7 @@ async function decompress(bytes) {
   }
 }
 
-/** So many bytes become letters at once. */
+/** How many bytes are converted in one call. */
 const STRETCH = 0x8000;
 
 /** @param {Uint8Array} bytes */

@@ -1,5 +1,5 @@
-// The texts of this browser by the names that people gave them, the last used one first. A text keeps the name under which it
-// was opened first as its address, so that links and other tabs go on finding it.
+// The texts of this browser, with their titles and when they were last used. A text keeps its first name as its address,
+// so links and other tabs still find it after it is renamed.
 
 import { openAnnotations } from "./annotations.js";
 import { reader, transaction } from "./transaction.js";
@@ -11,7 +11,7 @@ export const IDENTITY = "identity";
 
 export const NAME_MOST = 60;
 
-/** A text's name as it stands in links and lists: one spelling, short, whole. @param {string} name */
+/** A text's name for links and lists: normalised, shortened, and without control characters. @param {string} name */
 export function cleanDoc(name) {
   const letters = name.toWellFormed().normalize("NFC");
   const whole = letters.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "").trim();
@@ -30,7 +30,7 @@ export async function listTexts(docs) {
       notes.set(doc, { title, identity, usedAt: (await reader(db, "texts").get(doc))?.usedAt });
     }
   });
-  // Those of which nothing is known are listed by their addresses.
+  // A text without a title is listed by its address.
   return docs
     .map((doc) => {
       const { title, identity, usedAt = 0 } = notes.get(doc) ?? {};
@@ -39,13 +39,13 @@ export async function listTexts(docs) {
     .sort((a, b) => b.usedAt - a.usedAt || a.title.localeCompare(b.title));
 }
 
-/** @param {unknown} title what is noted @param {string} doc */
+/** @param {unknown} title the stored title, if any @param {string} doc */
 export const titleOf = (title, doc) => (typeof title === "string" && cleanDoc(title)) || doc;
 
 /** @param {string} doc records that it was opened or edited */
 export const noteUse = (doc) => inAnnotations((db) => db.put("texts", { doc, usedAt: Date.now() }));
 
-/** @param {string} doc deletes what is noted of it */
+/** @param {string} doc deletes its annotations */
 export const forgetNotes = (doc) =>
   inAnnotations(async (db) => {
     const tx = transaction(db, ["texts", "entries"], "readwrite");

@@ -1,4 +1,4 @@
-// The past of a text as people remember it: who wrote when. Pure: from what was noted to stops and versions.
+// Who wrote when: pure functions that turn recorded moments into stops and versions.
 //
 // A stop is a state in which somebody left the text: the end of a step of undo. A version is all that one person, or several
 // at once, wrote without a longer pause.
@@ -7,7 +7,7 @@
  * @typedef {object} Stop
  * @property {string} replica whose step ends here
  * @property {number} count how many operations it had made then
- * @property {number} at when, in seconds since 1970; 0 where nobody knows
+ * @property {number} at when, in seconds since 1970; 0 if unknown
  * @property {boolean} [isExact] whether the writer recorded what it had received from others
  */
 
@@ -27,7 +27,7 @@ const AT_ONCE_S = 30;
 /**
  * @param {Map<string, number>} counts how many operations each replica has made until now, in the order of their arrival
  * @param {(replica: string) => import("./moments.js").Moment[]} momentsOf
- * @param {(replica: string) => number} wroteAt when it wrote what is not noted yet; 0 where nobody knows
+ * @param {(replica: string) => number} wroteAt the time of its edits after its last moment; 0 if unknown
  * @returns {Stop[]}
  */
 export function stopsOf(counts, momentsOf, wroteAt) {
@@ -43,7 +43,7 @@ export function stopsOf(counts, momentsOf, wroteAt) {
   return stops.sort((a, b) => a.at - b.at);
 }
 
-/** @param {Stop[]} stops @param {number} end @returns {Map<string, number>} the operations that had been made after so many stops */
+/** @param {Stop[]} stops @param {number} end @returns {Map<string, number>} the operations that had been made at stop `end` */
 export function countsAt(stops, end) {
   const counts = new Map();
   for (const { replica, count } of stops.slice(0, end))
@@ -78,7 +78,7 @@ export function writtenAt(stops) {
 }
 
 /**
- * The stop at which a slider comes to rest: the first one by which so much was written, and from a stop one step back the one before.
+ * The stop that the slider snaps to: the first one with at least `value` operations. One step left goes to the previous stop.
  * @param {number[]} written from `writtenAt` @param {number} value @param {number} from the stop at which it was
  */
 export function stopAt(written, value, from) {
@@ -100,7 +100,7 @@ export function versionsOf(stops, nameOf) {
       !last.people.includes(name) &&
       at - before.at < AT_ONCE_S
     ) {
-      // One, the other, and the first again: they write at once.
+      // Two people take turns quickly, so they share a version.
       versions.pop();
       before.people = [...new Set([...before.people, ...last.people])];
       [before.to, before.at] = [k + 1, at];

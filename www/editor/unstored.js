@@ -1,5 +1,5 @@
-// What is not stored yet when its tab closes. The database answers too late then, but this storage writes at once. The next tab
-// that opens the text takes it in.
+// Changes that are not stored yet when their tab closes. IndexedDB is too slow then, so they go to localStorage. The next tab
+// that opens the text applies them.
 
 import { isEntry } from "./annotations.js";
 import { fromBase64, toBase64 } from "./synod-file.js";

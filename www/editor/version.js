@@ -1,4 +1,4 @@
-// A version vector between its two forms: bytes, as replicas know it, and counts by replica.
+// Converts a version vector between its two forms: the replica's bytes, and counts by replica.
 
 import { isReplicaName } from "./people.js";
 import { isInteger } from "../lib/unchecked.js";

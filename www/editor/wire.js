@@ -1,15 +1,12 @@
-// The channel between the tabs of one browser, and what can be made to go wrong on it.
+// The channel between the tabs of one browser, with optional faults.
 
-/** Browsers join the tabs of one site. A page that was opened as a file belongs to none. */
+/** Browsers connect the tabs of one origin. A page that was opened as a file has no origin. */
 export const IS_FILE = globalThis.location?.protocol === "file:";
 
-/** How often each thing happens to a message of a hostile channel, and how long it is kept at most. */
+/** The probability of each fault on a hostile channel, and the longest delay. */
 const HOSTILE = { drop: 0.3, duplicate: 0.2, delayMs: 1200 };
 
-/**
- * It can be made hostile: both what is said and what is heard is then lost, doubled, and kept back for so
- * different times that it comes in another order.
- */
+/** A hostile channel drops, duplicates, delays and reorders messages in both directions. */
 export class Wire {
   hostile = false;
   closed = false;

@@ -1,6 +1,6 @@
 // Where words start and end, also in scripts that put no spaces between them.
 
-/** So far from the cursor a word is looked for. */
+/** How far from the cursor to search for a word. */
 const REACH = 1000;
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });

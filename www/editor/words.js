@@ -1,20 +1,20 @@
-// What goes on, in words. Pure: from what is known to what is said.
+// The editor's headline, status line and word count, as pure functions of its state.
 
 import { counted, listed } from "../lib/format.js";
 import { IS_FILE } from "./wire.js";
 
-/** A headline has room for so many names. */
+/** How many names fit into a headline. */
 const NAMED_MOST = 5;
 
 /**
- * What is said of a text.
+ * The state that the headline and the status line describe.
  * @typedef {Pick<import("./shared-text.js").SharedText, "others" | "online" | "hostile" | "channelWorks" | "waiting"
  *   | "keeping" | "persistent" | "damaged"> & { replica: { heldBack: number }, room: { behind: number, lagging: number } }} State
  */
 
 /**
  * @param {State} text
- * @param {boolean} [past] whether a past version is looked at
+ * @param {boolean} [past] whether an earlier version is shown
  * @returns {[headline: string, watch: string]}
  */
 export function storyWords({ others, online, hostile, channelWorks, waiting }, past = false) {
@@ -26,7 +26,7 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   if (!channelWorks && IS_FILE)
     return [
       "Tabs do not sync in this copy of Synod",
-      "Synod was opened as a file, so its tabs cannot sync. Your texts are stored in this browser, for this file. To write together, save the text with its history and open it where Synod is on a server.",
+      "You opened Synod as a file, so its tabs cannot sync. Your texts are saved in this browser. To share a text, save it as a file with its history.",
     ];
   if (!channelWorks)
     return ["This browser cannot sync tabs", "It has no BroadcastChannel. You can still write in this tab."];
@@ -34,14 +34,11 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
     return [
       "This tab is offline",
       waiting
-        ? `${counted(waiting, "edit")} of yours ${waiting === 1 ? "waits" : "wait"} here. Go online again, and see them merge with what the others wrote.`
-        : "Write here, and in a tab that is open already: neither hears the other until this one is online again.",
+        ? "Your edits have not been sent yet. Go online again to merge them with what the others wrote."
+        : "Write here and in another open tab. They do not see each other's edits until this one is online again.",
     ];
   if (others.length === 0)
-    return [
-      "You are alone with this text",
-      "Open it in a second tab, or put a second editor beside this one, and type in both at once.",
-    ];
+    return ["Only you have this text open", "Open it in another tab, and type in both at once."];
   if (hostile)
     return [
       "This tab's messages get lost, duplicated and reordered",
@@ -50,8 +47,8 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   const more = others.length - NAMED_MOST;
   const named = more > 1 ? [...others.slice(0, NAMED_MOST), `${more} others`] : others;
   return [
-    `${listed(["You", ...named])} edit this text`,
-    "Put one tab offline, write in both at the same place, and go online again: no word is torn apart.",
+    `${listed(["You", ...named])} are editing this text`,
+    "Take one tab offline, write at the same place in both, and go online again. Each person's words stay together.",
   ];
 }
 
@@ -65,29 +62,32 @@ export function syncWords({ online, others, waiting, channelWorks, room: { behin
   if (others.length === 0) return { text: "No other tab has this text open", tone: "plain" };
   const tabs = counted(others.length, "other tab");
   if (behind > 0) return { text: `${counted(behind, "operation")} behind ${tabs}`, tone: "warn" };
-  if (lagging > 0) return { text: `${tabs} ${counted(lagging, "operation")} behind this one`, tone: "warn" };
+  if (lagging > 0) return { text: `${counted(lagging, "operation")} ahead of ${tabs}`, tone: "warn" };
   return { text: `In sync with ${tabs}`, tone: "good" };
 }
 
 /** Whether the text is stored, and how safely. @param {State} text @returns {Said} */
 export function keepingWords({ keeping, persistent, damaged, replica: { heldBack } }) {
   if (keeping.state === "failed")
-    return { text: `Not kept: ${keeping.why}. Save it as a file before you close this tab`, tone: "warn" };
+    return {
+      text: `Not saved: ${keeping.why}. Save the text as a file before you close this tab`,
+      tone: "warn",
+    };
   if (damaged > 0)
     return { text: `${counted(damaged, "stored piece")} of this text could not be read`, tone: "warn" };
   if (heldBack > 0)
     return { text: `${counted(heldBack, "change")} held back: earlier changes are missing`, tone: "warn" };
   const where = persistent ? "on this device" : "in this browser";
-  if (keeping.state === "kept") return { text: `Kept ${where}`, tone: "good" };
-  return { text: `Being kept ${where}`, tone: "plain" };
+  if (keeping.state === "kept") return { text: `Saved ${where}`, tone: "good" };
+  return { text: `Saving ${where}`, tone: "plain" };
 }
 
 /** Words of scripts that put spaces between them. */
 const SPACED = /[\p{L}\p{N}](?:[\p{L}\p{N}\p{M}\p{Cf}'’_-]|[.,](?=\p{N}))*/gu;
-/** Scripts that do not: their words are found by a dictionary. */
+/** Scripts without spaces. The browser finds their words with a dictionary. */
 const UNSPACED =
   /[\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
-/** What a reader may take for one character though it is several: marks, joiners, flags, skin tones, jamo. */
+/** Code points that combine into one visible character: marks, joiners, flags, skin tones, jamo. */
 const JOINED = /[\p{M}\u200d\u{1f1e6}-\u{1f1ff}\u{1f3fb}-\u{1f3ff}\u1100-\u11ff]/u;
 
 /** @param {string} text @returns {{ words: number, characters: number }} characters as a reader counts them */

@@ -1,4 +1,4 @@
-// The editor's files: what is opened, imported, saved and shared.
+// Opens, imports and saves the editor's files, and copies its link.
 
 import { byId, html, saveBlob, saveFile, selectField } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
@@ -20,7 +20,7 @@ import { textReplica } from "../wasm-text.js";
 const LINE_END = "line-end";
 
 /**
- * Opens a text of Synod's own, or puts another file's text to where the cursor is, or to `at`.
+ * Opens a .synod file. Inserts any other file's text at `at`, or at the cursor.
  * @param {EditorPage} page
  * @param {File} file
  * @param {number} [at]
@@ -34,7 +34,7 @@ export async function takeFile(page, file, at) {
   if (read.kind === "synod") return openText(page, read.file);
   const put = (/** @type {string} */ text, /** @type {string} */ lineEnd) => {
     if (!page.view || page.text !== into)
-      notice(`Another text was opened before ${file.name} was read; nothing was imported.`, { bad: true });
+      notice(`Another text was opened before ${file.name} was read. Nothing was imported.`, { bad: true });
     else insert(page, text, lineEnd, anchor && into?.replica.resolve(anchor));
   };
   if (read.kind === "text") return put(read.text, read.lineEnd);
@@ -63,7 +63,8 @@ function insert(page, text, lineEnd, at) {
 /** @param {string} name @param {Uint8Array} bytes @param {(text: string) => void} take */
 function askForEncoding(name, bytes, take) {
   const encodings = encodingsFor(bytes);
-  if (encodings.length === 0) return notice(`${name} is not a text; nothing was imported.`, { bad: true });
+  if (encodings.length === 0)
+    return notice(`${name} is not a text file. Nothing was imported.`, { bad: true });
   let [chosen] = encodings[0];
   openDialog("Encoding of the file", (close, redraw) => {
     const text = decode(bytes, chosen) ?? "";
@@ -81,20 +82,20 @@ function askForEncoding(name, bytes, take) {
         <label for="encoding">Encoding</label>
         ${choice(null, chosen, encodings, choose, { id: "encoding" })}
       </p>
-      <pre class="sample" tabindex="0" aria-label="How it reads">${sampleOf(text)}</pre>
+      <pre class="sample" tabindex="0" aria-label="Preview of the file">${sampleOf(text)}</pre>
       <div class="actions">
-        <button class="primary" @click=${use}>Import it</button><button @click=${close}>Cancel</button>
+        <button class="primary" @click=${use}>Import</button><button @click=${close}>Cancel</button>
       </div>`;
   });
 }
 
 /**
- * Opens a text that came as a file: merged with the same text where this browser has it, or beside the others.
+ * Opens a .synod file. Merges it if this browser has the same text, and otherwise adds a new text.
  * @param {EditorPage} page
  * @param {TextFile} file
  */
 async function openText(page, file) {
-  // A replica of its own finds out whether the document is whole.
+  // A temporary replica checks the document first.
   const trial = textReplica("0000000000000001");
   /** @type {string[]} */
   let replicas;
@@ -129,22 +130,22 @@ async function openText(page, file) {
   }
   if (doc === page.doc) text?.takeFile(withoutTitle(file));
   else openAs(page, doc, file);
-  notice(`The file was merged into “${page.titleOf(doc)}”, which is the same text.`);
+  notice(`The file was merged into “${page.titleOf(doc)}”.`);
 }
 
-/** A text is called what it is called here. @param {TextFile} file @returns {TextFile} */
+/** A file does not rename the text in this browser. @param {TextFile} file @returns {TextFile} */
 const withoutTitle = (file) => ({
   ...file,
   annotations: file.annotations.filter(({ key }) => key !== "title"),
 });
 
-/** @param {EditorPage} page @param {string} doc @param {TextFile} file what is taken in when the text is open */
+/** @param {EditorPage} page @param {string} doc @param {TextFile} file is merged once the text is open */
 export function openAs(page, doc, file) {
   page.arriving.set(doc, { file: withoutTitle(file) });
   location.hash = routeHash("editor", { doc });
 }
 
-/** The text that is open, as a file holds it. @param {EditorPage} page @returns {TextFile | null} */
+/** The open text as the contents of a .synod file. @param {EditorPage} page @returns {TextFile | null} */
 export function fileOf(page) {
   const { text } = page;
   if (!text) return null;

@@ -52,5 +52,5 @@ function restore({ text, view, history }, version, seen) {
   view.focus();
   const kept = others.length > 0 ? ` What ${listed(others)} wrote in the meantime is still there.` : "";
   if (patches.length === 0) notice(`There was nothing to restore.${kept}`);
-  else notice(`The earlier version is back.${kept} Undo returns to the text before.`);
+  else notice(`The version is restored.${kept} You can undo this.`);
 }

@@ -1,4 +1,4 @@
-// What can be done with a text as a whole: open it by name, rename, duplicate and delete it.
+// Actions on a whole text: open it by name, rename, duplicate and delete it.
 
 import { fieldOf, html, onSubmit, selectField } from "../lib/dom.js";
 import { freshReplicaName } from "../editor/people.js";
@@ -12,7 +12,7 @@ import { fileOf, openAs } from "./editor-files.js";
 /** @typedef {import("./editor.js").EditorPage} EditorPage */
 
 /**
- * Opens the text of that name, or begins one. Its address is another one where a renamed text has that name's address.
+ * Opens the text with that name, or creates it. If a renamed text still has the name as its address, the new text gets another address.
  * @param {EditorPage} page
  * @param {string} name
  */
@@ -57,7 +57,7 @@ export function askForName(page) {
       <form @submit=${submit}>
         ${nameField("New name", before)}
         <p class="wrong" role="alert">${wrong}</p>
-        <p class="soft">Links to this text stay as they are.</p>
+        <p class="soft">Links to this text keep working.</p>
         <div class="actions">
           <button class="primary">Rename</button><button type="button" @click=${close}>Cancel</button>
         </div>
@@ -87,7 +87,7 @@ export function askForVersionName(before, use) {
   });
 }
 
-/** @param {EditorPage} page opens a copy with the same history, which goes its own way */
+/** @param {EditorPage} page opens an independent copy with the same history */
 export function duplicate(page) {
   const file = fileOf(page);
   if (!file) return;
@@ -106,12 +106,12 @@ export function askToDelete(page) {
     };
     return html`<h1>Delete “${page.title}”?</h1>
       <p>
-        The text and all its history are deleted from this browser. This cannot be undone. A tab that has it
-        open, such as one that is offline, still holds the text and stores it again.
+        The text and all its history are deleted from this browser. This cannot be undone. If an offline tab
+        still has the text open, that tab will save it again.
       </p>
       <div class="actions">
         <button autofocus @click=${close}>Cancel</button
-        ><button class="danger" @click=${remove}>Delete it</button>
+        ><button class="danger" @click=${remove}>Delete</button>
       </div>`;
   });
 }
@@ -121,7 +121,7 @@ async function deleteText(page) {
   const { text, doc, title } = page;
   if (!text) return;
   if (text.room.peers.size > 0)
-    return notice(`Another tab has opened “${title}” meanwhile; it was not deleted.`, { bad: true });
+    return notice(`Another tab has just opened “${title}”, so it was not deleted.`, { bad: true });
   try {
     await text.shelf.forget();
   } catch (error) {
@@ -130,7 +130,7 @@ async function deleteText(page) {
   await page.close(false);
   forgetRescued(rescued(doc).map(([key]) => key));
   await forgetNotes(doc);
-  // The text that opens where the address names none is begun anew.
+  // If the address names no text, it will not change. So open the default text directly.
   if (parseRoute(location.hash).doc === null) await page.go({ ...parseRoute(""), page: "editor" });
   else location.hash = routeHash("editor");
 }

@@ -22,11 +22,11 @@ import { askHowToSave, copyLink, takeDropped, takeDrops, takeFile } from "./edit
 import { askToRestore } from "./editor-restore.js";
 import { askForName, askForVersionName, askToDelete, duplicate, openNamed } from "./editor-texts.js";
 
-/** The text that opens where the address names none. */
+/** The text that opens if the address names none. */
 const FIRST_DOC = "notes";
-/** Counting words and colouring authors are done so often at most. */
+/** The shortest interval between updates of the word count and the authors' colours. */
 const REST_MS = 200;
-/** While the user types, the time of last use is stored so often at most. */
+/** How often the time of last use is stored while the user types. */
 const USE_MS = 5000;
 
 export class EditorPage {
@@ -39,7 +39,7 @@ export class EditorPage {
   doc = "";
   /** In a second editor beside another one: only the text, without panels. */
   beside = false;
-  /** Whether such a second editor stands beside this one. */
+  /** Whether this page shows a second editor. */
   second = false;
   colours = false;
   /** Whether the text is shown as a page beside the editor. */
@@ -48,7 +48,7 @@ export class EditorPage {
   /** The texts of this browser. @type {import("../editor/texts.js").ListedText[]} */
   texts = [];
   /**
-   * What texts take in that are about to be opened: a file, or a name.
+   * The file or title to apply to a text once it has opened.
    * @type {Map<string, { file?: import("../editor/synod-file.js").TextFile, title?: string }>}
    */
   arriving = new Map();
@@ -57,7 +57,7 @@ export class EditorPage {
   failed = "";
   /** When the open text was last recorded as used. */
   usedAt = 0;
-  /** Texts that were left and are not kept yet, or cannot be. @type {Map<string, Uint8Array>} */
+  /** Closed texts that are not stored yet, or cannot be stored. @type {Map<string, Uint8Array>} */
   left = new Map();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   rest;
@@ -86,7 +86,7 @@ export class EditorPage {
     return titleOf(this.text?.annotations.get("title"), this.doc);
   }
 
-  /** Whether a past version is looked at. */
+  /** Whether an earlier version is shown. */
   get isPast() {
     return this.history !== null && this.history.at !== null;
   }
@@ -118,7 +118,7 @@ export class EditorPage {
       onStatus: () => this.stir(),
       onRevert: ({ name }) =>
         notice(
-          `${name} has brought back an earlier version of this text. The text before is in the history.`,
+          `${name} has restored an earlier version of this text. The previous text is still in the history.`,
           { stays: true },
         ),
       onFailure: (error) => this.fail(error),
@@ -174,9 +174,8 @@ export class EditorPage {
   }
 
   /**
-   * Leaves the text. It stays on the shelf; until it is there, and where it cannot be put there, this page
-   * holds it.
-   * @param {boolean} [keep] whether it is to stay
+   * Closes the text. The page keeps a copy in memory until the text is stored.
+   * @param {boolean} [keep] whether to store it
    */
   async close(keep = true) {
     clearTimeout(this.rest);
@@ -202,7 +201,7 @@ export class EditorPage {
     }, notice);
   }
 
-  // What happens.
+  // Events.
 
   /** @param {import("../types.js").TextPatch[]} patches */
   onPatches(patches) {
@@ -210,7 +209,7 @@ export class EditorPage {
     try {
       patchIn(this.view, patches);
     } catch {
-      // The view has failed, not the text: show it anew.
+      // The view has failed, not the text: create a new view.
       try {
         this.makeView(this.text);
       } catch (error) {
@@ -220,13 +219,13 @@ export class EditorPage {
     this.stir();
   }
 
-  /** Something may have to be drawn anew: once for all that happens until the next frame. */
+  /** Schedules one redraw for the next frame. */
   stir() {
     drawSoon(this.draw);
     this.rest ??= setTimeout(() => this.settle(), this.restMs);
   }
 
-  /** What need not be done for each letter: the longer the text, the more seldom. */
+  /** The work that is too slow for each letter. It runs less often for longer texts. */
   settle() {
     clearTimeout(this.rest);
     this.rest = undefined;
@@ -256,9 +255,9 @@ export class EditorPage {
         <div role="alert">
           <h1>The editor could not be opened</h1>
           <p>${this.failed}</p>
-          <p>What you have written is still stored in this browser.</p>
+          <p>What you have written is still saved in this browser.</p>
         </div>
-        <button class="primary" @click=${() => location.reload()}>Load the page again</button>
+        <button class="primary" @click=${() => location.reload()}>Reload the page</button>
       </main>`,
       this.host,
     );
@@ -271,12 +270,12 @@ export class EditorPage {
     this.text?.room.leave();
     const stored =
       this.text?.keeping.state === "failed"
-        ? "The text is not stored: copy it before you load the page again."
-        : "What you typed is stored in this browser.";
+        ? "The text is not saved. Copy it before you reload the page."
+        : "What you typed is saved in this browser.";
     notice(`The editor has failed: ${this.failed}. ${stored}`, {
       bad: true,
       stays: true,
-      actions: [{ label: "Load the page again", run: () => location.reload() }],
+      actions: [{ label: "Reload the page", run: () => location.reload() }],
     });
   }
 
@@ -314,7 +313,7 @@ export class EditorPage {
     if (view && !text.held) placeIn(view, text);
     const [headline, watch] = storyWords(text, isPast);
     const texts = this.texts.map((each) => (each.doc === this.doc ? { ...each, title: this.title } : each));
-    // A page of its own, that hears of this one as another tab would.
+    // A separate page, which syncs with this one like another tab.
     const second = `${location.pathname}${routeHash("editor", { doc: this.doc, beside: "1" })}`;
     render(
       html`<aside class="side editor-docs" id="editor-docs" aria-label="Texts">
@@ -367,7 +366,7 @@ export class EditorPage {
       ${
         text.room.foreign
           ? html`<span class="warn"
-              >Another tab runs another version of Synod: load it again to edit together</span
+              >Another tab runs another version of Synod. Reload it to edit together</span
             >`
           : nothing
       }`;
@@ -418,7 +417,7 @@ export class EditorPage {
       ${
         this.beside || IS_FILE
           ? nothing
-          : html`${toggle("A second editor beside", this.second, turn("second"), { kind: "for-wide" })}
+          : html`${toggle("Second editor", this.second, turn("second"), { kind: "for-wide" })}
               <a class="button" href=${routeHash("editor", { doc: this.doc })} target="_blank" rel="noopener"
                 >Another tab</a
               >

@@ -1,4 +1,4 @@
-// Starts the page that is one file (tools/single.js): unpacks what the file holds, and stands in for the server.
+// Starts the single-file page (tools/single.js): unpacks the embedded files, and serves them in place of a server.
 (async () => {
   const PLACE = "https://synod.invalid/";
   /** @type {Record<string, string>} */

@@ -1,15 +1,15 @@
-// Starts the service worker, and says when there is a new version. That one never takes over by itself: somebody may be working.
+// Starts the service worker, and announces new versions. A new version never takes over by itself, because the user may be working.
 
 import { notice } from "../panels/notices.js";
 import { reload } from "../panels/reload.js";
 
-/** A page that stays open for days looks for a new version so often at most. */
+/** The shortest interval between checks for a new version while a page stays open. */
 const ASK_MS = 60 * 60 * 1000;
 
 /** @param {() => Promise<string> | undefined} link the address of what is shown */
 export async function keepOffline(link) {
   const { serviceWorker } = navigator;
-  // There are none without a secure connection, nor for a file. A page inside another one leaves this to the outer one.
+  // Service workers need a secure connection and do not run for a file. A page in a frame leaves this to its parent.
   if (!serviceWorker || location.protocol === "file:" || window.parent !== window) return;
   const registration = await serviceWorker.register("sw.js", { updateViaCache: "none" });
   void serviceWorker.ready.then(({ active }) => active?.postMessage("fetch the rest"));
@@ -34,14 +34,14 @@ export async function keepOffline(link) {
  */
 function announce(next, link) {
   const { serviceWorker } = navigator;
-  if (!serviceWorker.controller) return; // On the first visit nothing is older.
+  if (!serviceWorker.controller) return; // On the first visit there is no older version.
   notice("There is a new version of Synod. Your work stays when you load it.", {
     stays: true,
     actions: [
       {
         label: "Load the new version",
         run: () => {
-          // Somebody may have said so in another tab.
+          // The user may have loaded it in another tab already.
           if (next.state !== "installed") return void reload(link);
           serviceWorker.addEventListener("controllerchange", () => void reload(link), { once: true });
           next.postMessage("take over");

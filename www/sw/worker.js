@@ -1,5 +1,5 @@
 // The service worker: keeps all files of one build on this device, so that each page opens without a network. Files are
-// stored under their hashes, so that a new build fetches only what has changed. A page that is open goes on with the build
+// stored under their hashes, so that a new build fetches only what has changed. An open page keeps the build
 // that it was loaded from; the files of that build stay until the page is gone.
 
 /**
@@ -19,7 +19,7 @@ const worker = /** @type {import("./scope.js").WorkerScope} */ (/** @type {unkno
 // Several copies of Synod on one origin must not delete each other's files.
 const FILES = `synod-files ${worker.registration.scope}`;
 const BUILDS = `synod-builds ${worker.registration.scope}`;
-/** So many files are fetched at the same time. */
+/** How many files are fetched in parallel. */
 const LANES = 6;
 /** On a first visit these can wait: all pages' code and the editor are on the device within a second or so, and work from then on. */
 const CAN_WAIT = /^pkg\/(?!text)|^micropython\.wasm$|^nodes-worker\.js$|\.json$/;
@@ -83,7 +83,7 @@ async function fetchFiles(paths) {
 
 /** @type {Promise<void> | null} */
 let fetching = null;
-/** What could wait on the first visit. Each page that is loaded asks for it, until all is here. */
+/** Fetches the files that the first visit put off. Every page load asks for this, in case an earlier try failed. */
 const fetchRest = () => (fetching ??= fetchFiles(Object.keys(files)).finally(() => (fetching = null)));
 
 /** @param {string} name @param {unknown} value */
@@ -98,7 +98,7 @@ const write = async (name, value) =>
  */
 const read = async (name) => (await (await caches.open(BUILDS)).match(urlOf(`builds/${name}`)))?.json();
 
-/** The builds of the pages that were loaded from earlier ones, by the page. @type {Promise<Record<string, string>> | null} */
+/** The build of each open page that was loaded from an earlier build. @type {Promise<Record<string, string>> | null} */
 let earlier = null;
 const earlierBuilds = () => (earlier ??= read("pages").then((pages) => pages ?? {}));
 
@@ -115,7 +115,7 @@ async function activate() {
   await write("pages", pages);
   await write("active", build);
   await tidy(new Set([build, ...Object.values(pages)]));
-  // The page of the first visit, too, finds here what it has not fetched yet.
+  // Serve the page of the first visit too, so that it can load more code offline.
   if (!before) await worker.clients.claim();
 }
 
@@ -132,7 +132,7 @@ async function tidy(builds) {
 
 /** @param {import("./scope.js").FetchEvent} event @param {string} path */
 async function answer({ request, clientId }, path) {
-  // Whatever is opened or loaded again is of this build.
+  // A new or reloaded page gets this build.
   const page = request.mode === "navigate" ? "" : clientId;
   const found = await find(request, path, page);
   return path === SANDBOX ? sandboxed(found) : found;
@@ -161,10 +161,10 @@ function sandboxed({ body, status, headers }) {
 async function fileOf(path, page) {
   const pages = await earlierBuilds();
   let hash = pages[page] ? (await read(pages[page]))?.[path] : files[path];
-  // A worker that an earlier page has started asks under a name of its own.
+  // A web worker of an older page has its own client ID, so try all builds that are in use.
   for (const name of new Set(Object.values(pages))) hash ??= (await read(name))?.[path];
   const file = hash && (await (await caches.open(FILES)).match(urlOfHash(hash)));
-  // Made anew, so that it has the address that was asked for.
+  // A new response has the requested address, not that of the cache entry.
   return file
     ? new Response(file.body, { headers: { "content-type": file.headers.get("content-type") ?? "" } })
     : undefined;
