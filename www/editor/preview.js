@@ -5,10 +5,14 @@ import DOMPurify from "dompurify";
 import { Marked } from "marked";
 
 const TAGS = [
-  "a", "b", "blockquote", "br", "code", "dd", "del", "details", "dl", "dt", "em", "h1", "h2", "h3", "h4", "h5", "h6", "hr",
-  "i", "img", "ins", "kbd", "li", "mark", "ol", "p", "pre", "q", "s", "small", "strong", "sub", "summary", "sup", "table",
-  "tbody", "td", "th", "thead", "tr", "u", "ul",
+  "a", "b", "blockquote", "br", "code", "dd", "del", "details", "div", "dl", "dt", "em", "h1", "h2", "h3", "h4", "h5", "h6",
+  "hr", "i", "img", "ins", "kbd", "li", "mark", "ol", "p", "pre", "q", "s", "small", "span", "strong", "sub", "summary", "sup",
+  "table", "tbody", "td", "th", "thead", "tr", "u", "ul",
 ]; // prettier-ignore
+/** The start of any other tag. It is shown as text, or the sanitiser would turn `List<String>` into `List`. */
+const OTHER_TAG = new RegExp(`<(?!/?(?:${TAGS.join("|")})[\\s/>])`, "gi");
+/** The sanitiser drops a whole paragraph that has both a comment and text that looks like a tag. */
+const COMMENT = /<!--.*?-->/gs;
 const ATTRIBUTES = ["align", "alt", "dir", "href", "lang", "open", "src", "start", "title"];
 
 const marked = new Marked({
@@ -23,7 +27,14 @@ const marked = new Marked({
  * @returns {DocumentFragment}
  */
 export function renderMarkdown(text) {
-  const clean = DOMPurify.sanitize(/** @type {string} */ (marked.parse(text)), {
+  let markup;
+  try {
+    markup = /** @type {string} */ (marked.parse(text));
+  } catch {
+    // Thousands of nested quotes or lists overflow the parser's stack.
+    markup = `<pre>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre>`;
+  }
+  const clean = DOMPurify.sanitize(markup.replace(COMMENT, "").replace(OTHER_TAG, "&lt;"), {
     ALLOWED_TAGS: TAGS,
     ALLOWED_ATTR: ATTRIBUTES,
     ALLOW_DATA_ATTR: false,

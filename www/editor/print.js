@@ -12,6 +12,7 @@ export function printWhole(content) {
     paper.id = "paper";
     paper.className = isText ? "" : "preview";
     render(isText ? shown.split("\n").map((line) => html`<p dir="auto">${line}</p>`) : shown, paper);
+    for (const details of paper.querySelectorAll("details")) details.open = true;
     byId("editor").after(paper);
     document.body.classList.add("printing-text");
   });
