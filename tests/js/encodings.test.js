@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodingsFor, sampleOf } from "../../www/editor/encodings.js";
+import { readFile } from "../../www/editor/files.js";
 
 test("what Windows saved in Western Europe is recognised", () => {
   for (const text of [
@@ -19,6 +20,17 @@ test("so is Russian and Japanese", () => {
   assert.equal(encodingsFor(russian)[0][0], "windows-1251");
   const japanese = Uint8Array.of(0x93, 0xfa, 0x96, 0x7b, 0x8c, 0xea, 0x82, 0xcc, 0x83, 0x65, 0x83, 0x4c, 0x83, 0x58, 0x83, 0x67, 0x82, 0xc5, 0x82, 0xb7, 0x81, 0x42); // prettier-ignore
   assert.equal(encodingsFor(japanese)[0][0], "shift_jis");
+});
+
+test("ISO 8859-5 is recognised", () => {
+  const text = "Привет, это протокол нашего собрания, и он не очень длинный.";
+  const bytes = Uint8Array.from(text, (letter) => letter.charCodeAt(0) - (letter > "~" ? 0x360 : 0));
+  assert.equal(encodingsFor(bytes)[0][0], "iso-8859-5");
+});
+
+test("ISO-2022-JP is recognised although it is valid UTF-8", async () => {
+  const read = await readFile(new File(["\x1b$BF|K\\8l$N%F%-%9%H$G$9!#\x1b(B"], "mail.txt"));
+  assert.equal(read.kind === "older" && encodingsFor(read.bytes)[0][0], "iso-2022-jp");
 });
 
 test("the sample begins near the first letter outside ASCII", () => {

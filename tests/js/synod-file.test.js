@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { packText, unpackText } from "../../www/editor/synod-file.js";
+import { ENTRIES_MOST } from "../../www/editor/annotations.js";
 import { readFile } from "../../www/editor/files.js";
 
 const file = {
@@ -36,11 +37,17 @@ test("a file of something else, or of a later version, is recognised", async () 
       ).blob(),
     );
   await assert.rejects(unpackText(await pack({ a: 1 })), /not saved by Synod/);
+  await assert.rejects(unpackText(await pack({ synod: 0 })), /not saved by Synod/);
   await assert.rejects(unpackText(await pack({ synod: 2 })), /newer version/);
   await assert.rejects(unpackText(await pack({ synod: 1, title: "x" })), /missing/);
   await assert.rejects(unpackText(await pack({ ...file, synod: 1, document: "A=?A" })), /missing or invalid/);
   const forged = { ...file, synod: 1, document: "AA==", authors: [{ replica: "x", name: "y", tone: 1 }] };
   await assert.rejects(unpackText(await pack(forged)), /missing/);
+});
+
+test("a file with more annotations than a text can hold is refused", async () => {
+  const annotations = Array(ENTRIES_MOST + 1).fill(file.annotations[0]);
+  await assert.rejects(unpackText(await bytesOf(await packText({ ...file, annotations }))), /too large/);
 });
 
 test("another file under such a name is refused, and not imported as a text", async () => {

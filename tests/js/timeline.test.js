@@ -67,6 +67,7 @@ test("times are said as people say them", () => {
   assert.equal(momentWords(at(19, 23), at(20, 0)), "Yesterday 23:05");
   assert.equal(momentWords(at(3, 12), at(20, 0)), "3 Nov 12:05");
   assert.equal(momentWords(0, at(20, 0)), "Earlier");
+  assert.equal(momentWords(9e15, at(20, 0)), "Earlier", "a time that no date can hold");
 });
 
 test("a slider rests at stops, one step back or wherever it is put", () => {

@@ -17,7 +17,7 @@ import { fieldsOf, isInteger } from "../lib/unchecked.js";
 const KEY_MOST = 200;
 /** The maximum length of a value as JSON. */
 export const VALUE_MOST = 50_000;
-const ENTRIES_MOST = 100_000;
+export const ENTRIES_MOST = 100_000;
 
 /**
  * A separate database, so that tabs with an earlier version of Synod can still open the database of texts.

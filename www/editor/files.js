@@ -6,6 +6,8 @@ import { mayBeText, unpackText } from "./synod-file.js";
 const FILE_MOST = 16 * 1024 * 1024;
 /** Texts with their whole history may be larger. */
 const SYNOD_MOST = 64 * 1024 * 1024;
+/** ISO-2022-JP is valid UTF-8 too. These sequences switch it to Japanese. */
+const ISO_2022 = ["\x1b$B", "\x1b$@"];
 
 /**
  * What a file holds, or why it cannot be read.
@@ -42,6 +44,8 @@ export async function readFile(file) {
       return bytes.includes(0)
         ? refused("is not a text file. Nothing was imported.")
         : { kind: "older", bytes };
+    if (ISO_2022.some((escape) => text.includes(escape)) && bytes.every((byte) => byte < 0x80))
+      return { kind: "older", bytes };
     return { kind: "text", ...withLineEnd(text) };
   } catch {
     return refused("could not be read.");

@@ -1,7 +1,7 @@
 // A text as one file: all its letters with their whole history, who wrote them, and the annotations. The file is JSON,
 // compressed by gzip, whose checksum finds any damage. docs/TEXTS.md describes it.
 
-import { isEntry } from "./annotations.js";
+import { ENTRIES_MOST, isEntry } from "./annotations.js";
 import { cleanPerson, isReplicaName } from "./people.js";
 import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
@@ -21,7 +21,8 @@ const UNPACKED_MOST = 256 * 1024 * 1024;
 export async function packText({ title, document, authors, annotations }) {
   const json = JSON.stringify({ synod: FORMAT, title, document: toBase64(document), authors, annotations });
   const compressed = new Blob([json]).stream().pipeThrough(new CompressionStream("gzip"));
-  return new Blob([await new Response(compressed).arrayBuffer()], { type: "application/gzip" });
+  // With gzip's own type, a browser may add ".gz" to the name or unpack the file.
+  return new Blob([await new Response(compressed).arrayBuffer()], { type: "application/octet-stream" });
 }
 
 /** @param {Uint8Array} bytes whether they start like a gzip file */
@@ -39,7 +40,7 @@ export async function unpackText(bytes) {
   } catch (error) {
     throw error instanceof RangeError ? error : new Error("It is damaged, or was not saved by Synod.");
   }
-  if (!isInteger(file.synod)) throw new Error("It was not saved by Synod.");
+  if (!isInteger(file.synod) || file.synod < 1) throw new Error("It was not saved by Synod.");
   if (file.synod > FORMAT) throw new Error("It was saved by a newer version of Synod.");
   const { title, document, authors, annotations } = file;
   const sound =
@@ -52,6 +53,7 @@ export async function unpackText(bytes) {
     Array.isArray(annotations) &&
     annotations.every(isEntry);
   if (!sound) throw new Error("A part of it is missing or invalid.");
+  if (annotations.length > ENTRIES_MOST) throw new RangeError("It is too large.");
   return {
     title,
     document: fromBase64(document),

@@ -116,8 +116,8 @@ export function versionsOf(stops, nameOf) {
  * @param {number} now
  */
 export function momentWords(at, now) {
-  if (at === 0) return "Earlier";
   const [then, today] = [new Date(at * 1000), new Date(now * 1000)];
+  if (at === 0 || Number.isNaN(then.getTime())) return "Earlier";
   const time = `${then.getHours()}:${String(then.getMinutes()).padStart(2, "0")}`;
   const daysAgo = (/** @type {number} */ days) =>
     new Date(today.getFullYear(), today.getMonth(), today.getDate() - days).toDateString() ===
