@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import {
+  callOneself,
   comment,
   converge,
   openTab,
@@ -50,11 +51,14 @@ test("a text goes to another device as a file, is edited on both, and merged bac
   expect(name).toBe("minutes.synod");
 
   const bob = await openTab(there, "notes");
+  const toneOf = (/** @type {Page} */ page) => page.evaluate(() => window.synod.editor.text.person.tone);
+  await bob.evaluate((tone) => window.synod.editor.text.be({ name: "Ken", tone }), await toneOf(ann));
   await put(bob, 0, "Something else.");
   await stored(bob);
   await openFile(bob, name, bytes);
   await opened(bob, "minutes");
   await expect.poll(() => textOf(bob)).toBe("We met on Monday.");
+  expect(await toneOf(bob)).not.toBe(await toneOf(ann));
   await put(bob, 17, " Bob was late.");
   await put(ann, 0, "Minutes. ");
   const back = await save(bob, ".synod");
@@ -68,6 +72,13 @@ test("a text goes to another device as a file, is edited on both, and merged bac
   await ann.getByRole("button", { name: "Versions" }).click();
   await ann.locator("#editor-versions button").first().click();
   await expect(ann.locator("#editor-past")).toHaveText("Minutes. We met on Monday.");
+  // Bob's next file brings the name that he has chosen since.
+  await bob.getByRole("button", { name: "Versions" }).click();
+  await ann.getByRole("button", { name: "Back to now" }).click();
+  await callOneself(bob, "Bob");
+  await put(bob, 0, "Draft. ");
+  await openFile(ann, name, (await save(bob, ".synod")).bytes);
+  await expect(ann.locator("#editor-versions")).toContainText("Bob");
   await turnTo(bob, "notes");
   expect(await textOf(bob)).toBe("Something else.");
   await Promise.all([here.close(), there.close()]);
@@ -128,12 +139,18 @@ test("a text in an older encoding is shown before it is imported", async ({ cont
 
 test("a file can be dropped anywhere on the page", async ({ context }) => {
   const page = await openTab(context);
-  await page.locator("#editor-docs").evaluate((place) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File(["dropped"], "a.txt"));
-    place.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  });
+  const drop = (/** @type {string} */ target) =>
+    page.locator(target).evaluate((place) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(["dropped"], "a.txt"));
+      place.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    });
+  await drop("#editor-docs");
   await expect.poll(() => textOf(page)).toBe("dropped");
+  await page.getByLabel("Version of the text").press("End");
+  await page.getByLabel("Version of the text").press("Home");
+  await drop("#editor-past .cm-content");
+  await expect.poll(() => textOf(page)).toBe("droppeddropped");
 });
 
 test("the whole text is printed, and nothing else", async ({ context }) => {
@@ -154,10 +171,21 @@ const HARM = `# Title
 
 - one *two* [link](https://example.org/a)
 - [bad](javascript:window.harm=1)
+- a List<String> <!-- hidden -->stays
 
 <img src=x onerror="window.harm=2"><script>window.harm=3</script><b id="editor-text" style="position:fixed">bold</b>
 ![far](https://example.org/picture.png)
 `;
+
+test("a printed preview includes its folded parts", async ({ context }) => {
+  const page = await openTab(context);
+  await put(page, 0, "<details><summary>More</summary>folded</details>");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await expect(page.locator("#editor-preview details")).toBeVisible();
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator("#paper")).toContainText("folded", { useInnerText: true });
+});
 
 test("the preview shows Markdown, and markup in it does no harm", async ({ context }) => {
   const page = await openTab(context);
@@ -173,12 +201,15 @@ test("the preview shows Markdown, and markup in it does no harm", async ({ conte
   await expect(preview.locator("a", { hasText: "bad" })).not.toHaveAttribute("href", /.*/);
   await expect(preview.locator("img, script, [id], [style], [onerror]")).toHaveCount(0);
   await expect(preview.getByRole("link", { name: "far" })).toHaveCount(1);
+  await expect(preview).toContainText("a List<String> stays");
   expect(await page.evaluate(() => "harm" in window)).toBe(false);
   expect(asked.filter((url) => url.includes("example.org"))).toEqual([]);
   await expect(page.locator("#editor-text .md-heading", { hasText: "Title" })).toHaveCount(1);
   const html = (await save(page, "Web page")).bytes.toString();
   expect(html).toContain("<h1");
   expect(html).not.toMatch(/onerror|<script|javascript:/);
+  await put(page, 0, `${"- ".repeat(3000)}nested too deeply\n`);
+  await expect(preview.locator("pre")).toContainText("nested too deeply");
 });
 
 test("an address opens by Ctrl+click, or from the box at the cursor", async ({ context }) => {
@@ -259,11 +290,16 @@ test("a comment stays with its passage", async ({ context }) => {
   await reload(ann);
   await expect.poll(async () => (await marked(ann)).join("")).toBe("udget");
   await ann.getByRole("button", { name: "Delete the comment" }).click();
+  await expect(ann.getByRole("button", { name: "Cancel" })).toBeFocused();
+  await ann.getByRole("button", { name: "Delete", exact: true }).click();
   await expect(bob.locator(".comments")).toHaveCount(0);
   // A comment is not lost if its passage is deleted while it is typed.
   await select(ann, 0, 7);
   await ann.getByRole("button", { name: "Comment", exact: true }).click();
   await ann.getByLabel("Your comment").fill("Of which day?");
+  await ann.mouse.click(2, 2); // This closes the dialog.
+  await ann.getByRole("button", { name: "Comment", exact: true }).click();
+  await expect(ann.getByLabel("Your comment")).toHaveValue("Of which day?");
   await put(bob, 0, "", 9);
   await converge([ann, bob]);
   await ann.getByRole("button", { name: "Save the comment" }).click();

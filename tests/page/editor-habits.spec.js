@@ -42,8 +42,10 @@ test("the history says who wrote, shows one step for one deletion, and marks wha
   await expect(versions).toHaveText([/Today \d+:\d\d\s+Bob/, /Today \d+:\d\d\s+Ann/]);
 
   const slider = ann.getByLabel("Version of the text");
+  const width = (await slider.boundingBox())?.width;
   await slider.focus();
   await ann.keyboard.press("ArrowLeft");
+  expect((await slider.boundingBox())?.width).toBe(width);
   await expect(ann.locator("#editor-past .was-added")).toHaveText("The last sentence.");
   await expect(ann.locator("#editor-past .was-added")).toBeInViewport();
   await ann.getByRole("button", { name: "Preview" }).click();
@@ -79,12 +81,21 @@ test("a click on a person leads to their cursor", async ({ context }) => {
 
 test("one's name is remembered for the next tab, and another tab keeps its own", async ({ context }) => {
   const page = await openTab(context);
-  await callOneself(page, "Zoe");
+  await callOneself(page, "Alan"); // This is one of the default names too.
   const next = await openTab(context);
-  await expect(next.getByLabel("Your name")).toHaveValue("Zoe");
+  await expect(next.locator("#editor-story")).toContainText("You and Alan");
+  await expect(next.getByLabel("Your name")).toHaveValue("Alan");
   await callOneself(next, "Eve");
   await page.reload();
-  await expect(page.getByLabel("Your name")).toHaveValue("Zoe");
+  await expect(page.getByLabel("Your name")).toHaveValue("Alan");
+});
+
+test("a writer who types no name keeps the default one on the next visit", async ({ context }) => {
+  const page = await openTab(context);
+  await page.evaluate(() => window.synod.editor.text.be({ name: "Default", tone: 1 }));
+  await put(page, 0, "Monday.");
+  await page.close();
+  await expect((await openTab(context)).getByLabel("Your name")).toHaveValue("Default");
 });
 
 test("a tab in the background stays where its reader was", async ({ context }) => {

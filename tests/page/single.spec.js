@@ -38,6 +38,7 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
   await page.evaluate(() => (location.hash = "#/editor"));
   await page.waitForFunction(() => window.synod.editor?.view);
   await expect(page.locator("#editor-story")).toContainText("its tabs cannot sync");
+  await expect(page.getByLabel("Hostile channel")).toBeHidden();
   await put(page, 0, "kept");
   await stored(page);
   await reload(page);

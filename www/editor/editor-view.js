@@ -90,7 +90,9 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
         }),
         drawSelection(),
         dropCursor(),
-        placeholder("Type here. Other tabs with this text see it at once."),
+        placeholder(
+          text.channelWorks ? "Type here. Other tabs with this text see it at once." : "Type here.",
+        ),
         search({ top: true }),
         cursorMarks.field,
         authorMarks.field,

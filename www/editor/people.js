@@ -41,15 +41,17 @@ export function personOf(replica) {
 }
 
 /**
- * A name and a tone that nobody else uses, while there are enough of them. A name that the user typed stays.
+ * A name and a tone that nobody else uses, while there are enough of them.
  * @param {import("./message.js").Person} wish
  * @param {import("./message.js").Person[]} others
+ * @param {string} [typed] a name that the user typed always stays
  * @returns {import("./message.js").Person}
  */
-export function freePerson({ name, tone }, others) {
+export function freePerson({ name, tone }, others, typed) {
   const [names, tones] = [others.map((other) => other.name), others.map((other) => other.tone)];
   const all = Array.from({ length: TONES }, (_, k) => k + 1);
-  return { name: NAMES.includes(name) ? free(name, NAMES, names) : name, tone: free(tone, all, tones) };
+  const isDefault = NAMES.includes(name) && name !== typed;
+  return { name: isDefault ? free(name, NAMES, names) : name, tone: free(tone, all, tones) };
 }
 
 /**

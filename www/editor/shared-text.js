@@ -44,6 +44,9 @@ const COMPOSING_MOST_MS = /Android/.test(navigator.userAgent) ? 5_000 : 60_000;
 /** Where a tab remembers who it is, and in which texts it is offline. */
 const PERSON = "synod-person";
 const OFFLINE = "synod-offline/";
+/** Preferences: the name that the user typed, and the default name under which they first wrote. */
+const TYPED_NAME = "name";
+const DEFAULT_NAME = "default-name";
 
 /**
  * Asks for persistent storage. Otherwise the browser may clear it when the disk is full or the page is not visited for a
@@ -116,10 +119,9 @@ export class SharedText {
     this.hooks = hooks;
     this.remembered = remembered;
     const fresh = personOf(this.name);
+    const name = preference(TYPED_NAME) || preference(DEFAULT_NAME) || fresh.name;
     /** @type {Person} */
-    this.person = remembered
-      ? (recall(PERSON) ?? { ...fresh, name: preference("name") || fresh.name })
-      : fresh;
+    this.person = remembered ? (recall(PERSON) ?? { ...fresh, name }) : fresh;
     this.shelf = new Shelf(doc, (keeping) => {
       this.shelfState = keeping;
       this.hooks.onStatus();
@@ -323,6 +325,7 @@ export class SharedText {
     if (this.signed) return;
     this.signed = true;
     if (this.remembered) remember(PERSON, this.person);
+    if (this.remembered && !preference(DEFAULT_NAME)) prefer(DEFAULT_NAME, this.person.name);
     void this.notePersistence(askForPersistence);
     this.authors.set(this.name, this.person);
     void this.shelf.keepAuthor({ replica: this.name, ...this.person });
@@ -385,12 +388,19 @@ export class SharedText {
   /** Merges a .synod file. @param {import("./synod-file.js").TextFile} file */
   takeFile({ document, authors, annotations }) {
     this.release();
+    const before = readVersion(this.replica.version());
     this.takeIn(document);
+    const after = readVersion(this.replica.version());
     for (const author of authors) {
-      if (this.authors.has(author.replica)) continue;
+      // A file with newer edits by an author also has their newer name.
+      const isNewer = after.get(author.replica) !== before.get(author.replica);
+      if (this.authors.has(author.replica) && !isNewer) continue;
       this.authors.set(author.replica, author);
       void this.shelf.keepAuthor(author);
     }
+    // Before the first edit, take a colour that the file's other authors do not have.
+    const others = authors.filter(({ name }) => name !== this.person.name);
+    if (!this.signed) this.be({ ...this.person, tone: freePerson(this.person, others).tone });
     void this.annotations.merge(annotations);
     this.keep();
     this.room.say("hello");
@@ -409,7 +419,7 @@ export class SharedText {
     const others = [...this.room.peers.values()].map((peer) => peer.person);
     // What they wrote keeps their names when they have left.
     for (const [name, { person }] of this.room.peers) this.authors.set(name, person);
-    const free = freePerson(this.person, others);
+    const free = freePerson(this.person, others, this.remembered ? preference(TYPED_NAME) : "");
     const differs = free.name !== this.person.name || free.tone !== this.person.tone;
     const isNewcomer =
       performance.now() - this.openedAt < SETTLE_MS ||
@@ -485,7 +495,7 @@ export class SharedText {
   /** @param {string} name */
   rename(name) {
     this.be({ ...this.person, name: cleanName(name) || this.person.name });
-    if (this.remembered) prefer("name", this.person.name);
+    if (this.remembered) prefer(TYPED_NAME, this.person.name);
     this.hooks.onStatus();
   }
 

@@ -1,4 +1,4 @@
-// The side panel: people, comments, the channel between tabs, and actions on the whole text.
+// The side panel: people, comments, actions on the whole text, and the channel between tabs.
 
 import { html, nothing, onFile, valueOf } from "../lib/dom.js";
 import { tick } from "../lib/fields.js";
@@ -17,7 +17,7 @@ export const switchesOf = (text) => [
  * @typedef {object} Actions
  * @property {(from: number, to: number) => void} goTo
  * @property {(replica: string) => void} goToPerson
- * @property {(id: string) => void} removeComment
+ * @property {(comment: import("./comments.js").Comment) => void} askToRemoveComment
  * @property {(file: File) => void} take
  * @property {Record<"save" | "print" | "rename" | "duplicate" | "askToDelete", () => void>} whole actions on the whole text
  */
@@ -72,22 +72,6 @@ export function drawSide(text, comments, actions) {
     </section>
     ${comments.length > 0 ? commentList(comments, actions) : nothing}
     <section>
-      <h2>The channel between tabs</h2>
-      <div class="switches">${switchesOf(text)}</div>
-      <p class="note">
-        Offline: this tab sends and receives nothing. Hostile: its messages are randomly lost, duplicated and
-        delayed.
-      </p>
-      <dl class="facts">
-        ${facts.map(([name, value, isShown = true]) =>
-          isShown
-            ? html`<dt>${name}</dt>
-                <dd>${value}</dd>`
-            : nothing,
-        )}
-      </dl>
-    </section>
-    <section>
       <h2>This text</h2>
       <div class="actions">
         <button @click=${actions.whole.save}>Save as a file</button
@@ -104,17 +88,33 @@ export function drawSide(text, comments, actions) {
         inserted at the cursor. You can also drop a file on this page.
         ${isAlone ? nothing : "You can delete a text only while you are online and nobody else has it open."}
       </p>
+    </section>
+    <section ?hidden=${!text.channelWorks}>
+      <h2>The channel between tabs</h2>
+      <div class="switches">${switchesOf(text)}</div>
+      <p class="note">
+        Offline: this tab sends and receives nothing. Hostile: its messages are randomly lost, duplicated and
+        delayed.
+      </p>
+      <dl class="facts">
+        ${facts.map(([name, value, isShown = true]) =>
+          isShown
+            ? html`<dt>${name}</dt>
+                <dd>${value}</dd>`
+            : nothing,
+        )}
+      </dl>
     </section>`;
 }
 
 /** @param {import("./comments.js").Comment[]} comments @param {Actions} actions */
-function commentList(comments, { goTo, removeComment }) {
+function commentList(comments, { goTo, askToRemoveComment }) {
   const now = Date.now() / 1000;
   return html`<section>
     <h2>Comments</h2>
     <ul class="comments">
       ${comments.map(
-        ({ id, text, quote, name, tone, at, from, to }) =>
+        ({ text, quote, name, tone, at, from, to }, k) =>
           html`<li>
             <p class="soft"><i class="dot tone-${tone}"></i> <bdi>${name}</bdi>, ${momentWords(at, now)}</p>
             ${
@@ -125,7 +125,11 @@ function commentList(comments, { goTo, removeComment }) {
                   </p>`
             }
             <p class="comment" dir="auto">${text}</p>
-            <button class="link" aria-label="Delete the comment “${text}”" @click=${() => removeComment(id)}>
+            <button
+              class="link"
+              aria-label="Delete the comment “${text}”"
+              @click=${() => askToRemoveComment(comments[k])}
+            >
               Delete
             </button>
           </li>`,

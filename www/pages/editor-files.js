@@ -229,7 +229,9 @@ export function takeDrops(page) {
     if (shown() && hasFiles(event)) event.preventDefault();
   });
   addEventListener("drop", (event) => {
-    if (event.defaultPrevented || !shown() || !hasFiles(event)) return;
+    // The editor handles drops on its own text, and knows their position.
+    const isOnText = page.view?.contentDOM.contains(/** @type {Node} */ (event.target));
+    if (isOnText || !shown() || !hasFiles(event)) return;
     event.preventDefault();
     if (event.dataTransfer) takeDropped(page, event.dataTransfer.files);
   });

@@ -5,7 +5,7 @@ import { toggle } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawSoon } from "../lib/frames.js";
 import { authorMarks, writtenBy } from "../editor/authors.js";
-import { commentMarks, commentsOf, placeOf, removeComment } from "../editor/comments.js";
+import { commentMarks, commentsOf, placeOf } from "../editor/comments.js";
 import { drawDocuments } from "../editor/documents.js";
 import { createEditor, goTo, patchIn, placeIn } from "../editor/editor-view.js";
 import { History } from "../editor/history.js";
@@ -17,7 +17,7 @@ import { IS_FILE } from "../editor/wire.js";
 import { countText, keepingWords, storyWords, syncWords } from "../editor/words.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
-import { askForComment } from "./editor-comments.js";
+import { askForComment, askToRemoveComment } from "./editor-comments.js";
 import { askHowToSave, copyLink, takeDropped, takeDrops, takeFile } from "./editor-files.js";
 import { askToRestore } from "./editor-restore.js";
 import { askForName, askForVersionName, askToDelete, duplicate, openNamed } from "./editor-texts.js";
@@ -380,10 +380,7 @@ export class EditorPage {
         const at = placeOf(text.replica, text.room.peers.get(replica)?.cursors[0]?.head);
         if (at !== undefined) this.goTo(at);
       },
-      removeComment: (id) => {
-        removeComment(text, id);
-        this.settle();
-      },
+      askToRemoveComment: (comment) => askToRemoveComment(this, comment),
       take: (file) => void takeFile(this, file),
       whole: {
         save: () => askHowToSave(this),

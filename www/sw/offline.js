@@ -35,18 +35,21 @@ export async function keepOffline(link) {
 function announce(next, link) {
   const { serviceWorker } = navigator;
   if (!serviceWorker.controller) return; // On the first visit there is no older version.
-  notice("There is a new version of Synod. Your work stays when you load it.", {
-    stays: true,
-    actions: [
-      {
-        label: "Load the new version",
-        run: () => {
-          // The user may have loaded it in another tab already.
-          if (next.state !== "installed") return void reload(link);
-          serviceWorker.addEventListener("controllerchange", () => void reload(link), { once: true });
-          next.postMessage("take over");
+  notice(
+    "There is a new version of Synod. Loading it keeps your texts, your exercises and the run on screen.",
+    {
+      stays: true,
+      actions: [
+        {
+          label: "Load the new version",
+          run: () => {
+            // The user may have loaded it in another tab already.
+            if (next.state !== "installed") return void reload(link);
+            serviceWorker.addEventListener("controllerchange", () => void reload(link), { once: true });
+            next.postMessage("take over");
+          },
         },
-      },
-    ],
-  });
+      ],
+    },
+  );
 }
