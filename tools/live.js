@@ -1,22 +1,29 @@
 // `./build.sh serve`: builds the page quickly, serves it, and rebuilds it when a source file is saved. The server
 // notifies open pages of each new build, and www/panels/new-build.js handles the notification.
-import { existsSync, watch } from "node:fs";
+import { existsSync, readFileSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { compileBindgen, hasPackages, installPackages, bindgenPath, needRust, target } from "./needs.js";
 import { compileModules, packageOf, wrapModules } from "./modules.js";
-import { Failure, Steps, say, seconds } from "./run.js";
+import { Steps, say, seconds } from "./run.js";
 import { occupant, serveFolder } from "./serve.js";
 import { watchTree } from "./watch.js";
 
 const PAGE = join(target, "serve", "page");
-const EVENTS = "/.synod-builds";
+/** Holds the port of the last server of this checkout. */
+const PORT_FILE = join(target, "serve", "port");
+export const EVENTS = "/.synod-builds";
+/** What the server adds to the head of the page. */
+export const HEAD =
+  `<meta name="synod-builds" content="${EVENTS.slice(1)}" />` +
+  `<script type="module" src="panels/new-build.js"></script>`;
 /** An editor writes a file in several steps; they are one change. */
 const SETTLE_MS = 60;
 
 /** @typedef {import("node:http").ServerResponse} Response */
 
 export async function serve() {
-  const there = await occupant();
+  const last = existsSync(PORT_FILE) ? Number(readFileSync(PORT_FILE, "utf8")) : undefined;
+  const there = await occupant(last);
   if (there?.ours) {
     say(`This checkout is served already, and rebuilt as you save: ${there.address}`);
     return;
@@ -26,9 +33,15 @@ export async function serve() {
   /** @type {Set<Response>} */
   const open = new Set();
   const address = await serveFolder(PAGE, {
-    head: `<meta name="synod-builds" content="${EVENTS.slice(1)}" />`,
+    head: HEAD,
     first: (request, response) => request.url === EVENTS && hold(open, response),
   });
+  const { port } = new URL(address);
+  writeFileSync(PORT_FILE, port);
+  if (!there && last && last !== Number(port))
+    say(
+      `Synod was last served at port ${last}. Browsers keep saved texts for each address: those saved there stay there.`,
+    );
   if (there)
     say(
       `${there.address} is taken by another program, so Synod is at another address.\n` +
@@ -90,7 +103,7 @@ function follow(notify) {
       notify(paths.every((path) => path.endsWith(".css")) ? "style" : "page", paths.join(", "));
       say(`${paths.join(", ")}: built in ${seconds(performance.now() - started)}`);
     } catch (error) {
-      const words = error instanceof Failure ? error.message : String(error);
+      const words = error instanceof Error ? error.message : String(error);
       say(`${words}\nThe server keeps serving the last good build.`);
       notify("failed", words);
     }

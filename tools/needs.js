@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
-import { Failure, ask, say } from "./run.js";
+import { Failure, Steps, ask, say } from "./run.js";
 
 /** @typedef {import("./run.js").Step} Step */
 
@@ -45,7 +45,9 @@ export async function needRust({ wasm }) {
   if (!found)
     throw new Failure(`Rust ${least} or later is missing. Install it with rustup (https://rustup.rs).`);
   if (!reaches(found, least))
-    throw new Failure(`Rust ${least} or later is needed; this is ${found}. Run: rustup update stable`);
+    throw new Failure(
+      `Rust ${least} or later is needed; this is ${found}. Run "rustup update stable", or install rustup (https://rustup.rs).`,
+    );
   if (!(await ask("cargo", "--version")))
     throw new Failure("cargo is missing. Install Rust with rustup (https://rustup.rs).");
   if (!(await ask("cc", "--version")))
@@ -55,11 +57,24 @@ export async function needRust({ wasm }) {
         : "Rust needs a C compiler for linking, and none was found. Install gcc (on Debian and Ubuntu: apt install gcc libc6-dev).",
     );
   if (!wasm) return;
-  const library = await ask("rustc", "--print", "target-libdir", "--target", "wasm32-unknown-unknown");
-  if (library && existsSync(library)) return;
-  if ((await ask("rustup", "target", "add", "wasm32-unknown-unknown")) === null)
+  await needWasmTarget();
+}
+
+async function needWasmTarget() {
+  const name = "wasm32-unknown-unknown";
+  const installed = async () =>
+    existsSync((await ask("rustc", "--print", "target-libdir", "--target", name)) ?? "");
+  if (await installed()) return;
+  const { code, output } = await new Steps(1).take("Installing Rust's wasm target (once)", (step) =>
+    step.output("rustup", ["target", "add", name]),
+  );
+  if (code !== 0)
     throw new Failure(
-      "Rust's target wasm32-unknown-unknown is missing, and rustup could not add it. Install Rust with rustup (https://rustup.rs).",
+      `Rust's target ${name} is missing, and rustup could not add it:\n${output}If you have no rustup, install it (https://rustup.rs).`,
+    );
+  if (!(await installed()))
+    throw new Failure(
+      `rustup has added the target ${name}, but the first rustc in PATH is not rustup's. Put ~/.cargo/bin first in PATH.`,
     );
 }
 

@@ -26,6 +26,7 @@ const ENTRIES = [
   "www/hunt-worker.js",
   "www/check-worker.js",
   "www/experiments-worker.js",
+  "www/panels/new-build.js",
   "www/style.css",
 ];
 

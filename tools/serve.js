@@ -82,11 +82,14 @@ function wantedPort() {
 
 /**
  * Finds a server of this checkout on any port that it may have taken. Otherwise returns the program on the wanted port, or null.
+ * @param {number} [last] the port that this checkout was last served at
  * @returns {Promise<{ address: string, ours: boolean } | null>}
  */
-export async function occupant() {
+export async function occupant(last) {
   const wanted = wantedPort();
   if (wanted === 0) return null;
+  const earlier = last ? await occupantOf(last) : null;
+  if (earlier?.ours) return earlier;
   const first = await occupantOf(wanted);
   let found = first;
   for (let port = wanted + 1; found && !found.ours && port <= wanted + PORTS; port++)

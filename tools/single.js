@@ -9,7 +9,7 @@ import { gzipSync } from "node:zlib";
 const PLACE = "https://synod.invalid/";
 /** Files that are inlined, or that only a served page needs. */
 const ASIDE =
-  /\.map$|\.LEGAL\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^style\.css$|^icon\.svg$/;
+  /\.map$|\.LEGAL\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^panels\/new-build\.js$|^style\.css$|^icon\.svg$/;
 /** This worker is bundled already, and the page reads it as text. */
 const WHOLE = "nodes-worker.js";
 

@@ -251,9 +251,6 @@ async function start() {
     void shell.show(route);
   });
   listenForLecture();
-  // The server of ./build.sh serve says so in the page's head.
-  const builds = document.querySelector('meta[name="synod-builds"]')?.getAttribute("content");
-  if (builds) (await import("./panels/new-build.js")).followBuilds(builds, () => shell.link());
   await shell.show(parseRoute(location.hash));
   // Nothing that is shown waits for it.
   keepOffline(() => shell.link()).catch((error) => console.warn("Synod cannot work offline here:", error));

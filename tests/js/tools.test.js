@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import test from "node:test";
-import { needChromium, reaches } from "../../tools/needs.js";
+import { needChromium, needRust, reaches } from "../../tools/needs.js";
 import { progressIn } from "../../tools/run.js";
 import { occupant, serveFolder } from "../../tools/serve.js";
 import { countTests } from "../../tools/tests.js";
@@ -42,6 +42,20 @@ test("the tests get the browser's whole path, without which Playwright does not 
   delete process.env.CHROMIUM;
   await needChromium(/** @type {any} */ ({}));
   assert.equal(process.env.CHROMIUM, join(folder, "chromium-headless-shell"));
+});
+
+test("a missing wasm target names its cause", async (t) => {
+  const { PATH } = process.env;
+  t.after(() => Object.assign(process.env, { PATH }));
+  const folder = mkdtempSync(join(tmpdir(), "synod-"));
+  const stub = (/** @type {string} */ name, /** @type {string} */ script) =>
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  process.env.PATH = `${folder}${delimiter}${PATH}`;
+  stub("rustc", "echo rustc 1.99.0");
+  stub("rustup", "echo no network; exit 1");
+  await assert.rejects(needRust({ wasm: true }), /could not add it:\nno network/);
+  stub("rustup", "exit 0");
+  await assert.rejects(needRust({ wasm: true }), /not rustup's/);
 });
 
 test("what the test runners say they ran is added up", () => {
@@ -97,6 +111,8 @@ test("a server that had to take another port is found there", async (t) => {
   assert.deepEqual(await occupant(), { address: `http://127.0.0.1:${port}/`, ours: false });
   const address = await serveFolder(tmpdir(), { signal });
   assert.deepEqual(await occupant(), { address, ours: true });
+  await new Promise((resolve) => other.close(resolve).closeAllConnections());
+  assert.deepEqual(await occupant(Number(new URL(address).port)), { address, ours: true });
   for (const bad of ["80800", "-1", "abc"]) {
     process.env.PORT = bad;
     await assert.rejects(occupant(), {

@@ -446,3 +446,14 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
     }
   });
 }
+
+test("a pasted history survives a reload", async ({ page }) => {
+  await open(page, "overlap");
+  const text = "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t7\n";
+  await page.locator(".history-form summary").click();
+  const field = page.locator("#histories textarea");
+  await field.fill(text);
+  await page.reload();
+  await expect(field).toHaveValue(text);
+  await expect(page.locator("#histories")).toContainText("Nobody ever wrote 7");
+});

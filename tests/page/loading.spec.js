@@ -1,5 +1,6 @@
 // What the page does where its code does not arrive, where the browser is too old, and where there is a new build.
 import { expect, test } from "@playwright/test";
+import { EVENTS, HEAD } from "../../tools/live.js";
 import { serveFolder } from "../../tools/serve.js";
 
 test("a page whose code cannot be fetched says so, and a reload brings it with the run that was open", async ({
@@ -73,24 +74,52 @@ test("an old browser shows which ones the page works in", async ({ page }) => {
   await expect(page.locator(".old-browser")).toContainText("Firefox from 125");
 });
 
-test("a page that somebody works in offers a new build, and one that nobody has touched takes it", async ({
-  page,
-}) => {
+/** Serves the page as ./build.sh serve does. `open` lists the event streams that pages have opened. */
+async function serveWithBuilds() {
   process.env.PORT = "0";
   /** @type {import("node:http").ServerResponse[]} */
   const open = [];
   const address = await serveFolder("dist", {
-    head: '<meta name="synod-builds" content="builds" />',
+    head: HEAD,
     first: (request, response) => {
-      if (request.url !== "/builds") return false;
+      if (request.url !== EVENTS) return false;
       response.writeHead(200, { "content-type": "text/event-stream" }).write(":\n\n");
       return open.push(response) > 0;
     },
   });
-  const tell = () => open.at(-1)?.write(`data: ${JSON.stringify({ kind: "page", words: "" })}\n\n`);
+  const notify = (kind = "page", words = "") =>
+    open.at(-1)?.write(`data: ${JSON.stringify({ kind, words })}\n\n`);
+  return { address, open, notify };
+}
+
+test("tabs share one stream of builds, also if main.js throws, and a good build ends the failure", async ({
+  context,
+}) => {
+  const { address, open, notify } = await serveWithBuilds();
+  await context.route("**/main.js", (route) =>
+    route.fulfill({ contentType: "text/javascript", body: "throw 1" }),
+  );
+  const [first, second] = [await context.newPage(), await context.newPage()];
+  await first.goto(address);
+  await expect.poll(() => open.length).toBe(1);
+  await second.goto(address);
+  notify("failed", "A brace is missing.");
+  for (const tab of [first, second])
+    await expect(tab.locator("#notices")).toContainText("A brace is missing.");
+  expect(open.length).toBe(1);
+  await first.close();
+  await expect.poll(() => open.length).toBe(2);
+  notify("style");
+  await expect(second.locator("#notices")).toBeEmpty();
+});
+
+test("a page that somebody works in offers a new build, and one that nobody has touched takes it", async ({
+  page,
+}) => {
+  const { address, open, notify } = await serveWithBuilds();
   await page.goto(`${address}#/raft`);
   await expect.poll(() => open.length).toBe(1);
-  tell();
+  notify();
   await expect.poll(() => open.length).toBe(2);
 
   await page.waitForFunction(() => window.synod?.player?.sim);
@@ -101,7 +130,7 @@ test("a page that somebody works in offers a new build, and one that nobody has 
     window.synod.player.seek(900);
   });
   const position = await shown();
-  tell();
+  notify();
   await expect(page.locator("#notices")).toContainText("There is a new build of this page.");
   expect(open.length).toBe(2);
   await page.getByRole("button", { name: "Load it" }).click();

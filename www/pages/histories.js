@@ -4,6 +4,7 @@ import { html, nothing, onFile, onSubmit, render, valueOf } from "../lib/dom.js"
 import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
+import { recall, remember } from "../lib/session.js";
 import { customHistory, customScenarioIn } from "../histories/custom.js";
 import { Drawing } from "../histories/drawing.js";
 import { EXAMPLES } from "../histories/examples.js";
@@ -21,6 +22,8 @@ import { unpackRun } from "../share.js";
 const ALL = "";
 /** A text longer than this is not shown in the text field. */
 const SHOWN_MAX = 200_000;
+/** The storage key of the text that the user has typed or pasted. It survives a reload of the tab. */
+const DRAFT = "synod-history-draft";
 
 /** The style and the label of each verdict on sequential consistency. */
 const SEQUENTIAL = {
@@ -96,7 +99,12 @@ export class HistoriesPage {
       notice(`There is no example “${route.lesson}” here.`, { bad: true, stays: true });
       history.replaceState(null, "", routeHash("histories", this.example ? { lesson: this.example } : {}));
     }
-    if (example || (!this.judgement && !this.wrong)) await this.show(example ?? EXAMPLES[1]);
+    if (example) return this.show(example);
+    if (this.judgement || this.wrong) return;
+    const draft = recall(DRAFT);
+    if (!draft) return this.show(EXAMPLES[1]);
+    this.pasted = String(draft);
+    await this.judgeInput();
   }
 
   /** @param {typeof EXAMPLES[number]} example */
@@ -117,6 +125,7 @@ export class HistoriesPage {
 
   /** Puts a text into the text field. @param {string} text */
   hold(text) {
+    remember(DRAFT, null);
     this.file = null;
     this.tooLong = text.length > SHOWN_MAX;
     this.pasted = this.tooLong ? "" : text;
@@ -435,6 +444,8 @@ export class HistoriesPage {
         .value=${this.pasted}
         @input=${(/** @type {Event} */ event) => {
           this.pasted = valueOf(event);
+          remember(DRAFT, this.pasted);
+          if (location.hash.includes("?")) this.leaveExample();
           this.file = null;
           // The template must know the current value, or it would skip the next update.
           this.redraw();

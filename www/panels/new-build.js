@@ -1,28 +1,43 @@
-// While ./build.sh serve runs, a page that is open hears of each new build. It never reloads over somebody's work: only a
-// page that nobody has touched loads the new build by itself.
+// Handles the build notifications of ./build.sh serve. The server adds this script to the page. It is an entry point of its
+// own, so it also works if main.js throws. Only a page that nobody has touched reloads by itself.
 
 import { notice } from "./notices.js";
 import { reload } from "./reload.js";
 
-/**
- * @param {string} address where the server tells of builds
- * @param {() => Promise<string> | undefined} link the address of what is shown
- */
-export function followBuilds(address, link) {
-  new EventSource(address).addEventListener("message", ({ data }) => {
-    const { kind, words } = JSON.parse(data);
-    if (kind === "style") return freshStyles();
-    if (kind === "failed") return notice(`The new build has failed: ${words}`, { bad: true });
-    if (!navigator.userActivation?.hasBeenActive) return location.reload();
-    notice("There is a new build of this page.", {
-      stays: true,
-      actions: [{ label: "Load it", run: () => void reload(link) }],
-    });
+/** @typedef {{ kind: "page" | "style" | "failed", words: string }} Build */
+
+const NAME = "synod-builds";
+
+/** Removes the notice of the last build. */
+let lastNotice = new AbortController();
+/** Whether the page's scripts are older than the last good build. */
+let outdated = false;
+
+/** @param {Build} build */
+function onBuild({ kind, words }) {
+  lastNotice.abort();
+  lastNotice = new AbortController();
+  const { signal } = lastNotice;
+  if (kind === "failed") return notice(`The build has failed. ${words}`, { bad: true, stays: true, signal });
+  if (kind === "style") replaceStyles();
+  else outdated = true;
+  if (!outdated) return;
+  if (!navigator.userActivation?.hasBeenActive) return location.reload();
+  notice("There is a new build of this page.", {
+    signal,
+    stays: true,
+    actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
   });
 }
 
-/** Styles can change under a page without disturbing it. */
-function freshStyles() {
+/** The link of the run, if one is on screen. Other pages keep their state in the address. */
+function linkOfRun() {
+  const { synod } = /** @type {{ synod?: { link(): Promise<string> | undefined } }} */ (window);
+  return document.body.dataset.page === "run" ? synod?.link() : undefined;
+}
+
+/** Styles can change without a reload. */
+function replaceStyles() {
   for (const sheet of document.querySelectorAll('link[rel="stylesheet"]')) {
     const next = /** @type {HTMLLinkElement} */ (sheet.cloneNode());
     next.href = `${next.href.split("?")[0]}?${Date.now()}`;
@@ -30,3 +45,16 @@ function freshStyles() {
     sheet.after(next);
   }
 }
+
+// A browser opens only six connections to a host. So one tab holds the stream until it closes, and forwards each event.
+const tabs = new BroadcastChannel(NAME);
+tabs.addEventListener("message", ({ data }) => onBuild(data));
+void navigator.locks.request(NAME, () => {
+  const address = document.querySelector(`meta[name="${NAME}"]`)?.getAttribute("content") ?? "";
+  new EventSource(address).addEventListener("message", ({ data }) => {
+    const build = JSON.parse(data);
+    tabs.postMessage(build);
+    onBuild(build);
+  });
+  return new Promise(() => {});
+});

@@ -8,9 +8,10 @@ const PASSING_MOST = 2;
 
 /**
  * @param {string} text
- * @param {{ bad?: boolean, stays?: boolean, actions?: { label: string, run: () => void }[] }} [how]
+ * @param {{ bad?: boolean, stays?: boolean, actions?: { label: string, run: () => void }[], signal?: AbortSignal }} [how]
+ *   `signal` removes the notice
  */
-export function notice(text, { bad = false, stays = false, actions = [] } = {}) {
+export function notice(text, { bad = false, stays = false, actions = [], signal } = {}) {
   const host = byId("notices");
   for (const other of host.querySelectorAll(".notice"))
     if (other.textContent?.startsWith(text)) other.remove();
@@ -29,6 +30,7 @@ export function notice(text, { bad = false, stays = false, actions = [] } = {}) 
     box,
   );
   if (passes) setTimeout(() => box.remove(), SHOWN_MS);
+  signal?.addEventListener("abort", () => box.remove());
   host.append(box);
   for (const old of [...host.querySelectorAll(".passing")].slice(0, -PASSING_MOST)) old.remove();
 }
