@@ -165,6 +165,12 @@ test("an exercise whose checks could not work is refused", async () => {
   await assert.rejects(readCheck({ expect: { linearizable: true } }), /no “model”/);
   await assert.rejects(readCheck({ expect: { results: [1, 2] } }), /more results than requests/);
   await assert.rejects(readCheck({ expect: { same: [[0, 1]] } }), /no request 1/);
+  const requestsAt = (/** @type {number[]} */ ...times) => ({
+    scenario: { nodes: 1, script: times.map((at_ms) => ({ at_ms, op: "read" })), until_ms: 100 },
+    expect: { results: [1] },
+  });
+  await assert.rejects(readCheck(requestsAt(200)), /ends before one of its requests/);
+  await assert.rejects(readCheck(requestsAt(20, 10)), /in the order of “at_ms”/);
   await assert.rejects(read({}, "# --- solution"), /not a known mark/);
   await assert.rejects(read({}, "# ---- solution"), /end” is missing/);
 });

@@ -101,6 +101,11 @@ function validateCheck(place, check) {
   if (expect.linearizable && !scenario.model)
     throw new Error(`${place} expects “linearizable”, but its scenario has no “model”`);
   const requests = scenario.script.filter((entry) => (entry.do ?? "request") === "request");
+  const times = requests.map(({ at_ms }) => Number(at_ms));
+  if (times.some((at_ms) => at_ms >= scenario.until_ms))
+    throw new Error(`${place} ends before one of its requests; raise “until_ms”`);
+  if ((expect.results || expect.same) && times.some((at_ms, index) => at_ms < times[index - 1]))
+    throw new Error(`${place} must list its requests in the order of “at_ms”`);
   if ((expect.results?.length ?? 0) > requests.length)
     throw new Error(`${place} has more results than requests`);
   const missing = expect.same?.flat().find((index) => !requests[index]);

@@ -23,6 +23,7 @@ import { Tree } from "./tree.js";
 
 /** Memory longer than this is not shown. */
 const MEMORY_MOST = 50_000;
+const TOO_LONG = '{"memory":"too long to be shown"}';
 /** After how many handlers a heartbeat is sent. */
 const BEAT = 100;
 
@@ -71,12 +72,13 @@ export class Program extends Tree {
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
     const flood = floodError(traffic);
     const { commands, failed: error } = flood ? { commands: "", failed: flood } : code.handle(input);
-    const failed = error ?? this.memoryGuard.error(code);
+    const tooLarge = error === null ? this.memoryGuard.error(code) : null;
+    const failed = error ?? tooLarge;
     const lines =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */
     const state = { before, input, commands: lines, next: 0, older: 0, dead: failed !== null, traffic };
-    if (this.traced) state.memory = memoryOf(code);
+    if (this.traced) state.memory = tooLarge ? TOO_LONG : memoryOf(code);
     const place = this.add(state);
     this.running.delete(before);
     if (state.dead) code.end?.();
@@ -114,7 +116,7 @@ function memoryOf(code) {
     const lines = code.reached();
     const memory = { ...code.memory(), ...(lines.length > 0 && { "lines that ran": lines }) };
     const text = JSON.stringify(memory, plain) ?? "{}";
-    return text.length > MEMORY_MOST ? '{"memory":"too long to be shown"}' : text;
+    return text.length > MEMORY_MOST ? TOO_LONG : text;
   } catch {
     return '{"memory":"cannot be written as JSON"}';
   }
