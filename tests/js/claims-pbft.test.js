@@ -175,7 +175,7 @@ holdClaims("pbft", [
   },
   {
     lesson: true,
-    says: /Node (\d+) gives up on its primary just after the partition heals\. The others follow it to view (\d+), which keeps both numbers\./,
+    says: /Node (\d+) gives up on its primary just after the partition heals\. The others follow it to view (\d+)\. In the end, all replicas have executed both requests/,
     holds: ({ run }, id, view) => {
       const healed = run.scenario.script.find((/** @type {any} */ entry) => entry.do === "heal").at_ms;
       const gave = facts(run, "view_change_started").find((/** @type {any} */ { node }) => node === id).at_ms;
