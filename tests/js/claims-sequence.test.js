@@ -27,7 +27,7 @@ holdClaims("sequence", [
     },
   },
   { says: /All show the same text now\.$/, holds: ({ state }) => texts(views(state)) === 1 },
-  { says: /(\d+) different texts are shown/, holds: ({ state }, count) => texts(views(state)) === count },
+  { says: /show (\d+) different texts/, holds: ({ state }, count) => texts(views(state)) === count },
   {
     says: /^The text has ([\d,]+) letters?, from ([\d,]+) edits?\./,
     holds: ({ state }, letters, edits) =>

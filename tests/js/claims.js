@@ -15,7 +15,7 @@
 // the lessons say themselves, in `about` and `watch`; it is held where the lesson opens.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Frame } from "../../www/stage/frame.js";
 import { viewOf } from "../../www/views/index.js";
@@ -131,6 +131,17 @@ export async function lessonWith(protocol, name, options) {
 }
 
 /**
+ * All that the page says while it plays a scenario, one sentence a line.
+ * @param {any} scenario
+ */
+export async function saidIn(scenario) {
+  const runs = await started(scenario.protocol);
+  const said = new Set();
+  play(runs, { name: "", scenario, report: runs.run(scenario) }, ({ text }) => said.add(text));
+  return [...said].join("\n");
+}
+
+/**
  * Every run that there is of a protocol.
  * @param {string} protocol
  * @returns {Promise<Run[]>}
@@ -138,7 +149,7 @@ export async function lessonWith(protocol, name, options) {
 export async function runsOf(protocol) {
   const runs = await started(protocol);
   const found = [];
-  for (const folder of ["www/lessons", "tests/scenarios"])
+  for (const folder of ["www/lessons", "tests/scenarios"].filter((it) => existsSync(`${it}/${protocol}`)))
     for (const file of readdirSync(`${folder}/${protocol}`).sort()) {
       if (file === "index.json") continue;
       const name = `${protocol}/${file.replace(".json", "")}`;

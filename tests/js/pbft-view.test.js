@@ -166,7 +166,7 @@ test("liars who do the same are named together, and a client waits for as many a
   sim.seek_ms(600);
   assert.match(
     says().watch,
-    /Nodes 0 and 6 lie: each sends conflicting messages and works with other liars\./,
+    /Nodes 0 and 6 are faulty: each sends conflicting messages and works with other liars\./,
   );
   sim.free();
   for (const [options, words] of /** @type {const} */ ([

@@ -151,7 +151,7 @@ const news = {
   ring_changed: ({ members, moving }, node, { options }) => ({
     headline: `Node ${node} learns that the ring now has ${nodesListed(members)}`,
     watch: !moving
-      ? "It keeps all its keys, and gets new ones from the other nodes."
+      ? "It has no key to hand over."
       : options.mutant === "no_handover"
         ? `It should hand over ${counted(moving, "key")}, but this rule is left out.`
         : `It has ${counted(moving, "key")} to hand over, and deletes each one only after the new owners have confirmed it.`,
@@ -235,7 +235,7 @@ const news = {
 /** What a write has replaced where it was taken. @param {Item} now @param {string[]} read @param {string} resolver */
 function replaced(now, read, resolver) {
   if (resolver === "lww") return "The value with the latest timestamp stays.";
-  if (read.length === 0) return "Its client had not read this key before.";
+  if (read.length === 0) return "The write is not based on any earlier version.";
   const stays = now.versions.some(({ id }) => read.includes(id));
   return stays ? "The version that its client had read stays, too." : "It replaces what its client had read.";
 }
@@ -243,7 +243,7 @@ function replaced(now, read, resolver) {
 /** @param {string} id of a write */
 function writer(id) {
   const { client, node } = originOf(id);
-  return `client ${client}'s write by way of node ${node}`;
+  return `client ${client}'s write through node ${node}`;
 }
 
 /** @typedef {{ id: number, versions: Version[] }} Held what a node has of a key */
@@ -285,7 +285,7 @@ function apart({ cuts, options }, { key, held }) {
     options.read_repair !== false && "when a client reads the key",
   );
   const mends = ways.length
-    ? `${cuts.length ? "Once they work again, the" : "The"} nodes find the difference ${listed(ways, "or")}.`
+    ? `${cuts.length ? "Nodes that reach each other" : "The nodes"} find the difference ${listed(ways, "or")}.`
     : "Read repair and comparison are off, so a copy that is lost is not replaced.";
   return {
     headline: `The nodes differ on “${key}”: ${has(first)}, ${has(other)}`,
@@ -357,7 +357,7 @@ function whoKeeps({ nodes }, up, same) {
 
 /** @param {State} state */
 function atPeace({ cuts, options, recent, now }) {
-  if (cuts.length) return "Links are cut, so the two sides do not see each other's writes.";
+  if (cuts.length) return "Links are cut, so a write may not reach all nodes that store its key.";
   if (options.resolver === "lww")
     return "The write with the latest timestamp stays. The store drops all others, even if it had confirmed them.";
   const last = recent.findLast((event) => event.kind === "milestone");

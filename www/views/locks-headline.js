@@ -25,7 +25,8 @@ const FRESH_MS = [
 /** @param {StageState<import("./locks-story.js").LocksNode["view"]>} state @returns {Headline} */
 export function locksHeadline(state) {
   const { nodes, recent, now, options = {}, still = new Set() } = state;
-  const beneath = raftHeadline(state);
+  // The mutant is a rule of the lock manager. Raft has all its rules.
+  const beneath = raftHeadline({ ...state, options: { ...options, mutant: undefined } });
   const leaders = nodes.filter((node) => node.status === "up" && node.role === "leader");
   if (leaders.length !== 1 || !beneath.calm) return beneath;
   const view = state.detail(leaders[0].id)?.view;
@@ -58,7 +59,7 @@ function lastTakenOver({ term, log: { entries, snapshot } }) {
 /** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline }} */
 const news = {
   granted: ({ lock, client, mode, token }, table, { mutant }) => ({
-    headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " to share" : ""}`,
+    headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " in shared mode" : ""}`,
     watch: `Its fencing token is ${token}${mutant === "forgets_tokens" ? ". The service may have forgotten a greater one" : ", greater than every earlier token"}. ${behindWords(lockOf(table, lock))}`,
   }),
   queued: (fact, table) => ({
@@ -214,7 +215,7 @@ function standing(table, beneath, still) {
   const lost = table.sessions.find(({ client, expired }) => expired && still.has(client));
   const sentences = said(
     waiting
-      ? `Client ${first.client} is first in the queue. The lock becomes free by a release, or when the lease ends.`
+      ? `Client ${first.client} is first in the queue. A client holds the lock until it releases it or its lease ends.`
       : "No client waits for it.",
     others > 0 && `${counted(others, "more lock is", "more locks are")} held.`,
     lost &&

@@ -317,7 +317,7 @@ function takingOver(state, preparing, leader) {
   const stuck = outOfReach(state, candidate);
   const rivals = others === 1 ? "Another node also prepares" : `${others} other nodes also prepare`;
   return {
-    headline: `Node ${candidate.id} prepares ballot ${ballotOf(candidate)} for all slots after ${executed}`,
+    headline: `Node ${candidate.id} prepares ballot ${ballotOf(candidate)} for all slots${executed > 0 ? ` after ${executed}` : ""}`,
     watch: said(
       stuck ||
         `It has ${votes} of the ${needed} promises it needs. Each one reports what the acceptor has accepted.`,

@@ -299,7 +299,9 @@ function misbehaviour(liars, details) {
     by.set(actions, [...(by.get(actions) ?? []), id]);
   }
   const sentences = [...by].map(([actions, ids]) =>
-    ids.length === 1 ? `Node ${ids[0]} ${actions}.` : `${capital(nodesListed(ids))} lie: each ${actions}.`,
+    ids.length === 1
+      ? `Node ${ids[0]} ${actions}.`
+      : `${capital(nodesListed(ids))} are faulty: each ${actions}.`,
   );
   return sentences.join(" ");
 }

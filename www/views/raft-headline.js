@@ -10,6 +10,8 @@ import { fallenLeader, latestFirst, news, nextElection, reachable } from "./tell
 const FRESH_MS = 40;
 /** How long the headline says what a new leader saved. */
 const SAVED_MS = 150;
+/** Without these rules, elections or reads go wrong, but committed entries stay. */
+const LOG_IS_SAFE = ["no_random_timeout", "no_rearm", "read_before_commit", "reused_read_token"];
 
 /** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
@@ -45,7 +47,8 @@ export function raftHeadline(state) {
 
 /** @param {StageState} state */
 function whatIsRemoved({ options, violation }) {
-  if (options?.mutant) return "Here a rule is left out, so a node may remove even committed entries.";
+  if (options?.mutant && !LOG_IS_SAFE.includes(options.mutant))
+    return "Here a rule is left out, so a node may remove even committed entries.";
   if (violation) return "A property is already broken, so a node may remove even committed entries.";
   return "Raft removes only entries that were never committed. No client has received a response for them.";
 }
@@ -189,7 +192,7 @@ function leading(state, leader) {
     commit === 0 ? "It has committed nothing yet." : `It has committed everything up to entry ${commit}.`;
   const rest =
     state.nodes.length === 1
-      ? "It is alone and has to ask nobody."
+      ? "It is the only node, so its own copy is a majority."
       : "Followers that hear its heartbeats start no election.";
   const isNew = elected !== undefined && state.now - elected.at_ms < FRESH_MS;
   return {
@@ -239,7 +242,7 @@ function copying(state, { id: leader, epoch, glance: { commit, last, needed } })
       .length;
   if (outgoing.length > 0)
     return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${copies(outgoing)} of ${outgoing.length} old members and ${copies(voters)} of ${voters.length} new ones have confirmed entry ${last}.`;
-  const counts = `Entry ${last} needs ${needed} copies. The leader knows of ${copies(voters)} so far.`;
+  const counts = `Entry ${last} needs ${counted(needed, "copy", "copies")}. The leader knows of ${copies(voters)} so far.`;
   const old = log.entries.filter((entry) => entry.index > commit && entry.term < epoch).length;
   if (old === 0) return counts;
   const [they, are] = old === 1 ? ["it", "is"] : ["they", "are"];
@@ -260,8 +263,11 @@ function leaderless(state, up, term) {
   const able = up.filter((node) => voters.includes(node.id)).length;
   if (able < needed)
     return {
-      headline: `Only ${able} of ${counted(voters.length, "node")} ${able === 1 ? "is" : "are"} up`,
-      watch: `A leader needs ${counted(needed, "vote")}, so the cluster has to wait until more nodes are up.`,
+      headline:
+        able === 0
+          ? "No voter is up"
+          : `Only ${able} of ${counted(voters.length, "voter")} ${able === 1 ? "is" : "are"} up`,
+      watch: `A leader needs ${counted(needed, "vote")}, so the cluster has to wait until more voters are up.`,
     };
   const first = nextElection(state, up, "follower", "asks for votes");
   const fallen = fallenLeader(state);
@@ -272,7 +278,9 @@ function leaderless(state, up, term) {
     };
   return {
     headline:
-      term === 0 ? `No leader yet: ${counted(up.length, "follower")} wait` : `No leader in term ${term}`,
+      term === 0
+        ? `No leader yet: ${counted(up.length, "follower waits", "followers wait")}`
+        : `No leader in term ${term}`,
     watch: first,
   };
 }

@@ -27,7 +27,7 @@ export function sequenceHeadline(state) {
   if (refused) {
     const { beyond_end: beyond } = /** @type {Refused} */ (refused.data?.result).refused;
     const why = beyond
-      ? `the edit reaches to ${beyond.end}, but the text ends at ${beyond.len}`
+      ? `it reaches position ${beyond.end}, but the text has ${counted(beyond.len, "letter")}`
       : "the document is full";
     return {
       headline: `The node refuses client ${refused.client}'s edit: ${why}`,
@@ -46,8 +46,8 @@ export function sequenceHeadline(state) {
 function changed([change, ...others]) {
   if (!change) return "no visible change";
   const what = change.text
-    ? `${change.text === " " ? "a space" : quoted(change.text, QUOTED)} at ${change.at}`
-    : `${counted(change.deleted, "letter")} deleted at ${change.at}`;
+    ? `${change.text === " " ? "a space" : quoted(change.text, QUOTED)} at position ${change.at}`
+    : `${counted(change.deleted, "letter")} deleted at position ${change.at}`;
   return others.length > 0 ? `${what} and ${others.length} more` : what;
 }
 
@@ -56,8 +56,8 @@ function actionWords(how, changes) {
   if (how === "undo") return `undoes an edit: ${changed(changes)}`;
   const [{ at, deleted, text }] = changes;
   return how === "insert"
-    ? `writes ${quoted(text, QUOTED)} at ${at}`
-    : `deletes ${counted(deleted, "letter")} at ${at}`;
+    ? `writes ${quoted(text, QUOTED)} at position ${at}`
+    : `deletes ${counted(deleted, "letter")} at position ${at}`;
 }
 
 /** How many texts are shown. @param {NodeSummary[]} up */
@@ -66,7 +66,7 @@ const textsOf = (up) => new Set(up.map(({ epoch }) => epoch)).size;
 /** @param {NodeSummary[]} up */
 function others(up) {
   const texts = textsOf(up);
-  return texts === 1 ? "All show the same text now." : `${texts} different texts are shown now.`;
+  return texts === 1 ? "All show the same text now." : `The replicas show ${texts} different texts now.`;
 }
 
 /** @type {{ [Name in keyof Facts]: (fact: Facts[Name], event: TraceEvent, up: NodeSummary[]) => Headline }} */
@@ -115,7 +115,7 @@ function atRest(up, count) {
         ? `${subject(behind, "knows", "know")} that an edit is missing.`
         : "Some nodes have edits that others have not received yet.";
     return {
-      headline: `${texts} different texts are shown`,
+      headline: `The replicas show ${texts} different texts`,
       watch: isEven
         ? "Yet all nodes have the same number of edits. If they are the same edits, one rule is left out."
         : why,

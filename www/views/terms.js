@@ -20,6 +20,9 @@ const everywhere = {
     "A number that comes with each grant of a lock. Each new one is larger, and the protected resource refuses smaller numbers than it has seen.",
 };
 
+/** A source that names a section or a figure, but no paper. */
+const BARE_SOURCE = "(?<=\\()(?:Sections?|Figure|P2c)(?: \\d+(?:\\.\\d+)*)?";
+
 /** @type {Meanings} */
 const raft = {
   "term (\\d+)": (term) =>
@@ -29,6 +32,8 @@ const raft = {
   "compare-and-swap":
     "A write that takes effect only if the key still has the value that the client expects.",
   thesis: "Diego Ongaro, Consensus: Bridging Theory and Practice, 2014.",
+  "entry|entries":
+    "One command in a node's log, with its position and its term. Nodes apply entries in the order of the log.",
   "match index": "The last entry up to which the leader knows that a follower's log matches its own.",
   "next index": "The next entry that the leader will send to a follower.",
   "commit(ted|s)?":
@@ -45,6 +50,7 @@ const raft = {
 /** @type {Record<string, Meanings>} */
 const protocols = {
   paxos: {
+    [BARE_SOURCE]: "Leslie Lamport, Paxos Made Simple, 2001.",
     "ballot (\\d+)\\.(\\d+)": (round, node) =>
       `Round ${round}, started by node ${node}. The ballot with the higher round is later. In the same round, it is the one with the higher node number.`,
     "ballots?(?! \\d+\\.\\d)": "One numbered attempt to get a value chosen.",
@@ -63,8 +69,16 @@ const protocols = {
     "no-op": "A command that changes nothing. It fills a slot in which nothing was chosen.",
     "learners?": "A node that only finds out what is chosen.",
   },
-  raft,
+  raft: {
+    ...raft,
+    [BARE_SOURCE]:
+      "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version), 2014.",
+    "sessions?": "The cluster's record of a client: the number of its last request, and the response to it.",
+  },
   pbft: {
+    [BARE_SOURCE]: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999.",
+    "liars?":
+      "A faulty replica. It may send anything, or nothing. The literature calls this a Byzantine fault.",
     "view (\\d+)": (view) =>
       `Each view has one primary, and the nodes take turns: view ${view} belongs to node ${view} modulo the number of replicas.`,
     "certificates?":
@@ -93,9 +107,12 @@ const protocols = {
     "version vectors?":
       "How many writes of each node are known. It tells whether one version came after another.",
     "R \\+ W > N":
-      "N nodes store a key. A read needs R responses, and a write needs W. If R + W is more than N, a read finds the last write.",
+      "N nodes store a key. A read needs R responses, and a write needs W. If R + W is more than N, at least one of the N nodes takes part in both.",
     "[RW] = \\d": "A read waits for R nodes, and a write waits for W nodes.",
     concurrent: "Two writes are concurrent if neither writer had read the other's value.",
+    "hash trees?":
+      "A tree of fingerprints of a node's data. Two nodes find the keys that differ without sending all keys.",
+    Dynamo: "DeCandia and others, Dynamo: Amazon's Highly Available Key-value Store, 2007.",
     "read repair": "After a read, the coordinator sends the newest versions to the nodes that lacked them.",
     "dots?": "The name of the write that made a version: the node that took it, and a number.",
     "sloppy quorums?": "If a node cannot be reached, another node takes the write for it.",
@@ -121,6 +138,8 @@ const protocols = {
     "replicas?": "A copy of the text. Each can be edited at once, without asking the others.",
   },
   commit: {
+    [BARE_SOURCE]:
+      "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987.",
     "participants?": "A node that does one part of the transaction, and votes on it.",
     "in doubt":
       "The node has voted Yes and does not know the decision. It must not commit or abort on its own.",

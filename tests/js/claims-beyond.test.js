@@ -1,0 +1,50 @@
+// What the page says in runs that no ready scenario has.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { TERMS } from "../../www/views/terms.js";
+import { saidIn } from "./claims.js";
+
+const read = (/** @type {string} */ path) => JSON.parse(readFileSync(`www/${path}.json`, "utf8"));
+
+test("the headline blames a missing rule for removed entries only if that rule protects the log", async () => {
+  const scenario = read("lessons/raft/minority-leader");
+  // The built-in clients send requests that fit the protocol.
+  const script = scenario.script.filter((/** @type {any} */ entry) => entry.do !== "request");
+  for (const [protocol, mutant] of [
+    ["raft", "reused_read_token"],
+    ["locks", "pairs_only"],
+  ]) {
+    const said = await saidIn({ ...scenario, protocol, script, clients: { count: 3 }, options: { mutant } });
+    assert.match(said, /Raft removes only entries that were never committed/, protocol);
+    assert.doesNotMatch(said, /may remove even committed entries/, protocol);
+  }
+});
+
+test("the headline uses the singular for one follower", async () => {
+  const said = await saidIn({ protocol: "raft", nodes: 1, until_ms: 600 });
+  assert.match(said, /1 follower waits/);
+});
+
+test("the store's headlines fit a single cut link and a blind put", async () => {
+  const script = [
+    { at_ms: 50, do: "cut", from: 0, to: 1 },
+    { at_ms: 100, do: "request", client: 0, node: 2, op: { get: "x" } },
+    { at_ms: 300, do: "request", client: 0, node: 2, op: { put: ["x", 1, null] } },
+  ];
+  const said = await saidIn({ protocol: "kv", nodes: 3, script, until_ms: 900 });
+  assert.match(said, /Links are cut, so a write may not reach/);
+  assert.match(said, /not based on any earlier version/);
+});
+
+test("a section without the name of its paper has the paper as its definition", () => {
+  for (const [protocol, terms] of Object.entries(TERMS))
+    for (const name of read(`lessons/${protocol}/index`))
+      for (const [source] of read(`lessons/${protocol}/${name}`).about.matchAll(
+        /\((?:Section|Figure|P2c)\w*/g,
+      ))
+        assert.ok(
+          terms.some(([words, means]) => words.test(source) && /, \d{4}\.$/.test(String(means))),
+          `${protocol}/${name}: ${source}`,
+        );
+});
