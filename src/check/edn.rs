@@ -38,6 +38,14 @@ impl<'a> Reader<'a> {
         reader
     }
 
+    /// A reader for the value in a line of a log. There a map with quoted names is EDN, unless a colon directly
+    /// follows the first name.
+    pub(super) fn in_log(text: &'a str, line: usize) -> Reader<'a> {
+        let reader = Reader::new(text, line);
+        let has_colon = text.split('"').nth(2).is_some_and(|rest| rest.starts_with(':'));
+        Reader { json: reader.json && has_colon, ..reader }
+    }
+
     /// The line, from 1.
     pub(super) fn line(&self) -> usize {
         self.line

@@ -105,6 +105,12 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Record, Inval
     {
         return from_log::record(&log, Written::Lines, overrides);
     }
+    if start.is_json() && !is_list && has("message") && !has("process") {
+        let log = Log::of_messages(text)?;
+        if !log.operations.is_empty() {
+            return from_log::record(&log, Written::Lines, overrides);
+        }
+    }
     if !names.is_empty() && (!start.is_json() || has("type") && !has("client")) {
         return from_log::record(&Log::of_maps(text)?, Written::Maps, overrides);
     }

@@ -44,7 +44,7 @@ pub(super) fn record(
     let moment = |at: usize| if in_lines { log.lines[at] } else { at + 1 };
     let reading = Reading::all(model, overrides.initial, Ranks::Given, |reading| {
         for (n, logged) in log.operations.iter().enumerate() {
-            let mut entry = entry(log, logged, model, keyed);
+            let mut entry = entry(log, logged, keyed);
             entry.call = moment(logged.call).into();
             entry.end = logged.end.map(|end| moment(end).into());
             let line = log.lines[logged.end.unwrap_or(logged.call)];
@@ -111,7 +111,7 @@ fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sample<'a> {
 }
 
 /// Converts an operation to an entry of a document. The caller sets its times.
-fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
+fn entry(log: &Log, logged: &Logged, keyed: bool) -> Entry {
     let second = |value: &Value| value.get(1).cloned().unwrap_or_default();
     let (key, argument, answer) = match keyed {
         false => (logged.key.clone(), logged.argument.clone(), logged.answer.clone()),
@@ -143,10 +143,6 @@ fn entry(log: &Log, logged: &Logged, model: Kind, keyed: bool) -> Entry {
             entry.to = values.pop();
             entry.from = values.pop();
             entry.result = Some(Value::Bool(true));
-        }
-        // A missing key reads as an empty string.
-        ("get", _) if model == Kind::TextStore && entry.result == Some(Value::Null) => {
-            entry.result = Some(Value::String(String::new()));
         }
         (_, argument) => entry.value = Some(argument),
     }

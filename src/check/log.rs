@@ -118,6 +118,22 @@ impl Log {
         Ok(log)
     }
 
+    /// Reads a log whose lines are JSON objects with a `message`, as Jepsen writes it with `--logging-json`.
+    pub(super) fn of_messages(text: &str) -> Result<Log, BadLine> {
+        let mut log = Log::default();
+        for (number, line) in (1..).zip(text.lines()) {
+            if !line.trim_start().starts_with('{') {
+                continue;
+            }
+            let fields = Reader::new(line, number).value(0)?;
+            let message = fields["message"].as_str().and_then(|it| it.lines().next());
+            if let Some(event) = event(message.unwrap_or_default(), number)? {
+                log.take(event)?;
+            }
+        }
+        Ok(log)
+    }
+
     fn take(&mut self, event: Event<'_>) -> Result<(), BadLine> {
         let line = event.line;
         let wrong = |found: String, expected| Err(BadLine { line, found, expected });
@@ -208,21 +224,27 @@ fn matches_invocation(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
 /// Whether a reason is a client timeout: `:timed-out`, `:timeout`, `[:timeout "n1"]`.
 fn is_timeout(reason: &Value) -> bool {
     match reason {
-        Value::String(text) => text.trim_start_matches([':', '[']).starts_with("time"),
+        Value::String(text) => {
+            let rest = text.trim_start_matches([':', '[']).strip_prefix("time");
+            rest.is_some_and(|it| it.trim_start_matches(['d', '-', '_', ' ']).starts_with("out"))
+        }
         Value::Array(parts) => parts.first().is_some_and(is_timeout),
         _ => false,
     }
 }
 
-/// Whether an operation does several things at once: `[[:r 1 nil] [:append 2 3]]`.
+/// Whether an operation does several things at once: `[[:r 1 nil] [:append 2 3]]`. An independent test pairs such a
+/// list with a key.
 fn is_transaction(event: &Event<'_>) -> bool {
     let step = |part: &Value| {
         let verb = part.get(0).and_then(Value::as_str);
         let verb = verb.map(|verb| verb.trim_start_matches(':'));
         part.is_array() && matches!(verb, Some("r" | "w" | "read" | "write" | "append"))
     };
-    let steps = event.value.as_array();
-    event.verb == "txn" || steps.is_some_and(|steps| !steps.is_empty() && steps.iter().all(step))
+    let has_steps = |value: &Value| {
+        value.as_array().is_some_and(|steps| !steps.is_empty() && steps.iter().all(step))
+    };
+    event.verb == "txn" || has_steps(&event.value) || has_steps(&event.value[1])
 }
 
 /// Reads an event that is written as a map.
@@ -276,7 +298,7 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
         return Ok(None);
     };
     let stage = stage.trim_start_matches(':');
-    let mut rest = Reader::new(&line[*end..], number);
+    let mut rest = Reader::in_log(&line[*end..], number);
     let value = match rest.peek() {
         None => Value::Null,
         Some(_) => match rest.value(0) {
@@ -302,7 +324,7 @@ fn is_stage(word: &str) -> bool {
 
 /// The client number in a word. A log prefix may end without a space, as in `[main]3`.
 fn client_in(word: &str) -> Option<&str> {
-    let number = word.rsplit([':', ']', '|', '>']).next()?;
+    let number = word.rsplit([':', ']', ')', '}', '|', '>', '=']).next()?;
     number.parse::<u64>().is_ok().then_some(number)
 }
 

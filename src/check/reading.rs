@@ -320,7 +320,11 @@ impl Reading {
         let key = key.to_owned();
         let (op, words, response, read) = match entry.op.as_str() {
             "get" => {
-                let read = answer(entry, completed)?.map(|read| text("result", read));
+                let read = answer(entry, completed)?.map(|read| match read {
+                    // A missing key reads as an empty string.
+                    Value::Null => Ok(String::new()),
+                    read => text("result", read),
+                });
                 let read = read.transpose()?;
                 let response = read.as_ref().map(|read| format!("“{read}”"));
                 (TextCall::Get(key), "get".to_owned(), response, read)

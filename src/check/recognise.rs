@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 #[derive(Debug, Default)]
 pub(super) struct Features<'a> {
     verbs: BTreeSet<&'a str>,
-    /// A client wrote a value that is not a string.
+    /// A client wrote or read a value that is not a string.
     other_than_texts: bool,
     /// A client read a number, which may be written as a string.
     sums: bool,
@@ -28,6 +28,7 @@ impl<'a> Features<'a> {
         self.sums |= verb == "read" && (answer.is_number() || answer.is_string());
         self.accounts |= verb == "read" && answer.is_object();
         self.other_than_texts |= matches!(verb, "put" | "append") && !given.is_string();
+        self.other_than_texts |= verb == "get" && !answer.is_string() && !answer.is_null();
     }
 
     fn only(&self, verbs: &[&str]) -> bool {

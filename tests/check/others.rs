@@ -29,6 +29,8 @@ fn forms() -> Vec<(Form, String)> {
         1\t:invoke\t:read\tnil\n1\t:ok\t:read\t2\n";
     let prefix = "2026-01-02 03:04:05,678{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ";
     let log: String = lines.lines().map(|line| format!("{prefix}{line}\n")).collect();
+    let message = |line| format!("{}\n", json!({ "level": "INFO", "message": line }));
+    let json_log: String = ["Running test"].into_iter().chain(lines.lines()).map(message).collect();
     let json = [
         json!({ "process": 0, "type": "invoke", "f": "write", "value": 1 }),
         json!({ "process": "nemesis", "type": "info", "f": "start", "value": null }),
@@ -50,6 +52,7 @@ fn forms() -> Vec<(Form, String)> {
         (Form::Operations, maps.replace("{:type", "#jepsen.history.Op{:type")),
         (Form::RegisterLog, lines.to_owned()),
         (Form::RegisterLog, format!("INFO jepsen.core - Running test\n{log}")),
+        (Form::RegisterLog, json_log),
         (Form::Operations, Value::from(json.to_vec()).to_string()),
         (Form::Operations, json_lines),
         (Form::History, document.to_string()),
@@ -133,7 +136,7 @@ fn log(operations: &str) -> String {
     lines.collect()
 }
 
-const MODELS: [(&str, Answer, &str); 13] = [
+const MODELS: [(&str, Answer, &str); 19] = [
     ("mutex", Answer::Yes, "1 acquire nil nil | 2 acquire nil fail"),
     ("mutex", Answer::No, "1 acquire nil nil | 2 acquire nil nil"),
     ("set", Answer::Yes, "1 add 4 4 | 1 read nil #{4}"),
@@ -141,10 +144,16 @@ const MODELS: [(&str, Answer, &str); 13] = [
     ("set", Answer::Yes, "1 broadcast 4 4 | 1 read nil [4]"),
     ("counter", Answer::Yes, "1 add 4 4 | 1 add -1 -1 | 1 read nil 3"),
     ("counter", Answer::No, "1 add 4 4 | 1 read nil 5"),
+    ("counter", Answer::Yes, "1 read nil nil | 1 add 4 4 | 1 read nil 4"),
+    ("counter", Answer::No, "1 add 4 4 | 1 read nil 4 | 1 read nil nil"),
     ("queue", Answer::Yes, "1 enqueue 4 4 | 1 enqueue 5 5 | 1 dequeue nil 5"),
     ("queue", Answer::No, "1 enqueue 4 4 | 1 drain nil [4 4]"),
     ("unique_ids", Answer::Yes, "1 generate nil 4 | 2 generate nil 5"),
     ("unique_ids", Answer::No, "1 generate nil 4 | 2 generate nil 4"),
+    ("unique_ids", Answer::Yes, "1 generate nil 4 | 2 generate nil \"4\""),
+    ("unique_ids", Answer::No, "1 generate nil 4 | 2 generate nil 4.0"),
+    ("bank", Answer::Yes, "1 read nil [10 0] | 1 transfer {} {} | 1 read nil [5 5]"),
+    ("bank", Answer::No, "1 read nil [10 0] | 1 transfer {} {} | 1 read nil [5 4]"),
     ("bank", Answer::Yes, "1 read nil {0 10, 1 0} | 1 read nil {0 5, 1 5}"),
     ("bank", Answer::No, "1 read nil {0 10, 1 0} | 1 read nil {0 5, 1 4}"),
 ];
@@ -242,7 +251,16 @@ fn files_of_others_are_judged_as_they_say() {
         Some((format!("reports/{file}"), what.get("linearizable")?.as_str()?))
     });
     let jepsen = JEPSEN.map(|(file, right)| (format!("histories/jepsen/{file}"), right));
-    let porcupine = PORCUPINE.map(|(file, right)| (format!("histories/{file}"), right));
+    let readme = std::fs::read_to_string(shared.join("histories/README.md")).expect("a table");
+    let porcupine = readme.lines().filter_map(|row| {
+        match row.split('|').map(str::trim).collect::<Vec<_>>()[..] {
+            [_, file, _, _, right @ ("yes" | "no"), _] => {
+                Some((format!("histories/{file}"), right))
+            }
+            _ => None,
+        }
+    });
+    assert_eq!(porcupine.clone().count(), 13);
     let mut wrong = Vec::new();
     for (file, right) in reports.chain(jepsen).chain(porcupine) {
         let text = std::fs::read_to_string(shared.join(&file)).expect("a file of the table");
@@ -270,14 +288,7 @@ fn verdict(bytes: &[u8]) -> String {
     }
 }
 
-const PORCUPINE: [(&str, &str); 4] = [
-    ("etcd_002.log", "yes"),
-    ("etcd_057.log", "no"),
-    ("kv-c01-bad.txt", "no"),
-    ("kv-c01-ok.txt", "yes"),
-];
-
-const JEPSEN: [(&str, &str); 28] = [
+const JEPSEN: [(&str, &str); 29] = [
     ("bank-neg.edn", "yes"),
     ("bank-negative-balances.json", "no"),
     ("bank.edn", "yes"),
@@ -303,6 +314,7 @@ const JEPSEN: [(&str, &str); 28] = [
     ("paper-example.edn", "transactions"),
     ("paper-example.json", "transactions"),
     ("rw-register.edn", "transactions"),
+    ("rw-register.json", "transactions"),
     ("set.edn", "yes"),
     ("set_full.json", "no"),
     ("si-without-g-single.edn", "transactions"),
@@ -317,7 +329,16 @@ fn any_log_prefix_and_foreign_lines_change_nothing() {
         "1 :invoke :read nil",
         "1 :ok :read 1\u{1b}[m",
     ];
-    for prefix in ["{n1} ", "[main]", "12:00 :info ", "\u{1b}[1;32m", &"word ".repeat(40)] {
+    for prefix in [
+        "{n1} ",
+        "[main]",
+        "(main)",
+        "{n1}",
+        "msg=",
+        "12:00 :info ",
+        "\u{1b}[1;32m",
+        &"word ".repeat(40),
+    ] {
         let judged = judged(&events.map(|event| format!("{prefix}{event}\n{foreign}")).concat());
         assert_eq!(
             (judged.linearizable, judged.operations.len()),
@@ -348,7 +369,66 @@ fn input_that_could_be_misread_is_refused() {
         ),
         ("process,op,call,value\n0,write,0,1,500", "line 2: found 5 cells, expected 4"),
         ("process,op,call\n0,txn,0", "transactions are not judged yet"),
+        ("0 :invoke :write [7 [[:w 1 2] [:w 3 4]]]", "transactions are not judged yet"),
     ] {
         assert!(refused(text).contains(error), "{}", refused(text));
+    }
+}
+
+#[test]
+fn only_a_timeout_lets_a_failed_write_take_effect() {
+    for (error, expected) in [
+        (":timeout", Answer::Yes),
+        (":timed-out", Answer::Yes),
+        ("[:timeout 5]", Answer::Yes),
+        (":timestamp-conflict", Answer::No),
+        ("[:time-travel 5]", Answer::No),
+    ] {
+        let lines = format!(
+            "0 :invoke :write 1\n0 :fail :write 1 {error}\n1 :invoke :read nil\n1 :ok :read 1"
+        );
+        let maps = format!(
+            "{{:process 0 :type :invoke :f :write :value 1}}\n\
+             {{:process 0 :type :fail :f :write :value 1 :error {error}}}\n\
+             {{:process 1 :type :invoke :f :read}}\n{{:process 1 :type :ok :f :read :value 1}}"
+        );
+        for text in [lines, maps] {
+            assert_eq!(judged(&text).linearizable, Some(expected), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_get_may_find_no_key() {
+    for (rows, model, expected) in [
+        ("0,get,k,,,0,1\n0,put,k,a,,2,3\n0,get,k,,a,4,5", "text_store", Answer::Yes),
+        ("0,put,k,a,,0,1\n0,get,k,,,2,3", "text_store", Answer::No),
+        ("0,get,k,,5,0,1", "map", Answer::No),
+    ] {
+        let judged = judged(&format!("process,op,key,value,result,call,return\n{rows}"));
+        assert_eq!((&*judged.model, judged.linearizable), (model, Some(expected)), "{rows}");
+    }
+}
+
+#[test]
+fn a_value_in_a_log_may_be_a_map_with_quoted_names() {
+    for balances in [r#"{"a" 5, "b" 5}"#, r#"{"a": 5, "b": 5}"#] {
+        let judged = judged(&log(&format!("1 read nil {balances}")));
+        assert_eq!(judged.operations[0].result.as_deref(), Some("a: 5, b: 5 (in all 10)"));
+    }
+}
+
+#[test]
+fn a_first_read_of_an_unwritten_value_suggests_an_initial_value() {
+    let hint = " If the register starts with 0, set that as the initial value.";
+    let note = " Note that process 2’s write 0 failed, so it had no effect.";
+    for (operations, end) in [
+        ("1 read nil 0 | 2 write 0 fail", hint.to_owned()),
+        ("2 write 0 fail | 1 read nil 0", format!("{note}{hint}")),
+        ("2 write 3 3 | 1 read nil 0", String::new()),
+    ] {
+        let judged = judged(&log(operations));
+        let text = &judged.keys[0].blame.as_ref().expect("0 was not written").text;
+        assert_eq!(*text, format!("Nobody ever wrote 0, but process 1’s read returned 0.{end}"));
     }
 }

@@ -2,13 +2,14 @@
 
 use super::Checker;
 use crate::base::counted;
-use crate::check::record::{Form, Shown, Status};
+use crate::check::model::KeyValue;
+use crate::check::record::{Calls, Form, Shown, Status};
 
 impl Checker<'_> {
     /// Explains a response with a value that no client had written.
     pub(super) fn unwritten(&self, operation: usize, value: &str, later: bool) -> String {
         let operations = &self.record.operations;
-        let Shown { key, .. } = &operations[operation];
+        let Shown { key, end, .. } = &operations[operation];
         let reason = match (value, later) {
             ("nothing", false) => format!("{} was never empty", noun(key)),
             (_, false) => format!("Nobody ever wrote {value}"),
@@ -16,7 +17,7 @@ impl Checker<'_> {
         };
         let failed = operations.iter().position(|other| {
             let writes = other.op.strip_suffix(value).is_some_and(|op| op.ends_with(' '));
-            other.status == Status::Fail && other.key == *key && writes
+            other.status == Status::Fail && other.key == *key && writes && Some(other.call) <= *end
         });
         let failed = failed.map_or(String::new(), |place| {
             let Shown { op, .. } = &operations[place];
@@ -35,7 +36,24 @@ impl Checker<'_> {
         let twin = twin.filter(known).map_or(String::new(), |twin| {
             format!(" The written value is {twin}, and a text is never equal to a number.")
         });
-        format!("{reason}, but {}.{failed}{twin}", self.describe(operation))
+        let initial = match self.may_be_initial(operation) {
+            true => {
+                format!(" If {} starts with {value}, set that as the initial value.", noun(key))
+            }
+            false => String::new(),
+        };
+        format!("{reason}, but {}.{failed}{twin}{initial}", self.describe(operation))
+    }
+
+    /// Whether an operation may have seen an initial value that the user has not set. A log does not record that value.
+    fn may_be_initial(&self, operation: usize) -> bool {
+        let Shown { key, call, .. } = &self.record.operations[operation];
+        let is_earlier = |other: &Shown| {
+            other.status == Status::Ok && other.key == *key && other.end < Some(*call)
+        };
+        matches!(self.record.calls, Calls::Registers(KeyValue { initial: None }, _))
+            && self.record.form != Form::Report
+            && !self.record.operations.iter().any(is_earlier)
     }
 
     /// Explains why an operation cannot be ordered.

@@ -125,7 +125,11 @@ impl Reading {
                 (CounterCall::Add(key, value), format!("add {value}"), None)
             }
             "read" => {
-                let read = answer(entry, completed)?.map(|read| whole("result", read));
+                let read = answer(entry, completed)?.map(|read| match read {
+                    // A missing counter is 0.
+                    Value::Null => Ok(0),
+                    read => whole("result", read),
+                });
                 (CounterCall::Read(key), "read".to_owned(), read.transpose()?)
             }
             _ => return self.unknown_op(entry),
@@ -219,7 +223,11 @@ impl Reading {
             return self.unknown_op(entry);
         }
         let given = answer(entry, timing.returned.is_some())?;
-        let response = given.map(|given| self.words(given));
+        // Interning gives different descriptions to ids that only look the same, such as 1 and "1".
+        let response = given.map(|given| {
+            let number = self.value(given);
+            self.values[number as usize].clone()
+        });
         if let (Calls::Ids(calls), Some(response), true) =
             (&mut self.calls, &response, timing.counts)
         {
@@ -262,16 +270,17 @@ impl Reading {
                 Ok((words, completed.then(|| "ok".to_owned())))
             }
             "read" => {
-                let read = match answer(entry, completed)? {
+                let read: Vec<(String, &Value)> = match answer(entry, completed)? {
                     None => return Ok((entry.op.clone(), None)),
-                    Some(Value::Object(accounts)) => accounts,
+                    Some(Value::Object(all)) => all.keys().cloned().zip(all.values()).collect(),
+                    Some(Value::Array(all)) => (0..).map(|n: u32| n.to_string()).zip(all).collect(),
                     Some(other) => {
-                        let expected = "an object with the balance of each account";
+                        let expected = "an object or a list with the balance of each account";
                         return Err(InvalidValue::new("result", kind_of(other), expected));
                     }
                 };
                 let mut balances = Balances { total: 0, least: i64::MAX };
-                for (account, balance) in read {
+                for (account, balance) in &read {
                     let wrong = || {
                         let path = format!("result.{account}");
                         InvalidValue::new(path, kind_of(balance), "a whole number")
