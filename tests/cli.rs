@@ -102,6 +102,9 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
         (&["run", folder], "this is a folder, and a file is expected"),
         (&["merge", "find-*.json"], "a shard without a counterexample writes no file"),
         (&["hunt", "raft", "--out", &nowhere], "there is no such folder"),
+        (&["hunt", "raft", "--out", folder], "this is a folder, and a file is expected"),
+        (&["check", &history, "--json", "--html", "-"], "both write to standard output"),
+        (&["run", &history, "--json", "--trace", "-"], "both write to standard output"),
         (&["serve", "--port", "99999"], "99999"),
     ] {
         let (code, _, wrong) = synod(args, "");
@@ -134,6 +137,27 @@ fn a_judgement_is_written_as_json_and_as_a_page() {
     let page = std::fs::read_to_string(&page).expect("it was written");
     assert!(page.contains("<h1>Linearizable</h1>") && page.contains("<svg"));
     assert!(!page.contains("src=") && !page.contains("href="), "it needs nothing else");
+}
+
+#[test]
+fn a_value_cannot_forge_a_line_of_output() {
+    let history = "0 :invoke :read nil\n0 :ok :read \"a\\nb: linearizable\\u001b[2J\"";
+    let (code, said, _) = synod(&["check", "--linearizable"], history);
+    assert_eq!((code, said.lines().count(), said.contains('\u{1b}')), (1, 2, false), "{said}");
+}
+
+#[test]
+fn the_page_draws_the_undecided_key_and_shortens_long_labels() {
+    let write = |key: u32| format!("0 :invoke :write [{key} 1]\n0 :ok :write [{key} 1]\n");
+    let history = write(1) + &write(2).repeat(2_000);
+    let (code, page, _) = synod(&["check", "--timeout", "0", "--html", "-"], &history);
+    assert_eq!((code, page.contains("<h2>Key 2</h2>\n<p>The search reached a limit")), (3, true));
+    let failed = format!("{GOOD}0 :invoke :write 2\n0 :fail :write 2\n");
+    let (_, page, _) = synod(&["check", "--html", "-"], &failed);
+    assert!(page.contains("1 other operation on this key is not drawn"), "{page}");
+    let long = "x".repeat(1_000);
+    let (_, page, _) = synod(&["check", "--html", "-"], &format!("0 :invoke :write \"{long}\""));
+    assert_eq!((page.matches(&long).count(), page.contains("x…</text>")), (1, true));
 }
 
 #[test]

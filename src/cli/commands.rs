@@ -153,6 +153,16 @@ fn protect_input(to: &Path, input: &Path) -> Result<(), String> {
     }
 }
 
+/// Refuses `--json` together with another output to standard output, which no program could read.
+fn protect_json(args: &ArgMatches, option: &str) -> Result<(), String> {
+    match path_of(args, option).and_then(|to| to.to_str()) {
+        Some("-") if args.get_flag("json") => Err(format!(
+            "--json and --{option} both write to standard output: name a file for --{option}"
+        )),
+        _ => Ok(()),
+    }
+}
+
 /// Writes a file, or to standard output for `-`.
 fn write(path: &Path, text: &str) -> Result<(), String> {
     match path.to_str() {

@@ -1,9 +1,10 @@
 //! `synod check`: checks histories and explains violations.
 
 use super::console::{eprint, eprint_line, print};
-use super::verdict::{end, words};
+use super::verdict::{end, printable, words};
 use super::{
-    Exit, flag, name_of, number, number_of, path, path_of, picture, protect_input, read, write,
+    Exit, flag, name_of, number, number_of, path, path_of, picture, protect_input, protect_json,
+    read, write,
 };
 use clap::{Arg, ArgMatches, Command, value_parser};
 use serde::Serialize;
@@ -57,6 +58,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if files.len() > 1 && path_of(args, "html").is_some() {
         return Err("--html draws one history: name one file".to_owned());
     }
+    protect_json(args, "html")?;
     if let Some(to) = path_of(args, "html") {
         for file in &files {
             protect_input(to, &history_in(file).unwrap_or_default())?;
@@ -128,7 +130,8 @@ fn refuse(name: &str, invalid: &InvalidValue, is_json: bool) -> Result<Exit, Str
         print(&format!("{}\n", json!({ "file": name, "error": error })))?;
         return Ok(Exit::Unreadable);
     }
-    let at = match path.as_str() {
+    let found = printable(found);
+    let at = match printable(path).as_str() {
         "" => String::new(),
         path => format!("{path}: "),
     };

@@ -194,10 +194,13 @@ fn size(scenario: &Scenario) -> (usize, u16, u16) {
     (scenario.script.len(), scenario.nodes, scenario.clients.count)
 }
 
-/// The output path. A missing folder is reported before the long search starts.
+/// The output path. A wrong path is reported before the long search starts.
 fn output_path(args: &ArgMatches) -> Result<&Path, String> {
     let to = path_of(args, "out").map_or(Path::new(OUT), PathBuf::as_path);
     match to.parent() {
+        _ if to.is_dir() => {
+            Err(format!("{}: this is a folder, and a file is expected", to.display()))
+        }
         Some(folder) if folder != Path::new("") && !folder.is_dir() => {
             Err(format!("{}: there is no such folder", folder.display()))
         }

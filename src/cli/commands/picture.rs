@@ -4,7 +4,7 @@ use super::verdict::{noun, position_text, verdict};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use synod::base::counted;
-use synod::check::{Judgement, KeyJudgement, Moment, Shown, Status};
+use synod::check::{Answer, Judgement, KeyJudgement, Moment, Shown, Status};
 
 /// The drawing shows the first `DRAWN_MAX` operations, or the last `LAST_MAX` before a violation.
 const DRAWN_MAX: usize = 300;
@@ -12,6 +12,9 @@ const LAST_MAX: usize = 60;
 
 /// The maximum number of further keys whose violations are listed.
 const KEYS_MAX: usize = 20;
+
+/// The maximum number of characters of a label. A read of a set can have thousands.
+const LABEL_MAX: usize = 60;
 
 /// In pixels: the minimum distance between two times, the height of a row, and the width of a character.
 const STEP: usize = 16;
@@ -39,7 +42,8 @@ rect { fill: #8ab4d855; stroke: #5a87ad; }
 /// The page.
 pub fn page(name: &str, judgement: &Judgement) -> String {
     let mut broken = judgement.keys.iter().filter(|key| key.blame.is_some());
-    let key = broken.next().or(judgement.keys.first());
+    let undecided = judgement.keys.iter().find(|key| key.linearizable == Some(Answer::Unknown));
+    let key = broken.next().or(undecided).or(judgement.keys.first());
     let drawing = key.map_or(String::new(), |key| drawing(judgement, key));
     let others: Vec<&KeyJudgement> = broken.collect();
     let mut rest = String::new();
@@ -63,6 +67,9 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
 
 /// The explanation of a key's violation.
 fn why(judgement: &Judgement, key: &KeyJudgement) -> String {
+    if key.linearizable == Some(Answer::Unknown) {
+        return "<p>The search reached a limit on this key.</p>\n".to_owned();
+    }
     key.blame.as_ref().map_or(String::new(), |blame| {
         let at = capital(&position_text(judgement, blame.operation));
         format!("<p>{at}: {}</p>\n", escaped(&blame.text))
@@ -93,17 +100,19 @@ fn drawing(judgement: &Judgement, key: &KeyJudgement) -> String {
         let (class, mark) = role(key, *place, operation.status);
         let (from, to) = columns.span(operation);
         let y = ROW * rows[&operation.process] + 4;
-        let words = escaped(&words(operation));
+        let (label, words) = (escaped(&label(operation)), escaped(&words(operation)));
         let at = position_text(judgement, *place);
         svg += &format!(
             "<g class=\"{class}\"><title>{words}, {at}</title>\
              <rect x=\"{from}\" y=\"{y}\" width=\"{}\" height=\"18\" rx=\"4\"/>\
-             <text x=\"{from}\" y=\"{}\">{mark}{words}</text></g>\n",
+             <text x=\"{from}\" y=\"{}\">{mark}{label}</text></g>\n",
             to - from,
             y + 31,
         );
     }
-    let left_out = key.operations.len().saturating_sub(places.len());
+    // The key's own list has no failed operations.
+    let all = judgement.operations.iter().filter(|it| it.key == key.key).count();
+    let left_out = all.max(key.operations.len()).saturating_sub(places.len());
     let rest = match left_out {
         0 => String::new(),
         count => format!(
@@ -179,7 +188,7 @@ impl Columns {
             let room = begun.iter().filter_map(|shown| free.get(&shown.process));
             x = room.copied().fold(x, usize::max);
             for shown in begun {
-                let letters = words(shown).chars().count() + 3;
+                let letters = label(shown).chars().count() + 3;
                 free.insert(shown.process, x + LETTER * letters);
             }
             at.push(x);
@@ -216,6 +225,15 @@ fn words(operation: &Shown) -> String {
     match &operation.result {
         Some(result) if result != "ok" => format!("{} → {result}", operation.op),
         _ => operation.op.clone(),
+    }
+}
+
+/// The text under an operation. Its tooltip has the whole text.
+fn label(operation: &Shown) -> String {
+    let words = words(operation);
+    match words.char_indices().nth(LABEL_MAX) {
+        Some((end, _)) => format!("{}…", &words[..end]),
+        None => words,
     }
 }
 

@@ -1,7 +1,9 @@
 //! `synod run`: a scenario's report.
 
 use super::console::{eprint_line, print};
-use super::{Exit, flag, hunt, name_of, path, path_of, protect_input, read, trace, write};
+use super::{
+    Exit, flag, hunt, name_of, path, path_of, protect_input, protect_json, read, trace, write,
+};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::path::PathBuf;
 use synod::check::text_of;
@@ -31,6 +33,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let Some(file) = path_of(args, "scenario") else {
         return Ok(Exit::Unreadable);
     };
+    protect_json(args, "trace")?;
     let bytes = read(file)?;
     let name = name_of(file);
     let at = |error: &dyn std::fmt::Display| format!("{name}: {error}");

@@ -1,7 +1,7 @@
 //! `synod serve`: the page, from this program.
 
 use super::Exit;
-use super::console::print;
+use super::console::{eprint_line, print};
 use super::page::stored;
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::borrow::Cow;
@@ -37,6 +37,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     for port in ports {
         match Server::http((HOST, port)) {
             Ok(server) => {
+                if !failed.is_empty() {
+                    eprint_line(&format!(
+                        "Port {PORT} is taken. Browsers keep saved texts for each address: \
+                         those saved at http://{HOST}:{PORT}/ stay there."
+                    ));
+                }
                 print(&format!("Synod is at http://{}/\n", server.server_addr()))?;
                 answer(&server);
                 return Ok(Exit::Good);

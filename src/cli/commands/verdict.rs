@@ -44,7 +44,7 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
     for key in &judgement.keys {
         if let Some(blame) = &key.blame {
             let (key, at) = (noun("key", &key.key), position_text(judgement, blame.operation));
-            text += &format!("  {key}, {at}: {}\n", blame.text);
+            text += &format!("  {}\n", printable(&format!("{key}, {at}: {}", blame.text)));
         }
     }
     if judgement.linearizable == Some(Answer::Unknown) {
@@ -61,9 +61,18 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
     }
     let breaches = judgement.sessions.iter().flatten();
     for breach in breaches.filter_map(|each| each.breaches.first()) {
-        text += &format!("  {}\n", breach.text);
+        text += &format!("  {}\n", printable(&breach.text));
     }
     text
+}
+
+/// Escapes control characters, so that a value of a history cannot move the cursor or forge a line of the output.
+pub fn printable(text: &str) -> String {
+    let escaped = |sign: char| match sign.is_control() && sign != '\t' {
+        true => sign.escape_default().to_string(),
+        false => sign.to_string(),
+    };
+    text.chars().map(escaped).collect()
 }
 
 /// The position of an operation in the history: "line 7", "at 12 ms".
