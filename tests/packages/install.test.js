@@ -1,10 +1,15 @@
 // Each package is built from what is committed here, installed into an empty folder, and does its main job there.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { after, test } from "node:test";
+import { chromium } from "@playwright/test";
+import config from "../../playwright.config.js";
+import { needChromium } from "../../tools/needs.js";
+import { Steps } from "../../tools/run.js";
+import { serveFolder } from "../../tools/serve.js";
 
 const root = process.cwd();
 const git = `file://${root}`;
@@ -27,10 +32,10 @@ const env = {
 };
 
 /** @param {string} command @param {string[]} args @param {string} cwd */
-const run = (command, args, cwd) =>
+const run = (command, args, cwd, PATH = process.env.PATH) =>
   execFileSync(command, args, {
     cwd,
-    env,
+    env: { ...env, PATH },
     encoding: "utf8",
     maxBuffer: 1 << 30,
     stdio: ["ignore", "pipe", "pipe"],
@@ -45,9 +50,9 @@ const inEmptyFolder = (work) => async () => {
 };
 
 /** Serves the page, and looks whether it is there. @param {string} command @param {string[]} args @param {string} cwd */
-async function serves(command, args, cwd) {
+async function serves(command, args, cwd, PATH = process.env.PATH) {
   // In a group of its own: npx starts the server as another process.
-  const server = spawn(command, args, { cwd, env: { ...env, PORT: "0" }, detached: true });
+  const server = spawn(command, args, { cwd, env: { ...env, PATH, PORT: "0" }, detached: true });
   try {
     const [line] = await Promise.race([
       new Promise((resolve) => server.stdout.once("data", (data) => resolve([String(data)]))),
@@ -65,6 +70,31 @@ async function serves(command, args, cwd) {
 
 const STALE = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t2\n";
 
+const rustc = run("sh", ["-c", "command -v rustc"], root).trim();
+
+// These come first: after a build that succeeded, cargo would not run the build script again.
+for (const [missing, stubs, message] of /** @type {[string, Record<string, string>, string][]} */ ([
+  ["Node", { node: "exit 127" }, "needs Node 20 or later"],
+  [
+    "the wasm target",
+    { rustc: `case "$*" in *target-libdir*) exit 1 ;; esac\nexec "${rustc}" "$@"`, rustup: "exit 1" },
+    "target wasm32-unknown-unknown is missing",
+  ],
+])) {
+  test(
+    `cargo install says that ${missing} is missing`,
+    inEmptyFolder((folder) => {
+      for (const [name, script] of Object.entries(stubs))
+        writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+      const PATH = [folder, process.env.PATH].join(delimiter);
+      assert.throws(
+        () => run("cargo", ["install", "--root", folder, "--path", checkout], folder, PATH),
+        (/** @type {any} */ error) => error.stderr.includes(message),
+      );
+    }),
+  );
+}
+
 for (const [from, args] of /** @type {[string, string[]][]} */ ([
   ["a checkout", ["--path", checkout]],
   ["git", ["--git", git, "synod"]],
@@ -72,14 +102,16 @@ for (const [from, args] of /** @type {[string, string[]][]} */ ([
   test(
     `cargo installs synod from ${from}`,
     inEmptyFolder(async (folder) => {
-      run("cargo", ["install", "--locked", "--root", folder, ...args], folder);
+      run("cargo", ["install", "--root", folder, ...args], folder);
       const synod = join(folder, "bin", "synod");
       writeFileSync(join(folder, "history.txt"), STALE);
       assert.throws(
         () => run(synod, ["check", "history.txt"], folder),
         (/** @type {any} */ error) => error.status === 1 && error.stdout.includes("Nobody ever wrote 2"),
       );
-      await serves(synod, ["serve", "--port", "0"], folder);
+      // The page is in the file, and Node is not on the path.
+      assert.ok(readFileSync(synod).includes("<title>Synod</title>"));
+      await serves(synod, ["serve", "--port", "0"], folder, folder);
     }),
   );
 }
@@ -97,6 +129,7 @@ fn main() {
     assert_eq!(run(&scenario, BUDGET).unwrap().verdict, Verdict::Ok);
     let (mut ann, mut bob) = (Replica::new(ReplicaId(1)), Replica::new(ReplicaId(2)));
     ann.insert(0, "Hello").unwrap();
+    bob.insert(0, "World").unwrap();
     bob.apply(&ann.take_changes()).unwrap();
     println!("{}", bob.text());
 }
@@ -108,7 +141,7 @@ test(
     run("cargo", ["init", "--quiet", "--vcs", "none", "--name", "trial"], folder);
     run("cargo", ["add", "--quiet", "--git", git, "synod"], folder);
     writeFileSync(join(folder, "src", "main.rs"), MAIN);
-    assert.equal(run("cargo", ["run", "--quiet"], folder), "Hello\n");
+    assert.equal(run("cargo", ["run", "--quiet"], folder), "HelloWorld\n");
   }),
 );
 
@@ -117,9 +150,42 @@ import { TextReplica, check, run } from "synod";
 const { linearizable } = check(${JSON.stringify(STALE)});
 const { verdict } = await run({ protocol: "raft", until_ms: 2000 });
 for (const protocol of ["paxos", "pbft", "kv", "locks", "sequence", "commit", "crdt"]) await run({ protocol, until_ms: 10 });
-const replica = new TextReplica("0000000000000001");
-console.log(linearizable, verdict, replica.text() === "");
+const [ann, bob] = [new TextReplica("0000000000000001"), new TextReplica("0000000000000002")];
+ann.insert(0, "Hello");
+bob.insert(0, "World");
+bob.apply(ann.takeChanges());
+console.log(linearizable, verdict, bob.text());
 `;
+const USED = "no ok HelloWorld";
+
+/** Bundles `use.js` with Vite, and returns the first thing that it prints in a browser. @param {string} folder */
+async function bundled(folder) {
+  writeFileSync(
+    join(folder, "index.html"),
+    '<link rel="icon" href="data:,"><script type="module" src="use.js"></script>',
+  );
+  run("npm", ["install", "--no-save", "vite@8.3.4"], folder);
+  run("npx", ["vite", "build"], folder);
+  await new Steps(1).take("Finding a browser", needChromium);
+  const browser = await chromium.launch({
+    ...config.use?.launchOptions,
+    executablePath: process.env.CHROMIUM,
+  });
+  const server = new AbortController();
+  try {
+    const page = await browser.newPage();
+    const printed = new Promise((resolve, fail) => {
+      page.once("console", (message) => resolve(message.text()));
+      page.once("pageerror", fail);
+    });
+    process.env.PORT = "0";
+    const address = await serveFolder(join(folder, "dist"), { signal: server.signal });
+    return (await Promise.all([printed, page.goto(address)]))[0];
+  } finally {
+    await browser.close();
+    server.abort();
+  }
+}
 
 /** The same with types, as strict as they come. */
 const TYPED = `
@@ -150,10 +216,11 @@ for (const from of ["a file", "git"]) {
       }
       const packed = readdirSync(folder).find((name) => name.endsWith(".tgz"));
       run("npm", ["install", "--ignore-scripts=false", packed ? `./${packed}` : `git+${git}`], folder);
-      assert.equal(run("node", ["use.js"], folder), "no ok true\n");
+      assert.equal(run("node", ["use.js"], folder), `${USED}\n`);
       writeFileSync(join(folder, "use.ts"), TYPED);
       run(join(root, "node_modules", ".bin", "tsc"), TSC, folder);
-      await serves("npx", ["synod", "serve"], folder);
+      await serves("npx", ["synod"], folder);
+      assert.equal(await bundled(folder), USED);
     }),
   );
 }
