@@ -5,10 +5,12 @@
 //! and measures Synod alone.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
-#[path = "check/knossos.rs"]
-mod knossos;
+#[path = "check/jepsen.rs"]
+mod jepsen;
 #[path = "check/made.rs"]
 mod made;
+#[path = "check/models.rs"]
+mod models;
 #[path = "check/peer.rs"]
 mod peer;
 #[path = "check/whole.rs"]
@@ -17,7 +19,7 @@ mod whole;
 use made::{History, Load, folder, made_up};
 use peer::Peer;
 use std::time::{Duration, Instant};
-use synod::check::{Limits, Work, check_parts, is_linearizable};
+use synod::check::{Call, Growing, Limits, Model, Work, check_parts, is_linearizable};
 
 /// How often each is measured; the best counts.
 const ROUNDS: usize = 5;
@@ -33,27 +35,26 @@ struct Taken {
 }
 
 fn measure(history: &History) -> Taken {
+    match history {
+        History::Kv(model, calls) => measure_with(model, calls),
+        History::Text(model, calls) => measure_with(model, calls),
+        History::Set(calls) => measure_with(&Growing::Set, calls),
+        History::Bank(model, calls) => measure_with(model, calls),
+    }
+}
+
+fn measure_with<M: Model>(model: &M, calls: &[Call<M::Op, M::Outcome>]) -> Taken {
     let limits = Limits::steps(50_000_000);
     let mut best = Duration::MAX;
     let mut linearizable = None;
     for _ in 0..ROUNDS {
         let start = Instant::now();
-        linearizable = match history {
-            History::Kv(model, calls) => is_linearizable(model, calls, limits),
-            History::Text(model, calls) => is_linearizable(model, calls, limits),
-        };
+        linearizable = is_linearizable(model, calls, limits);
         best = best.min(start.elapsed());
     }
     let start = Instant::now();
-    let (_, work) = match history {
-        History::Kv(model, calls) => drop_states(check_parts(model, calls, limits)),
-        History::Text(model, calls) => drop_states(check_parts(model, calls, limits)),
-    };
+    let (_, work) = check_parts(model, calls, limits);
     Taken { time: best, explained: start.elapsed(), work, linearizable }
-}
-
-fn drop_states<S>((_, work): (Vec<S>, Work)) -> ((), Work) {
-    ((), work)
 }
 
 fn word(linearizable: Option<bool>) -> &'static str {
@@ -71,7 +72,7 @@ fn main() {
         Err(why) => println!("porcupine is absent ({why}): nothing is measured against it"),
     }
     let mut ratios = Vec::new();
-    for (name, history, expected) in folder().into_iter().chain(knossos::histories()) {
+    for (name, history, expected) in folder().into_iter().chain(jepsen::histories()) {
         assert_eq!(measure(&history).linearizable, Some(expected), "{name}");
         ratios.extend(compare(&name, &history, peer.as_ref().ok()));
     }
@@ -84,9 +85,16 @@ fn main() {
     } else {
         println!("no history of ../shared/histories was compared with porcupine");
     }
-    for operations in [10_000, 100_000, 1_000_000] {
-        whole::measure(operations, false);
-        whole::measure(operations, true);
+    const SIZES: [u64; 3] = [10_000, 100_000, 1_000_000];
+    for (name, values) in [("registers, unique values", i64::MAX), ("registers, five values", 5)] {
+        for operations in SIZES {
+            whole::measure(name, &whole::registers(operations, values), None);
+        }
+    }
+    for model in models::MODELS {
+        for operations in SIZES {
+            whole::measure(model.name(), &models::history(model, operations), Some(model));
+        }
     }
     for (name, history) in &made() {
         compare(name, history, peer.as_ref().ok());

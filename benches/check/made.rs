@@ -3,14 +3,16 @@
 use std::path::Path;
 use synod::base::{Chance, Draws, Micros};
 use synod::check::{
-    Call, KeyValue, KvCall, KvResult, Model, TextCall, TextStore, read_register_log,
-    read_text_store,
+    Balances, Bank, BankCall, Call, KeyValue, KvCall, KvResult, ListCall, Model, TextCall,
+    TextStore, read_register_log, read_text_store,
 };
 
 /// A history of one of the kinds that are measured.
 pub enum History {
     Kv(KeyValue, Vec<Call<KvCall, KvResult>>),
     Text(TextStore, Vec<Call<TextCall, Option<String>>>),
+    Set(Vec<Call<ListCall, Option<Vec<i64>>>>),
+    Bank(Bank, Vec<Call<BankCall, Balances>>),
 }
 
 /// What a history is like.

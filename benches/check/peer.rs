@@ -4,8 +4,7 @@ use super::made::History;
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::process::Command;
-use synod::base::Micros;
-use synod::check::{KvCall, KvResult, TextCall};
+use synod::check::{Call, KvCall, KvResult, ListCall, TextCall};
 
 /// Porcupine's program, built.
 pub struct Peer {
@@ -55,45 +54,53 @@ impl Peer {
     }
 }
 
-/// A line each: client, call, return or -, verb, key, arguments, result; words apart by tabs.
+/// A line each: client, call, return or -, verb, key, two arguments, result; words apart by tabs.
 fn lines(history: &History) -> String {
-    let mut text = String::new();
-    let mut line = |client: u32, called: Micros, returned: Option<Micros>, words: [&str; 5]| {
-        let returned = returned.map_or("-".to_owned(), |at| at.0.to_string());
-        let _ = writeln!(text, "{client}\t{}\t{returned}\t{}", called.0, words.join("\t"));
-    };
-    let perhaps = |value: Option<i64>| value.map_or("nil".to_owned(), |value| value.to_string());
+    let number = |value: Option<i64>| value.map_or("nil".to_owned(), |value| value.to_string());
     match history {
-        History::Kv(_, calls) => {
-            for call in calls {
-                let returned = call.returned.map(|(at, _)| at);
-                let result = match call.returned {
-                    Some((_, KvResult::Value(value))) => perhaps(value),
-                    Some((_, KvResult::Swapped(swapped))) => swapped.to_string(),
-                    _ => "ok".to_owned(),
-                };
-                let (verb, key, old, new) = match &call.op {
-                    KvCall::Put(key, value) => ("put", key, String::new(), value.to_string()),
-                    KvCall::Get(key) => ("get", key, String::new(), String::new()),
-                    KvCall::Cas(key, old, new) => ("cas", key, perhaps(*old), new.to_string()),
-                    KvCall::Delete(key) => ("put", key, String::new(), "nil".to_owned()),
-                };
-                line(call.client, call.called, returned, [verb, key, &old, &new, &result]);
+        History::Kv(_, calls) => lines_of(calls, |op, result| {
+            let result = match result {
+                Some(KvResult::Value(value)) => number(*value),
+                Some(KvResult::Swapped(swapped)) => swapped.to_string(),
+                _ => "ok".to_owned(),
+            };
+            match op {
+                KvCall::Put(key, value) => format!("put\t{key}\t\t{value}\t{result}"),
+                KvCall::Get(key) => format!("get\t{key}\t\t\t{result}"),
+                KvCall::Cas(key, old, new) => {
+                    format!("cas\t{key}\t{}\t{new}\t{result}", number(*old))
+                }
+                KvCall::Delete(key) => format!("put\t{key}\t\tnil\t{result}"),
             }
-        }
-        History::Text(_, calls) => {
-            for call in calls {
-                let returned = call.returned.as_ref().map(|(at, _)| *at);
-                let read = call.returned.as_ref().and_then(|(_, read)| read.as_deref());
-                let (verb, key, text) = match &call.op {
-                    TextCall::Get(key) => ("text-get", key, ""),
-                    TextCall::Put(key, text) => ("text-put", key, text.as_str()),
-                    TextCall::Append(key, text) => ("text-append", key, text.as_str()),
-                };
-                let words = [verb, key, "", text, read.unwrap_or("")];
-                line(call.client, call.called, returned, words);
+        }),
+        History::Text(_, calls) => lines_of(calls, |op, read| match op {
+            TextCall::Get(key) => {
+                format!("text-get\t{key}\t\t\t{}", read.and_then(Option::as_deref).unwrap_or(""))
             }
-        }
+            TextCall::Put(key, text) => format!("text-put\t{key}\t\t{text}\t"),
+            TextCall::Append(key, text) => format!("text-append\t{key}\t\t{text}\t"),
+        }),
+        History::Set(calls) => lines_of(calls, |op, read| match op {
+            ListCall::Append(key, value) => format!("set-add\t{key}\t\t{value}\t"),
+            ListCall::Read(key) => {
+                let members = read.into_iter().flatten().flatten().map(i64::to_string);
+                format!("set-read\t{key}\t\t\t{}", members.collect::<Vec<_>>().join(" "))
+            }
+        }),
+        History::Bank(bank, calls) => lines_of(calls, |_, read| {
+            let read = read.map_or(String::new(), |read| format!("{} {}", read.total, read.least));
+            format!("bank-read\t\t\t{}\t{read}", bank.total)
+        }),
+    }
+}
+
+/// `words` gives the part of a line that starts with the verb.
+fn lines_of<O, R>(calls: &[Call<O, R>], words: impl Fn(&O, Option<&R>) -> String) -> String {
+    let mut text = String::new();
+    for Call { client, op, called, returned } in calls {
+        let end = returned.as_ref().map_or("-".to_owned(), |(at, _)| at.0.to_string());
+        let words = words(op, returned.as_ref().map(|(_, result)| result));
+        let _ = writeln!(text, "{client}\t{}\t{end}\t{words}", called.0);
     }
     text
 }

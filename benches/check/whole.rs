@@ -2,16 +2,16 @@
 //! under way at once on each.
 
 use super::made::{History, Load, made_up};
+use super::models::PERMITS;
+use serde_json::json;
 use std::fmt::Write;
 use std::time::Instant;
-use synod::check::{Answer, Call, KvCall, KvResult, Terms, judge_file};
+use synod::check::{Answer, Call, Kind, KvCall, KvResult, Terms, judge_file};
 
 /// Measures the reading and judging of a history, and the most memory that this process has meanwhile.
-/// With `repeated`, there are only five different values, so the verdict needs a search.
-pub fn measure(operations: u64, repeated: bool) {
-    let text = edn(operations, if repeated { 5 } else { i64::MAX });
-    let values = if repeated { "five" } else { "unique" };
-    let mut terms = Terms::default();
+pub fn measure(name: &str, text: &str, model: Option<Kind>) {
+    let initial = if model == Some(Kind::Semaphore) { json!(PERMITS) } else { json!(null) };
+    let mut terms = Terms { model, initial: &initial, ..Terms::default() };
     terms.budget.linear.steps = u64::MAX;
     // What it took to make the history up does not count.
     let from_now = std::fs::write("/proc/self/clear_refs", "5").is_ok();
@@ -22,14 +22,16 @@ pub fn measure(operations: u64, repeated: bool) {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let most = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).filter(|_| from_now);
     println!(
-        "a history.edn of {operations} operations on 100 keys, {values} values ({} MB): {time:.2} s, the process had {} at the most",
+        "{name}: a history.edn of {} operations ({} MB): {time:.2} s, the process had {} at the most",
+        judged.operations.len(),
         text.len() >> 20,
         most.map_or("an unknown amount", str::trim),
     );
 }
 
-/// Calls and ends as Jepsen writes them. Swaps that did not succeed are `:fail`.
-fn edn(operations: u64, values: i64) -> String {
+/// Calls and ends as Jepsen writes them. Swaps that did not succeed are `:fail`. With few `values` the verdict needs a
+/// search.
+pub fn registers(operations: u64, values: i64) -> String {
     let load = Load { operations, clients: 1_000, keys: 100, loyal: true, lost: 0, spoilt: false };
     let History::Kv(_, calls) = made_up(load) else {
         return String::new();
