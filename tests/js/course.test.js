@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { experimentOf } from "../../www/experiments/index.js";
 import { GoalWatch } from "../../www/learn/goal.js";
-import { noteDone, stepsDone } from "../../www/learn/progress.js";
+import { noteDone, stepsLeft } from "../../www/learn/progress.js";
 import { SETTLED_MS, canFinish, lackOf } from "../../www/learn/stuck.js";
 import { beginningOf, nodesIn, runBefore, walkStep } from "../../www/learn/walk.js";
 import { Frame } from "../../www/stage/frame.js";
@@ -161,6 +161,23 @@ function assertThere(href) {
   assert.ok(["editor", "histories"].includes(page), href);
 }
 
+test("a step whose explanation depends on the order is not done in another order", async () => {
+  for (const [name, number, order] of /** @type {const} */ ([
+    ["always-open", 1, [1, 2, 0]],
+    ["always-open", 4, [1, 0]],
+    ["liars", 1, [1, 0]],
+  ])) {
+    /** @type {Chapter} */
+    const chapter = read(`chapters/${name}`);
+    const { runs, info } = await begin(chapter.steps[0]);
+    const { sim } = runBefore(chapter, number, (scenario) => ({ sim: new runs.Simulation(scenario), info }));
+    const step = chapter.steps[number];
+    const { way = [] } = step;
+    step.way = order.map((k) => ({ ...way[k], until: undefined }));
+    assert.equal(walkStep(sim, info, chapter, number, 700), "its goal is not reached", step.task);
+  }
+});
+
 test("a step in the middle finds the run as those before it left it", async () => {
   /** @type {Chapter} */
   const chapter = read("chapters/two-leaders");
@@ -175,16 +192,17 @@ test("a step in the middle finds the run as those before it left it", async () =
   );
 });
 
-test("progress that another tab has stored is kept", () => {
-  let stored = '{"locks":3}';
+test("progress counts each step, and keeps what another tab has stored", () => {
+  let stored = '{"locks":[0,1,2]}';
   const value = {
     getItem: () => stored,
     setItem: (/** @type {string} */ _, /** @type {string} */ text) => (stored = text),
   };
   Object.defineProperty(globalThis, "localStorage", { value });
-  noteDone("liars", 1);
-  assert.deepEqual(JSON.parse(stored), { locks: 3, liars: 1 });
-  assert.equal(stepsDone("locks"), 3);
+  noteDone("liars", 4);
+  assert.deepEqual(JSON.parse(stored), { locks: [0, 1, 2], liars: [4] });
+  assert.deepEqual(stepsLeft("locks", Array(5)), [3, 4]);
+  assert.deepEqual(stepsLeft("liars", Array(5)), [0, 1, 2, 3], "a link to the last step skips the others");
 });
 
 test("a goal asks for what happens since the step began, and for as long as it says", () => {

@@ -68,9 +68,9 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
     for (const [k, step] of steps.entries()) {
       await doStep(page, hand, "home", step);
       if (step.then !== undefined && k < steps.length - 1)
-        await hand.press(page, home.getByRole("button", { name: "Go on" }));
+        await hand.press(page, home.getByRole("button", { name: "Continue" }));
     }
-    await hand.press(page, home.getByRole("link", { name: "Begin the course" }));
+    await hand.press(page, home.getByRole("link", { name: "Start the course" }));
     await expect(page.locator("#learn h1")).toHaveText(read("chapters/one-server").title);
     // A reader who comes back finds a living cluster.
     await page.evaluate(() => (location.hash = "#/"));
@@ -90,7 +90,7 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
       for (const [k, step] of chapter.steps.entries()) {
         await doStep(page, hand, "learn", step);
         if (step.then !== undefined && k < chapter.steps.length - 1)
-          await hand.press(page, learn.getByRole("button", { name: "Go on" }));
+          await hand.press(page, learn.getByRole("button", { name: "Continue" }));
       }
       await expect(learn.locator(".course-end a").first()).toHaveAttribute("href", chapter.next[0].href);
       await page.goto("./#/learn");
@@ -108,7 +108,13 @@ test("a reader who acts in the wrong order reads that the step must begin again"
   const learn = page.locator("#learn");
   await mouse.hurry(page, learn.locator(".scene"));
   await learn.getByRole("button", { name: "Propose B at node 4" }).click();
-  await expect(learn.locator(".step-stuck")).toContainText("can no longer reach the goal");
+  await expect(learn.locator(".step-stuck")).toContainText("cannot reach its goal");
+});
+
+test("a link to a step that does not exist says so, and opens the next step to do", async ({ page }) => {
+  await page.goto("./#/learn?chapter=locks&step=99");
+  await expect(page.locator("#notices")).toContainText("has the steps 1 to 5");
+  await expect(page.locator("#learn .step")).toContainText("Step 1 of 5");
 });
 
 test("a reader who crashes too many servers hears what is missing, and can go on or begin again", async ({
@@ -130,8 +136,8 @@ test("a reader who crashes too many servers hears what is missing, and can go on
   await mouse.choose(page, home.locator(".scene"), leader, "Restart");
   await expect(words).toHaveCount(0);
   await crash(leader);
-  await expect(words).toContainText("restart it, or begin this step again");
-  await home.getByRole("button", { name: "Begin this step again" }).click();
+  await expect(words).toContainText("restart it, or start this step again");
+  await home.getByRole("button", { name: "Start this step again" }).click();
   await expect(words).toHaveCount(0);
   await expect(home.getByRole("status")).toContainText("A new leader");
 });
@@ -142,7 +148,7 @@ test("who asks is shown how a step is done, and can begin it again", async ({ pa
   await expect(step).toContainText("Step 4 of 7");
   await step.getByRole("button", { name: "Show me" }).click();
   await expect(step.getByRole("status")).toContainText("took over");
-  await step.getByRole("button", { name: "Begin this step again" }).click();
+  await step.getByRole("button", { name: "Start this step again" }).click();
   await expect(step.getByRole("status")).toHaveText("");
   await expect(page.locator("#learn [data-node][aria-label*=crashed]")).toHaveCount(0);
 });

@@ -1,19 +1,19 @@
-// What a step of the course asks for, and whether it has come about: looked for in the events of the run and in the state of its
-// nodes, so that it does not matter how the reader got there.
+// The goal of a step, and whether the reader has reached it. Only the run's events and the state of its nodes count, so it does not
+// matter how the reader got there.
 
 /**
- * An event: all that is named is so.
+ * An event that matches all given fields.
  * @typedef {object} Pattern
  * @property {string} [kind] as in a trace: "answer", "milestone", "action", "violation"…
  * @property {string} [name]
  * @property {number} [node]
  * @property {number} [client]
  * @property {string} [says] words of its sentence
- * @property {number} [times] how often; once where nothing is said
+ * @property {number} [times] how often; once by default
  */
 
 /**
- * How many nodes are so: those that are up, where no status is named.
+ * How many nodes have a role and a status. The status is "up" by default.
  * @typedef {object} Count
  * @property {string} [role]
  * @property {"up" | "crashed" | "paused"} [status]
@@ -23,7 +23,8 @@
 
 /**
  * @typedef {object} Goal
- * @property {Pattern[]} [happens] each of these, since the step began
+ * @property {Pattern[]} [first] each of these, since the step began
+ * @property {Pattern[]} [happens] each of these, after all of `first`
  * @property {Pattern} [never] if this happens, all of it counts from the beginning again
  * @property {Count[]} [nodes] each of these is so at one moment
  * @property {number} [for_ms] for how long all that has to stay so
@@ -36,15 +37,19 @@ export class GoalWatch {
   constructor(goal, position) {
     this.goal = goal;
     this.seen = position;
-    /** How often each event still has to happen. @type {number[]} */
+    /** How often each event of `first` and of `happens` still has to happen. @type {number[][]} */
     this.left = [];
     /** Since when all is so, in virtual milliseconds. @type {number | null} */
     this.since = null;
     this.reset();
   }
 
+  get stages() {
+    return [this.goal.first ?? [], this.goal.happens ?? []];
+  }
+
   reset() {
-    this.left = (this.goal.happens ?? []).map(({ times = 1 }) => times);
+    this.left = this.stages.map((patterns) => patterns.map(({ times = 1 }) => times));
     this.since = null;
   }
 
@@ -61,13 +66,17 @@ export class GoalWatch {
    * @param {NodeState[]} nodes
    */
   look(sim, nodes) {
-    const { happens = [], never, nodes: counts = [], for_ms = 0 } = this.goal;
+    const { never, nodes: counts = [], for_ms = 0 } = this.goal;
     for (const event of sim.trace(this.seen, Math.max(this.seen, sim.position))) {
-      this.left = this.left.map((times, k) => times - (matches(happens[k], event) ? 1 : 0));
+      const stage = this.left.findIndex(isOpen);
+      if (stage >= 0)
+        this.left[stage] = this.left[stage].map(
+          (times, k) => times - (matches(this.stages[stage][k], event) ? 1 : 0),
+        );
       if (never && matches(never, event)) this.reset();
     }
     this.seen = sim.position;
-    if (this.left.some((times) => times > 0) || !counts.every((count) => isSo(count, nodes))) {
+    if (this.left.some(isOpen) || !counts.every((count) => isSo(count, nodes))) {
       this.since = null;
       return false;
     }
@@ -75,6 +84,9 @@ export class GoalWatch {
     return sim.now_ms - this.since >= for_ms;
   }
 }
+
+/** @param {number[]} left */
+const isOpen = (left) => left.some((times) => times > 0);
 
 /** @param {Pattern} pattern @param {TraceEvent} event */
 function matches({ says = "", times: _, ...named }, event) {

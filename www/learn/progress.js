@@ -1,24 +1,30 @@
-// How far the reader has come in each chapter, kept in the browser.
+// Which steps of each chapter the reader has done, kept in the browser.
 
 import { recall, remember } from "../lib/session.js";
 
 const STORED = "synod-course";
 
-/** The progress in this tab, for browsers that store nothing. @type {Map<string, number>} */
+/** The progress in this tab, for browsers that store nothing. @type {Map<string, number[]>} */
 const inTab = new Map();
 
 /** Read each time, because other tabs write it too. @returns {Record<string, unknown>} */
 const stored = () => ({ ...recall(STORED, "localStorage") });
 
-/** How many steps of a chapter are done. @param {string} chapter */
+/** The numbers of the steps that are done, counted from 0. @param {string} chapter @returns {Set<number>} */
 export function stepsDone(chapter) {
-  const done = Number(stored()[chapter]);
-  return Math.max(Number.isInteger(done) ? done : 0, inTab.get(chapter) ?? 0);
+  const kept = stored()[chapter];
+  return new Set([...(Array.isArray(kept) ? kept : []), ...(inTab.get(chapter) ?? [])]);
 }
 
-/** @param {string} chapter @param {number} count of its first steps */
-export function noteDone(chapter, count) {
-  if (count <= stepsDone(chapter)) return;
-  inTab.set(chapter, count);
-  remember(STORED, { ...stored(), [chapter]: count }, "localStorage");
+/** @param {string} chapter @param {number} step */
+export function noteDone(chapter, step) {
+  const done = [...stepsDone(chapter).add(step)];
+  inTab.set(chapter, done);
+  remember(STORED, { ...stored(), [chapter]: done }, "localStorage");
+}
+
+/** The numbers of the steps that are still to do. @param {string} chapter @param {unknown[]} steps all of the chapter */
+export function stepsLeft(chapter, steps) {
+  const done = stepsDone(chapter);
+  return [...steps.keys()].filter((step) => !done.has(step));
 }

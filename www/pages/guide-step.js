@@ -13,7 +13,7 @@ import { withTerms } from "../lib/terms.js";
 export function drawStep(guide, end, numbered = true) {
   const { step, number, done, chapter, isLast, scene } = guide;
   const explained = (/** @type {string} */ text) => withTerms(unbroken(text), scene.view?.terms ?? []);
-  const next = html`<button class="primary follows" @click=${() => void guide.next()}>Go on</button>`;
+  const next = html`<button class="primary follows" @click=${() => void guide.next()}>Continue</button>`;
   return html`<section class="step" aria-label="What to do">
     ${numbered ? html`<p class="step-place">Step ${number + 1} of ${chapter?.steps.length}</p>` : nothing}
     <p class="step-task" tabindex="-1">${unbroken(step.task)}</p>
@@ -26,7 +26,7 @@ export function drawStep(guide, end, numbered = true) {
     <div class="step-help">
       ${done || !step.way ? nothing : html`<button class="link" @click=${() => void guide.show()}>Show me</button>`}
       <button class=${guide.stuck ? "primary" : "link"} @click=${() => void guide.again()}>
-        Begin this step again
+        Start this step again
       </button>
     </div>
   </section>`;
@@ -39,8 +39,8 @@ function wayOut({ chapter, scene }) {
     .everyNode()
     .some(({ status }) => status === "crashed");
   return isDown && chapter?.menu?.includes("restart")
-    ? "Click a crashed server and restart it, or begin this step again."
-    : "Begin this step again.";
+    ? "Click a crashed server and restart it, or start this step again."
+    : "Start this step again.";
 }
 
 /** "x = 1" stays in one line. @param {string} text */

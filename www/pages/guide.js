@@ -11,7 +11,7 @@ import { Scene } from "./scene.js";
 
 /** @typedef {import("../learn/chapter.js").Chapter} Chapter */
 
-const OFF_COURSE = "This run can no longer reach the goal of the step. The order of your actions may matter.";
+const OFF_COURSE = "The step cannot reach its goal from here. The order of your actions may matter.";
 
 export class Guide {
   /**

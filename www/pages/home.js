@@ -13,7 +13,7 @@ import { timeKeys } from "./scene.js";
 const SYSTEMS = [
   ["raft", "Raft", "one leader keeps a log for all"],
   ["paxos", "Paxos", "agreement without a leader"],
-  ["pbft", "PBFT", "agreement though some lie"],
+  ["pbft", "PBFT", "agreement although some lie"],
   ["kv", "Key-value store", "always writable, conflicts kept"],
   ["locks", "Lock manager", "one holder at a time"],
   ["editor", "Shared text", "everybody types at once"],
@@ -73,9 +73,9 @@ export class HomePage {
   draw() {
     const end = html`<div class="step-buttons">
       <a class="button primary follows" href=${routeHash("learn", { chapter: "one-server" })}
-        >Begin the course</a
+        >Start the course</a
       >
-      <button @click=${() => void this.begin()}>Once more from the start</button>
+      <button @click=${() => void this.begin()}>Try it again</button>
     </div>`;
     render(drawStep(this.guide, end, false), this.panel);
     settleFocus(this.panel, this.guide);

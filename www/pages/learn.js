@@ -3,7 +3,7 @@
 import { html, nothing, render } from "../lib/dom.js";
 import { listenForKeys } from "../lib/keys.js";
 import { readChapter, readOrder } from "../learn/chapter.js";
-import { noteDone, stepsDone } from "../learn/progress.js";
+import { noteDone, stepsDone, stepsLeft } from "../learn/progress.js";
 import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { packRun } from "../share.js";
@@ -29,7 +29,7 @@ export class LearnPage {
     this.picture = document.createElement("div");
     this.picture.className = "course-picture";
     this.guide = new Guide(document.createElement("div"), () => this.draw());
-    this.guide.finished = (step) => noteDone(this.name, step + 1);
+    this.guide.finished = (step) => noteDone(this.name, step);
     this.guide.scene.callbacks.more = () =>
       html`<button class="link scene-more" @click=${() => void this.openRun()}>Open with all tools</button>`;
     this.guide.scene.callbacks.followed = () => {
@@ -39,6 +39,8 @@ export class LearnPage {
     /** When the diagram was drawn, and of which version of the run. */
     this.drawnAt = 0;
     this.drawn = -1;
+    // Some diagrams are drawn for the width that they have.
+    new ResizeObserver(() => this.guide.scene.player?.changed()).observe(host);
     listenForKeys(() => (host.hidden || !this.name ? [] : timeKeys(this.guide.scene)));
   }
 
@@ -50,7 +52,7 @@ export class LearnPage {
       await this.read();
       const found = this.chapters.find(({ name }) => name === wanted);
       if (wanted && !found)
-        notice(`There is no chapter “${wanted}” here. These are all.`, { bad: true, stays: true });
+        notice(`There is no chapter “${wanted}” here. Choose one from the list.`, { bad: true, stays: true });
       const step = fields.get("step");
       const isThere = step === null || Number(step) === this.guide.number + 1;
       const isOpen = wanted !== "" && wanted === this.name && isThere;
@@ -77,10 +79,13 @@ export class LearnPage {
    * @param {string | null} step
    */
   async open(chapter, step) {
-    const last = chapter.steps.length - 1;
-    const left = stepsDone(this.name);
-    const number = step === null ? (left > last ? 0 : left) : Number(step) - 1;
-    const wrong = await this.guide.open(chapter, Math.max(0, Math.min(last, Math.floor(number) || 0)));
+    const [next = 0] = stepsLeft(this.name, chapter.steps);
+    const named = chapter.steps.findIndex((_, k) => String(k + 1) === step);
+    if (step !== null && named < 0)
+      notice(`This chapter has the steps 1 to ${chapter.steps.length}, but the link names another one.`, {
+        bad: true,
+      });
+    const wrong = await this.guide.open(chapter, named < 0 ? next : named);
     if (wrong) notice(wrong, { bad: true, stays: true });
   }
 
@@ -95,21 +100,21 @@ export class LearnPage {
   }
 
   drawList() {
-    const begun = this.chapters.find(({ name, chapter }) => stepsDone(name) < chapter.steps.length);
-    const [first] = this.chapters;
+    const begun = this.chapters.find(({ name, chapter }) => stepsLeft(name, chapter.steps).length > 0);
+    const isNew = this.chapters.every(({ name }) => stepsDone(name).size === 0);
     return html`<main class="course-list">
       <h1>From one server to servers that lie</h1>
       <p class="soft">
-        Each chapter takes about ten minutes. You do something to a running cluster, and see what comes of it.
+        Each chapter takes about ten minutes. You act on a running cluster and see what happens.
       </p>
-      ${begun ? html`<p><a class="button primary" href=${addressOf(begun.name)}>${begun.name === first.name && stepsDone(first.name) === 0 ? "Begin" : "Go on"}</a></p>` : nothing}
+      ${begun ? html`<p><a class="button primary" href=${addressOf(begun.name)}>${isNew ? "Start" : "Continue"}</a></p>` : nothing}
       <ol>
         ${this.chapters.map(
           ({ name, chapter }) =>
             html`<li>
               <a href=${addressOf(name)}>
                 <b>${chapter.title}</b> <span>${chapter.about}</span>
-                <i>${progressWords(stepsDone(name), chapter.steps.length)}</i>
+                <i>${progressWords(name, chapter)}</i>
               </a>
             </li>`,
         )}
@@ -144,10 +149,11 @@ export class LearnPage {
   /** The steps, to go back to one. @param {Chapter} chapter */
   drawPlaces({ steps }) {
     const { guide, name } = this;
-    const reached = Math.max(stepsDone(name), guide.number);
+    const finished = stepsDone(name);
+    const reached = Math.max(guide.number, ...steps.map((_, k) => (finished.has(k) ? k + 1 : 0)));
     return html`<ol class="course-places" aria-label="Steps">
       ${steps.map((step, k) => {
-        const done = k < stepsDone(name) ? ", done" : "";
+        const done = finished.has(k) ? ", done" : "";
         const label = `Step ${k + 1}${done}: ${step.task}`;
         const mark = html`<span class=${done ? "is-done" : ""}>${k + 1}</span>`;
         return html`<li aria-current=${k === guide.number ? "step" : nothing}>
@@ -165,7 +171,7 @@ export class LearnPage {
   drawEnd({ next }, place) {
     const after = this.chapters[place + 1];
     return html`<div class="course-end">
-      <h2>What follows from this</h2>
+      <h2>What to try next</h2>
       <ul>
         ${next.map(
           ({ label, text, href }) => html`<li><a href=${href}>${label}</a> <span>${text}</span></li>`,
@@ -207,8 +213,10 @@ function addressOf(chapter, step) {
   return routeHash(PAGE, { chapter, ...(step === undefined ? {} : { step: String(step) }) });
 }
 
-/** @param {number} done @param {number} all */
-function progressWords(done, all) {
+/** @param {string} name @param {Chapter} chapter */
+function progressWords(name, { steps }) {
+  const all = steps.length;
+  const done = all - stepsLeft(name, steps).length;
   if (done === 0) return `${all} steps`;
   return done >= all ? "✓ done" : `${done} of ${all} steps`;
 }

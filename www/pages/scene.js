@@ -109,7 +109,7 @@ export class Scene {
       onChange: () => this.redraw(),
       onJump: () => this.stage.jump(),
       onTrouble: (kind, error) => {
-        const words = kind === "budget" ? "The run has become too long. Begin again." : errorWords(error);
+        const words = kind === "budget" ? "The run has become too long. Start it again." : errorWords(error);
         notice(words, { bad: true });
       },
       onForgotten: () => {},
@@ -215,7 +215,7 @@ export class Scene {
   /** @param {number} client @param {{ x: number, y: number }} at */
   openClient(client, at) {
     const waits = this.player?.waiting.some((asked) => asked.client === client);
-    const text = waits ? "It waits for an answer." : "It waits for nothing.";
+    const text = waits ? "It is waiting for a response." : "It has no open request.";
     this.openNote({ ...at, title: `Client ${client}`, text });
   }
 
