@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { csvOf } from "../../www/experiments/csv.js";
+import { csvOf, csvOfRuns } from "../../www/experiments/csv.js";
 import { experiments } from "../../www/experiments/index.js";
 import { coarseFirst, runsInOrder } from "../../www/experiments/order.js";
 import { playSpot } from "../../www/experiments/play.js";
@@ -11,6 +11,7 @@ import { initialSettings, readSetting, readSettings } from "../../www/experiment
 import { Study } from "../../www/experiments/study.js";
 import { faults } from "../../www/experiments/questions/faults.js";
 import { consistency } from "../../www/experiments/questions/consistency.js";
+import { scaling } from "../../www/experiments/questions/scaling.js";
 import { started } from "./modules.js";
 
 /** @typedef {import("../../www/experiments/experiment.js").Experiment} Experiment */
@@ -74,6 +75,10 @@ test("Raft's messages grow with n, PBFT's with its square", async () => {
   // Checkpoints, one in ten decisions, come on top.
   for (const nodes of [4, 10, 31])
     assert.equal(value("pbft", nodes, "messages"), 2 * nodes * (nodes - 1) + (nodes * (nodes - 1)) / 10);
+  const forms = scaling.forms?.({}, "bytes") ?? [];
+  assert.equal(forms.length, 3);
+  for (const { series, label, at } of forms)
+    assert.ok(Math.abs(value(series, 31, "bytes") / at(31) - 1) < 0.01, label);
 });
 
 test("lease reads go stale under drift, and ReadIndex never does; fencing keeps the data safe", async () => {
@@ -122,6 +127,16 @@ test("slow links alone cost no availability, and overlapping quorums lose nothin
     );
 });
 
+test("on slow links the store at R = W = 1 reads old values, unless it keeps only one copy", async () => {
+  const stale = async (/** @type {number} */ nodes) => {
+    const wanted = (/** @type {any} */ { series, x }) => series === "store" && x === 100;
+    const { value } = await measure("consistency", { vary: "latency", nodes }, wanted, 1);
+    return value("store", 100, "stale");
+  };
+  assert.ok((await stale(3)) > 0);
+  assert.equal(await stale(1), 0);
+});
+
 test("a link with a quorum larger than N says which quorums are possible", () => {
   const { settings, wrong } = readSettings(consistency.controls, new URLSearchParams("quorums=4-1"));
   assert.equal(settings.quorums, "1-1");
@@ -157,6 +172,22 @@ test("a failed run says why, in a matrix and beside runs that succeeded", () => 
   assert.deepEqual(study.table(messages).rows[0].cells[0], { text: "4", link: "", why: "no memory" });
 });
 
+test("a cell and a percentage open their worst run, and the CSV file has all numbers", async () => {
+  const matrix = new Study(faults, initialSettings(faults.controls));
+  const lines = new Study(consistency, initialSettings(consistency.controls));
+  for (const seed of [1, 2, 3]) {
+    const bad = Number(seed === 2);
+    const spot = { series: "raft", x: 0, seed };
+    await matrix.take({ spot, figures: { violated: 0, stopped: bad }, error: "" });
+    lines.results.add({ spot, figures: { stale: bad, served: 100 - bad }, error: "" });
+  }
+  const { verdict, link } = matrix.cell("raft", 0);
+  assert.deepEqual([verdict?.tone, link], ["warn", matrix.linkTo({ series: "raft", x: 0, seed: 2 })]);
+  assert.match(csvOfRuns(faults, matrix.settings, matrix.results), /^series,.*,stopped,error/);
+  for (const shown of consistency.measures.filter(({ key }) => ["stale", "served"].includes(key)))
+    assert.equal(lines.results.point("raft", 0, shown)?.seed, 2, shown.key);
+});
+
 test("crashes stop a cluster, and liars make protocols wrong that know crashes alone", async () => {
   const tones = async (/** @type {string} */ fault) => {
     const { verdict } = await measure("faults", { fault }, undefined, 1);
@@ -167,7 +198,7 @@ test("crashes stop a cluster, and liars make protocols wrong that know crashes a
   assert.deepEqual(await tones("equivocation"), [broken, broken, ["good", "good", "bad"]]);
   const [paxos, raft, pbft] = await tones("forgery");
   assert.deepEqual([paxos[1], raft[1]], ["bad", "bad"]);
-  assert.deepEqual(pbft, ["good", "good", "warn"]);
+  assert.deepEqual(pbft, ["good", "good", "bad"]);
 });
 
 test("CRDT replicas exceed a limit together, and Raft never does", async () => {

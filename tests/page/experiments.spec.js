@@ -85,6 +85,7 @@ test("a setting outside its limits names the limit, and the chart stays", async 
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);
   await page.goto("./#/experiments?question=rules&pause=-1");
   await expect(page.locator("#notices")).toContainText("from 0 to 200 ms");
+  await expect(field).toHaveValue("0");
 });
 
 test("a run that cannot be played leaves a gap that says why", async ({ page }) => {
@@ -151,8 +152,11 @@ test("a page that nobody sees begins no further run", async ({ page }) => {
 });
 
 test("each question has its page, from the list", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto("./#/experiments");
   await expect(page.getByRole("listitem").getByRole("link")).toHaveCount(6);
   await page.getByRole("link", { name: /How does consensus scale/ }).click();
   await expect(page.locator("#experiment-question")).toHaveText("How does consensus scale?");
+  // The list was scrolled down to the link.
+  await expect(page.locator("#experiment-question")).toBeInViewport();
 });

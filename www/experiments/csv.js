@@ -19,7 +19,8 @@ export const rounded = (value) => (value == null ? null : Number(value.toPrecisi
  * @param {import("./results.js").Results} results
  */
 export function csvOfRuns(experiment, settings, results) {
-  const keys = experiment.measures.map(({ key }) => key);
+  const measured = results.all.flatMap(({ figures }) => Object.keys(figures ?? {}));
+  const keys = [...new Set([...experiment.measures.map(({ key }) => key), ...measured])];
   /** @type {(string | number | null)[][]} */
   const rows = [["series", experiment.x(settings).label.toLowerCase(), "seed", ...keys, "error"]];
   for (const { key, name } of experiment.series(settings))

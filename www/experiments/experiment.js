@@ -40,6 +40,7 @@
  * @property {boolean} [log] whether the axis is logarithmic
  * @property {boolean} [matrix] whether the chart is a matrix of verdicts, and not of lines
  * @property {"median" | "mean" | "sum"} [of] what becomes of the runs with different seeds: the median, unless it says otherwise
+ * @property {boolean} [higherIsBetter] a mean or a sum opens its worst run, which by default is the one with the highest value
  */
 
 /** What a chart varies. @typedef {{ label: string, unit?: string, log?: boolean }} Axis */
@@ -66,7 +67,6 @@
 /**
  * @typedef {object} Experiment
  * @property {string} id its name in links
- * @property {string} title
  * @property {string} question
  * @property {string} about how it is measured
  * @property {Control[]} controls

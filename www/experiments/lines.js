@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import { openMenu } from "../lib/menu.js";
 import { svgElement } from "../lib/svg.js";
-import { figure, placeWords, withUnit } from "./words.js";
+import { compact, figure, placeWords, withUnit } from "./words.js";
 
 /** @typedef {import("./results.js").Point & { link: string }} Dot */
 
@@ -40,6 +40,7 @@ export function drawLines(x, measure, lines, width, height) {
   const wide = width > 560;
   const xs = [...new Set(lines.flatMap((line) => line.xs))].sort((a, b) => a - b);
   const log = measure.log && lines.every(({ dots }) => dots.every(({ value }) => value > 0));
+  const isLarge = lines.some(({ dots }) => dots.some(({ high }) => high > 10_000));
   const chart = Plot.plot({
     width,
     height,
@@ -68,7 +69,7 @@ export function drawLines(x, measure, lines, width, height) {
       tickPadding: 5,
       labelArrow: "none",
       ticks: log ? roundTicks(lines) : 5,
-      tickFormat: (/** @type {number} */ value) => figure(value),
+      tickFormat: (/** @type {number} */ value) => (isLarge ? compact(value) : figure(value)),
     },
     marks: lines.flatMap((line, place) => marksOf(line, place, x)),
   });

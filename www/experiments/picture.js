@@ -5,14 +5,17 @@ import { svgElement } from "../lib/svg.js";
 
 const LINE_HEIGHT = 20;
 const MARGIN = 12;
+/** As many words as fit the width of a saved chart. SVG does not wrap text. */
+const LINE = /\S.{0,109}(?= |$)/g;
 
 /**
  * Saves a chart with dark ink on white, in either theme of the page.
  * @param {string} name
  * @param {SVGSVGElement} chart one that is not on the page: this function changes it
- * @param {string[]} caption the lines below it
+ * @param {string[]} paragraphs the text below it
  */
-export function saveChart(name, chart, caption) {
+export function saveChart(name, chart, paragraphs) {
+  const caption = paragraphs.flatMap((text) => text.match(LINE) ?? []);
   const [width, bottom] = ["width", "height"].map((side) => Number(chart.getAttribute(side)));
   const height = bottom + caption.length * LINE_HEIGHT + MARGIN;
   caption.forEach((line, k) => {

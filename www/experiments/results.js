@@ -44,10 +44,10 @@ export class Results {
    * The point of a measure; undefined as long as there is no run, null where no run has a number.
    * @param {string} series
    * @param {number} x
-   * @param {{ key: string, of?: "median" | "mean" | "sum" }} measure
+   * @param {Omit<import("./experiment.js").Measure, "label">} measure
    * @returns {Point | null | undefined}
    */
-  point(series, x, { key, of = "median" }) {
+  point(series, x, { key, of = "median", higherIsBetter = false }) {
     const runs = this.runs(series, x);
     if (runs.length === 0) return undefined;
     const known = runs.flatMap(({ spot, figures }) => {
@@ -61,8 +61,8 @@ export class Results {
     if (of === "median") return { series, x, ...middle, low, high };
     const sum = known.reduce((total, run) => total + run.value, 0);
     const value = of === "mean" ? sum / known.length : sum;
-    // The run with the most stands for all.
-    return { series, x, value, low: value, high: value, seed: sorted[sorted.length - 1].seed };
+    const worst = sorted[higherIsBetter ? 0 : sorted.length - 1];
+    return { series, x, value, low: value, high: value, seed: worst.seed };
   }
 
   /**

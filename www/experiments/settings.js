@@ -1,5 +1,7 @@
 // What the reader has set: read from a link or a field, checked, and written into a link.
 
+import { shortened } from "../lib/format.js";
+
 /** @typedef {import("./experiment.js").Control} Control */
 /** @typedef {import("./experiment.js").Settings} Settings */
 
@@ -14,15 +16,16 @@ export const initialSettings = (controls) =>
  * @returns {{ value: number | string } | { wrong: string }} what is wrong names the limit
  */
 export function readSetting({ label, choices, least = 0, most = Infinity, step = 1, unit = "" }, text) {
+  const quoted = `“${shortened(text, 40)}”`;
   if (choices) {
     if (choices.some(([value]) => value === text)) return { value: text };
-    return { wrong: `${label}: “${text}” is not one of ${choices.map(([value]) => value).join(", ")}.` };
+    return { wrong: `${label}: ${quoted} is not one of ${choices.map(([value]) => value).join(", ")}.` };
   }
   const value = text.trim() === "" ? NaN : Number(text);
   const whole = Math.abs(value / step - Math.round(value / step)) < 1e-9;
   if (value >= least && value <= most && whole) return { value };
   const steps = step === 1 ? "a whole number" : `a multiple of ${step}`;
-  return { wrong: `${label}: ${steps} from ${least} to ${most}${unit && ` ${unit}`}, not “${text}”.` };
+  return { wrong: `${label}: choose ${steps} from ${least} to ${most}${unit && ` ${unit}`}, not ${quoted}.` };
 }
 
 /**

@@ -93,15 +93,17 @@ export class Study {
     return [series.map(({ name }) => name), xs, cells];
   }
 
-  /** What the runs at one place of a matrix come to, and the run that shows it best. @param {string} series @param {number} x */
+  /** What the runs at one place of a matrix come to, and a run that has this verdict. @param {string} series @param {number} x */
   cell(series, x) {
     const { experiment, results } = this;
     const sums = results.sums(series, x);
     const why = results.errors(series, x).join("; ") || undefined;
     if (!sums) return { verdict: why ? FAILED : null, link: "", why };
-    const [{ key }] = experiment.measures;
-    const worst = results.point(series, x, { key, of: "sum" });
-    return { verdict: experiment.verdict?.(sums) ?? null, link: worst ? this.linkTo(worst) : "", why };
+    const verdict = experiment.verdict?.(sums) ?? null;
+    const typical = results
+      .runs(series, x)
+      .find(({ figures }) => figures && experiment.verdict?.(figures).tone === verdict?.tone);
+    return { verdict, link: typical ? this.linkTo(typical.spot) : "", why };
   }
 
   /** @param {import("./experiment.js").Measure} measure */
@@ -126,8 +128,16 @@ export class Study {
   }
 
   /** @param {string} series @param {number} x @param {import("./experiment.js").Measure} measure */
-  whyNone(series, x, { missing = "No request was answered." }) {
+  whyNone(series, x, { missing = "No request got a response." }) {
     return this.results.errors(series, x).join("; ") || missing;
+  }
+
+  /** How to read the chart. @param {import("./experiment.js").Measure} measure */
+  caption({ matrix, of }) {
+    const runs = `${this.experiment.seeds} runs`;
+    if (matrix) return `A cell shows the worst of ${runs}. Click it to open that run.`;
+    if (of) return `A point is the ${of} of ${runs}. Click it to open the worst of them.`;
+    return `A point is the median of ${runs}, and the bar behind it is their range. Click a point to open its run.`;
   }
 
   /** The sentences whose numbers are there; the others are null. @returns {(string | null)[]} */

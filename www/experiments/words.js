@@ -9,6 +9,9 @@ export function figure(value) {
   return shown.toLocaleString("en", { maximumFractionDigits: 6 });
 }
 
+/** Short enough for the margin of a chart: `500`, `20K`, `1M`. @param {number} value */
+export const compact = (value) => value.toLocaleString("en", { notation: "compact" });
+
 /** A place on an axis: `Link latency: 20 ms`. @param {{ label: string, unit?: string }} axis @param {number} x */
 export const placeWords = ({ label, unit = "" }, x) => `${label}: ${figure(x)} ${unit}`.trim();
 

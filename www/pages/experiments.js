@@ -1,6 +1,6 @@
 // The experiments: the list of questions, and a page for each, whose chart is drawn from runs as they come in.
 
-import { html, nothing, render, saveFile } from "../lib/dom.js";
+import { html, keyed, nothing, render, saveFile } from "../lib/dom.js";
 import { drawControls } from "../experiments/controls.js";
 import { csvOfRuns } from "../experiments/csv.js";
 import { experimentOf, experiments } from "../experiments/index.js";
@@ -27,8 +27,10 @@ const PAGE = "experiments";
 /** Keeps numbers and their units on one line. @param {string} words */
 const unbroken = (words) => words.replaceAll(/(\d) (%|ms)/g, "$1\u00a0$2");
 
-/** The terms that the pages explain. */
-const DEFINED = [...TERMS.raft, ...TERMS.locks, ...TERMS.kv, ...TERMS.crdt];
+/** The terms of an experiment's own protocols: "replica" means something else in each. @param {Study} study */
+const termsOf = ({ experiment, settings }) =>
+  experiment.series(settings).flatMap(({ protocol }) => TERMS[protocol]);
+
 /** How high a chart of lines is, in pixels, where there is room and on a telephone. */
 const HEIGHTS = [430, 320];
 const NARROW = 560;
@@ -46,6 +48,8 @@ export class ExperimentsPage {
     this.measure = null;
     /** What is wrong with what was typed, by the controls' keys. @type {Record<string, string>} */
     this.wrong = {};
+    /** Counts the addresses that were opened. Each gets new fields, without what was typed into the old ones. */
+    this.visits = 0;
     /** How long the last drawing took, in milliseconds. */
     this.drawnIn = 0;
     this.drawIfSeen = () => {
@@ -69,6 +73,8 @@ export class ExperimentsPage {
     const experiment = question === null ? undefined : experimentOf(question);
     if (question !== null && !experiment)
       notice(`There is no experiment “${question}” here.`, { bad: true, stays: true });
+    // Another question starts at its top. A narrow window scrolls as a whole.
+    if (experiment !== this.study?.experiment) for (const area of [this.host, window]) area.scrollTo(0, 0);
     if (!experiment) {
       this.study = null;
       this.pool.play([], () => {});
@@ -76,7 +82,7 @@ export class ExperimentsPage {
     }
     const fields = new URLSearchParams(query);
     const { settings, wrong } = readSettings(experiment.controls, fields);
-    for (const words of wrong) notice(words, { bad: true });
+    for (const words of wrong) notice(words, { bad: true, stays: true });
     const shown = fields.get("show");
     const { measures } = experiment;
     this.measure = measures.find(({ key }) => key === shown) ?? measures[0];
@@ -84,6 +90,8 @@ export class ExperimentsPage {
       notice(`This page has no chart “${shown}”. It shows: ${this.measure.label}.`, { bad: true });
     // A reader who comes back from a run finds the chart as it was.
     const same = this.study?.experiment === experiment && sameSettings(this.study.settings, settings);
+    this.wrong = {};
+    this.visits++;
     if (same) this.draw();
     else this.begin(experiment, settings);
   }
@@ -155,17 +163,20 @@ export class ExperimentsPage {
   drawStudy(study) {
     const { experiment, settings, results, order } = study;
     const done = results.count === order.length;
+    const terms = [...new Set(termsOf(study))];
     const findings = study.findings.filter((words) => words !== null || !done);
+    const controls = drawControls(experiment.controls, settings, this.wrong, (control, text) =>
+      this.change(control, text),
+    );
     return html`<main class="experiment">
       <a class="back" href=${routeHash(PAGE)}>All questions</a>
       <h1 id="experiment-question">${experiment.question}</h1>
-      <p class="soft">${withTerms(experiment.about, DEFINED)}</p>
+      <p class="soft">${withTerms(experiment.about, terms)}</p>
       <div class="experiment-columns">
         <section aria-label="Chart">
-          ${drawControls(experiment.controls, settings, this.wrong, (control, text) => this.change(control, text))}
-          ${this.drawMeasures(experiment)}
+          ${keyed(this.visits, controls)} ${this.drawMeasures(experiment)}
           <figure id="experiment-chart" @click=${chooseAmongPoints}></figure>
-          <p class="note">Click in the chart to open that run. ${this.formulas(study)}</p>
+          <p class="note">${this.measure && study.caption(this.measure)} ${this.formulas(study)}</p>
           <div class="experiment-bar">
             <span id="experiment-progress"
               >${done ? `${order.length} runs` : `${results.count} of ${order.length} runs`}</span
@@ -175,13 +186,13 @@ export class ExperimentsPage {
           </div>
         </section>
         <section aria-label="Answer" class="experiment-answer">
-          <h2>What the runs say</h2>
+          <h2>What the runs show</h2>
           <div id="experiment-findings" aria-live=${done ? "polite" : "off"}>
-            ${findings.map((words) => html`<p>${words === null ? html`<span class="soft">Being measured…</span>` : withTerms(unbroken(words), DEFINED)}</p>`)}
+            ${findings.map((words) => html`<p>${words === null ? html`<span class="soft">Measuring…</span>` : withTerms(unbroken(words), terms)}</p>`)}
           </div>
           <h2>In practice</h2>
           <ul>
-            ${experiment.practice.map((words) => html`<li>${withTerms(unbroken(words), DEFINED)}</li>`)}
+            ${experiment.practice.map((words) => html`<li>${withTerms(unbroken(words), terms)}</li>`)}
           </ul>
         </section>
       </div>
@@ -213,7 +224,9 @@ export class ExperimentsPage {
   /** What the dotted lines are; empty if the chart has none. @param {Study} study */
   formulas({ experiment, settings }) {
     const forms = experiment.forms?.(settings, this.measure?.key ?? "") ?? [];
-    return forms.length > 0 ? `Dotted: ${forms.map(({ label }) => label).join("; ")}.` : "";
+    return forms.length > 0
+      ? `Dotted: ${forms.map(({ label }) => label.replaceAll(/ ([−+]) /g, "\u00a0$1\u00a0")).join("; ")}.`
+      : "";
   }
 
   /** @param {Study} study */
@@ -227,7 +240,7 @@ export class ExperimentsPage {
     if (!this.measure) return nothing;
     const { names, rows } = study.table(this.measure);
     return drawTable(
-      `${withUnit(this.measure)}. ${settingsWords(study)} Each number opens its run.`,
+      `${withUnit(this.measure)}. ${settingsWords(study)} Each cell opens a run.`,
       experiment.x(settings),
       names,
       rows,
@@ -275,7 +288,8 @@ function drawList() {
   return html`<main class="experiment experiment-list">
     <h1>Questions to answer by measurement</h1>
     <p class="soft">
-      Each page runs real clusters in your browser and draws what they do. Change the settings and see.
+      Each page simulates clusters in your browser and draws what they do. Change the settings, and the chart
+      follows.
     </p>
     <ul>
       ${experiments.map(

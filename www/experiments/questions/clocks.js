@@ -53,12 +53,11 @@ const WITHOUT_CLOCKS = ["index", "fenced", "vectors"];
 /** @type {import("../experiment.js").Experiment} */
 export const clocks = {
   id: "clocks",
-  title: "Clock skew",
   question: "What breaks when clocks are wrong?",
   about:
-    "One clock drifts. The chart shows how often the result is wrong: an old value is read, a former holder of a lock overwrites the data of the next one, or a new write is lost.",
+    "One node's clock drifts in the direction that does harm, and jumps ahead by the offset. The chart shows how often the result is wrong: a read returns an old value, a former lock holder overwrites the next holder's data, or the newer of two writes is lost.",
   controls: [
-    { key: "offset", label: "The clock also jumps ahead", initial: 0, least: 0, most: 1000, unit: "ms" },
+    { key: "offset", label: "Clock offset", initial: 0, least: 0, most: 1000, unit: "ms" },
     { key: "allowed", label: "Read leases allow for a drift of", initial: 0, least: 0, most: 50, unit: "%" },
   ],
   x: () => ({ label: "Clock drift", unit: "%" }),
@@ -80,25 +79,27 @@ export const clocks = {
     ({ value, xs }) => {
       const first = xs("lease").find((x) => value("lease", x, "wrong") > 0);
       return first === undefined
-        ? "With these settings no read by lease is wrong at any drift up to 50 %."
-        : `Lease reads go stale from a drift of ${first} % on, because a leader with a slow clock still trusts its lease after a new election.`;
+        ? "With these settings, no lease read is stale at any drift up to 50 %."
+        : `In these runs, lease reads go stale at a drift of ${first} % or more, because a leader with a slow clock still trusts its lease after a new election.`;
     },
     ({ value }) =>
-      `At a drift of 50 %, a lock that expires lets ${figure(value("lock", 50, "wrong"))} % of the late writes through, and fencing tokens let ${figure(value("fenced", 50, "wrong"))} % through.`,
+      `At a drift of 50 %, the lock expires too early, and its former holder overwrites newer data in ${figure(value("lock", 50, "wrong"))} % of the runs, against ${figure(value("fenced", 50, "wrong"))} % with fencing tokens.`,
     ({ value }, { offset }) => {
       const [still, drifting] = [0, 10].map((drift) => value("lww", drift, "wrong"));
       const when =
-        still > 0 ? `after a jump of ${figure(Number(offset))} ms, even without drift` : "at a drift of 10 %";
+        still > 0
+          ? `with an offset of ${figure(Number(offset))} ms, even without drift`
+          : "at a drift of 10 %";
       return `When the last writer wins by timestamp, ${figure(still || drifting)} % of the newer writes are lost ${when}.`;
     },
     ({ value, xs }) => {
       const right = WITHOUT_CLOCKS.filter((key) => xs(key).every((x) => value(key, x, "wrong") === 0));
-      return `${listed(right.map((key) => KINDS[key].name))} gave no wrong result at any drift: they compare numbers that the protocol counts, not times.`;
+      return `${listed(right.map((key) => KINDS[key].name))} gave no wrong result at any drift: they rely on counters and messages, not on clocks.`;
     },
   ],
   practice: [
-    "Real clocks drift by less than 0.1 %, but a paused machine has the same effect. Give leases a margin, and use a monotonic clock.",
-    "Let the resource check fencing tokens. A lock that ends by a clock cannot protect it alone.",
-    "Decide what is newer by terms, log positions or version vectors. Keep timestamps for people.",
+    "Real clocks usually drift by less than 0.1 %, but the clock of a suspended machine can stop altogether. Give leases a margin, and use a monotonic clock.",
+    "Let the resource check fencing tokens. A lock that expires cannot protect it alone.",
+    "Decide what is newer by terms, log positions or version vectors. Use timestamps only for display.",
   ],
 };

@@ -7,6 +7,8 @@ import { staleAndLost } from "./fresh.js";
 
 /** Clients take turns; one that still waits for its last answer lets its turn pass. */
 const [CLIENTS, TURNS, TURN_MS] = [6, 80, 25];
+/** The turns of one write and the reads that follow it. */
+const ROUND = 5;
 const BEGIN_MS = 600;
 /** When the network parts, and how long everybody has in the end to be answered. */
 const [PARTS_MS, SETTLES_MS] = [BEGIN_MS + 300, 1200];
@@ -14,6 +16,8 @@ const [PARTS_MS, SETTLES_MS] = [BEGIN_MS + 300, 1200];
 /** How Raft answers reads, with the names of the lines. */
 const READS = { log: "Raft, reads by log", read_index: "Raft, ReadIndex", lease: "Raft, leases" };
 const STORE = "store";
+/** A smaller cluster has no minority that a partition could cut off. */
+const FEWEST_NODES = 3;
 const SIZES = [1, 2, 3, 4, 5, 6, 7];
 
 /** R and W of a setting such as "2-1". @param {string | number} quorums */
@@ -24,21 +28,20 @@ const quorumWords = (quorums) => `R=${sizesOf(quorums).join(" W=")}`;
 /** @type {import("../experiment.js").Experiment} */
 export const consistency = {
   id: "consistency",
-  title: "The price of consistency",
   question: "When is strong consistency worth its cost?",
   about:
-    "Six clients read and write two keys. Raft guarantees that every read sees the last write. The key-value store asks R nodes for a read and W for a write, and the last writer wins. Clients can reach all nodes, also during a partition.",
+    "Six clients read and write two keys. Raft guarantees that every read sees the last write. The key-value store keeps N copies, waits for R of them in a read and for W in a write, and lets the last writer win. Both run on N nodes, but on at least three. Clients can reach all nodes, also during a partition.",
   controls: [
     {
       key: "vary",
-      label: "What grows",
+      label: "Vary",
       initial: "partition",
       choices: [
         ["partition", "length of a partition"],
         ["latency", "link latency"],
       ],
     },
-    { key: "nodes", label: "Nodes (N)", initial: 3, least: 3, most: SIZES.length },
+    { key: "nodes", label: "Copies (N)", initial: 3, least: 1, most: SIZES.length },
     {
       key: "quorums",
       label: "Quorums of the store",
@@ -54,9 +57,9 @@ export const consistency = {
   measures: [
     { key: "stale", label: "Stale reads", unit: "%", of: "mean" },
     { key: "lost", label: "Lost updates", unit: "%", of: "mean" },
-    { key: "served", label: "Availability", unit: "%", of: "mean" },
+    { key: "served", label: "Availability", unit: "%", of: "mean", higherIsBetter: true },
     { key: "median", label: "Median latency", unit: "ms" },
-    { key: "slow", label: "99th percentile", unit: "ms" },
+    { key: "slow", label: "99th percentile latency", unit: "ms" },
   ],
   seeds: 5,
   series: ({ quorums }) => [
@@ -68,21 +71,22 @@ export const consistency = {
   scenario({ vary, nodes, quorums }, series, x, seed) {
     const [r, w] = sizesOf(quorums);
     const [ms, partition] = vary === "latency" ? [x, 0] : [10, x];
-    // Turns and timeouts grow with the latency, so that a slow response does not count as a missing one.
+    // Pauses and timeouts grow with the latency, so that a slow response does not count as a missing one.
     const turn_ms = Math.max(TURN_MS, 1.5 * ms);
+    // The reads follow their write at the same pace on all links. Otherwise the store would always have time to copy it.
+    const at = (/** @type {number} */ turn) =>
+      BEGIN_MS + turn * turn_ms - (turn % ROUND) * (turn_ms - TURN_MS);
     const timeout = Math.max(150, 15 * ms);
-    const ids = Array.from({ length: Number(nodes) }, (_, id) => id);
+    const ids = Array.from({ length: Math.max(FEWEST_NODES, Number(nodes)) }, (_, id) => id);
     // The largest minority with the leader in it. After a timeout a client tries the next node, which is on the other side.
     const few = ids.filter((id) => id % 2 === 0 && id < ids.length - 2);
-    const stored = { n: ids.length, r, w, resolver: "lww", sloppy: false, patience_ms: timeout };
+    const stored = { n: Number(nodes), r, w, resolver: "lww", sloppy: false, patience_ms: timeout };
     const raft = {
       reads: series,
       election_timeout_ms: [timeout, 2 * timeout],
       heartbeat_ms: timeout / 3,
     };
-    const script = Array.from({ length: TURNS }, (_, turn) =>
-      request(BEGIN_MS + turn * turn_ms, turn % CLIENTS, opOf(turn)),
-    );
+    const script = Array.from({ length: TURNS }, (_, turn) => request(at(turn), turn % CLIENTS, opOf(turn)));
     if (partition > 0)
       script.push(
         { at_ms: PARTS_MS, do: "partition", groups: [few, ids.filter((id) => !few.includes(id))] },
@@ -131,14 +135,14 @@ export const consistency = {
       const [store, raft] = [STORE, "read_index"].map((key) => figure(value(key, last, "served")));
       const when =
         vary === "latency" ? `With links of ${last} ms` : `In a run with a partition of ${figure(last)} ms`;
-      const why = vary === "latency" ? "" : ": a waiting client sends no other request";
+      const why = vary === "latency" ? "" : ", because a client sends nothing while it waits for a response";
       return `${when}, Raft serves ${raft} % of the planned requests and the store ${store} %${why}.`;
     },
-    ({ value, range }, { nodes, quorums }) => {
+    ({ value, xs }, { nodes, quorums }) => {
       const [r, w] = sizesOf(quorums);
-      const lost = figure(value(STORE, range(STORE, "lost")[1], "lost"));
+      const lost = figure(value(STORE, Math.max(...xs(STORE)), "lost"));
       const relation = r + w > Number(nodes) ? "more than" : "at most";
-      return `R + W is ${relation} N here, and ${lost} % of the store's writes overwrite an update that their client's read has missed.`;
+      return `R + W is ${relation} N here, and in the same runs ${lost} % of the store's writes overwrite an update that their client has not seen.`;
     },
   ],
   practice: [
@@ -148,8 +152,8 @@ export const consistency = {
   ],
 };
 
-/** Every fifth turn writes the key that its client has read before. No two write the same value. @param {number} turn */
+/** The first turn of a round writes the key that its client has read before. No two write the same value. @param {number} turn */
 function opOf(turn) {
   const key = turn % 2 ? "x" : "y";
-  return turn % 5 === 0 ? { put: [key, turn + 1] } : { get: key };
+  return turn % ROUND === 0 ? { put: [key, turn + 1] } : { get: key };
 }

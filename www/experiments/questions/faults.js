@@ -1,5 +1,6 @@
 // Crash or Byzantine faults? The same network trouble for three protocols, with more and more faulty nodes.
 
+import { counted } from "../../lib/format.js";
 import { TITLES } from "../../lib/titles.js";
 import { decisionCosts } from "../reading.js";
 import { FIRST_LEADER } from "../script.js";
@@ -15,29 +16,31 @@ const END_MS = 2600;
 
 const PROTOCOLS = ["paxos", "raft", "pbft"];
 
+/** What one faulty node does, and what several do. @type {Record<string, [one: string, several: string]>} */
+const FAULTS = {
+  crash: ["crashes", "crash"],
+  omission: ["loses half of its messages", "lose half of their messages"],
+  equivocation: ["sends conflicting messages", "send conflicting messages"],
+  forgery: ["sends conflicting and forged messages", "send conflicting and forged messages"],
+};
+
 /** How PBFT's faulty replicas misbehave, by the kind of fault. @type {Record<string, string[]>} */
-const LIES = { equivocation: ["equivocate", "collude"], forgery: ["forge", "impersonate", "collude"] };
+const LIES = { equivocation: ["equivocate", "collude"], forgery: ["equivocate", "impersonate", "collude"] };
 
 /** @type {import("../experiment.js").Experiment} */
 export const faults = {
   id: "faults",
-  title: "Safety and progress",
   question: "Crash or Byzantine faults: which do you have to survive?",
   about:
-    "Three clients read and write. The network splits twice and heals, and some nodes are faulty. Each cell says whether all responses were right, and whether clients still got responses in the end. A Paxos or Raft node contradicts itself by forgetting its disk.",
+    "Three clients read and write. The network splits twice and heals, and some nodes are faulty. A run is safe if no decision is lost or contradicted. It makes progress if clients still get responses at the end. To make a Paxos or Raft node send conflicting messages, Synod erases its disk.",
   controls: [
     {
       key: "fault",
       label: "Faulty nodes",
       initial: "equivocation",
-      choices: [
-        ["crash", "crash"],
-        ["omission", "lose half of their messages"],
-        ["equivocation", "send conflicting messages"],
-        ["forgery", "send conflicting messages, also in the names of others"],
-      ],
+      choices: Object.entries(FAULTS).map(([key, [, several]]) => [key, several]),
     },
-    { key: "tolerated", label: "Built to survive", initial: 1, least: 1, most: 2, unit: "faulty nodes" },
+    { key: "tolerated", label: "Allowed faults (f)", initial: 1, least: 1, most: 2 },
   ],
   x: () => ({ label: "Faulty nodes" }),
   measures: [
@@ -81,30 +84,32 @@ export const faults = {
   figures(run) {
     /** @type {import("../../types.js").Report} */
     const { verdict, history } = run.report();
-    const late = history.filter(({ return_ms, error }) => !error && (return_ms ?? 0) > LATE_MS).length;
-    return { violated: verdict === "violated" ? 1 : 0, late, ...decisionCosts(run, history, 0) };
+    const stopped = !history.some(({ return_ms, error }) => !error && (return_ms ?? 0) > LATE_MS);
+    const violated = verdict === "violated";
+    return { violated: Number(violated), stopped: Number(stopped), ...decisionCosts(run, history, 0) };
   },
-  verdict({ violated, late }) {
-    if (violated) return { mark: "✗", words: "wrong answers", tone: "bad" };
-    if (late) return { mark: "✓", words: "right, and continues", tone: "good" };
-    return { mark: "–", words: "right, but stops", tone: "warn" };
+  verdict({ violated, stopped }) {
+    if (violated) return { mark: "✗", words: "unsafe", tone: "bad" };
+    if (stopped) return { mark: "–", words: "safe, no progress", tone: "warn" };
+    return { mark: "✓", words: "safe, with progress", tone: "good" };
   },
   findings: [
     ...PROTOCOLS.map(
       (protocol) =>
         /** @type {import("../experiment.js").Experiment["findings"][number]} */ (
-          ({ verdict, xs }, { tolerated }) => {
+          ({ verdict, xs }, { fault, tolerated }) => {
             const ends = xs(protocol).map((count) => verdict(protocol, count).tone);
             const first = ends.findIndex((tone) => tone !== "good");
             const size = `${TITLES[protocol]} with ${sizeOf(protocol, Number(tolerated))} nodes`;
-            if (first < 0) return `${size} serves its clients with up to ${ends.length - 1} faulty ones.`;
-            const faulty = `${first} faulty ${first === 1 ? "node" : "nodes"}`;
-            if (ends[first] !== "bad")
-              return `${size} stops with ${faulty}, but its earlier responses stay right.`;
+            const when = (/** @type {number} */ count) =>
+              `when ${counted(count, "node")} ${FAULTS[fault][count === 1 ? 0 : 1]}`;
+            if (first < 0)
+              return `${size} stays safe and makes progress ${when(ends.length - 1)}, but it guarantees progress only with at most ${counted(Number(tolerated), "faulty node")}.`;
+            if (ends[first] !== "bad") return `${size} stops ${when(first)}, but it stays safe.`;
             const exception = ends.slice(first).includes("good")
-              ? ", though a run with more can go well by chance"
+              ? ", although a run with more can end well by chance"
               : "";
-            return `${size} gives wrong answers with ${faulty}${exception}.`;
+            return `${size} becomes unsafe ${when(first)}${exception}.`;
           }
         ),
     ),
@@ -117,7 +122,7 @@ export const faults = {
   ],
   practice: [
     "If one organisation runs all machines, use Raft or Paxos, and let checksums and authenticated links catch damaged data.",
-    "If members do not trust each other, only a Byzantine protocol keeps answers right. Its replicas sign and compare their messages, and it needs 3f + 1 of them for f liars.",
+    "If members do not trust each other, only a Byzantine protocol stays safe. Its replicas sign and compare their messages, and it needs 3f + 1 of them for f liars.",
     "Never restart a node under its old name after it has lost its disk. It could contradict what it said before.",
   ],
 };

@@ -35,7 +35,7 @@ const VARIED = {
     set: (ms) => ({ network: { latency_ms: [ms / 2, 1.5 * ms] } }),
   },
   loss: {
-    label: "Lost messages",
+    label: "Message loss",
     unit: "%",
     xs: [0, 1, 2, 5, 10, 20, 30],
     set: (percent) => ({ network: { loss: percent / 100 } }),
@@ -52,26 +52,26 @@ const VARIED = {
     set: (mbps) => ({ network: { bandwidth_mbps: mbps } }),
   },
   heartbeat: {
-    label: "Heartbeat every",
+    label: "Heartbeat interval",
     unit: "ms",
     xs: [10, 20, 50, 100, 140, 200],
     set: option("heartbeat_ms"),
     of: ELECTING,
   },
   checkpoint: {
-    label: "Checkpoint every (requests)",
+    label: "Checkpoint interval",
+    unit: "requests",
     xs: [1, 2, 5, 10, 20],
     set: option("checkpoint_interval"),
     of: ["pbft"],
   },
-  r: { label: "R: nodes that answer a read", xs: [1, 2, 3], set: option("r"), of: ["kv"] },
-  w: { label: "W: nodes that store a write", xs: [1, 2, 3], set: option("w"), of: ["kv"] },
+  r: { label: "Read quorum", xs: [1, 2, 3], set: option("r"), of: ["kv"] },
+  w: { label: "Write quorum", xs: [1, 2, 3], set: option("w"), of: ["kv"] },
 };
 
 /** @type {import("../experiment.js").Experiment} */
 export const free = {
   id: "free",
-  title: "Your own chart",
   question: "What do you want to know?",
   about:
     "Pick a protocol and what to vary, and choose below what the chart shows. Clients read and write for two seconds in each run.",
@@ -86,10 +86,10 @@ export const free = {
     },
     {
       key: "fault",
-      label: "Meanwhile",
+      label: "Fault",
       initial: "none",
       choices: [
-        ["none", "nothing fails"],
+        ["none", "none"],
         ["crash", "node 0 crashes"],
       ],
     },
@@ -97,7 +97,7 @@ export const free = {
   x: ({ vary }) => VARIED[vary],
   measures: [
     { key: "latency", label: "Median latency", unit: "ms" },
-    { key: "slow", label: "99th percentile", unit: "ms" },
+    { key: "slow", label: "99th percentile latency", unit: "ms" },
     { key: "answers", label: "Responses per second" },
     { key: "messages", label: "Messages per response" },
     { key: "bytes", label: "Bytes per response" },
@@ -140,7 +140,7 @@ export const free = {
     return `${subject} goes from ${first} to ${last}.`;
   }),
   practice: [
-    "Change one thing at a time, and look at the slow answers as well as at the median.",
-    "A cross at the lower edge marks a run that could not be played. The table says why.",
+    "Change one thing at a time, and look at the slow responses as well as at the median.",
+    "A cross at the lower edge marks a run without a result. The table says why.",
   ],
 };

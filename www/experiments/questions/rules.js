@@ -1,5 +1,6 @@
 // What can a CRDT not express? The same requests at the same time, to merging copies and to a replicated log.
 
+import { counted } from "../../lib/format.js";
 import { latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { figure } from "../words.js";
@@ -13,7 +14,7 @@ const SETTLES_MS = 1500;
 /**
  * A limit that holds for all replicas together: how often a request may be granted, what comes before, and the requests. With
  * Raft, each grant takes one numbered share (the name, a note of 20, a seat) by compare-and-swap.
- * @type {Record<string, { label: string, grants: number, before: Record<string, unknown>[], op: (client: number) => Record<string, unknown>, share: string, many: string }>}
+ * @type {Record<string, { label: string, grants: number, before: Record<string, unknown>[], op: (client: number) => Record<string, unknown>, share: string, outcome: (granted: number) => string }>}
  */
 const RULES = {
   name: {
@@ -22,7 +23,7 @@ const RULES = {
     before: [],
     op: (client) => ({ insert: { into: "owners of ada", item: `person ${client}`, most: 1 } }),
     share: "owner of ada",
-    many: "people own the user name “ada”",
+    outcome: (count) => `${counted(count, "person owns", "people own")} the user name “ada”`,
   },
   balance: {
     label: "a balance never goes below zero",
@@ -30,7 +31,7 @@ const RULES = {
     before: [{ add: { to: "account", by: 100 } }],
     op: () => ({ add: { to: "account", by: -20, least: 0 } }),
     share: "note of 20",
-    many: "payments of 20 are made from a balance of 100",
+    outcome: (count) => `a balance of 100 has paid for ${counted(count, "withdrawal")} of 20`,
   },
   seats: {
     label: "a course has 10 seats",
@@ -38,14 +39,13 @@ const RULES = {
     before: [],
     op: (client) => ({ insert: { into: "course", item: `person ${client}`, most: 10 } }),
     share: "seat",
-    many: "people have one of the 10 seats",
+    outcome: (count) => `${counted(count, "person has", "people have")} one of the 10 seats`,
   },
 };
 
 /** @type {import("../experiment.js").Experiment} */
 export const rules = {
   id: "rules",
-  title: "Limits that all replicas share",
   question: "What can a CRDT not express?",
   about:
     "People send the same request to different nodes at about the same time. Each node checks the limit before it grants a request. A CRDT replica checks its own copy and merges with the others later. Raft puts all requests in one order first.",
@@ -121,8 +121,8 @@ export const rules = {
   },
   findings: [
     ({ value }, { rule }) => {
-      const [crdt, raft] = ["crdt", "raft"].map((key) => figure(value(key, 40, "granted")));
-      return `After 40 requests to CRDT replicas, ${crdt} ${RULES[rule].many}, against ${raft} with Raft.`;
+      const [crdt, raft] = ["crdt", "raft"].map((key) => value(key, 40, "granted"));
+      return `After 40 requests to CRDT replicas, ${RULES[rule].outcome(crdt)}, while Raft grants ${raft} of the same requests.`;
     },
     ({ value }) => {
       const extra = value("crdt", 20, "excess");
@@ -131,7 +131,7 @@ export const rules = {
         : "Of 20 requests, the CRDT grants no more than the limit allows, because each replica learned of the earlier grants in time.";
     },
     ({ value }) =>
-      `One order has its price: the median response takes ${figure(value("raft", 10, "latency"))} ms with Raft and ${figure(value("crdt", 10, "latency"))} ms with the CRDT, whose replicas ask nobody.`,
+      `Ordering the requests takes time: the median response takes ${figure(value("raft", 10, "latency"))} ms with Raft and ${figure(value("crdt", 10, "latency"))} ms with the CRDT, whose replicas respond without asking each other.`,
   ],
   practice: [
     "Use a CRDT if each change is fine whatever others do at the same time: counts, shopping carts, texts.",

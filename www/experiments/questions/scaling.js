@@ -15,9 +15,8 @@ const REPLICAS = [4, 7, 10, 13, 16, 22, 31];
 /** @type {import("../experiment.js").Experiment} */
 export const scaling = {
   id: "scaling",
-  title: "Scaling",
   question: "How does consensus scale?",
-  about: `A client sends ${REQUESTS} writes, one after the other, to clusters of different sizes. Let the leader crash or limit the bandwidth to see what that costs.`,
+  about: `A client sends ${REQUESTS} writes, one after the other, to clusters of different sizes. Let the leader crash or limit the bandwidth to see what that costs. Heartbeats are not counted.`,
   controls: [
     {
       key: "failure",
@@ -25,7 +24,7 @@ export const scaling = {
       initial: "none",
       choices: [
         ["none", "stays up"],
-        ["crash", "crashes half-way"],
+        ["crash", "crashes halfway"],
       ],
     },
     { key: "latency", label: "Link latency", initial: 10, least: 1, most: 200, unit: "ms" },
@@ -113,20 +112,28 @@ export const scaling = {
         },
         { series: "pbft", label: `3 link delays + ${CLIENT_MS} ms for PBFT`, at: delays(3) },
       ];
+    // The factors are the sizes of the messages for one write. A test compares them with the runs.
+    if (measure === "bytes")
+      return [
+        { series: "raft", label: "87(n − 1) for Raft", at: (n) => 87 * (n - 1) },
+        { series: "paxos", label: "62(n − 1) for Multi-Paxos", at: (n) => 62 * (n - 1) },
+        { series: "pbft", label: "(245n + 124)(n − 1) for PBFT", at: (n) => (245 * n + 124) * (n - 1) },
+      ];
     if (measure !== "messages") return [];
     return [
       { series: "raft", label: "2(n − 1) for Raft and Multi-Paxos", at: (n) => 2 * (n - 1) },
-      { series: "pbft", label: "2n(n − 1) for PBFT", at: (n) => 2 * n * (n - 1) },
+      { series: "pbft", label: "2n(n − 1) for PBFT, without checkpoints", at: (n) => 2 * n * (n - 1) },
     ];
   },
   findings: [
     ({ value }) => {
       const [small, large] = [value("raft", 11, "messages"), value("raft", 101, "messages")];
-      return `Raft needs ${figure(small)} messages for a decision with 11 nodes and ${figure(large)} with 101: the cost grows with the number of nodes.`;
+      return `Raft needs ${figure(small)} messages for a decision with 11 nodes and ${figure(large)} with 101: the cost grows in proportion to the number of nodes.`;
     },
-    ({ value }) => {
+    ({ value }, { failure }) => {
+      const more = failure === "crash" ? ", and the change of the primary adds to it" : "";
       const [small, large] = [value("pbft", 10, "messages"), value("pbft", 31, "messages")];
-      return `PBFT needs ${figure(small)} with 10 replicas and ${figure(large)} with 31, ${times(large, small)} as many: the cost grows with the square, because every replica writes to every other.`;
+      return `PBFT needs ${figure(small)} messages with 10 replicas and ${figure(large)} with 31, ${times(large, small)} as many: the cost grows with the square of that number, because every replica sends to every other${more}.`;
     },
     ({ value, xs }, { bandwidth }) => {
       const [small, large] = [value("raft", 3, "latency"), value("raft", 101, "latency")];
