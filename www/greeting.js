@@ -1,8 +1,8 @@
 // What a link says to its receiver: a title and a note, as plain text; and what is wrong with its words.
 
-import { counted } from "./lib/format.js";
+import { counted, shortened } from "./lib/format.js";
 
-/** So many letters at the most. */
+/** The limits, in characters. */
 export const TITLE_MOST = 120;
 export const NOTE_MOST = 1000;
 /** The latest moment that a link can name, in virtual milliseconds. */
@@ -23,9 +23,9 @@ export function wrongIn({ title, note, at, query }) {
   ]);
   for (const [what, text, most] of limited)
     if (text !== null && text.length > most)
-      return `The link is too long: its ${what} has ${counted(text.length, "letter")}, and ${most.toLocaleString("en")} are possible.`;
+      return `The link is too long: its ${what} has ${counted(text.length, "character")}, and the limit is ${most.toLocaleString("en")}.`;
   if (at === null || (at.trim() !== "" && Number(at) >= 0 && Number(at) <= AT_MOST)) return "";
-  return `The link is damaged: “at=${at}” is no time from 0 to ${AT_MOST.toLocaleString("en")} milliseconds.`;
+  return `The link is damaged: “at=${shortened(at, 40)}” is not a time from 0 to ${AT_MOST.toLocaleString("en")} milliseconds.`;
 }
 
 /** What a link says to its receiver; null for nothing. @param {Pick<Route, "title" | "note">} route */

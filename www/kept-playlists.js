@@ -62,6 +62,8 @@ export function collect(address) {
   const [playlist = newPlaylist()] = keptPlaylists();
   const { items } = playlist;
   if (items.length >= ITEMS_MOST)
-    throw new Error(`The playlist is full: it has ${ITEMS_MOST} moments. Begin another one on its page.`);
+    throw new Error(
+      `The playlist is full: it has ${ITEMS_MOST} moments. Start another one on the Playlist page.`,
+    );
   keepPlaylist({ ...playlist, items: [...items, itemOf(address)] });
 }

@@ -54,7 +54,7 @@ export function readPlaylist(input) {
     throw new Error(`This is not a playlist of version ${VERSION}.`);
   if (data.items.length > ITEMS_MOST)
     throw new Error(
-      `The playlist is too long: it has ${counted(data.items.length, "moment")}, and ${ITEMS_MOST} are possible.`,
+      `The playlist is too long: it has ${counted(data.items.length, "moment")}, and the limit is ${ITEMS_MOST}.`,
     );
   const { title } = wordsOf(data, "The playlist");
   return {
@@ -72,7 +72,7 @@ function wordsOf({ title = "", note = "" }, name) {
     throw new Error(`${name} is damaged: its title and its note must be texts.`);
   if (title.length > TITLE_MOST || note.length > NOTE_MOST)
     throw new Error(
-      `${name} is too long: a title has ${TITLE_MOST} letters at the most, and a note ${NOTE_MOST.toLocaleString("en")}.`,
+      `${name} is too long: the limit is ${TITLE_MOST} characters for a title and ${NOTE_MOST.toLocaleString("en")} for a note.`,
     );
   return { title, note };
 }

@@ -27,7 +27,7 @@ export async function unpackRun(packed) {
   const shared = fieldsOf(await unpack(packed, "run"));
   if (shared.link !== LINK_VERSION) {
     throw new Error(
-      `The link is of form ${shared.link ?? "unknown"}, and this build reads form ${LINK_VERSION}.`,
+      `The link has format version ${shared.link ?? "unknown"}, but this page reads only version ${LINK_VERSION}.`,
     );
   }
   const { scenario, position, now_ms, ahead_ms = 0 } = shared;

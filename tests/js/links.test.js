@@ -36,10 +36,11 @@ test("a link whose words are too long, or whose time is none, says so", () => {
   const wrong = (/** @type {string} */ hash) => wrongIn(parseRoute(hash));
   assert.match(
     wrong(`#/raft?note=${"a".repeat(1001)}`),
-    /its note has 1,001 letters, and 1,000 are possible/,
+    /its note has 1,001 characters, and the limit is 1,000/,
   );
-  assert.match(wrong(`#/raft?title=${"a".repeat(121)}`), /its title has 121 letters/);
-  for (const at of ["", "soon", "-1", "1e9", "NaN"]) assert.match(wrong(`#/raft?at=${at}`), /is no time/, at);
+  assert.match(wrong(`#/raft?title=${"a".repeat(121)}`), /its title has 121 characters/);
+  for (const at of ["", "soon", "-1", "1e9", "NaN"])
+    assert.match(wrong(`#/raft?at=${at}`), /is not a time/, at);
   assert.equal(wrong("#/raft?lesson=leader-crash&at=700.125"), "");
 });
 

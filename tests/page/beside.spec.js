@@ -14,7 +14,7 @@ test("the branch that was left and the one that was made have one clock", async 
   const compare = page.locator("#compare");
   await expect(compare.locator("h2").nth(0)).toHaveText("The leader crashes");
   await expect(compare.locator("h2").nth(1)).toHaveText("crash node 1 at 600 ms");
-  await expect(compare).toContainText("They parted at 600.0 ms");
+  await expect(compare).toContainText("They diverged at 600.0 ms");
   await compare.getByRole("button", { name: "Pause" }).click();
   const times = () =>
     page.evaluate(() => window.synod.compare.sides.map((/** @type {any} */ side) => side.scene.player.now));
@@ -26,7 +26,7 @@ test("the branch that was left and the one that was made have one clock", async 
   // Node 1 is marked on both sides, and the words say why.
   await expect(compare.locator(".node.differs [data-node='1']")).toHaveCount(2);
   await expect(compare.getByRole("row", { name: /^Node 1 / })).toContainText("crashed");
-  await compare.getByRole("button", { name: "To where they part" }).click();
+  await compare.getByRole("button", { name: "Go to the first difference" }).click();
   expect(await times()).toEqual([600, 600]);
 });
 

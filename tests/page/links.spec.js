@@ -24,8 +24,8 @@ test("the link of an untouched scenario is short, and says what its sender wants
 }) => {
   await openLesson(page, "raft", "leader-crash", 700);
   await page.getByRole("button", { name: "Share" }).click();
-  await page.getByLabel("Title, if you like").fill("Who takes over?");
-  await page.getByLabel("What to look at").fill("Look at <b>node 2</b>.");
+  await page.getByLabel("Title (optional)").fill("Who takes over?");
+  await page.getByLabel("Note (optional)").fill("Look at <b>node 2</b>.");
   const field = page.getByLabel("Link", { exact: true });
   await expect(field).toHaveValue(/&title=.*&note=/);
   const link = await field.inputValue();
@@ -37,7 +37,7 @@ test("the link of an untouched scenario is short, and says what its sender wants
   const words = other.getByRole("dialog", { name: "Who takes over?" });
   await expect(words).toContainText("Look at <b>node 2</b>.");
   await expect(words.locator("b")).toHaveCount(0);
-  await words.getByRole("button", { name: "Look at it" }).press("Enter");
+  await words.getByRole("button", { name: "Continue" }).press("Enter");
   await expect(words).toBeHidden();
   expect(await moment(other)).toEqual(await moment(page));
 });
@@ -52,9 +52,9 @@ test("what a hand has changed makes a link that holds the whole run", async ({ p
 test("a link that is damaged or too long says what is wrong, at the front door", async ({ page }) => {
   for (const [hash, words] of [
     ["#/raft?run=nonsense", "The link is damaged"],
-    ["#/raft?lesson=leader-crash&at=soon", "is no time"],
+    ["#/raft?lesson=leader-crash&at=soon", "is not a time"],
     ["#/raft?lesson=leader-crash&title=%E0%A4%A", "what follows “title=” cannot be read"],
-    [`#/raft?lesson=leader-crash&note=${"a".repeat(1001)}`, "too long: its note has 1,001 letters"],
+    [`#/raft?lesson=leader-crash&note=${"a".repeat(1001)}`, "too long: its note has 1,001 characters"],
     ["#/compare?left=x&right=y", "The link is damaged"],
     ["#/playlist?list=nonsense", "The link is damaged"],
     ["#/embed?run=nonsense", "The link is damaged"],
@@ -74,8 +74,8 @@ test("a playlist is made of links, presented by key, and opens again from its ow
 }) => {
   await openLesson(page, "raft", "leader-crash", 700);
   await page.getByRole("button", { name: "Share" }).click();
-  await page.getByLabel("Title, if you like").fill("A crash");
-  await page.getByLabel("What to look at").fill("Who leads next?");
+  await page.getByLabel("Title (optional)").fill("A crash");
+  await page.getByLabel("Note (optional)").fill("Who leads next?");
   await page.getByRole("button", { name: "Add to the playlist" }).click();
   await expect(page.getByRole("button", { name: "Added to the playlist" })).toBeVisible();
   await page.getByRole("link", { name: "Open it" }).click();
@@ -158,6 +158,19 @@ test("a playlist is kept when its tab is closed, beside others, and grows in all
   await expect(later.getByLabel("Title of moment 1")).toHaveValue("The leader crashes");
 });
 
+test("a moment moves by key, and one that was removed comes back with its note", async ({ page }) => {
+  await page.goto("./#/playlist");
+  await page.getByLabel("Links to add").fill("#/raft?title=A&note=Look\n#/paxos?title=B\n#/pbft?title=C");
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+  await page.getByRole("button", { name: "Down A" }).press("Enter");
+  await page.keyboard.press("Enter");
+  await expect(page.getByLabel("Title of moment 3")).toHaveValue("A");
+  await page.getByRole("button", { name: "Remove A" }).click();
+  await expect(page.getByLabel(/Title of moment/)).toHaveCount(2);
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect(page.getByLabel("Note on moment 3")).toHaveValue("Look");
+});
+
 test("a long note is shown whole, and the navigation returns after a playlist that ends without a run", async ({
   page,
 }) => {
@@ -220,6 +233,8 @@ test("a run in a frame of another page can be played, and opens as a whole", asy
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openLesson(page, "raft", "leader-crash", 690);
   await page.getByRole("button", { name: "Share" }).click();
+  await page.getByLabel("Note (optional)").fill("Who leads next?\n".repeat(60));
+  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/note=/);
   await page.getByRole("button", { name: "Copy as iframe" }).click();
   await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
   const code = await page.evaluate(() => navigator.clipboard.readText());
@@ -230,6 +245,7 @@ test("a run in a frame of another page can be played, and opens as a whole", asy
   const frame = page.frameLocator("iframe");
   await expect(frame.locator("[data-node]")).toHaveCount(5);
   await expect(frame.locator(".top")).toBeHidden();
+  await expect(frame.getByRole("button", { name: "Play" })).toBeInViewport({ ratio: 0.99 });
   const headline = frame.locator(".scene-headline");
   const before = await headline.textContent();
   await frame.getByRole("button", { name: "Play" }).click();

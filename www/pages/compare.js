@@ -61,8 +61,8 @@ export class ComparePage {
     const step = (/** @type {number} */ ms) => () => this.goTo(this.clock.now + ms);
     return [
       ...timeKeys(this.sides[0].scene),
-      { id: "on", label: "A little on", group: "Time", keys: ["ArrowRight"], run: step(1) },
-      { id: "back", label: "A little back", group: "Time", keys: ["ArrowLeft"], run: step(-1) },
+      { id: "on", label: "1 ms forward", group: "Time", keys: ["ArrowRight"], run: step(1) },
+      { id: "back", label: "1 ms back", group: "Time", keys: ["ArrowLeft"], run: step(-1) },
       { id: "start", label: "To the start", group: "Time", keys: ["Home"], run: () => this.goTo(0) },
     ];
   }
@@ -199,7 +199,7 @@ export class ComparePage {
           this.goTo(Number(valueOf(event)));
         }}
       />
-      ${parting ? html`<button @click=${() => this.goTo(parting.at_ms)}>To where they part</button>` : nothing}`;
+      ${parting ? html`<button @click=${() => this.goTo(parting.at_ms)}>Go to the first difference</button>` : nothing}`;
   }
 
   /** @param {string[][]} differing the nodes that differ now */
@@ -214,7 +214,10 @@ export class ComparePage {
     const nodes = differing.slice(0, NAMED_MOST);
     return html`<div>
         <h2>Different now</h2>
-        <p>${partingWords(parting, clock.now)}</p>
+        <p>
+          ${partingWords(parting, clock.now, this.end)}
+          ${nodes.length > 0 ? "Corners mark the nodes that differ." : ""}
+        </p>
         ${nodes.length > 0 ? table(nodes, { kind: "compare-nodes", head: heads("Node") }) : nothing}
       </div>
       <div>
@@ -240,13 +243,13 @@ export class ComparePage {
   }
 }
 
-/** @param {ComparePage["parting"]} parting @param {number} now */
-function partingWords(parting, now) {
-  if (!parting) return "The two runs are the same from beginning to end.";
+/** @param {ComparePage["parting"]} parting @param {number} now @param {number} end */
+function partingWords(parting, now, end) {
+  if (!parting) return `The two runs are the same up to ${inMs(end, 0)}, where this comparison ends.`;
   const { at_ms, texts } = parting;
   return now < at_ms
-    ? `So far the same has happened in both runs. They part at ${inMs(at_ms)}.`
-    : `They parted at ${inMs(at_ms)}. On the left: ${texts[0]}. On the right: ${texts[1]}.`;
+    ? `Both runs are the same so far. They diverge at ${inMs(at_ms)}.`
+    : `They diverged at ${inMs(at_ms)}. In the first run: ${texts[0]}. In the second run: ${texts[1]}.`;
 }
 
 /** Whether one order explains all responses, where that is promised. @param {RunReport} report @returns {[string, string][]} */

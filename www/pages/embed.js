@@ -43,6 +43,8 @@ export class EmbedPage {
         : nothing,
       this.words,
     );
+    // The keyboard must be able to scroll a long note.
+    this.words.tabIndex = said ? 0 : -1;
     const { scenario, ...how } = await readRun(route);
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);

@@ -112,11 +112,25 @@ export class PlaylistPage {
     this.change({ items: items.with(at, { ...items[at], ...change }) });
   }
 
-  /** @param {number} at @param {number} to where it goes; itself for nowhere */
+  /** The focus follows the moment, so that the same key moves it further. @param {number} at @param {number} to */
   move(at, to) {
     const { items } = this.playlist;
-    const rest = items.filter((_, k) => k !== at);
-    this.change({ items: to === at ? rest : rest.toSpliced(to, 0, items[at]) });
+    this.change({ items: items.toSpliced(at, 1).toSpliced(to, 0, items[at]) });
+    const [up, down] = this.host.querySelectorAll(".playlist-items li")[to].querySelectorAll("button");
+    (down.disabled || (to < at && !up.disabled) ? up : down).focus();
+  }
+
+  /** Removes a moment, and offers to undo that. @param {number} at */
+  removeItem(at) {
+    const item = this.playlist.items[at];
+    this.change({ items: this.playlist.items.toSpliced(at, 1) });
+    const { id } = this;
+    const undo = () => {
+      const kept = keptPlaylists().find((each) => each.id === id) ?? { ...newPlaylist(), id };
+      if (kept.items.length >= ITEMS_MOST) return notice("The playlist is full.", { bad: true });
+      this.choose({ ...kept, items: kept.items.toSpliced(at, 0, item) });
+    };
+    notice(`“${nameOfItem(item)}” is removed.`, { actions: [{ label: "Undo", run: undo }] });
   }
 
   /** Adds the links that were pasted. Lines that have none stay, with what is wrong with them. */
@@ -127,7 +141,7 @@ export class PlaylistPage {
     if (items.length + left.length === 0)
       this.wrong = ["Paste a link first: “Share” on the page of a run makes one."];
     else if (all.length > ITEMS_MOST)
-      this.wrong = [`A playlist has ${ITEMS_MOST} moments at the most, and these would make ${all.length}.`];
+      this.wrong = [`A playlist has at most ${ITEMS_MOST} moments, and these would make ${all.length}.`];
     else this.fill(left.join("\n"));
     if (items.length > 0 && all.length <= ITEMS_MOST) this.change({ items: all });
     else this.draw();
@@ -163,7 +177,7 @@ export class PlaylistPage {
     const { href } = new URL(hash, location.href);
     const length =
       href.length > LONG_LINK
-        ? ` It has ${counted(href.length, "letter")}, and some programs cut such links off. A file is safer.`
+        ? ` It has ${counted(href.length, "character")}, and some programs cut such links off. A file is safer.`
         : "";
     if (await copyText(href)) notice(`The link is copied.${length}`);
   }
@@ -210,7 +224,7 @@ export class PlaylistPage {
           ${
             left
               ? html`<button @click=${() => stepTo(left.at)}>
-                  Go on with “${nameOf(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
+                  Continue “${nameOf(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
                 </button>`
               : nothing
           }
@@ -251,10 +265,8 @@ export class PlaylistPage {
     const { link, title, note } = item;
     const last = this.playlist.items.length - 1;
     const name = nameOfItem(item);
-    const moveButton = (/** @type {string} */ words, /** @type {number} */ to, there = true) =>
-      html`<button ?disabled=${!there} @click=${() => this.move(at, to)}>
-        ${words}<span class="hidden"> ${name}</span>
-      </button>`;
+    const button = (/** @type {string} */ words, /** @type {() => void} */ run, enabled = true) =>
+      html`<button ?disabled=${!enabled} @click=${run}>${words}<span class="hidden"> ${name}</span></button>`;
     return html`<li>
       <input
         aria-label="Title of moment ${at + 1}"
@@ -272,8 +284,9 @@ export class PlaylistPage {
         @change=${(/** @type {Event} */ event) => this.changeItem(at, { note: valueOf(event) })}
       ></textarea>
       <div class="actions">
-        <a href=${link}>Open</a> ${moveButton("Up", at - 1, at > 0)} ${moveButton("Down", at + 1, at < last)}
-        ${moveButton("Remove", at)}
+        <a href=${link}>Open</a> ${button("Up", () => this.move(at, at - 1), at > 0)}
+        ${button("Down", () => this.move(at, at + 1), at < last)}
+        ${button("Remove", () => this.removeItem(at))}
       </div>
     </li>`;
   }

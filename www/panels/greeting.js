@@ -10,7 +10,7 @@ export function openGreeting({ title, note }, closed) {
     (close) =>
       html`<h1>${title || "A note"}</h1>
         ${note ? html`<p class="greeting-note">${note}</p>` : nothing}
-        <div class="actions"><button class="primary" autofocus @click=${close}>Look at it</button></div>`,
+        <div class="actions"><button class="primary" autofocus @click=${close}>Continue</button></div>`,
   );
   byId("dialog").addEventListener("close", closed, { once: true });
 }

@@ -10,10 +10,11 @@ import { routeHash, withFields } from "../route.js";
 import { LONG_LINK } from "../share.js";
 import { copyText } from "./copying.js";
 import { openDialog, redrawDialog } from "./dialog.js";
-import { errorWords } from "./notices.js";
+import { errorWords, notice } from "./notices.js";
 
 /** @param {RunPage} run */
 export async function openSharing(run) {
+  if (!run.player.sim) return notice("The run is still loading. Try again in a moment.");
   run.player.pause();
   const scenario = run.player.simulation.scenario();
   const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
@@ -63,14 +64,14 @@ export async function openSharing(run) {
         </div>
         ${full ? html`<p class="wrong" role="alert">${full}</p>` : nothing}
         <div class="share-words">
-          <label for="share-title">Title, if you like</label>
+          <label for="share-title">Title (optional)</label>
           <input
             id="share-title"
             maxlength=${TITLE_MOST}
             .value=${title}
             @input=${(/** @type {Event} */ event) => say({ title: valueOf(event) })}
           />
-          <label for="share-note">What to look at</label>
+          <label for="share-note">Note (optional)</label>
           <textarea
             id="share-note"
             rows="2"
@@ -82,7 +83,7 @@ export async function openSharing(run) {
         ${
           link.length > LONG_LINK
             ? html`<p class="note">
-                The link has ${link.length.toLocaleString("en")} letters, and some programs cut such links
+                The link has ${link.length.toLocaleString("en")} characters, and some programs cut such links
                 off. A file is safer.
               </p>`
             : nothing
@@ -102,7 +103,9 @@ export async function openSharing(run) {
           ${error ? html`<p class="wrong" role="alert" id="paste-error">${error}</p>` : nothing}
           <div class="actions">
             <button type="submit">Run it</button>
-            <button type="button" @click=${() => state.set({ pasted: json })}>Fill in this run's</button>
+            <button type="button" @click=${() => state.set({ pasted: json })}>
+              Fill in this run's scenario
+            </button>
             <input
               type="file"
               accept=".json,application/json"
