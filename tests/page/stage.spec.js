@@ -60,6 +60,14 @@ for (const protocol of PROTOCOLS)
     expect(await share(page)).toBeGreaterThanOrEqual(0.6);
   });
 
+test("in a lecture the letters are large also on a ring of seven nodes", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLesson(page, "raft", "log-repair");
+  await page.keyboard.press("F");
+  await expect(page.locator("#gallery")).toBeHidden();
+  await expect.poll(() => smallLetters(page)).toEqual([]);
+});
+
 /** @param {Page} page the words of the picture that are less than 20 pixels high */
 const smallLetters = (page) =>
   page.evaluate(() => {
