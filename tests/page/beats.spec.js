@@ -1,7 +1,7 @@
 // Playback waits at each new headline, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { seek } from "./runs.js";
+import { openLesson, seek } from "./runs.js";
 
 /** @param {import("@playwright/test").Page} page @param {string} address */
 async function open(page, address) {
@@ -22,6 +22,34 @@ test("time stands still at a new headline until a key is pressed", async ({ page
   await expect(page.locator("#headline")).toHaveText("Node 0 prepares ballot 1.0");
   await expect(page.locator("#clock")).toContainText("Press Space to go on");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(true);
+});
+
+test("a scenario waits at its opening with its lead-in, also after one that opens alike", async ({
+  page,
+}) => {
+  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
+  await open(page, "./#/raft");
+  const passed = await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    return run.lessons.flatMap(({ name, scenario }) => {
+      run.openLesson(name);
+      run.drawPanelsNow();
+      const isRead = document.querySelector("#watch")?.textContent === scenario.watch;
+      return isRead && player.held === Infinity && player.now === (scenario.open_ms ?? 0) ? [] : [name];
+    });
+  });
+  expect(passed).toEqual([]);
+});
+
+test("the lead-in goes once its event has begun, also where the script has no more actions", async ({
+  page,
+}) => {
+  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
+  await open(page, "./#/sequence?lesson=one-place");
+  const leadIn = await page.evaluate(() => String(window.synod.player.scenario.watch));
+  await expect(page.locator("#watch")).toHaveText(leadIn);
+  await seek(page, 1800);
+  await expect(page.locator("#watch")).not.toHaveText(leadIn);
 });
 
 test("playback that never stops to read does not", async ({ page }) => {
@@ -137,7 +165,7 @@ test("playback stops at a violation, and goes on on request", async ({ page }) =
   expect(stopped).toBeCloseTo(first, 2);
   await expect(page.locator("#headline")).toHaveText("One ballot has two values");
   await expect(page.locator("#recap")).toContainText("Each ballot belongs to one proposer");
-  await page.getByRole("button", { name: "Play on" }).click();
+  await page.getByRole("button", { name: "Continue" }).click();
   await expect.poll(() => now(page)).toBeGreaterThan(stopped);
 });
 
@@ -145,6 +173,17 @@ test("time in which nothing happens is passed over, and that is seen", async ({ 
   await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
   await open(page, "./#/raft?lesson=quiet-election");
   await expect(page.locator("#stamp")).toContainText(/\d+ ms later/);
+  // Another protocol has passed over nothing.
+  await page.getByLabel("At each new headline").selectOption("key");
+  await page.locator("#stamp").evaluate((stamp) => {
+    new MutationObserver(() =>
+      stamp.setAttribute("data-said", `${stamp.getAttribute("data-said")} ${stamp.textContent}`),
+    ).observe(stamp, { childList: true });
+    stamp.replaceChildren();
+  });
+  await page.getByRole("link", { name: "Paxos" }).click();
+  await page.waitForFunction(() => window.synod.page.info.name === "paxos" && window.synod.player.held > 0);
+  await expect(page.locator("#stamp")).not.toHaveAttribute("data-said", / 0(\.0)? ms later/);
 });
 
 test("a run ends with the answer to its question and one thing to try", async ({ page }) => {
@@ -203,6 +242,44 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
   await page.keyboard.press("Space");
   await expect(key).toHaveValue(" ");
   expect(await playing()).toBe(false);
+});
+
+test("the space bar plays after a click on a node, in a diagram or in a dialog", async ({ page }) => {
+  await openLesson(page, "locks", "deadlock", 600);
+  const actions = {
+    client: () => page.locator(".locks-waits .client").first().click(),
+    node: async () => {
+      await page.locator('#stage [data-node="1"]').click();
+      await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
+    },
+    dialog: async () => {
+      await page.getByRole("button", { name: "Options" }).click();
+      await page.keyboard.press("Tab");
+      await page.keyboard.press("Escape");
+    },
+  };
+  for (const [name, act] of Object.entries(actions)) {
+    await act();
+    await page.keyboard.press("Space");
+    expect.soft(await page.evaluate(() => window.synod.player.playing), name).toBe(true);
+    await page.keyboard.press("Escape");
+    await page.evaluate(() => window.synod.player.pause());
+  }
+});
+
+test("the inspector leaves a node that the user has chosen and crashed", async ({ page }) => {
+  await openLesson(page, "raft", "leader-crash");
+  await page.locator('#stage [data-node="3"]').click();
+  await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#headline")).toContainText("asks for votes");
+  await expect(page.locator("#inspector h2").first()).not.toHaveText("Node 3");
+  // A node that is chosen while it is down stays.
+  await page.locator('#stage [data-node="3"]').click();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#headline")).toContainText("leader");
+  await expect(page.locator("#inspector h2").first()).toHaveText("Node 3");
 });
 
 test("a jump while playback waits shows the headline of the new moment", async ({ page }) => {

@@ -25,10 +25,11 @@ const watch = () => byId("watch").textContent ?? "";
 
 /** Draws the headline. Where it is a new one, playback waits until it can be read. @param {RunPage} run */
 export function tellStory(run) {
-  const [before, watched] = [headline(), watch()];
-  const { player } = run;
+  const { player, current } = run;
+  // Two scenarios may open with the same words.
+  const [before, watched] = current.opens ? ["", ""] : [headline(), watch()];
+  current.opens = false;
   const isCalm = drawStory(run);
-  const { current } = run;
   if (!isCalm || player.now < current.newsAt) current.newsAt = player.now;
   const haste = Math.min(HASTE_MOST, HASTE + (player.now - current.newsAt) / HASTE_MS);
   player.haste = isCalm && player.speed <= SPEED_MOST ? haste : 1;
@@ -44,7 +45,7 @@ export function tellStory(run) {
 /** The inspector goes to the node that the headline names, or the sentence below it after a violation or a crash. @param {RunPage} run */
 function followStory(run) {
   const isNamed = /\bnodes? \d/i.test(headline());
-  const isDown = run.player.frameReader.everyNode()[run.shown.node]?.status === "crashed";
+  const isDown = run.isDown(run.shown.node);
   run.follow(isNamed || !(run.player.violationNow || isDown) ? headline() : watch());
 }
 

@@ -102,7 +102,7 @@ export class Callbacks {
       },
       !down && this.action(`Set its clock ${SKEW_MS} ms ahead`, { do: "skew", node: id, ahead_ms: SKEW_MS }),
       info.membership && this.action("Ask it to leave", { do: "leave", node: id }),
-      info.membership && down && this.action("Remove it for good", { do: "remove", node: id }, true),
+      info.membership && down && this.action("Remove it permanently", { do: "remove", node: id }, true),
       this.action(down ? "Lose its disk" : "Crash and lose its disk", { do: "disk_loss", node: id }, true),
     ];
     return actions.filter((action) => !!action);
@@ -118,9 +118,9 @@ export class Callbacks {
       this.stillClients.has(client)
         ? this.action("Resume", { do: "resume_client", client })
         : this.action("Pause", { do: "pause_client", client }),
-      pace >= 1 && skew("Let its clock lose half a second a second", { drift_ppm: -DRIFT_PPM }),
-      pace <= 1 && skew("Let its clock gain half a second a second", { drift_ppm: DRIFT_PPM }),
-      pace !== 1 && skew("Let its clock neither gain nor lose", { drift_ppm: 0 }),
+      pace >= 1 && skew("Run its clock 50% slower", { drift_ppm: -DRIFT_PPM }),
+      pace <= 1 && skew("Run its clock 50% faster", { drift_ppm: DRIFT_PPM }),
+      pace !== 1 && skew("Run its clock at normal speed", { drift_ppm: 0 }),
       skew(`Set its clock ${SKEW_MS} ms ahead`, { ahead_ms: SKEW_MS, drift_ppm }),
     ];
     return actions.filter((action) => !!action);
@@ -153,14 +153,14 @@ export class Callbacks {
   /** @param {number} id */
   openNode(id) {
     const { page } = this;
-    page.follows = false;
+    page.pin(id);
     page.inspectNode(id);
     openMenu({ ...nodeMenu(page, id), items: this.nodeActions(this.player.frame().node(id)) });
   }
 
   /** @param {number} id */
   focusNode(id) {
-    this.page.follows = false;
+    this.page.pin(id);
     if (this.page.shown.node !== id) this.page.inspectNode(id);
   }
 
@@ -227,7 +227,7 @@ export class Callbacks {
     }));
   }
 
-  /** The messages under way, the next to arrive first. */
+  /** The messages in flight, the next to arrive first. */
   listMessages() {
     this.player.pause();
     const frame = this.player.frame();
@@ -236,9 +236,9 @@ export class Callbacks {
     const name = (/** @type {number} */ end) => (end < 0 ? `client ${-end - 1}` : `${end}`);
     const kind = (/** @type {{ kind: number, id: number }} */ { kind: k, id }) =>
       k === -1 ? "request" : k === -2 ? "reply" : this.player.simulation.message(id).kind;
-    this.openList("Messages under way", all, (flight, at) => ({
+    this.openList("Messages in flight", all, (flight, at) => ({
       label: `${name(flight.from)} → ${name(flight.to)} ${kind(flight)}`,
-      hint: flight.flags & FLAG.held ? "waits" : inMs(flight.due),
+      hint: flight.flags & FLAG.held ? "waiting" : inMs(flight.due),
       run: () => this.openMessage(flight.id, { x: at.x + 130, y: at.y + 40 }),
     }));
   }
@@ -252,7 +252,7 @@ export class Callbacks {
   preview(groups) {
     if (!groups) return this.player.changed();
     const [these, those] = groups.map((side) => listed(side) || "nobody");
-    byId("watch").textContent = `Let go to cut ${these} from ${those}.`;
+    byId("watch").textContent = `Release to cut ${these} off from ${those}.`;
     this.redraw();
   }
 

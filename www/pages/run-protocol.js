@@ -38,8 +38,12 @@ export class ProtocolState {
     this.newsAt = 0;
     /** When the headline was written last while time went on, in real milliseconds. */
     this.writtenAt = 0;
+    /** Whether it was just opened, and its first headline is still to be drawn. */
+    this.opens = false;
     /** The headline with which it opened. */
     this.opening = "";
+    /** When another headline first took its place, in virtual milliseconds. */
+    this.movedOnAt = Infinity;
     /** Whether it was playing when it was left. */
     this.resumes = false;
   }

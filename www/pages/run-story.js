@@ -18,9 +18,13 @@ export function drawStory({ player, view, current }) {
   current.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
   calm ||= current.steps.isKnown(step, headline, now);
   if (!violationNow) {
-    const hint = hintNow(player);
-    const isNew = hint !== "" && now < openingOf(player.scenario) + HINT_MS;
-    if (isNew) current.opening ||= headline;
+    const sinceOpening = now - openingOf(player.scenario);
+    const isEarly = sinceOpening >= 0 && sinceOpening < HINT_MS;
+    if (isEarly) current.opening ||= headline;
+    if (sinceOpening > 0 && headline !== current.opening)
+      current.movedOnAt = Math.min(current.movedOnAt, now);
+    const hint = hintNow(player, current.movedOnAt);
+    const isNew = hint !== "" && isEarly;
     const isOpening = isNew && headline === current.opening;
     if (hint && (calm || headline === current.opening)) watch = hint;
     calm &&= !isOpening;
@@ -44,12 +48,14 @@ export function drawStory({ player, view, current }) {
  * The scenario's own sentence of what to watch for, from where it opens until that begins. Playback stops there for it to be read, and
  * other news takes its place.
  * @param {Player} player
+ * @param {number} movedOnAt when the first headline was replaced: where the script has nothing more, the event has begun by then
  */
-function hintNow({ scenario, now, touched, marks }) {
+function hintNow({ scenario, now, touched, marks }, movedOnAt) {
   if (touched || !scenario.watch) return "";
   const opens = openingOf(scenario);
   const scripted = scenario.script?.find((entry) => entry.at_ms > opens)?.at_ms;
-  const begins = scripted ?? marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
+  const marked = marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
+  const begins = scripted ?? Math.min(marked, movedOnAt);
   return now >= opens && now < begins ? scenario.watch : "";
 }
 

@@ -97,6 +97,12 @@ const LARGE_PANELS = [
   ["spacetime-legend", (run) => render(drawSpacetimeLegend(run), byId("spacetime-legend"))],
 ];
 
+/** A button drawn in SVG handles the space bar itself. After a click that key belongs to playback. @param {Event} event */
+function dropClickFocus({ target }) {
+  const button = target instanceof SVGElement && target.closest("[role=button]");
+  if (button instanceof SVGElement) button.blur();
+}
+
 export class RunPage {
   /**
    * @param {string} protocol the one that opens first
@@ -116,6 +122,8 @@ export class RunPage {
     this.storyVersion = this.seen = -1;
     /** Whether the inspector goes with the story: until somebody chooses a node. */
     this.follows = true;
+    /** Whether the chosen node was up when it was chosen. */
+    this.pinnedUp = false;
     /** @type {Map<string, ProtocolState>} */
     this.protocolStates = new Map();
     this.current = this.seatOf(protocol);
@@ -134,6 +142,7 @@ export class RunPage {
     this.commands = commandsOf(this);
     // Some diagrams are laid out by the room that they have.
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
+    byId("diagram").addEventListener("click", dropClickFocus, true);
     listenForKeys(() => (this.isShown && this.player.sim ? this.commands : []));
     for (const fold of document.querySelectorAll("[data-fold]")) drawFold(fold, this);
     render(
@@ -315,14 +324,22 @@ export class RunPage {
       const { exact } = this.player.load(scenario, how);
       if (!exact)
         notice(
-          `This build does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,
+          `This version of Synod does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,
           { bad: true, stays: true },
         );
     } catch (error) {
       if (this.player.dead) this.onTrouble("panic", error);
       return errorWords(error);
     }
-    Object.assign(this.current, { lesson, turned, opening: "", newsAt: 0, writtenAt: 0 });
+    Object.assign(this.current, {
+      lesson,
+      turned,
+      opens: true,
+      opening: "",
+      movedOnAt: Infinity,
+      newsAt: 0,
+      writtenAt: 0,
+    });
     this.follows = true;
     this.inspectNode(this.shown.node);
     // A link to this scenario may say more.
@@ -429,7 +446,8 @@ export class RunPage {
   draw = (realNow) => {
     const { player, stage, face, shown } = this;
     if (!player.sim || player.dead || !this.isShown) return;
-    const frame = player.tick(realNow);
+    // The opening is shown before any time passes, or playback could skip its lead-in.
+    const frame = this.current.opens ? player.frame() : player.tick(realNow);
     if (player.dead) return;
     if (face.isShown) face.draw();
     else if (shown.face !== "own") stage.draw(frame, realNow, shown, (id) => player.simulation.node(id));
@@ -496,10 +514,22 @@ export class RunPage {
     this.state.set({ tab });
   }
 
+  /** @param {number} id */
+  isDown(id) {
+    return this.player.frameReader.everyNode()[id]?.status === "crashed";
+  }
+
+  /** Keeps the inspector on the node that the user has chosen, until that node crashes. @param {number} id */
+  pin(id) {
+    this.follows = false;
+    this.pinnedUp = !this.isDown(id);
+  }
+
   /** Looks at the node that a headline is about. @param {string} headline */
   follow(headline) {
     const [, id] = /\bnodes? (\d+)/i.exec(headline) ?? [];
     const { node, message, event } = this.shown;
+    this.follows ||= this.pinnedUp && this.isDown(node);
     if (!this.follows || id === undefined || Number(id) === node || message >= 0 || event >= 0) return;
     this.state.set({ node: Number(id), marked: Number(id) });
   }
@@ -560,7 +590,7 @@ export class RunPage {
       const most = String(expected ?? "no more").replace(/\d+/, (count) =>
         Number(count).toLocaleString("en"),
       );
-      notice(`The run has come to its end: it can have ${most}. Go back, or start again.`, { bad: true });
+      notice(`The run has reached its limit: it can have ${most}. Go back, or start again.`, { bad: true });
     } else if (kind === "panic") {
       openFailure(this.player, String(message ?? error));
     } else {

@@ -8,6 +8,18 @@ let drawing = () => {};
 
 const dialogOf = () => /** @type {HTMLDialogElement} */ (byId("dialog"));
 
+/** A dialog gives the focus back when it closes. A button that was clicked must not get it: the space bar would press it again. */
+function dropClickFocus() {
+  const { activeElement: opener } = document;
+  if (opener instanceof HTMLButtonElement && !opener.matches(":focus-visible")) opener.blur();
+}
+
+/** The browser leaves the focus in a closed dialog until the next frame, and a field there would swallow keys. */
+function releaseFocus() {
+  const { activeElement } = document;
+  if (activeElement instanceof HTMLElement && dialogOf().contains(activeElement)) activeElement.blur();
+}
+
 /** Closes it where there is a way back to the page. */
 export function closeDialog() {
   const dialog = dialogOf();
@@ -30,7 +42,10 @@ export const redrawDialog = () => drawSoon(drawDialog);
  */
 export function openDialog(label, content, { stays = false } = {}) {
   const dialog = dialogOf();
-  const close = () => dialog.close();
+  const close = () => {
+    releaseFocus();
+    dialog.close();
+  };
   const button = stays ? nothing : html`<button class="close" @click=${close}>Close</button>`;
   const draw = () =>
     render(
@@ -48,7 +63,10 @@ export function openDialog(label, content, { stays = false } = {}) {
   };
   // Browsers let a second Escape through whatever a page says.
   dialog.onclose = stays ? () => dialog.showModal() : null;
-  dialog.oncancel = stays ? (event) => event.preventDefault() : null;
-  if (!dialog.open) dialog.showModal();
+  dialog.oncancel = stays ? (event) => event.preventDefault() : releaseFocus;
+  if (!dialog.open) {
+    dropClickFocus();
+    dialog.showModal();
+  }
   return () => dialog.open && drawing === draw;
 }

@@ -14,7 +14,7 @@ export function drawRecap(run) {
   const rule = rules[k];
   const turned = current.turned >= 0 && rule;
   const next = isOver && place >= 0 && !turned ? lessons[place + 1] : undefined;
-  const wrong = leftOut ? `Wrong here on purpose: ${leftOut}.` : "Playback has stopped where this happened.";
+  const wrong = leftOut ? `Deliberate bug: ${leftOut}.` : "Playback has stopped at the violation.";
   // What is wrong stands above, and the rule says why.
   const said = turned ? turned.then : isOver ? answer || "The scenario ends here." : rule ? "" : wrong;
   return html`<div class="said">
@@ -31,6 +31,6 @@ export function drawRecap(run) {
     <div class="actions">
       ${rule ? ruleButton(run, rule, k, "primary") : nothing}
       ${next ? html`<button @click=${() => run.openLesson(next.name)}>Next: ${next.scenario.title}</button>` : nothing}
-      <button @click=${() => player.play()}>${isOver ? "Let the cluster go on" : "Play on"}</button>
+      <button @click=${() => player.play()}>${isOver ? "Keep running" : "Continue"}</button>
     </div>`;
 }

@@ -24,8 +24,8 @@ export class Flashes {
     /** How many events had happened when it looked last, and whether they came one after the other since. */
     this.position = 0;
     this.jumped = true;
-    /** Up to when time was passed over. */
-    this.skippedTo = -1;
+    /** The jump over idle time that it saw last. @type {Player["skipped"] | null} */
+    this.skipped = null;
     onMedia("(prefers-reduced-motion: reduce)", (matches) => (this.still = matches));
   }
 
@@ -37,8 +37,9 @@ export class Flashes {
   /** @param {Player} player */
   follow(player) {
     const { position, now, marks, simulation, skipped } = player;
-    if (skipped.to !== this.skippedTo) this.say("later", `${duration(skipped.ms)} later`);
-    this.skippedTo = skipped.to;
+    // Each protocol has its own player, whose last jump may be long past.
+    if (skipped !== this.skipped && skipped.to === now) this.say("later", `${duration(skipped.ms)} later`);
+    this.skipped = skipped;
     const { jumped, position: before } = this;
     [this.position, this.jumped] = [position, false];
     if (this.still || position === before) return;

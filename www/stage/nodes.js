@@ -34,6 +34,8 @@ export class NodeLayer {
     this.still = new Set();
     /** The node that is reached with Tab. */
     this.focused = 0;
+    /** Whether the focus came here by a click. The space bar and the arrow keys then belong to playback. */
+    this.clicked = false;
   }
 
   /** Lays them out anew; what is seen of them is set afterwards. @param {Ring} ring */
@@ -50,7 +52,8 @@ export class NodeLayer {
       svg`<g class="clients" aria-hidden="true">
           ${ring.clients.map((seat, id) => drawClient(seat, id, ring.clients.length, still.has(id)))}
         </g>
-        <g role="group" aria-label="Nodes" @keydown=${this.onKey}>
+        <g role="group" aria-label="Nodes" @keydown=${this.onKey} @keyup=${this.onKeyUp}
+          @pointerdown=${() => (this.clicked = true)}>
           ${seen.map((node, id) => guard([node, ring, id === this.focused], () => this.drawNode(id)))}
         </g>`,
       this.root,
@@ -73,11 +76,11 @@ export class NodeLayer {
       this.on.openNode(id);
     };
     const roomy = r >= ROOMY;
-    const size = Math.max(9, Math.min(16, r * 0.45));
-    const small = Math.max(10, Math.min(13, r * 0.45));
+    // No letters are smaller than the names, if the node has room for them.
+    const size = Math.max(9, Math.min(NAME_SIZE, r * 1.2), Math.min(16, r * 0.45));
     // Where the words do not fit inside, their number does.
     const inner = r - (look.ring === "double" ? 5 : 1);
-    const fits = roomy && (widthOf(look.figure) * small) / NAME_SIZE < 1.85 * inner;
+    const fits = roomy && widthOf(look.figure) < 1.85 * inner;
     const figure = fits ? look.figure : (/\S*\d\S*/.exec(look.figure)?.[0] ?? look.figure);
     const [x, y] = [seat.labelX - seat.x, seat.labelY - seat.y];
     // The button is the circle alone: its name says more than the words drawn beside it.
@@ -92,8 +95,8 @@ export class NodeLayer {
       <circle class="inner" r=${Math.max(1, r - (dots ? 3 : 5))} />
       ${node.status === "paused" ? svg`<path class="bars" d="M-4-30v10M4-30v10" />` : nothing}
       <g aria-hidden="true" text-anchor="middle">
-        <text class="id" y=${roomy ? -r * 0.1 : size * 0.35} font-size=${size}>${dots ? "" : id}</text>
-        <text class="figure" y=${r * 0.36} font-size=${small}>${roomy ? figure : ""}</text>
+        <text class="id" y=${roomy ? -Math.max(3.5, r * 0.1) : size * 0.35} font-size=${size}>${dots ? "" : id}</text>
+        <text class="figure" y=${Math.max(8, r * 0.36)} font-size=${NAME_SIZE}>${roomy ? figure : ""}</text>
       </g>
       <g class="dots">${roomy ? drawVotes(look.dots, r) : nothing}</g>
       <g aria-hidden="true" text-anchor=${seat.anchor}>
@@ -128,6 +131,7 @@ export class NodeLayer {
 
   /** @param {number} id */
   focus(id) {
+    this.clicked = false;
     this.reach(id);
     this.hitOf(id)?.focus();
   }
@@ -152,12 +156,18 @@ export class NodeLayer {
   onKey = (/** @type {KeyboardEvent} */ event) => {
     const { key, shiftKey } = event;
     const count = this.seen.length;
+    if (this.clicked && (key === " " || key in MOVES)) return;
     if (key in MOVES) this.focus((this.focused + MOVES[key] + count) % count);
     else if (["Enter", " ", "ContextMenu"].includes(key) || (key === "F10" && shiftKey))
       this.on.openNode(this.focused);
     else return;
     event.preventDefault();
     event.stopPropagation();
+  };
+
+  /** Tab goes down elsewhere, and comes up on the node that it has reached. */
+  onKeyUp = (/** @type {KeyboardEvent} */ { key }) => {
+    if (key === "Tab") this.clicked = false;
   };
 }
 
