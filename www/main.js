@@ -43,7 +43,7 @@ const OTHERS = {
     title: "Experiments",
     load: async () => (await import("./pages/experiments.js")).ExperimentsPage,
   },
-  home: { title: "The front door", load: async () => (await import("./pages/home.js")).HomePage },
+  home: { title: "The start page", load: async () => (await import("./pages/home.js")).HomePage },
   learn: { title: "Course", load: async () => (await import("./pages/learn.js")).LearnPage },
   compare: { title: "Side by side", load: async () => (await import("./pages/compare.js")).ComparePage },
   playlist: { title: "Playlist", load: async () => (await import("./pages/playlist.js")).PlaylistPage },

@@ -297,7 +297,7 @@ for (const [what, name, broken] of UNAVOIDABLE)
     const verdict = page.locator("#verdict");
     await expect(verdict).toContainText(broken);
     await verdict.getByRole("button", { name: "When was it unavoidable?" }).click();
-    await expect(verdict).toContainText(/Wrong here on purpose: .+\./);
+    await expect(verdict).toContainText(/Deliberate bug: .+\./);
     await expect(verdict).toContainText(
       /From event \d+\s+on, at\s+[\d.]+ ms,\s+“.+”, (\d+) of \1 random continuations ended in the violation/,
       {

@@ -80,7 +80,7 @@ test("crash the leader, see another; go back, branch, and share the very event",
   await expect(page.locator("#branch-name")).toContainText("one of 2");
   await playUntil(page, () => window.synod.player.now > 700);
   await page.getByRole("button", { name: "Branches" }).click();
-  await expect(page.getByText(/The same for \d+ events/)).toBeVisible();
+  await expect(page.getByText(/The first \d+ events are the same/)).toBeVisible();
   await page.keyboard.press("Escape");
 
   const link = await page.evaluate(() => window.synod.link());
@@ -143,7 +143,7 @@ test("the link of a branch that is not shown opens at its end", async ({ page, c
   await page.locator('[data-node="1"]').click();
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   await page.keyboard.press("b");
-  const row = page.getByRole("row").filter({ hasText: "Forget" });
+  const row = page.getByRole("row").filter({ hasText: "Delete" });
   await row.getByRole("button", { name: "Copy link" }).click();
   await expect(page.getByText("The link is copied")).toBeAttached();
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -40,8 +40,8 @@ export function openFailure(player, text) {
     () =>
       html`<h1>The simulator has failed</h1>
         <p>
-          That is a mistake of ours, not yours. Nothing you did is lost: the scenario, with all that was done
-          by hand, can be run again, and the other branches are kept.
+          This is a bug in Synod. Your work is safe: you can run the scenario again with all your actions, and
+          the other branches are kept.
         </p>
         <pre tabindex="0">${text}</pre>
         <div class="actions">

@@ -1,5 +1,6 @@
 // The dialog in which the options of a run are changed.
 
+import { counted } from "../lib/format.js";
 import { drawDialog, openDialog, redrawDialog } from "../panels/dialog.js";
 import { notice } from "../panels/notices.js";
 import { drawOptions } from "../panels/options.js";
@@ -19,7 +20,10 @@ export function openOptions(page) {
     close();
     player.play();
     const dropped = script.length - fitting.length;
-    if (dropped > 0) notice(`${dropped} of the script's entries name nodes that are no longer there.`);
+    if (dropped > 0)
+      notice(
+        `Synod left out ${counted(dropped, "action")} of the script, because the cluster is now smaller.`,
+      );
   };
   openDialog("Options", (close) =>
     drawOptions({

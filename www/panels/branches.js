@@ -79,7 +79,7 @@ export function openBranches(run) {
       ${
         branch.id === player.current
           ? html`<span class="soft">shown now</span>`
-          : html`<button @click=${show}>Show</button> <button @click=${forget}>Forget</button>`
+          : html`<button @click=${show}>Show</button> <button @click=${forget}>Delete</button>`
       }
       <button @click=${copy}>Copy link</button>
     </div>`;
@@ -111,11 +111,11 @@ export function openBranches(run) {
   openDialog("Branches", (close) => {
     const { branches } = player;
     const rows = branches.map((branch) => [name(branch), origin(branch, branches), actions(branch, close)]);
-    const head = ["Branch", "Starts from", html`<span class="hidden">What can be done</span>`];
+    const head = ["Branch", "Starts from", html`<span class="hidden">Actions</span>`];
     return html`<h1>Branches</h1>
       <p class="soft">
-        If you go back and change something, the old run is kept here. So is a run that you changed, when you
-        open another one.
+        If you go back and change something, Synod keeps the old run here. It also keeps a run that you have
+        changed when you open another scenario.
       </p>
       <section>${table(rows, { kind: "compare", head })}</section>
       ${branches.length > 1 ? comparison() : nothing}`;
@@ -125,7 +125,7 @@ export function openBranches(run) {
 /** Where a branch comes from. @param {Branch} branch @param {Branch[]} branches */
 function origin(branch, branches) {
   const parent = branches.find((other) => other.id === branch.parent);
-  return parent ? `“${parent.name}” at ${branch.fork_ms.toFixed(1)} ms` : "a run of its own";
+  return parent ? `“${parent.name}” at ${branch.fork_ms.toFixed(1)} ms` : "the beginning";
 }
 
 /** What two branches came to, each at its end, and where they part. @param {Player} player @param {number[]} pair */
@@ -138,12 +138,12 @@ function compare(player, [left, right]) {
       const same = firstDifference(a, b);
       const [first, second] = [a, b].map((sim) => {
         const [event] = sim.trace(same, same + 1);
-        return event ? `${event.text} (${event.at_ms.toFixed(1)} ms)` : "nothing more";
+        return event ? `${event.text} (${event.at_ms.toFixed(1)} ms)` : "no more events";
       });
       const differs =
         same === a.length && same === b.length
           ? "They are the same run."
-          : `The same for ${same} events; then on the left: ${first}; on the right: ${second}.`;
+          : `The first ${same} events are the same. Next on the left: ${first}. Next on the right: ${second}.`;
       return { rows, differs };
     }),
   );

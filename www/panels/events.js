@@ -13,11 +13,11 @@ const CHUNK = 20_000;
 /** @type {[kind: string, words: string][]} */
 const KINDS = [
   ["", "everything"],
-  ["milestone", "protocol facts"],
+  ["milestone", "protocol steps"],
   ["deliver", "deliveries"],
   ["lose", "losses"],
   ["fire", "timers"],
-  ["action", "actions from outside"],
+  ["action", "faults and other actions"],
   ["request answer refused retry give_up", "clients"],
   ["ignore", "ignored"],
   ["violation", "violations"],
@@ -94,7 +94,7 @@ export class EventList {
           <input
             type="search"
             placeholder="search"
-            aria-label="Words in the event"
+            aria-label="Search the events"
             .value=${wanted.text}
             @input=${(/** @type {Event} */ event) => this.look({ text: valueOf(event) })}
           />

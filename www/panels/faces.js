@@ -27,7 +27,7 @@ export function drawFaces(run) {
   const { diagramTitle } = run.view;
   /** @type {[import("../pages/run.js").Face, string, string][]} */
   const faces = [
-    ["own", diagramTitle, "What the protocol is about"],
+    ["own", diagramTitle, "The state of the protocol"],
     ["ring", "Ring", "The nodes, and the messages between them"],
     ["both", "Both", `${diagramTitle} and ring, side by side`],
     ["time", "Space-time", "The run as lines and arrows (t)"],

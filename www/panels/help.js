@@ -9,7 +9,7 @@ import { markImage } from "../stage/spacetime-marks.js";
 import { openDialog } from "./dialog.js";
 
 /** @param {RunPage} run */
-export const openHelp = (run) => openDialog("Keys and shapes", () => drawHelp(run));
+export const openHelp = (run) => openDialog("Help", () => drawHelp(run));
 
 /** @type {Panel} */
 function drawHelp({ commands, view, info }) {
@@ -28,21 +28,21 @@ function drawHelp({ commands, view, info }) {
       <h2>Nodes and messages</h2>
       <ul class="legend">
         ${view.legend.map(([shape, words]) => html`<li>${nodeShape(shape)} ${words}</li>`)}
-        <li>${nodeShape("looked-at")} corners: the one the inspector shows</li>
+        <li>${nodeShape("looked-at")} corners: the node that the inspector shows</li>
         ${messages.map(({ label, help, reply, glyph }) => html`<li>${messageImage(glyph, reply ? FLAG.reply : 0)} ${label}: ${help}</li>`)}
-        <li>${messageImage("pill")} what a client asks</li>
-        <li>${messageImage("disc", FLAG.reply)} hollow: an answer</li>
-        <li>${messageImage("disc", FLAG.copy)} in a second outline: a copy, which arrives again</li>
-        <li>${messageImage("disc", FLAG.held)} two bars: waits to be delivered by hand</li>
-        <li>${messageImage("disc", FLAG.lost)} crossed: lost, or will be</li>
+        <li>${messageImage("pill")} a client's request</li>
+        <li>${messageImage("disc", FLAG.reply)} hollow: a response</li>
+        <li>${messageImage("disc", FLAG.copy)} second outline: a duplicate</li>
+        <li>${messageImage("disc", FLAG.held)} two bars: waits until you deliver it</li>
+        <li>${messageImage("disc", FLAG.lost)} crossed out: lost, or about to be lost</li>
         <li>
           ${picture(svg`<path d="M2 15h26" stroke="var(--bad)" stroke-width="2" stroke-dasharray="2 4" /><path d="M13 8l-3 14M20 8l-3 14" stroke="var(--bad)" stroke-width="2.4" />`)}
-          a cut link; one bar where only that direction is cut
+          a cut link; a single bar if only one direction is cut
         </li>
       </ul>
       <p class="note">
         Red marks a fault or a violation, amber a warning, and green a success. The other colours of nodes and
-        messages show the ${view.epochName}. A node has its number inside; click a message to read its own.
+        messages show the ${view.epochName}. Click a node or a message for details.
       </p>
     </section>
     ${(view.notes ?? []).map(
@@ -53,18 +53,18 @@ function drawHelp({ commands, view, info }) {
         </section>`,
     )}
     <section>
-      <h2>The line of the run</h2>
+      <h2>The timeline</h2>
       <ul class="legend">
         ${marksOf(view)
           .filter(([, words]) => words !== "")
           .map(([kind, words]) => html`<li>${markImage(kind)} ${words}</li>`)}
         <li>
-          ${picture(svg`<path d="M2 6h26v18H2z" fill="var(--bad)" opacity="0.18" />`)} a shaded stretch:
-          something is broken
+          ${picture(svg`<path d="M2 6h26v18H2z" fill="var(--bad)" opacity="0.18" />`)} shaded: a fault is
+          active
         </li>
         <li>
           ${picture(svg`<path d="M2 8C12 8 8 21 18 21H28" fill="none" stroke="var(--mark)" stroke-width="4" />`)}
-          another branch, from where it parts; click it to show it
+          another branch; click it to show it
         </li>
       </ul>
     </section>
@@ -87,16 +87,16 @@ function drawHelp({ commands, view, info }) {
     )}`;
 }
 
-/** What stands on the line of the run. @param {View} view @returns {[kind: number, words: string][]} */
+/** The marks on the timeline. @param {View} view @returns {[kind: number, words: string][]} */
 const marksOf = ({ marks }) => [
   [KIND.decision, marks?.decision ?? "something is decided"],
-  [KIND.leadership, marks?.leadership ?? "an election, or its end"],
+  [KIND.leadership, marks?.leadership ?? "an election starts or ends"],
   [KIND.violation, "large cross on the line: a violation"],
   [KIND.done + CODE.crash, "small cross above: a crash"],
   [KIND.done + CODE.fault, "pointing down: a fault begins"],
-  [KIND.done + CODE.mend, "pointing up: something is mended or restarted"],
-  [KIND.done + CODE.change, "a change of members"],
-  [KIND.done + CODE.request, "a request by hand or script"],
+  [KIND.done + CODE.mend, "pointing up: a fault ends, or a node restarts"],
+  [KIND.done + CODE.change, "a membership change"],
+  [KIND.done + CODE.request, "a request from you or from the script"],
 ];
 
 /** @param {unknown} drawing in a square of thirty */

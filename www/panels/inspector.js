@@ -93,8 +93,8 @@ function messagePart(run, message) {
   const seal = run.view.seal?.(message);
   const due = inMs(message.due_ms ?? 0);
   const fate = {
-    flying: message.why ? `will be lost (${message.why})` : `under way, due at ${due}`,
-    waiting: "waits to be delivered",
+    flying: message.why ? `will be lost (${message.why})` : `in flight, arrives at ${due}`,
+    waiting: "waits until you deliver it",
     delivered: `arrived at ${due}`,
     lost: `lost at ${due}: ${message.why}`,
   }[message.fate];
@@ -107,7 +107,8 @@ function messagePart(run, message) {
       ${buttons(run.callbacks.messageActions(message))}
     </section>
     <section>
-      ${facts([...fields(message.body), ["sent", inMs(message.sent_ms)], ["fate", fate]])} ${asJson(message)}
+      ${facts([...fields(message.body), ["sent", inMs(message.sent_ms)], ["status", fate]])}
+      ${asJson(message)}
     </section>
     ${afterPart(
       run,
@@ -157,13 +158,13 @@ const facts = (rows, fresh = new Map()) =>
 /** @param {unknown} value */
 const asJson = (value) =>
   html`<details>
-    <summary class="soft">In full</summary>
+    <summary class="soft">As JSON</summary>
     <pre tabindex="0">${JSON.stringify(value, null, 1)}</pre>
   </details>`;
 
 /** The fields of a message's body as words. @param {unknown} body @returns {Rows} */
 function fields(body) {
-  if (body === null || typeof body !== "object") return [["says", String(body)]];
+  if (body === null || typeof body !== "object") return [["content", String(body)]];
   const entries = Object.entries(body);
   const [[, only] = []] = entries;
   if (entries.length === 1 && only && typeof only === "object" && !Array.isArray(only)) return fields(only);

@@ -24,7 +24,9 @@ export function drawOptions({ scenario, view, error, change, run }) {
   };
   const submit = onSubmit(() => run(scenario));
   return html`<h1>Options</h1>
-    <p class="soft">A change makes a new run of the same script; the run you see stays as a branch.</p>
+    <p class="soft">
+      Synod runs the same script again with the new options. It keeps the current run as a branch.
+    </p>
     <form @submit=${submit} novalidate>
       ${[...groups].map(
         (group) =>
@@ -34,7 +36,7 @@ export function drawOptions({ scenario, view, error, change, run }) {
           </section>`,
       )}
       ${error ? html`<p class="wrong" role="alert" id="options-error">${error}</p>` : nothing}
-      <div class="actions"><button class="primary" type="submit">Run with these</button></div>
+      <div class="actions"><button class="primary" type="submit">Run with these options</button></div>
     </form>`;
 }
 

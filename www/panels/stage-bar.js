@@ -8,7 +8,7 @@ const key = { name: "key", label: "Key", hint: "key x" };
 /** @type {RequestField} */
 const value = { name: "value", label: "Value", hint: "1", number: true };
 /** @type {RequestField} */
-const old = { name: "old", label: "Expected value; empty for none", hint: "if it is", number: true };
+const old = { name: "old", label: "Expected value; empty for none", hint: "old", number: true };
 
 /** What clients of named registers ask for. @type {RequestKind[]} */
 const registers = [

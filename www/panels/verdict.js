@@ -13,7 +13,7 @@ export function drawVerdict(run) {
   const history = html`<button class="link" @click=${() => void run.openHistory()}>
     History as intervals
   </button>`;
-  const broken = html`${left ? html`<span class="left-out">Wrong here on purpose: ${left}.</span>` : nothing}
+  const broken = html`${left ? html`<span class="left-out">Deliberate bug: ${left}.</span>` : nothing}
   ${compareButton(run)}`;
   const now = violations.filter((violation) => violation.event < position);
   const [first] = now.length ? now : violations;
@@ -37,7 +37,7 @@ export function drawVerdict(run) {
           ${run.doom.isSilent ? drawFate(run) : nothing}`
       : nothing
   }
-  ${watched ? "" : html`<span class="soft">The invariants are not watched in this run.</span>`} ${history}
+  ${watched ? "" : html`<span class="soft">This run does not check the invariants.</span>`} ${history}
   ${broken}`;
 }
 
@@ -57,7 +57,7 @@ const heldWords = (held) =>
     ? nothing
     : html`<details class="good">
         <summary>
-          ● ${held.length === 1 ? capital(held[0]) : `All ${held.length} properties hold`} so far
+          ● ${held.length === 1 ? `${capital(held[0])} holds` : `All ${held.length} properties hold`} so far
         </summary>
         ${capital(held.join(", "))}
       </details>`;
@@ -66,7 +66,7 @@ const heldWords = (held) =>
 function drawFate(run) {
   if (run.info.name === "custom") return nothing; // the worker of the search may not run a learner's code
   const { doom, trouble, isSilent } = run.doom;
-  if (trouble) return html`<span class="soft">That could not be tried: ${trouble}</span>`;
+  if (trouble) return html`<span class="soft">The search failed: ${trouble}</span>`;
   if (!doom)
     return html`<button class="link" @click=${() => run.doom.ask()}>When was it unavoidable?</button>`;
   const { fates, point, done } = doom;
