@@ -31,7 +31,7 @@ test("a scenario waits at its opening with its lead-in, also after one that open
   await open(page, "./#/raft");
   const passed = await page.evaluate(() => {
     const { page: run, player } = window.synod;
-    return run.lessons.flatMap(({ name, scenario }) => {
+    return run.lessons.flatMap((/** @type {{ name: string, scenario: Scenario }} */ { name, scenario }) => {
       run.openLesson(name);
       run.drawPanelsNow();
       const isRead = document.querySelector("#watch")?.textContent === scenario.watch;
