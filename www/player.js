@@ -300,7 +300,14 @@ export class Player {
     const [first] = this.violations;
     if (this.tells && first && first.event >= position && first.event < this.position)
       this.seekEvent(first.event);
-    else if (this.isOver) this.pause();
+    else if (this.isOver) this.finish();
+  }
+
+  /** Stops at the scenario's end, or at a stale response that came after the last check of the history. */
+  finish() {
+    this.judgeAt = 0;
+    if (this.tells) this.judge(0);
+    this.pause();
   }
 
   /** @returns {Frame} */

@@ -169,6 +169,17 @@ test("playback stops at a violation, and goes on on request", async ({ page }) =
   await expect.poll(() => now(page)).toBeGreaterThan(stopped);
 });
 
+test("playback stops at a stale read also if the end comes before the next check", async ({ page }) => {
+  await open(page, "./#/raft?lesson=stale-read");
+  await page.evaluate(() => {
+    const { player } = window.synod;
+    player.judgeAt = Infinity;
+    player.setSpeed(10);
+    player.play();
+  });
+  await expect(page.locator("#headline")).toHaveText("The responses fit no single order");
+});
+
 test("time in which nothing happens is passed over, and that is seen", async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
   await open(page, "./#/raft?lesson=quiet-election");
