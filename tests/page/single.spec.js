@@ -9,6 +9,9 @@ import { errors, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
 
+/** A limit for workers that hang, not for a busy machine. */
+const WORK_MS = 120_000;
+
 test("one file holds every page, asks for nothing, and says what it cannot do", async ({ page }) => {
   test.slow();
   const folder = mkdtempSync(join(tmpdir(), "synod-"));
@@ -28,8 +31,14 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
       protocol,
     );
   }
-  await page.evaluate(() => (location.hash = "#/hunt?protocol=raft&mutant=count_old_terms"));
-  await page.waitForFunction(() => window.synod.hunt);
+  // These three pages compute in workers.
+  await page.evaluate(() => (location.hash = "#/histories"));
+  await expect(page.locator("#histories h1")).toHaveText("Not linearizable");
+  await page.evaluate(() => (location.hash = "#/experiments?question=rules"));
+  await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/, { timeout: WORK_MS });
+  await page.evaluate(() => (location.hash = "#/hunt?protocol=raft&mutant=half_quorum"));
+  await page.locator("#hunt-start").click();
+  await expect(page.locator("#hunt-play")).toBeVisible({ timeout: WORK_MS });
   await page.evaluate(() => (location.hash = "#/exercises"));
   const promise = page.locator(".exercise-checks li").first();
   await expect(promise).toContainText("There was no answer to");

@@ -6,7 +6,7 @@
   /** @type {Record<string, string>} */
   const types = { js: "text/javascript", wasm: "application/wasm", json: "application/json" };
 
-  /** Each file as a blob, by its address. @type {Record<string, string>} */
+  /** Each file, by its address. @type {Record<string, Blob>} */
   const blobs = {};
   await Promise.all(
     Object.entries(files).map(async ([path, packed]) => {
@@ -15,36 +15,39 @@
       for (let k = 0; k < bytes.length; k++) bytes[k] = letters.charCodeAt(k);
       const whole = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
       const type = types[path.split(".").at(-1) ?? ""] ?? "";
-      blobs[PLACE + path] = URL.createObjectURL(
-        new Blob([await new Response(whole).arrayBuffer()], { type }),
-      );
+      blobs[PLACE + path] = new Blob([await new Response(whole).arrayBuffer()], { type });
     }),
   );
 
   // Modules name each other by their addresses.
   const map = document.createElement("script");
   map.type = "importmap";
-  map.textContent = JSON.stringify({ imports: blobs });
+  const imports = Object.entries(blobs).map(([address, blob]) => [address, URL.createObjectURL(blob)]);
+  map.textContent = JSON.stringify({ imports: Object.fromEntries(imports) });
   document.head.append(map);
 
-  const { fetch, Worker } = window;
   const folder = location.href.split(/[?#]/)[0].replace(/[^/]*$/, "");
-  window.fetch = (input) => {
+  window.fetch = async (input) => {
     const address = String(input instanceof Request ? input.url : input);
     const blob = blobs[address.replace(folder, PLACE).split("?")[0]];
-    return blob ? fetch(blob) : Promise.resolve(new Response(null, { status: 404 }));
+    return new Response(blob, { status: blob ? 200 : 404 });
   };
 
-  // A worker has no import map, so it gets the addresses in a prelude.
-  const prelude = `const blobs = ${JSON.stringify(blobs)}, plain = self.fetch;
-    self.fetch = (address) => plain(blobs[String(address)]);
-    self.importHeld = (address) => import(blobs[String(address).split("?")[0]]);`;
+  // A worker of a file has another origin than its page, and cannot open the page's blob URLs. So its first message
+  // brings the blobs themselves.
+  const prelude = `{
+    const blobs = new Promise((done) =>
+      addEventListener("message", (event) => (event.stopImmediatePropagation(), done(event.data)), { once: true }));
+    const blobAt = async (address) => (await blobs)[String(address).split("?")[0]];
+    self.fetch = async (address) => new Response(await blobAt(address));
+    self.importHeld = async (address) => import(URL.createObjectURL(await blobAt(address)));
+  }`;
   window.Worker = class extends Worker {
     /** @param {string | URL} address */
     constructor(address) {
       const script = blobs[String(address)];
-      const source = `${prelude}\nimportScripts(${JSON.stringify(script)});`;
-      super(script ? URL.createObjectURL(new Blob([source], { type: types.js })) : address);
+      super(script ? URL.createObjectURL(new Blob([prelude, script], { type: types.js })) : address);
+      if (script) this.postMessage(blobs);
     }
   };
   await import(`${PLACE}main.js`);
