@@ -37,6 +37,28 @@ test("the store's headlines fit a single cut link and a blind put", async () => 
   assert.match(said, /not based on any earlier version/);
 });
 
+test("a PBFT replica that has lost its disk does not count as up to date", async () => {
+  const script = [
+    { at_ms: 10, do: "request", op: { put: ["x", 1] } },
+    { at_ms: 200, do: "disk_loss", node: 2 },
+  ];
+  const said = await saidIn({ protocol: "pbft", nodes: 4, options: { auth: "macs" }, script, until_ms: 400 });
+  assert.match(said, /3 of 4 replicas have executed everything up to request number 1/);
+});
+
+test("a client that got its lock soon after it asked is no longer said to wait", async () => {
+  const script = [
+    { at_ms: 10, do: "timeout", node: 0, timer: "election" },
+    { at_ms: 100, do: "request", client: 0, node: 0, op: { acquire: ["a"] } },
+    { at_ms: 300, do: "request", client: 1, node: 0, op: { acquire: ["a"] } },
+    { at_ms: 310, do: "request", client: 0, node: 0, op: { release: ["a"] } },
+  ];
+  const said = await saidIn({ protocol: "locks", nodes: 3, script, until_ms: 450 });
+  const granted = said.indexOf("Lock a is granted to client 1");
+  assert.ok(granted >= 0);
+  assert.doesNotMatch(said.slice(granted), /waits for lock a|no longer waits/);
+});
+
 test("a section without the name of its paper has the paper as its definition", () => {
   for (const [protocol, terms] of Object.entries(TERMS))
     for (const name of read(`lessons/${protocol}/index`))

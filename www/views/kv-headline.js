@@ -235,7 +235,7 @@ const news = {
 /** What a write has replaced where it was taken. @param {Item} now @param {string[]} read @param {string} resolver */
 function replaced(now, read, resolver) {
   if (resolver === "lww") return "The value with the latest timestamp stays.";
-  if (read.length === 0) return "The write is not based on any earlier version.";
+  if (read.length === 0) return "It is not based on any earlier version.";
   const stays = now.versions.some(({ id }) => read.includes(id));
   return stays ? "The version that its client had read stays, too." : "It replaces what its client had read.";
 }

@@ -40,7 +40,8 @@ export function locksHeadline(state) {
     const reported = facts.findLast(({ name, age }) => age < group[name]);
     if (!reported) continue;
     const words = news[/** @type {keyof typeof news} */ (reported.name)];
-    return { ...words(/** @type {never} */ (reported.fact), view.machine, options), step: reported.name };
+    const story = words(/** @type {never} */ (reported.fact), view.machine, options);
+    if (story) return { ...story, step: reported.name };
   }
   return standing(view.machine, beneath, still);
 }
@@ -56,16 +57,16 @@ function lastTakenOver({ term, log: { entries, snapshot } }) {
 
 /** @typedef {import("./locks-story.js").Facts} Facts */
 
-/** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline }} */
+/** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline | null }} */
 const news = {
   granted: ({ lock, client, mode, token }, table, { mutant }) => ({
     headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " in shared mode" : ""}`,
     watch: `Its fencing token is ${token}${mutant === "forgets_tokens" ? ". The service may have forgotten a greater one" : ", greater than every earlier token"}. ${behindWords(lockOf(table, lock))}`,
   }),
-  queued: (fact, table) => ({
-    headline: `Client ${fact.client} waits for lock ${fact.lock}`,
-    watch: waitingWords(fact, lockOf(table, fact.lock)),
-  }),
+  queued: (fact, table) => {
+    const watch = waitingWords(fact, lockOf(table, fact.lock));
+    return watch ? { headline: `Client ${fact.client} waits for lock ${fact.lock}`, watch } : null;
+  },
   reentered: ({ lock, client, count }) => ({
     headline: `Client ${client} now holds lock ${lock} ${count} times`,
     watch: `It already held the lock, so it did not have to wait. The next client gets the lock after ${count} releases.`,
@@ -169,10 +170,10 @@ function behindWords(lock) {
     : `${lock.waiting} clients wait for it, and client ${first} is first in the queue.`;
 }
 
-/** @param {{ client: number, upgrade: boolean }} who @param {Lock | undefined} lock */
+/** Where a client waits; "" if it no longer does. @param {{ client: number, upgrade: boolean }} who @param {Lock | undefined} lock */
 function waitingWords({ client, upgrade }, lock) {
   const place = lock?.queue.findIndex((each) => each.client === client) ?? -1;
-  if (!lock || lock.holders.length === 0 || place < 0) return "It no longer waits.";
+  if (!lock || lock.holders.length === 0 || place < 0) return "";
   if (upgrade)
     return "It shares the lock and wants to be the only holder. It waits until no other client shares the lock, ahead of the queue.";
   const before =

@@ -196,6 +196,15 @@ function alone(state, up) {
 /** @param {number} view @param {NodeSummary[]} nodes */
 const primaryOf = (view, nodes) => view % replicasOf(nodes);
 
+/**
+ * The last request number that a replica has executed. The summary of a crashed one is from before the crash, and its
+ * disk may be lost since.
+ * @param {StageState} state
+ * @param {NodeSummary} node
+ */
+const executedBy = ({ detail }, { id, status, glance }) =>
+  status === "crashed" ? /** @type {PbftView} */ (detail(id)?.view).executed : glance.executed;
+
 /** A request on its way through the phases. @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
 function working(state, up) {
   // Who has left the view by now is alone with that.
@@ -209,7 +218,7 @@ function working(state, up) {
   const { quorum } = at[0].glance;
   const { matching, commits } = neededOf(quorum, state.options);
   const prepared = at.filter((node) => node.glance.prepares >= matching).length;
-  const done = replicasOf(state.nodes.filter((node) => node.glance.executed >= number));
+  const done = replicasOf(state.nodes.filter((node) => executedBy(state, node) >= number));
   const detail = /** @type {NodeDetail<PbftView> | null} */ (state.detail(at[0].id));
   const what = detail?.view.log.find((slot) => slot.seq === number)?.op;
   const request = `Request number ${number}${what ? ` (${what})` : ""}`;
@@ -312,14 +321,14 @@ function resting(state, up, details) {
   const here = up.filter((node) => node.role !== "changing view");
   const view = Math.max(...(here.length > 0 ? here : up).map((node) => node.glance.view));
   const primary = up.find((node) => node.role === "primary" && node.glance.view === view);
-  const executed = Math.max(...nodes.map((node) => node.glance.executed));
+  const executed = Math.max(...nodes.map((node) => executedBy(state, node)));
   const behind = up.filter((node) => node.glance.executed < executed);
   const liars = nodes.filter((node) => node.conduct.length > 0);
   const who = primary
     ? `node ${primary.id} is the primary`
     : `its primary, node ${primaryOf(view, nodes)}, is not active`;
   const replicas = replicasOf(nodes);
-  const done = replicasOf(nodes.filter((node) => node.glance.executed === executed));
+  const done = replicasOf(nodes.filter((node) => executedBy(state, node) === executed));
   const which = done === replicas ? `All ${replicas}` : `${done} of ${replicas}`;
   const log =
     executed === 0
