@@ -48,7 +48,8 @@ test("the lead-in goes once its event has begun, also where the script has no mo
   await open(page, "./#/sequence?lesson=one-place");
   const leadIn = await page.evaluate(() => String(window.synod.player.scenario.watch));
   await expect(page.locator("#watch")).toHaveText(leadIn);
-  await seek(page, 1800);
+  for (let press = 0; press < 8; press++) await page.keyboard.press("PageDown");
+  expect(await page.evaluate(() => window.synod.player.isOver)).toBe(true);
   await expect(page.locator("#watch")).not.toHaveText(leadIn);
 });
 
