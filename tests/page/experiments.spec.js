@@ -7,6 +7,7 @@ import { playSpot } from "../../www/experiments/play.js";
 import { rules } from "../../www/experiments/questions/rules.js";
 import { initialSettings } from "../../www/experiments/settings.js";
 import { started } from "../js/modules.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -61,8 +62,9 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);
 });
 
-test("a point of the chart is a link to its run", async ({ page }) => {
+test("a chart has no barriers, and each point is a link to its run", async ({ page }) => {
   await openQuestion(page, "question=rules");
+  expect(await barriersIn(page)).toEqual([]);
   const point = page.locator("#experiment-chart svg a").last();
   expect(await point.getAttribute("href")).toMatch(/^#\/(crdt|raft)\?run=/);
   await point.click();

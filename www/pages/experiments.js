@@ -214,6 +214,8 @@ export class ExperimentsPage {
     const width = host.clientWidth;
     if (!this.measure || width === 0) return;
     const chart = chartOf(study, this.measure, width);
+    // Plot labels its groups "line" or "dot", which tells a screen reader nothing.
+    for (const group of chart.querySelectorAll("g[aria-label]")) group.removeAttribute("aria-label");
     chart.setAttribute("role", "group");
     chart.setAttribute("aria-label", `${this.nameOfChart(study)}. The same numbers are in the table below.`);
     host.replaceChildren(chart);
