@@ -23,3 +23,11 @@ pub mod pbft;
 pub mod raft;
 #[cfg(feature = "sequence")]
 pub mod sequence;
+#[cfg(any(
+    feature = "paxos",
+    feature = "raft",
+    feature = "pbft",
+    feature = "kv",
+    feature = "locks"
+))]
+mod validate;

@@ -4,18 +4,19 @@ use super::message::{
     Bits, Branch, Branches, Entries, Forward, Grave, HOPS_MAX, LIST_MAX, Leaf, Leaves, Message,
     Parcel, Store,
 };
-use super::vector::{Actor, COUNTER_MAX, Dot, VersionVector};
+use super::vector::{Actor, Dot, VersionVector};
 use super::{
     Beat, DvvSet, FAN, Item, KEY_MAX, Key, Member, Op, Part, Siblings, Table, Version, WriteId,
     position_of,
 };
 use crate::base::{Draws, Micros, NodeId, RequestId};
+use crate::protocol::validate::NUMBER_MAX;
 use std::sync::Arc;
 
 /// The smallest invalid counter.
-const INVALID: u64 = COUNTER_MAX + 1;
+const INVALID: u64 = NUMBER_MAX + 1;
 
-/// A message that breaks one rule of `Message::fault`, and is valid otherwise.
+/// A message that breaks one rule of `Message::validate`, and is valid otherwise.
 pub(super) fn garbage(rng: &mut Draws) -> Message {
     let digest = Bits(rng.bits());
     match rng.between(0, 17) {

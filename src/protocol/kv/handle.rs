@@ -128,8 +128,8 @@ impl Kv {
         if from == self.id {
             return out.ignore("a message from itself");
         }
-        if let Some(fault) = message.fault(self.options.clocks) {
-            return out.ignore(fault);
+        if let Err(reason) = message.validate(self.options.clocks) {
+            return out.ignore(reason);
         }
         if self.table().get(from).is_none() && !matches!(message, Message::Gossip(_)) {
             return out.ignore("a message from a stranger");

@@ -1,8 +1,9 @@
 //! A key with the versions that a replica stores.
 
-use super::value::{Key, Value, is_valid_key};
+use super::value::{Key, Value, validate_key};
 use super::{Clocks, Dot, Siblings, Version, VersionVector, WriteId, position_of};
 use crate::base::Schema;
+use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -117,18 +118,12 @@ impl Item {
         }
     }
 
-    /// The reason why no correct node can have sent it, if there is one.
-    pub(super) fn fault(&self, clocks: Clocks) -> Option<&'static str> {
-        if !self.siblings.fits(clocks) {
-            return Some("versions with another kind of clock");
-        }
-        if !is_valid_key(&self.key) {
-            return Some("a key that is empty or too long");
-        }
-        if self.position != position_of(&self.key) {
-            return Some("a key at the wrong place on the ring");
-        }
-        (!self.siblings.is_sound()).then_some("versions with invalid clocks")
+    /// Checks that a correct node can have sent it.
+    pub(super) fn validate(&self, clocks: Clocks) -> Validity {
+        ensure(self.siblings.fits(clocks), "versions with another kind of clock")?;
+        validate_key(&self.key)?;
+        ensure(self.position == position_of(&self.key), "a key at the wrong place on the ring")?;
+        ensure(self.siblings.is_sound(), "versions with invalid clocks")
     }
 
     /// An item with these parts, valid or not.

@@ -1,8 +1,8 @@
 //! The table of members, which nodes exchange by gossip (Dynamo, section 4.8.1; van Renesse et al.
 //! 1998 for the heartbeats).
 
-use super::vector::COUNTER_MAX;
 use crate::base::{Digest, Display, Micros, NodeId, Schema};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::Serialize;
 use std::hash::{Hash, Hasher};
 
@@ -192,14 +192,15 @@ impl Table {
         }
     }
 
-    /// The reason why no correct node can have sent it, if there is one.
-    pub(super) fn fault(&self) -> Option<&'static str> {
-        if self.members.len() > MEMBERS_MAX || !self.members.is_sorted_by(|a, b| a.node < b.node) {
-            return Some("a member list that is out of order");
-        }
-        let is_too_large =
-            |member: &Member| member.turn >= 1 << 20 || member.beat.count > COUNTER_MAX;
-        self.members.iter().any(is_too_large).then_some("a count that is too large")
+    /// Checks that a correct node can have sent it.
+    pub(super) fn validate(&self) -> Validity {
+        let is_sorted = self.members.is_sorted_by(|a, b| a.node < b.node);
+        ensure(
+            is_sorted && self.members.len() <= MEMBERS_MAX,
+            "a member list that is out of order",
+        )?;
+        let fits = |member: &Member| member.turn < 1 << 20 && member.beat.count <= NUMBER_MAX;
+        ensure(self.members.iter().all(fits), "a count that is too large")
     }
 
     /// A table with these entries, in order or not.
@@ -240,7 +241,7 @@ mod tests {
             assert_eq!(ab, merged(&b, &a));
             assert_eq!(merged(&ab, &c), merged(&a, &merged(&b, &c)));
             assert_eq!(merged(&ab, &b), ab);
-            assert!(ab.fault().is_none());
+            assert!(ab.validate().is_ok());
         }
     }
 

@@ -1,9 +1,9 @@
 //! The messages between nodes.
 
-use super::value::{Key, is_valid_key};
-use super::vector::COUNTER_MAX;
+use super::value::{Key, validate_key};
 use super::{Beat, Clocks, Context, FAN, Item, Op, Part, Table};
 use crate::base::{DescribeMessages, Display, NodeId, RequestId, Schema, SerializeDisplay};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
@@ -248,47 +248,41 @@ impl Message {
         }
     }
 
-    /// The reason why no correct node can have sent this message, if there is one. A node checks it
-    /// before it handles the message.
-    pub(super) fn fault(&self, clocks: Clocks) -> Option<&'static str> {
-        let key_fault =
-            |key: &Key| (!is_valid_key(key)).then_some("a key that is empty or too long");
-        let beat_fault =
-            |beat: &Beat| (beat.count > COUNTER_MAX).then_some("a count that is too large");
-        let fault = match self {
+    /// Checks that a correct node can have sent this message.
+    pub(super) fn validate(&self, clocks: Clocks) -> Validity {
+        let validate_beat =
+            |beat: &Beat| ensure(beat.count <= NUMBER_MAX, "a count that is too large");
+        match self {
             Message::Forward(forward) => {
-                (forward.hops > HOPS_MAX).then_some("a request that was forwarded in circles")
+                ensure(forward.hops <= HOPS_MAX, "a request that was forwarded in circles")?;
             }
             Message::Store(Store { heard: beat, .. })
             | Message::Repair(Parcel { heard: beat, .. })
             | Message::Handoff(Parcel { heard: beat, .. })
-            | Message::TooOld { beat, .. } => beat_fault(beat),
-            Message::Entries(entries) => beat_fault(&entries.heard).or_else(|| {
+            | Message::TooOld { beat, .. } => validate_beat(beat)?,
+            Message::Entries(entries) => {
+                validate_beat(&entries.heard)?;
                 let longest = entries.items.len().max(entries.want.len());
-                (longest > LIST_MAX).then_some("a list that is too long")
-            }),
+                ensure(longest <= LIST_MAX, "a list that is too long")?;
+            }
             Message::Fetch { key, .. }
             | Message::HandedOff { key, .. }
             | Message::AskReap(Grave { key, .. })
             | Message::Reap(Grave { key, .. })
-            | Message::ReapAnswer { grave: Grave { key, .. }, .. } => key_fault(key),
-            Message::Gossip(table) | Message::GossipReply(table) => table.fault(),
-            Message::Branches(branches) => {
-                let is_sound = |branch: &Branch| branch.part.is_sound();
-                let fits = branches.list.len() <= LIST_MAX && branches.list.iter().all(is_sound);
-                (!fits).then_some("an invalid part of the key space")
-            }
-            Message::Leaves(leaves) => {
-                let is_sound = |leaf: &Leaf| {
-                    leaf.part.is_sound() && leaf.held.is_sorted() && leaf.held.len() <= LIST_MAX
-                };
-                let fits = leaves.list.len() <= LIST_MAX && leaves.list.iter().all(is_sound);
-                (!fits).then_some("an invalid part of the key space")
-            }
-            Message::Fetched { .. } | Message::Stored { .. } | Message::Compare { .. } => None,
-        };
-        fault.or_else(|| self.items().iter().find_map(|item| item.fault(clocks)))
+            | Message::ReapAnswer { grave: Grave { key, .. }, .. } => validate_key(key)?,
+            Message::Gossip(table) | Message::GossipReply(table) => table.validate()?,
+            Message::Branches(branches) => validate_parts(&branches.list, |it| it.part.is_sound())?,
+            Message::Leaves(leaves) => validate_parts(&leaves.list, |leaf| {
+                leaf.part.is_sound() && leaf.held.is_sorted() && leaf.held.len() <= LIST_MAX
+            })?,
+            Message::Fetched { .. } | Message::Stored { .. } | Message::Compare { .. } => {}
+        }
+        self.items().iter().try_for_each(|item| item.validate(clocks))
     }
+}
+
+fn validate_parts<T>(list: &[T], is_valid: impl Fn(&T) -> bool) -> Validity {
+    ensure(list.len() <= LIST_MAX && list.iter().all(is_valid), "an invalid part of the key space")
 }
 
 impl fmt::Display for Message {

@@ -178,7 +178,7 @@ impl Siblings {
             (Siblings::Dotted(own), Siblings::Dotted(other)) => Siblings::Dotted(own.sync(other)),
             (Siblings::Server(own), Siblings::Server(other)) => Siblings::Server(own.sync(other)),
             (Siblings::Client(own), Siblings::Client(other)) => Siblings::Client(own.sync(other)),
-            // All nodes of a run use one kind of clock. `Message::fault` refuses the others.
+            // All nodes of a run use one kind of clock. `Message::validate` refuses the others.
             _ => self.clone(),
         }
     }

@@ -1,6 +1,7 @@
 //! Keys and values. A value is a whole number, a text, a set of those, or a record of those.
 
 use crate::base::Schema;
+use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::Value as Json;
 use std::fmt;
@@ -15,9 +16,8 @@ pub const KEY_MAX: usize = 128;
 /// The name under which a value is stored.
 pub type Key = Arc<str>;
 
-/// Whether a key may be stored.
-pub(super) fn is_valid_key(key: &str) -> bool {
-    (1..=KEY_MAX).contains(&key.len())
+pub(super) fn validate_key(key: &str) -> Validity {
+    ensure((1..=KEY_MAX).contains(&key.len()), "a key that is empty or too long")
 }
 
 /// A value. A list in JSON is a set: its items are sorted, and none is there twice.

@@ -7,12 +7,10 @@
 //! Fonte and Gonçalves, *Dotted Version Vectors: Logical Clocks for Optimistic Replication*, 2010).
 
 use crate::base::{ClientId, Display, Micros, NodeId, Schema, SerializeDisplay};
+use crate::protocol::validate::NUMBER_MAX;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
 use std::fmt;
-
-/// The largest valid counter. JSON can hold it exactly, and sums of a few do not overflow.
-pub const COUNTER_MAX: u64 = (1 << 53) - 1;
 
 /// The owner of an entry in a vector: a replica, or a client.
 ///
@@ -99,7 +97,7 @@ pub enum Causality {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Schema)]
 #[schemars(
     with = "BTreeMap<String, u64>",
-    extend("additionalProperties" = { "type": "integer", "minimum": 0, "maximum": COUNTER_MAX }),
+    extend("additionalProperties" = { "type": "integer", "minimum": 0, "maximum": NUMBER_MAX }),
     description = "How many writes of each actor are known. An actor is a node, `node@born_ms` after \
                    it lost its disk, or `c` and a client's number."
 )]
@@ -240,7 +238,7 @@ impl VersionVector {
 
     /// Whether a correct node can have made it.
     pub(super) fn is_sound(&self) -> bool {
-        let is_valid = |(_, counter): &(Actor, u64)| (1..=COUNTER_MAX).contains(counter);
+        let is_valid = |(_, counter): &(Actor, u64)| (1..=NUMBER_MAX).contains(counter);
         self.entries.is_sorted_by(|a, b| a.0 < b.0) && self.entries.iter().all(is_valid)
     }
 
@@ -282,7 +280,7 @@ impl<'de> Deserialize<'de> for VersionVector {
                 let expected = "the number of a node, or c and that of a client";
                 return Err(de::Error::invalid_value(de::Unexpected::Str(&name), &expected));
             };
-            if counter > COUNTER_MAX {
+            if counter > NUMBER_MAX {
                 let expected = "a whole number up to 2^53 - 1";
                 return Err(de::Error::invalid_value(de::Unexpected::Unsigned(counter), &expected));
             }

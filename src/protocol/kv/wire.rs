@@ -41,11 +41,11 @@ impl Wire for Message {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Chance, Micros, NodeId, RequestId};
+    use crate::base::{Micros, NodeId, RequestId};
     use crate::protocol::kv::{
         Actor, Beat, Clocks, Dot, DvvSet, Item, Siblings, Store, Value, Version, WriteId,
     };
-    use std::collections::BTreeSet;
+    use crate::protocol::validate::assert_garbage_is_refused;
     use std::sync::Arc;
 
     #[test]
@@ -63,22 +63,12 @@ mod tests {
             item: Arc::new(Item::new("theme".into(), Siblings::Dotted(set))),
         });
         assert_eq!(store.to_string(), "Store call=4 theme=dark@2:3 {2:3} for=1 heard=6");
-        assert_eq!((store.epoch(), store.fault(Clocks::Dvv)), (3, None));
-        assert!(store.fault(Clocks::ServerVv).is_some());
+        assert_eq!((store.epoch(), store.validate(Clocks::Dvv)), (3, Ok(())));
+        assert!(store.validate(Clocks::ServerVv).is_err());
     }
 
     #[test]
     fn all_garbage_is_refused_for_many_reasons() {
-        let mut rng = Draws::new(Chance::from_seed(1));
-        let mut faults = BTreeSet::new();
-        let mut kinds = BTreeSet::new();
-        for _ in 0..10_000 {
-            let message = Message::garbage(&mut rng);
-            let _ = message.to_string();
-            kinds.insert(message.kind());
-            let fault = message.fault(Clocks::Dvv);
-            faults.insert(fault.unwrap_or_else(|| panic!("{message} is valid")));
-        }
-        assert_eq!((kinds.len(), faults.len() >= 8), (16, true), "{faults:?}");
+        assert_garbage_is_refused(16, 8, |message: &Message| message.validate(Clocks::Dvv));
     }
 }

@@ -2,12 +2,13 @@
 //! it to the other replicas (Dynamo, sections 4.4 and 4.5).
 
 use super::state::{Asked, CallKind, Kv, Out};
-use super::vector::{Actor, COUNTER_MAX, Dot, VersionVector};
+use super::vector::{Actor, Dot, VersionVector};
 use super::{
     Clocks, Context, Count, Forward, Item, Key, Milestone, Mutant, Refusal, Reply, Resolver,
     SIBLINGS_MAX, Siblings, Version, WriteId, position_of,
 };
 use crate::base::NodeId;
+use crate::protocol::validate::NUMBER_MAX;
 use std::sync::Arc;
 
 impl Kv {
@@ -102,7 +103,7 @@ impl Kv {
         let clock = &context.clock;
         let client = Actor::client(request.id.client);
         let has_no_next =
-            self.options.clocks == Clocks::ClientVv && clock.get(client) >= COUNTER_MAX;
+            self.options.clocks == Clocks::ClientVv && clock.get(client) >= NUMBER_MAX;
         if clock.get(self.actor()) > self.disk.writes || has_no_next {
             return Some(Refusal::UnknownContext);
         }

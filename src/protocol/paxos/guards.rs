@@ -3,18 +3,16 @@
 use super::wire::SLOTS_MAX;
 use super::{Accept, Message, Paxos};
 use crate::base::NodeId;
+use crate::protocol::validate::{Validity, ensure};
 
 impl Paxos {
-    /// Why no correct node can have sent this message to this one, if that is so.
-    pub(super) fn reason_to_reject(&self, from: NodeId, message: &Message) -> Option<&'static str> {
-        if from == self.id {
-            return Some("a message from itself");
-        }
-        if from.0 >= self.nodes {
-            return Some("a message from an unknown node");
-        }
+    /// Checks that a correct node can have sent this message to this one.
+    pub(super) fn validate(&self, from: NodeId, message: &Message) -> Validity {
+        ensure(from != self.id, "a message from itself")?;
+        ensure(from.0 < self.nodes, "a message from an unknown node")?;
+        message.validate()?;
         let other_slot = self.is_single() && message.names_other_slot_than_1();
-        message.fault().or(other_slot.then_some("a slot that does not exist here"))
+        ensure(!other_slot, "a slot that does not exist here")
     }
 
     /// Why the role that a message is for ignores it, if it does. Messages that the node sends to

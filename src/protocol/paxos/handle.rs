@@ -49,7 +49,7 @@ impl Core for Paxos {
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         self.now = ctx.now;
         if let Input::Message { from, message } = &input {
-            if let Some(reason) = self.reason_to_reject(*from, message) {
+            if let Err(reason) = self.validate(*from, message) {
                 return out.ignore(reason);
             }
             self.proposer.heard = self.proposer.heard.max(message.ballot());

@@ -3,12 +3,9 @@
 use super::value::{Value, Values, fmt_list};
 use super::{Accept, Ballot, Message, Promise, Report, Snapshot};
 use crate::base::{Draws, NodeId, Wire};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use std::fmt;
 use std::sync::Arc;
-
-/// Greater slots are rejected. So sums of a few slots never overflow, and JSON can hold each slot
-/// exactly.
-const SLOT_MAX: u64 = (1 << 53) - 1;
 
 /// How many slots a message may name at most.
 pub(super) const SLOTS_MAX: usize = 1 << 20;
@@ -35,13 +32,13 @@ impl Wire for Message {
         matches!(self, Message::Heartbeat { .. })
     }
 
-    /// A message that breaks one rule of `Message::fault` and is plausible otherwise.
+    /// A message that breaks one rule of `Message::validate` and is plausible otherwise.
     fn garbage(rng: &mut Draws) -> Message {
         let node = NodeId(rng.between(0, 4) as u16);
         let round = rng.between(1, 9) as u32;
         let at = |round| Ballot { round, node };
         let (ballot, far) = (at(round), at(Ballot::ROUND_MAX + round));
-        let (slot, huge) = (rng.between(1, 40), rng.between(SLOT_MAX + 1, u64::MAX));
+        let (slot, huge) = (rng.between(1, 40), rng.between(NUMBER_MAX + 1, u64::MAX));
         let none = Ballot::NONE;
         match rng.between(0, 15) {
             0 => Message::Prepare { ballot: none, from: slot },
@@ -103,84 +100,66 @@ impl fmt::Display for Report {
     }
 }
 
-fn is_slot(slot: u64) -> bool {
-    (1..=SLOT_MAX).contains(&slot)
-}
-
 impl Message {
-    /// Why no correct node can have sent this message, as far as the message alone shows it.
-    pub(super) fn fault(&self) -> Option<&'static str> {
-        let ballot = self.ballot();
-        let needs_none =
+    /// Checks that a correct node can have sent this message, as far as the message alone shows it.
+    pub(super) fn validate(&self) -> Validity {
+        let needs_no_ballot =
             matches!(self, Message::Chosen { .. } | Message::Ask { .. } | Message::Install { .. });
-        if ballot.is_none() && !needs_none {
-            return Some("a message without a ballot");
-        }
-        if ballot.round > Ballot::ROUND_MAX {
-            return Some("a ballot that is too large");
-        }
+        ensure(needs_no_ballot || !self.ballot().is_none(), "a message without a ballot")?;
+        validate_ballot(self.ballot())?;
         match self {
             Message::Prepare { from: slot, .. } | Message::Ask { from: slot } => {
-                (!is_slot(*slot)).then_some("a slot that is too large")
+                validate_slot(*slot)
             }
-            Message::Promise(promise) => promise.fault(),
-            Message::Accept(accept) if accept.chosen > SLOT_MAX => Some("a slot that is too large"),
+            Message::Promise(promise) => promise.validate(),
+            Message::Accept(accept) if accept.chosen > NUMBER_MAX => {
+                Err("a slot that is too large")
+            }
             Message::Accept(Accept { slot, values, .. })
             | Message::Accepted { slot, values, .. }
-            | Message::Chosen { slot, values } => values.fault(*slot),
+            | Message::Chosen { slot, values } => {
+                validate_slot(*slot)?;
+                ensure(values.as_slice().len() <= SLOTS_MAX, "a slot that is too large")?;
+                ensure(!values.as_slice().is_empty(), "no value")
+            }
             Message::Refuse { ballot, promised } => {
-                if promised.round > Ballot::ROUND_MAX {
-                    return Some("a ballot that is too large");
-                }
-                (promised < ballot).then_some("a refusal because of an earlier ballot")
+                validate_ballot(*promised)?;
+                ensure(promised >= ballot, "a refusal because of an earlier ballot")
             }
             Message::Heartbeat { chosen: n, .. } | Message::HeartbeatReply { lease: n, .. } => {
-                (*n > SLOT_MAX).then_some("a count that is too large")
+                ensure(*n <= NUMBER_MAX, "a count that is too large")
             }
-            Message::Install { snapshot } => snapshot.fault(),
+            Message::Install { snapshot } => validate_snapshot(snapshot),
         }
-    }
-}
-
-impl Values {
-    fn fault(&self, slot: u64) -> Option<&'static str> {
-        let count = self.as_slice().len();
-        if !is_slot(slot) || count > SLOTS_MAX {
-            return Some("a slot that is too large");
-        }
-        (count == 0).then_some("no value")
     }
 }
 
 impl Promise {
-    fn fault(&self) -> Option<&'static str> {
+    fn validate(&self) -> Validity {
         let reports = self.reports.as_slice();
-        if !reports.is_sorted_by(|a, b| a.slot < b.slot) {
-            return Some("reports out of order");
-        }
-        if reports.len() > SLOTS_MAX {
-            return Some("a count that is too large");
-        }
-        for report in reports {
-            if !is_slot(report.slot) {
-                return Some("a slot that is too large");
-            }
+        ensure(reports.is_sorted_by(|a, b| a.slot < b.slot), "reports out of order")?;
+        ensure(reports.len() <= SLOTS_MAX, "a count that is too large")?;
+        for Report { slot, ballot, chosen, .. } in reports {
+            validate_slot(*slot)?;
             // An acceptor does not promise a ballot below one in which it has accepted (P1a).
-            if report.ballot > self.ballot {
-                return Some("a value accepted in a later ballot than the promised one");
-            }
-            if report.ballot.is_none() && !report.chosen {
-                return Some("a value accepted without a ballot");
-            }
+            let is_earlier = *ballot <= self.ballot;
+            ensure(is_earlier, "a value accepted in a later ballot than the promised one")?;
+            ensure(*chosen || !ballot.is_none(), "a value accepted without a ballot")?;
         }
-        self.snapshot.as_ref().and_then(|snapshot| snapshot.fault())
+        self.snapshot.as_deref().map_or(Ok(()), validate_snapshot)
     }
 }
 
-impl Snapshot {
-    fn fault(&self) -> Option<&'static str> {
-        (!is_slot(self.slot)).then_some("an empty snapshot")
-    }
+fn validate_ballot(ballot: Ballot) -> Validity {
+    ensure(ballot.round <= Ballot::ROUND_MAX, "a ballot that is too large")
+}
+
+fn validate_slot(slot: u64) -> Validity {
+    ensure((1..=NUMBER_MAX).contains(&slot), "a slot that is too large")
+}
+
+fn validate_snapshot(snapshot: &Snapshot) -> Validity {
+    validate_slot(snapshot.slot).or(Err("an empty snapshot"))
 }
 
 fn accept(ballot: Ballot, slot: u64, chosen: u64) -> Message {
@@ -193,7 +172,7 @@ fn bad_promise(rng: &mut Draws, ballot: Ballot, far: Ballot, slot: u64) -> Messa
         0 => (&[(slot, far, false)], false),
         1 => (&[(slot + 1, ballot, false), (slot, ballot, true)], false),
         2 => (&[(slot, Ballot::NONE, false)], false),
-        3 => (&[(SLOT_MAX + slot, ballot, true)], true),
+        3 => (&[(NUMBER_MAX + slot, ballot, true)], true),
         _ => (&[], true),
     };
     let report = |&(slot, ballot, chosen)| Report { slot, ballot, value: Value::noop(), chosen };
@@ -207,10 +186,10 @@ fn bad_promise(rng: &mut Draws, ballot: Ballot, far: Ballot, slot: u64) -> Messa
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Chance, RequestId};
+    use crate::base::RequestId;
     use crate::protocol::machine::KvOp;
     use crate::protocol::paxos::Command;
-    use std::collections::BTreeSet;
+    use crate::protocol::validate::assert_garbage_is_refused;
 
     #[test]
     fn messages_are_small_and_read_well() {
@@ -238,20 +217,11 @@ mod tests {
             promise.to_string(),
             "Promise ballot=4.2 accepted=[7 put x 1@4.2, 8 put x 1 chosen]"
         );
-        assert_eq!(promise.fault(), None);
+        assert_eq!(promise.validate(), Ok(()));
     }
 
     #[test]
     fn all_garbage_has_a_fault() {
-        let mut rng = Draws::new(Chance::from_seed(1));
-        let mut faults = BTreeSet::new();
-        let mut kinds = BTreeSet::new();
-        for _ in 0..10_000 {
-            let message = Message::garbage(&mut rng);
-            let _ = message.to_string();
-            kinds.insert(message.kind());
-            faults.insert(message.fault().unwrap_or_else(|| panic!("{message} is fine")));
-        }
-        assert_eq!((kinds.len(), faults.len() >= 9), (10, true), "{faults:?}");
+        assert_garbage_is_refused(10, 9, Message::validate);
     }
 }

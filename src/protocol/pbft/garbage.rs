@@ -1,12 +1,12 @@
 //! Messages that no correct replica sends. They test what a replica refuses.
 
-use super::options::NUMBER_MAX;
 use super::{
     Checkpoint, Claim, Digest, Message, NewView, Note, Party, Phase, PrePrepare, Proof, Request,
     Seal, Sealed, ViewChange, Vote,
 };
 use crate::base::{Draws, NodeId, RequestId};
 use crate::protocol::machine::KvOp;
+use crate::protocol::validate::NUMBER_MAX;
 use std::sync::Arc;
 
 /// A message that is malformed or has no valid proof.
@@ -65,25 +65,15 @@ pub(super) fn garbage(rng: &mut Draws) -> Message {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Chance, Wire};
-    use crate::protocol::pbft::keys::Keys;
-    use crate::protocol::pbft::proof::Authentication;
-    use std::collections::BTreeSet;
+    use crate::protocol::pbft::{Authentication, Keys};
+    use crate::protocol::validate::{assert_garbage_is_refused, ensure};
 
     #[test]
     fn all_garbage_is_refused() {
-        let mut rng = Draws::new(Chance::from_seed(1));
         let keys = Keys::of(1, 4, Authentication::Macs);
-        let (mut errors, mut kinds) = (BTreeSet::new(), BTreeSet::new());
-        for _ in 0..10_000 {
-            let message = Message::garbage(&mut rng);
-            assert!(!message.to_string().is_empty() && serde_json::to_value(&message).is_ok());
-            kinds.insert(message.kind());
-            let error = message.malformed(4, 20);
-            let refused = error.is_some() || !message.holds(&keys, NodeId(3));
-            assert!(refused, "{message} is valid");
-            errors.insert(error);
-        }
-        assert!(kinds.len() >= 9 && errors.len() >= 8, "{kinds:?} {errors:?}");
+        assert_garbage_is_refused(9, 8, |message: &Message| {
+            message.validate(4, 20)?;
+            ensure(message.holds(&keys, NodeId(3)), "an invalid proof")
+        });
     }
 }

@@ -16,6 +16,7 @@ use crate::base::{
     NodeId, Pace, RequestId, Target, TestSetup,
 };
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
+use crate::protocol::validate::{Validity, ensure};
 use std::sync::Arc;
 
 impl Core for Pbft {
@@ -157,7 +158,7 @@ impl Core for Pbft {
 
 impl Pbft {
     fn on_client_request(&mut self, request: Request, out: &mut Outbox) {
-        if let Some(error) = request.malformed() {
+        if let Err(error) = request.validate() {
             return out.ignore(error);
         }
         if !self.is_from_client(&request) {
@@ -170,7 +171,7 @@ impl Pbft {
     }
 
     fn on_message(&mut self, message: Message, out: &mut Outbox) {
-        if let Some(reason) = self.refusal(&message) {
+        if let Err(reason) = self.validate(&message) {
             return out.ignore(reason);
         }
         if let Some(mut faulty) = out.faulty(self) {
@@ -200,20 +201,15 @@ impl Pbft {
         }
     }
 
-    /// Why a message is refused before its content matters, if it is. Its seal alone tells who sent
-    /// it, whatever the network says.
-    fn refusal(&self, message: &Message) -> Option<&'static str> {
-        let malformed = message.malformed(self.replicas, u64::from(self.options.window));
-        if malformed.is_some() {
-            return malformed;
-        }
-        if message.sender() == Some(self.me) {
-            return Some("a message in this node's own name");
-        }
+    /// Checks a message before its content matters. Only its seal shows who sent it, whatever the
+    /// network says.
+    fn validate(&self, message: &Message) -> Validity {
+        message.validate(self.replicas, u64::from(self.options.window))?;
+        ensure(message.sender() != Some(self.me), "a message in this node's own name")?;
         if self.is(Mutant::NoAuthentication) || message.holds(&self.keys, self.me) {
-            return None;
+            return Ok(());
         }
-        Some(match (message, self.options.auth) {
+        Err(match (message, self.options.auth) {
             (Message::Relay(_), _) => refusals::NOT_SIGNED,
             (_, Authentication::Signatures) => refusals::BAD_SIGNATURE,
             (_, Authentication::Macs) => refusals::BAD_AUTHENTICATOR,

@@ -10,10 +10,6 @@ use std::sync::Arc;
 /// The most replicas. A set of replicas is one machine word.
 pub(super) const REPLICAS_MAX: usize = 31;
 
-/// The largest view and sequence number that a replica accepts. Sums of a few never overflow, and
-/// JSON can hold each one exactly.
-pub(super) const NUMBER_MAX: u64 = (1 << 53) - 1;
-
 /// The options of PBFT, with the defaults of a small cluster on a local network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions, Schema)]
 #[schemars(rename = "PbftOptions")]

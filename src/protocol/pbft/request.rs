@@ -1,10 +1,10 @@
 //! Clients' requests, and replicas' replies.
 
-use super::options::NUMBER_MAX;
 use super::seal::{Body, Seal, Sealed, content_of};
 use super::{Digest, Keys, Party};
 use crate::base::{NodeId, RequestId};
 use crate::protocol::machine::{KvOp, KvOutput};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
 use std::hash::Hash;
@@ -77,9 +77,8 @@ impl Request {
         self.seal.sender == client && keys.holds(client, receiver, &self.digest(), &self.seal.proof)
     }
 
-    /// Why the request is malformed, if it is.
-    pub(super) fn malformed(&self) -> Option<&'static str> {
-        (self.id.serial == 0 || self.id.serial > NUMBER_MAX).then_some("an invalid timestamp")
+    pub(super) fn validate(&self) -> Validity {
+        ensure((1..=NUMBER_MAX).contains(&self.id.serial), "an invalid timestamp")
     }
 }
 

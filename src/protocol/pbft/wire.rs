@@ -4,94 +4,76 @@ use super::digest::Digest;
 use super::message::{
     Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, Shown, ViewChange, Vote,
 };
-use super::options::{NUMBER_MAX, REPLICAS_MAX};
-use crate::base::{Cost, DescribeMessages, Wire, schema};
+use super::options::REPLICAS_MAX;
+use crate::base::{Cost, DescribeMessages, NodeId, Wire, schema};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 
 impl Message {
-    /// Why the message is malformed, if it is, in a cluster with this many replicas and this
-    /// window.
-    pub(super) fn malformed(&self, replicas: usize, window: u64) -> Option<&'static str> {
-        if self.sender().is_some_and(|sender| sender.index() >= replicas) {
-            return Some("a sender that is not a replica");
-        }
+    /// Checks that the message is well formed, in a cluster with this many replicas and this window.
+    pub(super) fn validate(&self, replicas: usize, window: u64) -> Validity {
+        let is_replica = |id: NodeId| id.index() < replicas;
+        ensure(self.sender().is_none_or(is_replica), "a sender that is not a replica")?;
         match self {
-            Message::Relay(request) => request.malformed(),
-            Message::PrePrepare(sealed) => sealed.body().malformed(),
-            Message::Vote(sealed) => invalid_number(sealed.body().view, sealed.body().seq),
-            Message::Checkpoint(sealed) => invalid_number(0, sealed.body().seq),
-            Message::ViewChange(sealed) => sealed.body().malformed(window),
+            Message::Relay(request) => request.validate(),
+            Message::PrePrepare(sealed) => sealed.body().validate(),
+            Message::Vote(sealed) => validate_number(sealed.body().view, sealed.body().seq),
+            Message::Checkpoint(sealed) => validate_number(0, sealed.body().seq),
+            Message::ViewChange(sealed) => sealed.body().validate(window),
             Message::NewView(sealed) => {
                 let NewView { view, changes, pre_prepares } = sealed.body();
-                if *view == 0 || *view > NUMBER_MAX {
-                    return Some("an invalid view");
-                }
-                if changes.len() > replicas || pre_prepares.len() as u64 > 2 * window {
-                    return Some("a list that is too long");
-                }
-                let changes = changes.iter().find_map(|change| change.body().malformed(window));
-                changes.or_else(|| pre_prepares.iter().find_map(|each| each.body().malformed()))
+                ensure((1..=NUMBER_MAX).contains(view), "an invalid view")?;
+                let fits = changes.len() <= replicas && pre_prepares.len() as u64 <= 2 * window;
+                ensure(fits, "a list that is too long")?;
+                changes.iter().try_for_each(|change| change.body().validate(window))?;
+                pre_prepares.iter().try_for_each(|each| each.body().validate())
             }
-            Message::State(sealed) => invalid_number(0, sealed.body().seq),
+            Message::State(sealed) => validate_number(0, sealed.body().seq),
             Message::Note(sealed) => match *sealed.body() {
                 Note::Ack { view, of, .. } | Note::Query { view, of, .. } => {
-                    if of.index() >= replicas {
-                        return Some("a view change without a valid replica");
-                    }
-                    invalid_number(view, 1)
+                    ensure(is_replica(of), "a view change without a valid replica")?;
+                    validate_number(view, 1)
                 }
                 Note::Status { view, stable, executed, .. } => {
-                    invalid_number(view, stable.max(executed).max(1))
+                    validate_number(view, stable.max(executed).max(1))
                 }
-                Note::Fetch { seq } => invalid_number(0, seq),
-                Note::Whisper { .. } => None,
+                Note::Fetch { seq } => validate_number(0, seq),
+                Note::Whisper { .. } => Ok(()),
             },
         }
     }
 }
 
-/// The error for a view or sequence number that is out of range.
-fn invalid_number(view: u64, seq: u64) -> Option<&'static str> {
-    if view > NUMBER_MAX {
-        return Some("an invalid view");
-    }
-    (seq == 0 || seq > NUMBER_MAX).then_some("an invalid number")
+/// Checks the range of a view and of a sequence number.
+fn validate_number(view: u64, seq: u64) -> Validity {
+    ensure(view <= NUMBER_MAX, "an invalid view")?;
+    ensure((1..=NUMBER_MAX).contains(&seq), "an invalid number")
 }
 
 impl PrePrepare {
-    fn malformed(&self) -> Option<&'static str> {
-        let request = self.request.as_ref().and_then(|request| request.malformed());
-        request.or_else(|| invalid_number(self.view, self.seq))
+    fn validate(&self) -> Validity {
+        self.request.as_ref().map_or(Ok(()), |request| request.validate())?;
+        validate_number(self.view, self.seq)
     }
 }
 
 impl ViewChange {
-    fn malformed(&self, window: u64) -> Option<&'static str> {
-        if self.view == 0 || self.view > NUMBER_MAX {
-            return Some("an invalid view");
-        }
-        if self.stable.seq > NUMBER_MAX {
-            return Some("an invalid number");
-        }
+    fn validate(&self, window: u64) -> Validity {
+        ensure((1..=NUMBER_MAX).contains(&self.view), "an invalid view")?;
+        ensure(self.stable.seq <= NUMBER_MAX, "an invalid number")?;
         // For each number, one request was prepared last, and one was pre-prepared in each view.
-        if self.prepared.len() as u64 > window
-            || self.pre_prepared.len() as u64 > window.saturating_mul(Claim::VIEWS_KEPT)
-            || self.checkpoints.len() as u64 > window + 1
-            || self.proof.len() > REPLICAS_MAX
-        {
-            return Some("a list that is too long");
-        }
+        let fits = self.prepared.len() as u64 <= window
+            && self.pre_prepared.len() as u64 <= window.saturating_mul(Claim::VIEWS_KEPT)
+            && self.checkpoints.len() as u64 <= window + 1
+            && self.proof.len() <= REPLICAS_MAX;
+        ensure(fits, "a list that is too long")?;
+        let numbers = self.stable.seq + 1..=self.stable.seq + window;
         for claim in self.prepared.iter().chain(&self.pre_prepared) {
-            if claim.view >= self.view {
-                return Some("a claim about a view that has not begun");
-            }
-            if claim.seq <= self.stable.seq || claim.seq > self.stable.seq + window {
-                return Some("a claim about a number outside the window");
-            }
+            ensure(claim.view < self.view, "a claim about a view that has not begun")?;
+            ensure(numbers.contains(&claim.seq), "a claim about a number outside the window")?;
         }
-        let in_order = self.prepared.is_sorted_by(|one, next| one.seq < next.seq);
-        (!in_order).then_some("claims that are out of order")
+        ensure(self.prepared.is_sorted_by(|a, b| a.seq < b.seq), "claims that are out of order")
     }
 }
 

@@ -1,11 +1,12 @@
 //! Elections (section 5.2), with PreVote (thesis, section 9.6).
 
 use super::config::{Config, quorum};
-use super::message::{Ask, MAX, Message, Vote};
+use super::message::{Ask, Message, Vote};
 use super::state::{Ballot, Outbox, Raft, Role};
 use super::{Milestone, Mutant};
 use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
+use crate::protocol::validate::NUMBER_MAX;
 
 impl Ballot {
     /// A candidate's ballot: it votes for itself, if it has a vote.
@@ -55,7 +56,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Thesis, 9.6: asks whether an election could be won, before the term is raised.
     fn pre_campaign(&mut self, out: &mut Outbox<M>) {
-        if !self.may_stand() || self.disk.term >= MAX {
+        if !self.may_stand() || self.disk.term >= NUMBER_MAX {
             return;
         }
         self.leader = None;
@@ -71,7 +72,7 @@ impl<M: StateMachine> Raft<M> {
     /// Section 5.2: "to begin an election, a follower increments its current term and transitions
     /// to candidate state. It then votes for itself and issues RequestVote RPCs in parallel".
     pub(super) fn campaign(&mut self, transfer: bool, out: &mut Outbox<M>) {
-        if !self.may_stand() || self.disk.term >= MAX {
+        if !self.may_stand() || self.disk.term >= NUMBER_MAX {
             return;
         }
         self.disk.term += 1;

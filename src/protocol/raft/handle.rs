@@ -165,8 +165,8 @@ impl<M: StateMachine> Raft<M> {
         if from == self.id {
             return out.ignore("a message from itself");
         }
-        if let Some(fault) = message.fault() {
-            return out.ignore(fault);
+        if let Err(reason) = message.validate() {
+            return out.ignore(reason);
         }
         match message.term().cmp(&self.disk.term) {
             Ordering::Greater => match &message {

@@ -3,14 +3,11 @@
 use super::{Config, Entry, Payload, Position};
 use crate::base::{DescribeMessages, Draws, NodeId, Schema, Wire, schema};
 use crate::protocol::machine::{Replicated, StateMachine};
+use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
-
-/// Greater terms and indexes are rejected. So sums of a few never overflow, and JSON can hold each
-/// one exactly.
-pub(super) const MAX: u64 = (1 << 53) - 1;
 
 /// The most entries that a message may carry.
 pub(super) const BATCH_MAX: usize = 10_000;
@@ -246,99 +243,74 @@ impl<M: StateMachine> Message<M> {
         }
     }
 
-    /// Why no correct node can have sent this message, as far as the message alone shows it.
-    pub(super) fn fault(&self) -> Option<&'static str> {
-        match self.term() {
-            0 => return Some("a message without a term"),
-            term if term > MAX => return Some("a term that is too large"),
-            _ => {}
-        }
+    /// Checks that a correct node can have sent this message, as far as the message alone shows it.
+    pub(super) fn validate(&self) -> Validity {
+        ensure(self.term() > 0, "a message without a term")?;
+        ensure(self.term() <= NUMBER_MAX, "a term that is too large")?;
         match self {
-            Message::PreVote(ask) | Message::RequestVote(ask) => ask.fault(),
-            Message::AppendEntries(append) => append.fault(),
-            Message::AppendEntriesReply(reply) => reply.fault(),
-            Message::InstallSnapshot { term, snapshot } => snapshot.fault(*term),
-            Message::InstallSnapshotReply { matched, .. } if *matched > MAX => {
-                Some("an index that is too large")
+            Message::PreVote(ask) | Message::RequestVote(ask) => {
+                let reached = ask.last.term < ask.term;
+                ensure(reached, "a candidate with an entry of a term that it has not reached")?;
+                ask.last.validate()
             }
-            _ => None,
+            Message::AppendEntries(append) => append.validate(),
+            Message::AppendEntriesReply(reply) => reply.validate(),
+            Message::InstallSnapshot { term, snapshot } => snapshot.validate(*term),
+            Message::InstallSnapshotReply { matched, .. } => validate_index(*matched),
+            _ => Ok(()),
         }
     }
+}
+
+fn validate_index(index: u64) -> Validity {
+    ensure(index <= NUMBER_MAX, "an index that is too large")
 }
 
 impl Position {
-    fn fault(self) -> Option<&'static str> {
-        if self.index > MAX || self.term > MAX {
-            return Some("an index that is too large");
-        }
-        ((self.index == 0) != (self.term == 0))
-            .then_some("an entry that lacks its term or its index")
-    }
-}
-
-impl Ask {
-    fn fault(&self) -> Option<&'static str> {
-        if self.last.term >= self.term {
-            return Some("a candidate with an entry of a term that it has not reached");
-        }
-        self.last.fault()
+    fn validate(self) -> Validity {
+        validate_index(self.index.max(self.term))?;
+        ensure((self.index == 0) == (self.term == 0), "an entry that lacks its term or its index")
     }
 }
 
 impl<O> Append<O> {
-    fn fault(&self) -> Option<&'static str> {
-        if let Some(fault) = self.prev.fault() {
-            return Some(fault);
-        }
-        if self.commit > MAX || self.round > MAX || self.entries.len() > BATCH_MAX {
-            return Some("a count that is too large");
-        }
+    fn validate(&self) -> Validity {
+        self.prev.validate()?;
+        let fits = self.commit.max(self.round) <= NUMBER_MAX && self.entries.len() <= BATCH_MAX;
+        ensure(fits, "a count that is too large")?;
         let mut term = self.prev.term;
         for entry in self.entries.as_slice() {
-            if entry.term() < term.max(1) {
-                return Some("entries whose terms decrease");
-            }
+            ensure(entry.term() >= term.max(1), "entries whose terms decrease")?;
             term = entry.term();
-            if let Payload::Config(config) = entry.payload()
-                && !config.is_sound()
-            {
-                return Some("an invalid configuration");
+            if let Payload::Config(config) = entry.payload() {
+                ensure(config.is_sound(), "an invalid configuration")?;
             }
         }
-        (term > self.term).then_some("an entry of a term later than the leader's")
+        ensure(term <= self.term, "an entry of a term later than the leader's")
     }
 }
 
 impl AppendReply {
-    fn fault(&self) -> Option<&'static str> {
-        let too_much = match self.result {
-            AppendResult::Accepted { matched } => matched > MAX,
+    fn validate(&self) -> Validity {
+        match self.result {
+            AppendResult::Accepted { matched } => validate_index(matched)?,
             AppendResult::Refused { prev, last, conflict } => {
-                if let Some(fault) = conflict.fault() {
-                    return Some(fault);
-                }
-                if conflict.index > prev || conflict.term > self.term {
-                    return Some("a conflict after the entry that the leader asked about");
-                }
-                prev > MAX || last > MAX
+                conflict.validate()?;
+                let is_before = conflict.index <= prev && conflict.term <= self.term;
+                ensure(is_before, "a conflict after the entry that the leader asked about")?;
+                validate_index(prev.max(last))?;
             }
-        };
-        (too_much || self.round > MAX).then_some("an index that is too large")
+        }
+        validate_index(self.round)
     }
 }
 
 impl<M: StateMachine> Snapshot<M> {
-    fn fault(&self, term: u64) -> Option<&'static str> {
-        if let Some(fault) = self.last.fault() {
-            return Some(fault);
-        }
-        if self.last.index == 0 {
-            return Some("an empty snapshot");
-        }
-        if self.last.term > term {
-            return Some("an entry of a term later than the leader's");
-        }
-        (!self.config.is_sound()).then_some("an invalid configuration")
+    fn validate(&self, term: u64) -> Validity {
+        self.last.validate()?;
+        ensure(self.last.index > 0, "an empty snapshot")?;
+        ensure(self.last.term <= term, "an entry of a term later than the leader's")?;
+        ensure(self.config.is_sound(), "an invalid configuration")
     }
 }
 
@@ -361,11 +333,11 @@ impl<M: StateMachine> Wire for Message<M> {
         matches!(self, Message::AppendEntries(append) if append.entries.is_empty())
     }
 
-    /// A message that breaks one rule of `Message::fault`, and is plausible otherwise.
+    /// A message that breaks one rule of `Message::validate`, and is plausible otherwise.
     fn garbage(rng: &mut Draws) -> Message<M> {
         let term = rng.between(1, 9);
         let index = rng.between(1, 40);
-        let huge = rng.between(MAX + 1, u64::MAX);
+        let huge = rng.between(NUMBER_MAX + 1, u64::MAX);
         let at = |term, index| Position { term, index };
         let ask = |term, last| Ask { term, last, transfer: index.is_multiple_of(2) };
         let append = |prev, terms: &[u64]| {
@@ -478,8 +450,9 @@ impl AppendReply {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Chance, RequestId};
+    use crate::base::RequestId;
     use crate::protocol::machine::{KvMachine, KvOp};
+    use crate::protocol::validate::assert_garbage_is_refused;
 
     #[test]
     fn messages_are_small_and_read_well() {
@@ -509,15 +482,6 @@ mod tests {
 
     #[test]
     fn all_garbage_has_a_fault_of_its_own() {
-        let mut rng = Draws::new(Chance::from_seed(1));
-        let mut faults = std::collections::BTreeSet::new();
-        let mut kinds = std::collections::BTreeSet::new();
-        for _ in 0..10_000 {
-            let message = Message::<KvMachine>::garbage(&mut rng);
-            let _ = message.to_string();
-            kinds.insert(message.kind());
-            faults.insert(message.fault().unwrap_or_else(|| panic!("{message} is fine")));
-        }
-        assert_eq!((kinds.len(), faults.len() >= 8), (9, true), "{faults:?}");
+        assert_garbage_is_refused(9, 8, Message::<KvMachine>::validate);
     }
 }
