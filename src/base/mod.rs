@@ -21,7 +21,8 @@ mod schema;
 mod seq;
 mod setup;
 mod time;
-mod words;
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) mod words;
 
 pub use chance::{Chance, Draws, Ratio};
 pub use conduct::Conduct;

@@ -1,6 +1,7 @@
 //! JSON and numbers as readable text.
 
 use serde_json::Value;
+use std::fmt::{Display, Write};
 
 /// An operation or a response as text: `put x 1`, not `{"put":["x",1]}`.
 #[must_use]
@@ -8,13 +9,9 @@ pub fn plain_words(value: &Value) -> String {
     match value {
         Value::Null => "nothing".to_owned(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => {
-            let items: Vec<_> = items.iter().map(plain_words).collect();
-            items.join(" ")
-        }
+        Value::Array(items) => joined(items.iter().map(plain_words), " "),
         Value::Object(fields) => {
-            let fields = fields.iter().map(|(verb, of)| format!("{verb} {}", plain_words(of)));
-            fields.collect::<Vec<_>>().join(" ")
+            joined(fields.iter().map(|(verb, of)| format!("{verb} {}", plain_words(of))), " ")
         }
         other => other.to_string(),
     }
@@ -28,9 +25,42 @@ pub fn counted(count: impl TryInto<u64>, word: &str) -> String {
     format!("{count} {word}{end}")
 }
 
+/// The items as text, with `separator` between them.
+pub fn joined(items: impl IntoIterator<Item = impl Display>, separator: &str) -> String {
+    let (mut text, mut before) = (String::new(), "");
+    for item in items {
+        // Writing to a string cannot fail.
+        let _ = write!(text, "{before}{item}");
+        before = separator;
+    }
+    text
+}
+
+/// Numbers in a sentence: `2`, `2 and 1`, `2, 1 and 4`.
+pub fn listed(numbers: impl IntoIterator<Item = impl Display>) -> String {
+    let mut text = joined(numbers, ", ");
+    if let Some(comma) = text.bytes().rposition(|byte| byte == b',') {
+        text.replace_range(comma..=comma, " and");
+    }
+    text
+}
+
+/// A list of which only the first items are shown: `[a, b, 3 more]`.
+pub fn first_of(items: impl ExactSizeIterator<Item = impl Display>, shown: usize) -> String {
+    let more = items.len().saturating_sub(shown);
+    let first = joined(items.take(shown), ", ");
+    if more == 0 { format!("[{first}]") } else { format!("[{first}, {more} more]") }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::counted;
+    use super::*;
+
+    #[test]
+    fn lists_read_well_at_every_length() {
+        assert_eq!([0, 1, 2, 3].map(|n| listed(0..n)), ["", "0", "0 and 1", "0, 1 and 2"]);
+        assert_eq!([0, 2, 3].map(|n| first_of(0..n, 2)), ["[]", "[0, 1]", "[0, 1, 1 more]"]);
+    }
 
     #[test]
     fn one_is_no_plural() {

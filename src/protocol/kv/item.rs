@@ -3,6 +3,7 @@
 use super::value::{Key, Value, validate_key};
 use super::{Clocks, Dot, Siblings, Version, VersionVector, WriteId, position_of};
 use crate::base::Schema;
+use crate::base::words::joined;
 use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
@@ -154,8 +155,7 @@ impl fmt::Display for Item {
             let dot = self.siblings.dot(place);
             version.to_string() + &dot.map_or_else(String::new, |dot| format!("@{dot}"))
         });
-        let versions: Vec<String> = versions.collect();
-        write!(f, "{}={} {}", self.key, versions.join("|"), self.siblings.clock())
+        write!(f, "{}={} {}", self.key, joined(versions, "|"), self.siblings.clock())
     }
 }
 

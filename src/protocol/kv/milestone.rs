@@ -1,6 +1,7 @@
 //! The facts that a node reports, for readers and for checkers.
 
 use super::{Context, Dot, Item, Key, Value, Version, WriteId};
+use crate::base::words::{joined, listed};
 use crate::base::{DescribeFacts, NodeId, RequestId, counted};
 use serde::Serialize;
 use std::sync::Arc;
@@ -154,9 +155,9 @@ pub enum Milestone {
     },
     /// It learns that the ring has changed.
     #[describe(Change)]
-    #[predicate(if *moving == 0, "learns that the ring now has {}", listed(members))]
+    #[predicate(if *moving == 0, "learns that the ring now has {}", names(members))]
     #[predicate("learns that the ring now has {}, and has {} to hand over",
-        listed(members), counted(*moving, "key"))]
+        names(members), counted(*moving, "key"))]
     RingChanged {
         /// Who belongs to it.
         members: Arc<[NodeId]>,
@@ -250,15 +251,14 @@ fn found(item: Option<&Item>, values: &[Value]) -> String {
 }
 
 fn held(item: &Item) -> String {
-    let versions: Vec<String> = item.siblings().iter().map(|version| version.to_string()).collect();
-    if versions.is_empty() { "deleted".to_owned() } else { versions.join(" | ") }
+    let versions = item.siblings();
+    if versions.is_empty() { "deleted".to_owned() } else { joined(versions.iter(), " | ") }
 }
 
-fn listed(nodes: &[NodeId]) -> String {
-    let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
-    match names.as_slice() {
+fn names(nodes: &[NodeId]) -> String {
+    match nodes {
         [] => "empty".to_owned(),
         [one] => format!("only node {one}"),
-        [rest @ .., last] => format!("nodes {} and {last}", rest.join(", ")),
+        _ => format!("nodes {}", listed(nodes)),
     }
 }

@@ -1,6 +1,7 @@
 //! The requests of clients, and the responses.
 
 use super::{Context, Dot, KEY_MAX, Key, SIBLINGS_MAX, VALUE_MAX, Value, WriteId};
+use crate::base::words::joined;
 use crate::base::{Display, NodeId, Schema, counted};
 use serde::de::{self, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -211,8 +212,10 @@ pub enum Reply {
 }
 
 /// What a read found.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvFound")]
+#[display(if values.is_empty(), "nothing")]
+#[display("{}{}", if *conflict { "conflict: " } else { "" }, joined(values.iter(), " | "))]
 pub struct Found {
     /// The values: none where there is nothing or it was deleted, several where they conflict.
     pub values: Arc<[Value]>,
@@ -296,17 +299,6 @@ impl Refusal {
         }
         let foreign = context.filter(|context| context.key != *key)?;
         Some(Refusal::ForeignContext(Arc::clone(&foreign.key)))
-    }
-}
-
-impl fmt::Display for Found {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.values.is_empty() {
-            return f.write_str("nothing");
-        }
-        let values: Vec<String> = self.values.iter().map(Value::to_string).collect();
-        let prefix = if self.conflict { "conflict: " } else { "" };
-        write!(f, "{prefix}{}", values.join(" | "))
     }
 }
 

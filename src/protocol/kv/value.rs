@@ -1,6 +1,7 @@
 //! Keys and values. A value is a whole number, a text, a set of those, or a record of those.
 
 use crate::base::Schema;
+use crate::base::words::joined;
 use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::Value as Json;
@@ -111,13 +112,10 @@ impl fmt::Display for Value {
         match self {
             Value::Number(number) => write!(f, "{number}"),
             Value::Text(text) => f.write_str(text),
-            Value::Set(items) => {
-                let items: Vec<String> = items.iter().map(Value::to_string).collect();
-                write!(f, "[{}]", items.join(", "))
-            }
+            Value::Set(items) => write!(f, "[{}]", joined(items.iter(), ", ")),
             Value::Record(fields) => {
                 let fields = fields.iter().map(|(name, value)| format!("{name} {value}"));
-                f.write_str(&fields.collect::<Vec<_>>().join(", "))
+                f.write_str(&joined(fields, ", "))
             }
         }
     }

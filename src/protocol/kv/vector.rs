@@ -6,6 +6,7 @@
 //! them". A write needs that if its client has not read everything (Preguiça, Baquero, Almeida,
 //! Fonte and Gonçalves, *Dotted Version Vectors: Logical Clocks for Optimistic Replication*, 2010).
 
+use crate::base::words::joined;
 use crate::base::{ClientId, Display, Micros, NodeId, Schema, SerializeDisplay};
 use crate::protocol::validate::NUMBER_MAX;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -260,8 +261,8 @@ impl FromIterator<(Actor, u64)> for VersionVector {
 
 impl fmt::Display for VersionVector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let dots = self.iter().map(|(actor, counter)| Dot { actor, counter }.to_string());
-        write!(f, "{{{}}}", dots.collect::<Vec<_>>().join(" "))
+        let dots = self.iter().map(|(actor, counter)| Dot { actor, counter });
+        write!(f, "{{{}}}", joined(dots, " "))
     }
 }
 

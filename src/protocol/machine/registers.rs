@@ -1,59 +1,42 @@
 //! The default state machine: named registers, each of which holds a whole number or nothing.
 
 use super::traits::{Answer, NoFact, StateMachine, Step};
-use crate::base::{ClientId, Draws, Micros, RequestId, Schema, schema};
+use crate::base::{ClientId, Display, Draws, Micros, RequestId, Schema, schema};
 use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;
-use std::fmt;
 use std::sync::Arc;
 
 /// An operation on one register.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum KvOp {
     /// Writes a value.
+    #[display("put {_0} {_1}")]
     Put(Arc<str>, i64),
     /// Reads the value.
+    #[display("get {_0}")]
     Get(Arc<str>),
     /// Writes the last value if the register holds the first (`null`: nothing).
+    #[display("cas {_0} {} {_2}", KvOutput::Value(*_1))]
     Cas(Arc<str>, Option<i64>, i64),
     /// Empties the register.
+    #[display("delete {_0}")]
     Delete(Arc<str>),
 }
 
-impl fmt::Display for KvOp {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            KvOp::Put(key, value) => write!(f, "put {key} {value}"),
-            KvOp::Get(key) => write!(f, "get {key}"),
-            KvOp::Cas(key, Some(old), new) => write!(f, "cas {key} {old} {new}"),
-            KvOp::Cas(key, None, new) => write!(f, "cas {key} nothing {new}"),
-            KvOp::Delete(key) => write!(f, "delete {key}"),
-        }
-    }
-}
-
 /// The output of an operation on a register.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Display)]
 pub enum KvOutput {
     /// The write or the deletion is done. In JSON `"ok"`.
+    #[display("ok")]
     Ok,
     /// The value that a read has found. In JSON the number, or `null` for nothing.
+    #[display(if _0.is_none(), "nothing")]
+    #[display("{}", _0.unwrap_or_default())]
     Value(Option<i64>),
     /// Whether a compare-and-swap has found the expected value. In JSON a boolean.
+    #[display("{}", if *_0 { "swapped" } else { "not swapped" })]
     Swapped(bool),
-}
-
-impl fmt::Display for KvOutput {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            KvOutput::Ok => f.write_str("ok"),
-            KvOutput::Value(Some(value)) => write!(f, "{value}"),
-            KvOutput::Value(None) => f.write_str("nothing"),
-            KvOutput::Swapped(true) => f.write_str("swapped"),
-            KvOutput::Swapped(false) => f.write_str("not swapped"),
-        }
-    }
 }
 
 impl Serialize for KvOutput {

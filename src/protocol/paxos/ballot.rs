@@ -1,5 +1,6 @@
 //! Ballots, and sets of acceptors.
 
+use crate::base::words::listed;
 use crate::base::{Display, NodeId, schema};
 use serde::{Serialize, Serializer};
 
@@ -94,11 +95,10 @@ impl Voters {
 
     /// "node 2", "nodes 0, 1 and 4".
     pub(super) fn words(self) -> String {
-        let names: Vec<String> = self.nodes().map(|node| node.to_string()).collect();
-        match &names[..] {
-            [] => "nobody".into(),
-            [only] => format!("node {only}"),
-            [rest @ .., last] => format!("nodes {} and {last}", rest.join(", ")),
+        match self.len() {
+            0 => "nobody".into(),
+            1 => format!("node {}", listed(self.nodes())),
+            _ => format!("nodes {}", listed(self.nodes())),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What clients ask, and how nodes answer them.
 
 use super::value::Value;
-use crate::base::{InvalidValue, NodeId, Schema};
+use crate::base::{Display, InvalidValue, NodeId, Schema};
 use crate::protocol::machine::{KvOp, KvOutput};
 use serde::de::{self, Unexpected};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -9,13 +9,15 @@ use std::fmt;
 use std::sync::Arc;
 
 /// What a client asks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "PaxosOp")]
 #[serde(untagged)]
 pub enum Op {
     /// Single-decree: propose this text, and say what is chosen.
+    #[display("propose {}", _0.propose)]
     Propose(Propose),
     /// An operation of the replicated machine. Single-decree Paxos takes it for a text.
+    #[display("{_0}")]
     Machine(KvOp),
 }
 
@@ -67,15 +69,6 @@ impl<'de> Deserialize<'de> for Op {
             return InvalidValue::read_within(value).map(Op::Machine);
         }
         InvalidValue::read_within(value).map(Op::Propose)
-    }
-}
-
-impl fmt::Display for Op {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Op::Propose(op) => write!(f, "propose {}", op.propose),
-            Op::Machine(op) => fmt::Display::fmt(op, f),
-        }
     }
 }
 

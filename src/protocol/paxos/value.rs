@@ -1,6 +1,7 @@
 //! What is chosen: a text in single-decree Paxos, a command of the machine in Multi-Paxos.
 
-use crate::base::{Digest, RequestId, SerializeDisplay, schema};
+use crate::base::words::first_of;
+use crate::base::{Digest, Display, RequestId, SerializeDisplay, schema};
 use crate::protocol::machine::KvOp;
 use serde::Serialize;
 use std::fmt;
@@ -89,8 +90,9 @@ impl fmt::Display for Value {
 schema!(Value as "PaxosValue" like String);
 
 /// The values of consecutive slots. Several messages share them. Only invalid messages have none.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(transparent)]
+#[display("{}", first_of(_0.iter(), 4))]
 pub struct Values(Arc<[Value]>);
 
 impl Values {
@@ -114,29 +116,6 @@ impl FromIterator<Value> for Values {
 impl From<Value> for Values {
     fn from(value: Value) -> Values {
         Values(Arc::new([value]))
-    }
-}
-
-impl fmt::Display for Values {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt_list(&self.0, 4, f)
-    }
-}
-
-/// Writes the first `shown` items of a list, and how many more there are.
-pub(super) fn fmt_list<T: fmt::Display>(
-    items: &[T],
-    shown: usize,
-    f: &mut fmt::Formatter<'_>,
-) -> fmt::Result {
-    f.write_str("[")?;
-    for (place, item) in items.iter().take(shown).enumerate() {
-        let comma = if place == 0 { "" } else { ", " };
-        write!(f, "{comma}{item}")?;
-    }
-    match items.len().saturating_sub(shown) {
-        0 => f.write_str("]"),
-        more => write!(f, ", {more} more]"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Messages on the network: how they read, and which ones no correct node sends.
 
-use super::value::{Value, Values, fmt_list};
-use super::{Accept, Ballot, Message, Promise, Report, Snapshot};
+use super::{Accept, Ballot, Message, Promise, Report, Snapshot, Value, Values};
+use crate::base::words::first_of;
 use crate::base::{Draws, NodeId, Wire};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use std::fmt;
@@ -71,8 +71,7 @@ impl fmt::Display for Message {
                 if let Some(snapshot) = &promise.snapshot {
                     write!(f, " snapshot={}", snapshot.slot)?;
                 }
-                f.write_str(" accepted=")?;
-                fmt_list(promise.reports.as_slice(), 3, f)
+                write!(f, " accepted={}", first_of(promise.reports.as_slice().iter(), 3))
             }
             Message::Accept(Accept { slot, values, chosen, .. }) => {
                 write!(f, " slot={slot} values={values} chosen={chosen}")

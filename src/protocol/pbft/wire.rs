@@ -5,6 +5,7 @@ use super::message::{
     Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, Shown, ViewChange, Vote,
 };
 use super::options::REPLICAS_MAX;
+use crate::base::words::joined;
 use crate::base::{Cost, DescribeMessages, NodeId, Wire, schema};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use std::fmt::{self, Display};
@@ -241,15 +242,14 @@ impl Display for Message {
                 write!(f, " n={seq} d={digest}")
             }
             Message::ViewChange(sealed) => {
-                let change = sealed.body();
-                write!(f, " v={} stable={} prepared=[", change.view, change.stable.seq)?;
-                list(f, change.prepared.iter().map(|claim| (claim.seq, claim.digest)))
+                let ViewChange { view, stable, prepared, .. } = sealed.body();
+                let prepared = list(prepared.iter().map(|claim| (claim.seq, claim.digest)));
+                write!(f, " v={view} stable={} prepared={prepared}", stable.seq)
             }
             Message::NewView(sealed) => {
-                let new = sealed.body();
-                write!(f, " v={} chosen=[", new.view)?;
-                let chosen = new.pre_prepares.iter().map(|sealed| sealed.body());
-                list(f, chosen.map(|chosen| (chosen.seq, chosen.digest)))
+                let NewView { view, pre_prepares, .. } = sealed.body();
+                let chosen = pre_prepares.iter().map(|it| (it.body().seq, it.body().digest));
+                write!(f, " v={view} chosen={}", list(chosen))
             }
             Message::State(sealed) => write!(f, " n={}", sealed.body().seq),
             Message::Note(sealed) => match *sealed.body() {
@@ -267,10 +267,7 @@ impl Display for Message {
     }
 }
 
-fn list(f: &mut fmt::Formatter<'_>, items: impl Iterator<Item = (u64, Digest)>) -> fmt::Result {
-    for (place, (seq, digest)) in items.enumerate() {
-        let comma = if place == 0 { "" } else { ", " };
-        write!(f, "{comma}{seq}:{digest}")?;
-    }
-    f.write_str("]")
+/// Sequence numbers with their digests: `[3:ba7816bf, 4:null]`.
+fn list(items: impl Iterator<Item = (u64, Digest)>) -> String {
+    format!("[{}]", joined(items.map(|(seq, digest)| format!("{seq}:{digest}")), ", "))
 }

@@ -1,5 +1,6 @@
 //! The members of the cluster, and what a majority of them is (section 6).
 
+use crate::base::words::joined;
 use crate::base::{NodeId, Schema, quorum::majority};
 use serde::Serialize;
 use std::fmt;
@@ -95,25 +96,12 @@ fn insert(set: &mut Vec<NodeId>, node: NodeId) {
 
 impl fmt::Display for Config {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "members {}", Numbers(&self.voters))?;
+        write!(f, "members {}", joined(&self.voters, ","))?;
         if self.is_joint() {
-            write!(f, " together with the old members {}", Numbers(&self.outgoing))?;
+            write!(f, " together with the old members {}", joined(&self.outgoing, ","))?;
         }
         if !self.learners.is_empty() {
-            write!(f, ", learners {}", Numbers(&self.learners))?;
-        }
-        Ok(())
-    }
-}
-
-/// Node numbers in a row: `1,2,3`.
-struct Numbers<'a>(&'a [NodeId]);
-
-impl fmt::Display for Numbers<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, node) in self.0.iter().enumerate() {
-            let comma = if place == 0 { "" } else { "," };
-            write!(f, "{comma}{node}")?;
+            write!(f, ", learners {}", joined(&self.learners, ","))?;
         }
         Ok(())
     }

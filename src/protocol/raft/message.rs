@@ -1,7 +1,8 @@
 //! What nodes send each other: figure 2's three calls, PreVote and TimeoutNow of the thesis.
 
 use super::{Config, Entry, Payload, Position};
-use crate::base::{DescribeMessages, Draws, NodeId, Schema, Wire, schema};
+use crate::base::words::first_of;
+use crate::base::{DescribeMessages, Display, Draws, NodeId, Schema, Wire, schema};
 use crate::protocol::machine::{Replicated, StateMachine};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
@@ -118,15 +119,18 @@ pub struct AppendReply {
 }
 
 /// Whether a follower accepted entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendResult {
     /// The follower's log is the leader's up to an index.
+    #[display("matched={matched}")]
     Accepted {
         /// That index: the last entry of the append.
         matched: u64,
     },
     /// The term was old, or the entry before the new ones is not there.
+    #[display(if conflict.index == 0, "refused prev={prev} last={last}")]
+    #[display("refused prev={prev} last={last} conflict={conflict}")]
     Refused {
         /// Index of the entry that was looked for.
         prev: u64,
@@ -398,8 +402,18 @@ impl<M: StateMachine> Display for Message<M> {
             Message::PreVoteReply(vote) | Message::RequestVoteReply(vote) => {
                 f.write_str(if vote.granted { " granted" } else { " refused" })
             }
-            Message::AppendEntries(append) => append.fmt_fields(f),
-            Message::AppendEntriesReply(reply) => reply.fmt_fields(f),
+            Message::AppendEntries(append) => {
+                let Append { round, prev, commit, entries, .. } = append;
+                let numbered = entries.as_slice().iter().enumerate().map(|(n, entry)| {
+                    format!("{}/{} {entry}", prev.index.wrapping_add(n as u64 + 1), entry.term())
+                });
+                write!(f, " prev={prev} commit={commit} entries={}", first_of(numbered, 4))?;
+                write_round(f, *round)
+            }
+            Message::AppendEntriesReply(reply) => {
+                write!(f, " {}", reply.result)?;
+                write_round(f, reply.round)
+            }
             Message::InstallSnapshot { snapshot, .. } => write!(f, " last={}", snapshot.last),
             Message::InstallSnapshotReply { matched, .. } => write!(f, " matched={matched}"),
             Message::TimeoutNow { .. } => Ok(()),
@@ -407,44 +421,8 @@ impl<M: StateMachine> Display for Message<M> {
     }
 }
 
-impl<O: Display> Append<O> {
-    fn fmt_fields(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        /// The line shows this many entries, and counts the rest.
-        const SHOWN: usize = 4;
-        write!(f, " prev={} commit={} entries=[", self.prev, self.commit)?;
-        let mut at = self.prev.index;
-        for entry in self.entries.as_slice().iter().take(SHOWN) {
-            let comma = if at == self.prev.index { "" } else { ", " };
-            at += 1;
-            write!(f, "{comma}{at}/{} {entry}", entry.term())?;
-        }
-        match self.entries.len().saturating_sub(SHOWN) {
-            0 => f.write_str("]")?,
-            more => write!(f, ", {more} more]")?,
-        }
-        match self.round {
-            0 => Ok(()),
-            round => write!(f, " round={round}"),
-        }
-    }
-}
-
-impl AppendReply {
-    fn fmt_fields(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.result {
-            AppendResult::Accepted { matched } => write!(f, " matched={matched}")?,
-            AppendResult::Refused { prev, last, conflict } => {
-                write!(f, " refused prev={prev} last={last}")?;
-                if conflict.index > 0 {
-                    write!(f, " conflict={conflict}")?;
-                }
-            }
-        }
-        match self.round {
-            0 => Ok(()),
-            round => write!(f, " round={round}"),
-        }
-    }
+fn write_round(f: &mut fmt::Formatter<'_>, round: u64) -> fmt::Result {
+    if round == 0 { Ok(()) } else { write!(f, " round={round}") }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! The facts that a node reports.
 
 use super::config::Config;
+use crate::base::words::listed;
 use crate::base::{DescribeFacts, Display, NodeId, RequestId, Schema};
 use crate::protocol::machine::{Fact, NoFact};
 use serde::Serialize;
@@ -250,10 +251,7 @@ fn votes_of(votes: &[NodeId], own: NodeId) -> String {
         [only] if *only == own => "its own vote".into(),
         [] => "no vote".into(),
         [only] => format!("a vote from {only}"),
-        [rest @ .., last] => {
-            let rest: Vec<String> = rest.iter().map(NodeId::to_string).collect();
-            format!("votes from {} and {last}", rest.join(", "))
-        }
+        _ => format!("votes from {}", listed(votes)),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Names of replicas, and edits as text and JSON. The types of [`crate::text`] have no JSON form.
 
+use crate::base::words::joined;
 use crate::base::{Micros, NodeId, Schema};
 use crate::text::{Edit, ElementId, ReplicaId, Version, What};
 use serde::{Serialize, Serializer};
@@ -110,39 +111,25 @@ pub(super) fn shown_version<S: Serializer>(
 }
 
 /// A version vector as text: `{0:4, 2:7}`.
-pub(super) struct Vector<'a>(pub &'a Version);
-
-impl fmt::Display for Vector<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("{")?;
-        for (at, (name, count)) in self.0.iter().enumerate() {
-            let comma = if at > 0 { ", " } else { "" };
-            write!(f, "{comma}{}:{count}", shown_name(name))?;
-        }
-        f.write_str("}")
-    }
+pub(super) fn version_text(version: &Version) -> String {
+    let entries = version.iter().map(|(name, count)| format!("{}:{count}", shown_name(name)));
+    format!("{{{}}}", joined(entries, ", "))
 }
 
-/// Edits in one line: `+“abc”@2:14 -3@0:7`.
-pub(super) struct Line<'a>(pub &'a [Edit]);
-
-impl fmt::Display for Line<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const SHOWN: usize = 4;
-        for edit in self.0.iter().take(SHOWN) {
-            match &edit.what {
-                What::Insert { text, .. } => write!(f, " +“{text}”@{}", shown_id(edit.id))?,
-                What::Delete { target, .. } => {
-                    write!(f, " -{}@{}", edit.len, shown_id(*target))?;
-                }
-                What::Restore { .. } | What::RestoreOthers { .. } => {
-                    write!(f, " ~{}@{}", edit.len, shown_id(edit.id))?
-                }
+/// Writes edits in one line, each after a space: `+“abc”@2:14 -3@0:7`.
+pub(super) fn write_edits(f: &mut fmt::Formatter<'_>, edits: &[Edit]) -> fmt::Result {
+    const SHOWN: usize = 4;
+    for Edit { id, len, what } in edits.iter().take(SHOWN) {
+        match what {
+            What::Insert { text, .. } => write!(f, " +“{text}”@{}", shown_id(*id))?,
+            What::Delete { target, .. } => write!(f, " -{len}@{}", shown_id(*target))?,
+            What::Restore { .. } | What::RestoreOthers { .. } => {
+                write!(f, " ~{len}@{}", shown_id(*id))?
             }
         }
-        match self.0.len().saturating_sub(SHOWN) {
-            0 => Ok(()),
-            rest => write!(f, " and {rest} more"),
-        }
+    }
+    match edits.len().saturating_sub(SHOWN) {
+        0 => Ok(()),
+        rest => write!(f, " and {rest} more"),
     }
 }

@@ -1,6 +1,6 @@
 //! The safety properties of the replicated text, checked against the oracle after each edit.
 
-use super::edits::{Vector, shown_name};
+use super::edits::{shown_name, version_text};
 use super::oracle::{Oracle, nth};
 use super::{Change, How, Milestone, Sequence};
 use crate::base::checks::numbered;
@@ -210,7 +210,7 @@ impl Watch<'_> {
             let text = format!(
                 "Nodes {other} and {} know the same edits, {}, but show “{}” and “{}”",
                 self.node,
-                Vector(&held.version),
+                version_text(&held.version),
                 short(&theirs.text),
                 short(&held.text)
             );

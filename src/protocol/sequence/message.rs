@@ -1,6 +1,6 @@
 //! What nodes send each other.
 
-use super::edits::{Line, Vector, shown, shown_version};
+use super::edits::{shown, shown_version, version_text, write_edits};
 use crate::base::{DescribeMessages, Schema, Wire};
 use crate::text::{Edit, Version};
 use serde::Serialize;
@@ -69,11 +69,10 @@ impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(Message::KINDS[self.kind()])?;
         match self {
-            Message::Edits(edits) | Message::Repair(edits) => write!(f, "{}", Line(edits)),
-            Message::Summary(version) => write!(f, " {}", Vector(version)),
-            Message::SummaryReply(summary) => {
-                write!(f, " {}{}", Vector(&summary.version), Line(&summary.edits))
-            }
+            Message::Edits(_) | Message::Repair(_) => {}
+            Message::Summary(version) => write!(f, " {}", version_text(version))?,
+            Message::SummaryReply(summary) => write!(f, " {}", version_text(&summary.version))?,
         }
+        write_edits(f, self.edits())
     }
 }
