@@ -110,9 +110,8 @@ impl<Fact> Properties<Fact> for () {
 }
 
 /// The options of a protocol that has none.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeOptions,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeOptions)]
 #[serde(deny_unknown_fields)]
 pub struct NoOptions {}
 

@@ -12,9 +12,8 @@ pub const MEMBERS_MAX: usize = 512;
 /// A node's heartbeat counter. Other nodes spread it by gossip, and see from it that the node is
 /// alive. A message with data names the receiver's newest heartbeat that the sender knows. From
 /// that, the receiver knows how old the message can be.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema, Display,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Serialize, Schema, Display)]
 #[schemars(rename = "KvBeat")]
 #[display(if *born > Micros::ZERO, "{count}@{born}")]
 #[display("{count}")]

@@ -228,9 +228,8 @@ pub struct Grave {
 
 /// A digest, a sum of digests or a position on the ring, in hexadecimal.
 // In JSON it is a text, since JavaScript's numbers cannot hold all 64 bits.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Schema, Display, SerializeDisplay,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Schema, Display, SerializeDisplay)]
 #[schemars(rename = "KvBits", with = "String")]
 #[display("{_0:016x}")]
 pub struct Bits(pub u64);

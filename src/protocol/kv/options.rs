@@ -142,19 +142,8 @@ fn too_short(option: &str, span: Micros, least: Micros) -> Option<InvalidValue> 
 }
 
 /// The kind of clock that orders versions.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "KvClocks")]
 #[serde(rename_all = "snake_case")]
 pub enum Clocks {
@@ -174,19 +163,8 @@ pub enum Clocks {
 }
 
 /// How the store resolves concurrent versions.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "KvResolver")]
 #[serde(rename_all = "snake_case")]
 pub enum Resolver {
@@ -210,9 +188,8 @@ pub enum Resolver {
 }
 
 /// The store with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "KvMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {

@@ -8,20 +8,8 @@ use std::hash::{Hash, Hasher};
 
 /// Identifies a write independently of all vectors, for readers and for checkers. Ordered by
 /// timestamp, which decides if the last writer wins.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Hash,
-    Schema,
-    Display,
-    SerializeDisplay,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Schema, Display, SerializeDisplay)]
 #[schemars(with = "String")]
 #[schemars(description = "Which write: its request, the node that took it, and that node's clock \
     in milliseconds, as in `c0#1@2/12.345`.")]

@@ -56,19 +56,8 @@ impl Switches for Options {
 }
 
 /// Which client the service refuses to break a deadlock.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Victim {
     /// Older sessions keep waiting.
@@ -84,9 +73,8 @@ pub enum Victim {
 }
 
 /// The lock manager with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "LockMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {

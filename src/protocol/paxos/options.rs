@@ -161,19 +161,8 @@ impl Options {
 }
 
 /// What is decided.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "PaxosMode")]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
@@ -191,19 +180,8 @@ pub enum Mode {
 }
 
 /// The nodes to which acceptors send their votes.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "PaxosLearning")]
 #[serde(rename_all = "snake_case")]
 pub enum Learning {
@@ -217,19 +195,8 @@ pub enum Learning {
 }
 
 /// How a read is answered.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "PaxosReads")]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
@@ -247,9 +214,8 @@ pub enum Reads {
 }
 
 /// Paxos with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "PaxosMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {

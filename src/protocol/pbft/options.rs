@@ -118,9 +118,8 @@ impl Options {
 }
 
 /// PBFT with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// A request can be executed although the next primary never hears of it. So its number can go

@@ -6,19 +6,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// What proves who said something.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Authentication {
     /// A replica can show a message to others, and they can check who sent it.

@@ -14,9 +14,8 @@ use std::sync::Arc;
 
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
 /// last entries: the later term first, then the longer log.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema, Display,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Serialize, Schema, Display)]
 #[display("{index}/{term}")]
 pub struct Position {
     /// The term of the entry; 0 before the first one.

@@ -180,19 +180,8 @@ impl<O: Switches> Options<O> {
 }
 
 /// How a read is answered.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    DescribeChoices,
-    Schema,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
     /// Before the leader answers, a majority must confirm that it still leads.
@@ -218,9 +207,8 @@ pub enum Reads {
 }
 
 /// Raft with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
     /// An entry of an older term counts as committed once a majority has it. A later leader can

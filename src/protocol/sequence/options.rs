@@ -59,9 +59,8 @@ impl Options {
 }
 
 /// The replicated text with one rule left out. Each variant says what goes wrong.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, DescribeChoices, Schema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "SequenceMutant")]
 #[serde(rename_all = "snake_case")]
 pub enum Mutant {
