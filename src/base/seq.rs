@@ -53,6 +53,11 @@ impl<T> Seq<T> {
         self.end() == self.start
     }
 
+    /// Roughly how many bytes a clone does not share: the last chunk, and the list of the others.
+    pub fn weight(&self) -> usize {
+        self.len() % CHUNK * size_of::<T>() + self.len() / CHUNK * 8
+    }
+
     /// How far `index` lies behind `base`, if it is not dropped. A peer may name any index: one
     /// that is too great for this machine's words must not come out as a small one.
     fn offset(&self, index: u64) -> Option<usize> {

@@ -162,8 +162,6 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn weight(&self) -> usize {
-        let ends =
-            self.reports.len() % 256 * size_of::<FirstReport>() + self.reports.len() / 256 * 8;
-        size_of::<Self>() + ends + self.oracle.weight() + self.timeouts.weight()
+        size_of::<Self>() + self.reports.weight() + self.oracle.weight() + self.timeouts.weight()
     }
 }

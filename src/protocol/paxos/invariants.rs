@@ -130,11 +130,9 @@ impl Monitor<Paxos> for Invariants {
     }
 
     fn weight(&self) -> usize {
-        let slots = self.slots.len();
-        let ends = slots % 256 * size_of::<Slot>() + slots / 256 * 8;
         let maps = self.others.len() * 64 + self.requests.len() * 24 + self.texts.len() * 16;
         let nodes = self.promised.len() * 8 + self.progress.len() * size_of::<Progress>();
-        size_of::<Self>() + ends + maps + nodes
+        size_of::<Self>() + self.slots.weight() + maps + nodes
     }
 
     fn crashed(&mut self, node: NodeId, disk_lost: bool) {

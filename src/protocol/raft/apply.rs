@@ -1,5 +1,6 @@
 //! Applies committed entries to the state machine, responds to clients, and takes snapshots.
 
+use super::log::Slot;
 use super::{Milestone, Payload, Raft, Reply, Snapshot};
 use crate::base::{Effects, RequestId};
 use crate::protocol::machine::{INTERNAL, Outcome, Replicated, StateMachine, Step};
@@ -20,10 +21,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn apply_committed(&mut self, out: &mut Effects<Self>) {
         while self.applied < self.commit {
             let index = self.applied + 1;
-            let Some(chain) = self.disk.log.chain_at(index) else {
-                break;
-            };
-            let Some(entry) = self.disk.log.entry(index).map(Arc::clone) else {
+            let Some(Slot { chain, entry, .. }) = self.disk.log.slot(index).cloned() else {
                 break;
             };
             self.applied = index;
@@ -58,7 +56,8 @@ impl<M: StateMachine> Raft<M> {
         if !leads {
             return;
         }
-        // The current leader responds, even if another leader accepted the request.
+        // The current leader responds, even if an earlier leader accepted the request: the client may
+        // still wait.
         for (request, output) in answers {
             out.milestone(Milestone::Acknowledged { request, index, chain });
             out.reply(request, Reply::Done(output));
@@ -66,7 +65,6 @@ impl<M: StateMachine> Raft<M> {
         if id == INTERNAL {
             return;
         }
-        // The current leader responds, also for entries of earlier leaders: the client may still wait.
         match outcome {
             Outcome::New(output) => {
                 out.milestone(Milestone::Acknowledged { request: id, index, chain });

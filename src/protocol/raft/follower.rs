@@ -93,9 +93,7 @@ impl<M: StateMachine> Raft<M> {
             return false;
         }
         // Section 5.2: a candidate that hears of a leader of its term "returns to follower state".
-        if !matches!(self.role, Role::Follower) {
-            self.role = Role::Follower;
-        }
+        self.role = Role::Follower;
         self.leader = Some(from);
         self.heard = Some(self.now);
         self.arm_election(out);
@@ -115,11 +113,9 @@ impl<M: StateMachine> Raft<M> {
         let mut index = append.prev.index;
         let had_vote = self.config().votes(self.id);
         if self.is(Mutant::TruncateAlways) {
-            let sent = append.entries.as_slice().iter().zip(index + 1..);
-            let conflict = sent.into_iter().any(|(entry, at)| {
-                let term = self.disk.log.term_at(at);
-                term.is_some_and(|term| term != entry.term())
-            });
+            let mut sent = append.entries.as_slice().iter().zip(index + 1..);
+            let conflict = sent
+                .any(|(new, at)| self.disk.log.term_at(at).is_some_and(|old| old != new.term()));
             self.truncate_from(index.max(base).saturating_add(1), conflict, out);
         }
         for entry in append.entries.as_slice() {

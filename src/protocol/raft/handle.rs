@@ -2,14 +2,13 @@
 
 use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
-use super::{Admin, Ask, Invariants, Message, Milestone, Op, Options, Reply};
+use super::{Admin, Ask, Invariants, Message, Milestone, Op, Options, Reply, Vote};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     Micros, NodeId, Pace, RequestId, TestSetup,
 };
 use crate::protocol::machine::{Fact, StateMachine};
 use serde_json::Value;
-use std::cmp::Ordering;
 use std::sync::Arc;
 
 impl<M: StateMachine> Core for Raft<M> {
@@ -168,30 +167,26 @@ impl<M: StateMachine> Raft<M> {
         if let Err(reason) = message.validate() {
             return out.ignore(reason);
         }
-        match message.term().cmp(&self.disk.term) {
-            Ordering::Greater => match &message {
-                // Thesis 9.6: neither asking nor agreeing raises a term.
-                Message::PreVote(_) => {}
-                Message::PreVoteReply(vote) if vote.granted => {}
+        let from_follower = matches!(
+            message,
+            Message::AppendEntriesReply(_) | Message::InstallSnapshotReply { .. }
+        );
+        if message.term() > self.disk.term {
+            match &message {
+                // Thesis 9.6: neither a pre-vote request nor a granted pre-vote raises a term.
+                Message::PreVote(_) | Message::PreVoteReply(Vote { granted: true, .. }) => {}
                 Message::RequestVote(ask) if self.protects_leader(ask) => {
                     return out.ignore("this node has heard from a leader recently");
                 }
-                Message::AppendEntriesReply(_) | Message::InstallSnapshotReply { .. }
-                    if self.is_left_out(from) =>
-                {
+                _ if from_follower && self.is_left_out(from) => {
                     return out.ignore("a later term from a node that is not a member");
                 }
                 _ => self.adopt(message.term(), out),
-            },
-            Ordering::Less => match &message {
-                Message::RequestVoteReply(_)
-                | Message::AppendEntriesReply(_)
-                | Message::InstallSnapshotReply { .. } => {
-                    return out.ignore("a response from an older term");
-                }
-                _ => {}
-            },
-            Ordering::Equal => {}
+            }
+        } else if message.term() < self.disk.term
+            && (from_follower || matches!(message, Message::RequestVoteReply(_)))
+        {
+            return out.ignore("a response from an older term");
         }
         match message {
             Message::PreVote(ask) => self.on_pre_vote(from, ask, out),

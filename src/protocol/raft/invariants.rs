@@ -214,8 +214,7 @@ impl LogWatch {
     }
 
     fn weight(&self) -> usize {
-        let ends = self.known.len() % 256 * size_of::<Known>() + self.known.len() / 256 * 8;
-        size_of::<Self>() + ends + self.others.len() * 32 + self.leaders.len() * 96
+        size_of::<Self>() + self.known.weight() + self.others.len() * 32 + self.leaders.len() * 96
     }
 
     /// Election safety: at most one leader in a term.

@@ -45,6 +45,13 @@ impl<M: StateMachine> Raft<M> {
         index
     }
 
+    /// Sends new entries. If the leader alone is a majority, they are committed at once.
+    #[inline]
+    pub(super) fn replicate(&mut self, out: &mut Outbox<M>) {
+        self.send_to_all(false, out);
+        self.advance_commit(out);
+    }
+
     /// The leader's own state, and what it reads of the rest when it sends messages.
     #[inline]
     fn as_leader(&mut self) -> Option<(&mut Leader<M>, NodeParts<'_, M>)> {
@@ -93,7 +100,6 @@ impl<M: StateMachine> Raft<M> {
             leader.peers.iter_mut().for_each(|peer| peer.active = false);
             return out.set_timer(Timer::Quorum, self.options.election_timeout[1]);
         }
-        self.leader = None;
         self.follow(self.disk.term, StepDown::NoQuorum, out);
     }
 
@@ -126,12 +132,15 @@ impl<M: StateMachine> Raft<M> {
         }
         peer.heard = Some(self.now);
         peer.active = true;
-        let newly = !peer.confirmed && reply.round == leader.rounds.token;
+        let is_current = reply.round == leader.rounds.token(self.options.mutant);
+        let newly = is_current && !peer.confirmed;
         peer.confirmed |= newly;
         match reply.result {
             AppendResult::Accepted { matched } => {
-                let commit = leader.rounds.commit_known(reply.round, matched);
-                peer.commit = peer.commit.max(commit);
+                if is_current {
+                    // Every append of this round carries at least the commit index of its start.
+                    peer.commit = peer.commit.max(leader.rounds.commit.min(matched));
+                }
                 peer.on_accepted(matched, self.now);
                 self.after_match(place, out);
             }
@@ -195,8 +204,7 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         let (machine, options) = (&self.state.machine, &self.options.machine);
-        let due = machine.due(options, &mut leader.clocks, self.now);
-        for op in due {
+        for op in machine.due(options, &mut leader.clocks, self.now) {
             self.append_own(Payload::Command { id: INTERNAL, op }, out);
         }
     }
@@ -209,8 +217,7 @@ impl<M: StateMachine> Raft<M> {
         let Role::Leader(leader) = &mut self.role else {
             return false;
         };
-        let now = self.now;
-        let silent = |peer: &Peer| peer.heard.is_none_or(|heard| now.since(heard) >= longest);
+        let silent = |peer: &Peer| peer.heard.is_none_or(|heard| self.now.since(heard) >= longest);
         leader
             .peers
             .retain(|peer| config.knows(peer.node) || (peer.commit < since && !silent(peer)));

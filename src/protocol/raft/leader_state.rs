@@ -3,9 +3,10 @@
 use super::config::{Config, reached_by_quorum};
 use super::message::Batch;
 use super::peer::Peer;
-use super::rounds::Rounds;
+use super::rounds::{Read, Rounds};
 use crate::base::{NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
+use std::collections::VecDeque;
 
 /// The state that only a leader has (figure 2, "volatile state on leaders"). Each election creates it again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -16,7 +17,9 @@ pub(super) struct Leader<M: StateMachine> {
     pub own_votes: [bool; 2],
     /// The entries of the last append, because most followers get the same ones.
     pub cache: (u64, u64, Batch<M::Op>),
-    pub rounds: Rounds<M>,
+    pub rounds: Rounds,
+    /// The reads that wait for a round.
+    pub reads: VecDeque<Read<M::Op>>,
     pub transfer: Option<Transfer>,
     /// The membership changes that clients wait for.
     pub changes: Vec<MemberChange>,
@@ -32,6 +35,7 @@ impl<M: StateMachine> Leader<M> {
             own_votes: [false; 2],
             cache: (0, 0, Batch::EMPTY),
             rounds: Rounds::default(),
+            reads: VecDeque::new(),
             transfer: None,
             changes: Vec::new(),
             clocks: M::take_office(last),

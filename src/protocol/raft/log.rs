@@ -184,12 +184,9 @@ impl<O> Log<O> {
 
     /// The position of the last entry.
     pub fn last(&self) -> Position {
-        match self.slots.last() {
-            Some(slot) if !self.slots.is_empty() => {
-                Position { term: slot.term, index: self.last_index() }
-            }
-            _ => self.base,
-        }
+        self.slots
+            .last()
+            .map_or(self.base, |slot| Position { term: slot.term, index: self.last_index() })
     }
 
     /// The last entry that is not held any more: the snapshot's, or 0/0.
@@ -218,6 +215,10 @@ impl<O> Log<O> {
         self.slots.at(index).map(|slot| &slot.entry)
     }
 
+    pub(super) fn slot(&self, index: u64) -> Option<&Slot<O>> {
+        self.slots.at(index)
+    }
+
     /// The entries of `from..=to` that are held.
     pub fn entries(&self, from: u64, to: u64) -> impl Iterator<Item = &Arc<Entry<O>>> + '_ {
         self.slots.range(from, to.saturating_add(1)).map(|slot| &slot.entry)
@@ -225,10 +226,7 @@ impl<O> Log<O> {
 
     /// Appends an entry; gives its index and the digest of the log up to it.
     pub(super) fn push(&mut self, entry: Arc<Entry<O>>) -> (u64, u64) {
-        let before = match self.slots.last() {
-            Some(slot) if !self.slots.is_empty() => slot.chain,
-            _ => self.base_chain,
-        };
+        let before = self.slots.last().map_or(self.base_chain, |slot| slot.chain);
         let chain = Digest::of(&(before, entry.term, entry.digest));
         let index = self.slots.end();
         self.slots.push(Slot { term: entry.term, chain, entry });

@@ -17,10 +17,9 @@ impl<M: StateMachine> Raft<M> {
         let Role::Leader(leader) = &self.role else {
             return out.reply(id, Reply::NotLeader(self.known_leader()));
         };
-        let transferring = leader.transfer.is_some();
         match admin {
             Admin::Transfer(to) => self.on_transfer(id, to, out),
-            _ if transferring => out.reply(id, Reply::NotLeader(None)),
+            _ if leader.transfer.is_some() => out.reply(id, Reply::NotLeader(None)),
             Admin::Add(node) => self.on_change(id, node, true, out),
             Admin::Remove(node) => self.on_change(id, node, false, out),
         }
@@ -72,8 +71,7 @@ impl<M: StateMachine> Raft<M> {
     fn write_own_entry(&mut self, out: &mut Outbox<M>) {
         if self.disk.log.last().term != self.disk.term {
             self.append_own(Payload::Noop, out);
-            self.send_to_all(false, out);
-            self.advance_commit(out);
+            self.replicate(out);
         }
     }
 
@@ -109,12 +107,10 @@ impl<M: StateMachine> Raft<M> {
         let index = self.append_own(Payload::Config(Arc::clone(&config)), out);
         self.note_config(index);
         out.milestone(Milestone::ConfigAppended { index, config: Arc::clone(&config) });
-        let own = self.id;
         if let Role::Leader(leader) = &mut self.role {
-            leader.apply_config(own, &config, before);
+            leader.apply_config(self.id, &config, before);
         }
-        self.send_to_all(false, out);
-        self.advance_commit(out);
+        self.replicate(out);
     }
 
     /// Starts to give a learner its vote, by C_old,new, once its log reaches the commit index.
@@ -130,9 +126,8 @@ impl<M: StateMachine> Raft<M> {
         let Role::Leader(leader) = &self.role else {
             return;
         };
-        let caught_up = |matched: u64| matched >= self.commit;
         let matched = leader.peer(node).map_or(0, |peer| peer.matched);
-        if leader.transfer.is_none() && caught_up(matched) {
+        if leader.transfer.is_none() && matched >= self.commit {
             let next = config.joint_with(config.with_voter(node, true));
             self.write_config(next, out);
         }
@@ -154,7 +149,6 @@ impl<M: StateMachine> Raft<M> {
             // first notifies the others of the commit. The next leader promotes any remaining
             // learner.
             self.send_to_all(true, out);
-            self.leader = None;
             return self.follow(self.disk.term, StepDown::Removed, out);
         }
         if let Some(node) = config.learners.first().copied() {

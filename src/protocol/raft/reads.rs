@@ -23,13 +23,13 @@ impl<M: StateMachine> Raft<M> {
         if by_lease && knows && leader.rounds.lease_until.is_some_and(holds) {
             return self.read_now(id, &op, ReadRight::Lease, out);
         }
-        if leader.rounds.reads.iter().any(|read| read.id == id) {
+        if leader.reads.iter().any(|read| read.id == id) {
             return out.ignore("a read that is already waiting");
         }
         // Thesis 6.4, step 1: without a committed entry of its own term the leader does not know
         // the newest commit index, so the read waits for one.
         let round = knows.then_some(leader.rounds.begun + 1);
-        leader.rounds.reads.push_back(Read { id, op, round });
+        leader.reads.push_back(Read { id, op, round });
         self.begin_round_for_reads(out);
     }
 
@@ -46,11 +46,11 @@ impl<M: StateMachine> Raft<M> {
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
-        if !knows || leader.rounds.reads.is_empty() {
+        if !knows || leader.reads.is_empty() {
             return;
         }
         let next = leader.rounds.begun + 1;
-        for read in &mut leader.rounds.reads {
+        for read in &mut leader.reads {
             read.round.get_or_insert(next);
         }
         self.begin_round_for_reads(out);
@@ -63,7 +63,7 @@ impl<M: StateMachine> Raft<M> {
         };
         let next = leader.rounds.begun + 1;
         let wanted = |read: &Read<M::Op>| read.round == Some(next);
-        if !leader.rounds.open && leader.rounds.reads.iter().any(wanted) {
+        if !leader.rounds.open && leader.reads.iter().any(wanted) {
             self.begin_round();
             self.send_to_all(true, out);
             self.count_round(out);
@@ -72,7 +72,6 @@ impl<M: StateMachine> Raft<M> {
 
     /// Begins a round unless one is under way. What is sent from now on carries its token.
     pub(super) fn begin_round(&mut self) {
-        let fresh = !self.is(Mutant::ReusedReadToken);
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
@@ -80,9 +79,6 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         leader.rounds.begun += 1;
-        if fresh {
-            leader.rounds.token = leader.rounds.begun;
-        }
         leader.rounds.open = true;
         leader.rounds.started = self.now;
         leader.rounds.commit = self.commit;
@@ -110,20 +106,14 @@ impl<M: StateMachine> Raft<M> {
             // timeout from then on.
             rounds.lease_until = Some(rounds.started + lease);
         }
-        let mut count = 0;
-        let due = |read: &Read<M::Op>| read.round.is_some_and(|round| round <= rounds.begun);
-        while rounds.reads.front().is_some_and(due) {
-            if let Some(read) = rounds.reads.pop_front() {
-                count += 1;
+        let is_due = |read: &&Read<M::Op>| read.round.is_some_and(|round| round <= rounds.begun);
+        let count = leader.reads.iter().take_while(is_due).count();
+        if count > 0 {
+            for read in leader.reads.drain(..count) {
                 out.reply(read.id, Reply::Done(self.state.machine.query(&read.op)));
             }
-        }
-        if count > 0 {
-            out.milestone(Milestone::ReadsServed {
-                count,
-                index: self.applied,
-                right: ReadRight::Round,
-            });
+            let (count, index) = (count as u32, self.applied);
+            out.milestone(Milestone::ReadsServed { count, index, right: ReadRight::Round });
         }
         self.begin_round_for_reads(out);
     }

@@ -3,7 +3,7 @@
 use super::leader_state::Leader;
 use super::peer::Mode;
 use super::{Append, Batch, Disk, Log, Message, Options, Position, Raft, Reply};
-use crate::base::{Effects, Micros, NodeId};
+use crate::base::{Effects, Micros};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
 
@@ -82,7 +82,7 @@ impl<M: StateMachine> Leader<M> {
     }
 
     fn append(&self, prev: Position, entries: Batch<M::Op>, parts: &NodeParts<M>) -> Message<M> {
-        let (term, round) = (parts.disk.term, self.rounds.token);
+        let (term, round) = (parts.disk.term, self.rounds.token(parts.options.mutant));
         Message::AppendEntries(Append { term, round, prev, commit: parts.commit, entries })
     }
 
@@ -102,15 +102,14 @@ impl<M: StateMachine> Leader<M> {
     /// The node is no longer the leader. It redirects clients that wait for a read or a transfer. It
     /// does not redirect clients that wait for a log entry, because the entry may still be committed.
     ///
-    /// A leader that is deposed by a later term does not know its successor. If it has asked a node to
-    /// take over, it sends the client of the transfer there (thesis, 3.10).
-    pub(super) fn step_down(self, successor: Option<NodeId>, out: &mut Effects<Raft<M>>) {
-        for read in self.rounds.reads {
-            out.reply(read.id, Reply::NotLeader(successor));
+    /// It does not know its successor. But if it has asked a node to take over, it sends the client of
+    /// the transfer there (thesis, 3.10).
+    pub(super) fn step_down(self, out: &mut Effects<Raft<M>>) {
+        for read in self.reads {
+            out.reply(read.id, Reply::NotLeader(None));
         }
         if let Some(transfer) = self.transfer {
-            let successor = successor.or(transfer.sent.then_some(transfer.to));
-            out.reply(transfer.request, Reply::NotLeader(successor));
+            out.reply(transfer.request, Reply::NotLeader(transfer.sent.then_some(transfer.to)));
         }
     }
 }

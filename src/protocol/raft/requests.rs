@@ -35,8 +35,7 @@ impl<M: StateMachine> Raft<M> {
             // it responds immediately without re-executing the request".
             if session.serial == id.serial {
                 let Some(output) = session.output.clone() else {
-                    let machine = &self.state.machine;
-                    machine.hear(&mut leader.clocks, id.client, self.now);
+                    self.state.machine.hear(&mut leader.clocks, id.client, self.now);
                     return out.ignore("a request that is already being handled");
                 };
                 return out.reply(id, Reply::Done(output));
@@ -46,7 +45,6 @@ impl<M: StateMachine> Raft<M> {
             }
         }
         self.append_own(Payload::Command { id, op }, out);
-        self.send_to_all(false, out);
-        self.advance_commit(out);
+        self.replicate(out);
     }
 }

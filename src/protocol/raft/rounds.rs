@@ -1,59 +1,38 @@
 //! The rounds in which a leader confirms that it still leads (thesis, 6.4). `reads.rs` runs them.
 
+use super::Mutant;
 use crate::base::{Micros, RequestId};
-use crate::protocol::machine::StateMachine;
-use std::collections::VecDeque;
 
 /// A read that waits.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Read<O> {
     pub id: RequestId,
     pub op: O,
-    /// The round that has to be confirmed; none yet while the leader does not know how far the
-    /// log is committed.
+    /// The round that has to be confirmed. `None` while the leader does not know the commit index.
     pub round: Option<u64>,
 }
 
-/// A leader's rounds, and what waits for them.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Rounds<M: StateMachine> {
-    /// How many rounds were begun.
+/// A leader's rounds, and the lease that follows from them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Rounds {
+    /// How many rounds have begun.
     pub begun: u64,
-    /// What messages of the present round carry. With the term it is unique: answers to older
-    /// rounds confirm nothing.
-    pub token: u64,
-    /// The present round is not confirmed yet.
+    /// The current round is not confirmed yet.
     pub open: bool,
-    /// When the present round began.
+    /// When the current round began.
     pub started: Micros,
-    /// Up to where the log was committed when the present round began.
+    /// The commit index when the current round began.
     pub commit: u64,
-    pub reads: VecDeque<Read<M::Op>>,
-    /// Until when nobody else can have been elected, by the leader's clock (thesis, 6.4.1).
+    /// Until when no other leader can have been elected, by the leader's clock (thesis, 6.4.1).
     pub lease_until: Option<Micros>,
-    /// No lease is granted in this term any more.
+    /// The leader takes no more leases in this term.
     pub lease_disabled: bool,
 }
 
-impl<M: StateMachine> Default for Rounds<M> {
-    fn default() -> Rounds<M> {
-        Rounds {
-            begun: 0,
-            token: 0,
-            open: false,
-            started: Micros::ZERO,
-            commit: 0,
-            reads: VecDeque::new(),
-            lease_until: None,
-            lease_disabled: false,
-        }
-    }
-}
-
-impl<M: StateMachine> Rounds<M> {
-    /// The commit index that a follower must have, if it responds to `round` and matches up to
-    /// `matched`.
-    pub(super) fn commit_known(&self, round: u64, matched: u64) -> u64 {
-        if round == self.token { self.commit.min(matched) } else { 0 }
+impl Rounds {
+    /// The number that messages of the current round carry. It is unique within a term, so a response
+    /// to an older round confirms nothing.
+    pub(super) fn token(&self, mutant: Option<Mutant>) -> u64 {
+        if mutant == Some(Mutant::ReusedReadToken) { 0 } else { self.begun }
     }
 }

@@ -308,7 +308,6 @@ impl<M: StateMachine> Raft<M> {
         if self.is_leader() && self.is(Mutant::KeepsLeading) {
             return;
         }
-        self.leader = None;
         self.follow(led, StepDown::LaterTerm(term), out);
     }
 
@@ -316,6 +315,7 @@ impl<M: StateMachine> Raft<M> {
     /// of date, it immediately reverts to follower state"). `led` is the term of the
     /// leadership that ends.
     pub(super) fn follow(&mut self, led: u64, reason: StepDown, out: &mut Outbox<M>) {
+        self.leader = None;
         let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) else {
             return;
         };
@@ -323,7 +323,7 @@ impl<M: StateMachine> Raft<M> {
         out.cancel_timer(Timer::Heartbeat);
         out.cancel_timer(Timer::Quorum);
         out.cancel_timer(Timer::Transfer);
-        leader.step_down(self.leader, out);
+        leader.step_down(out);
         // As a leader it had no election timer. Without one it would never stand for election again, and
         // a cluster of such nodes would stop.
         if !self.is(Mutant::NoRearm) {

@@ -10,11 +10,10 @@ impl<M: StateMachine> Raft<M> {
     /// Thesis, 3.10, step 1: "the prior leader stops accepting new client requests".
     pub(super) fn on_transfer(&mut self, request: RequestId, to: NodeId, out: &mut Effects<Self>) {
         let votes = self.config().voters.contains(&to);
-        let own = self.id;
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
-        if to == own {
+        if to == self.id {
             return out.reply(request, Reply::Changed);
         }
         if !votes {
@@ -38,27 +37,20 @@ impl<M: StateMachine> Raft<M> {
     /// Steps 2 and 3: once the successor has the leader's whole log, the leader asks it to start an
     /// election without waiting for a timeout.
     pub(super) fn hand_over_if_ready(&mut self, node: NodeId, out: &mut Effects<Self>) {
-        let last = self.disk.log.last_index();
-        let term = self.disk.term;
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
-        if leader.transfer.is_none() {
-            return;
-        }
-        let ready = leader.peer(node).is_some_and(|peer| peer.matched == last);
-        if let Some(transfer) = &mut leader.transfer
-            && transfer.to == node
-            && ready
-            && !transfer.sent
+        if let Some(transfer @ Transfer { to, sent: false, .. }) = leader.transfer
+            && to == node
+            && leader.peer(node).is_some_and(|peer| peer.matched == self.disk.log.last_index())
         {
-            transfer.sent = true;
+            leader.transfer = Some(Transfer { sent: true, ..transfer });
             // TimeoutNow is valid during the whole term, even if it arrives late and the transfer has been
             // aborted. From this moment on the voters may elect another leader at any time, which a lease
             // (thesis, 6.4.1) assumes to be impossible.
             leader.rounds.lease_until = None;
             leader.rounds.lease_disabled = true;
-            out.send(node, Message::TimeoutNow { term });
+            out.send(node, Message::TimeoutNow { term: self.disk.term });
         }
     }
 

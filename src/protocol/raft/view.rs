@@ -5,7 +5,7 @@ use super::options::Mutant;
 use super::peer::{Mode, Peer};
 use super::state::{Raft, Role, RoleName};
 use crate::base::{Micros, NodeId, Schema};
-use crate::protocol::machine::StateMachine;
+use crate::protocol::machine::{Session, StateMachine};
 use serde::Serialize;
 
 /// The newest entries that a view shows.
@@ -129,10 +129,7 @@ impl<M: StateMachine> View<M> {
             Role::Leader(leader) => Some(leader),
             _ => None,
         };
-        let session = |session: &crate::protocol::machine::Session<M::Output>| SessionView {
-            client: session.client,
-            serial: session.serial,
-        };
+        let session = |&Session { client, serial, .. }: &_| SessionView { client, serial };
         View {
             role: RoleName::NAMES[raft.role() as usize],
             term: raft.term(),
@@ -149,14 +146,11 @@ impl<M: StateMachine> View<M> {
                 }),
                 _ => None,
             },
-            peers: leader.map(|leader| {
-                let peers = leader.peers.iter();
-                peers.map(|peer| peer_view(peer, raft.now)).collect()
-            }),
+            peers: leader.map(|it| it.peers.iter().map(|peer| peer_view(peer, raft.now)).collect()),
             config: (**raft.config()).clone(),
             machine: raft.state.machine.clone(),
             sessions: raft.state.sessions.iter().map(session).collect(),
-            reads_waiting: leader.map_or(0, |leader| leader.rounds.reads.len()),
+            reads_waiting: leader.map_or(0, |leader| leader.reads.len()),
             lease_until: leader
                 .filter(|_| raft.options.reads == super::options::Reads::Lease)
                 .and_then(|leader| leader.rounds.lease_until),
@@ -238,7 +232,7 @@ pub(super) fn weight<M: StateMachine>(raft: &Raft<M>) -> usize {
     let log = raft.log();
     let held = (log.last_index() + 1 - log.first_index()) as usize;
     let role = match &raft.role {
-        Role::Leader(leader) => 256 + leader.peers.len() * 160 + leader.rounds.reads.len() * 64,
+        Role::Leader(leader) => 256 + leader.peers.len() * 160 + leader.reads.len() * 64,
         _ => 0,
     };
     size_of::<Raft<M>>() + (held % 256) * 24 + held / 256 * 8 + role

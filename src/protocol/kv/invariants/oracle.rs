@@ -191,8 +191,7 @@ impl Oracle {
 
     /// Roughly how many bytes a clone does not share.
     pub(super) fn weight(&self) -> usize {
-        let ends = self.writes.len() % 256 * size_of::<Write>() + self.writes.len() / 256 * 8;
         let used = self.used.len() * size_of::<Dot>();
-        ends + used + self.by_node.len() * 256 * size_of::<(WriteId, Number)>()
+        self.writes.weight() + used + self.by_node.len() * 256 * size_of::<(WriteId, Number)>()
     }
 }
