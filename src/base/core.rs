@@ -224,7 +224,9 @@ pub trait Core: Clone + Sized + 'static {
 
     /// The operation that adds a node to the cluster or removes one, if the protocol can change its
     /// members.
-    fn membership(change: Membership) -> Option<Self::Op>;
+    fn membership(_change: Membership) -> Option<Self::Op> {
+        None
+    }
 
     /// The operation that removes a node that will not return, if the protocol can change its
     /// members. It differs from leaving where the other nodes wait for data that a leaving node

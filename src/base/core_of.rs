@@ -2,7 +2,7 @@
 
 use super::chance::Draws;
 use super::core::{
-    ClientId, Context, Core, Effect, Effects, Input, Judgement, Membership, NodeId, RequestId, Wire,
+    ClientId, Context, Core, Effect, Effects, Input, Judgement, NodeId, RequestId, Wire,
 };
 use super::describe::{Details, FactTable, Kinds, OptionTable};
 use super::invalid::InvalidValue;
@@ -164,10 +164,6 @@ impl<P: Protocol> Core for CoreOf<P> {
             facts: P::Fact::FACTS.to_vec(),
             ..Details::default()
         }
-    }
-
-    fn membership(_: Membership) -> Option<Asked<P::Request>> {
-        None
     }
 
     fn ground(_: Option<&str>, pace: Pace, random: &mut Draws) -> TestSetup {

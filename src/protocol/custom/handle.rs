@@ -7,8 +7,8 @@ use super::view::{self, View};
 use super::words::{self, named};
 use super::{Custom, Disk, Invariants, Message, Milestone, Model, Options, Timer};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    Micros, NodeId, Pace, RequestId, TestSetup,
+    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Micros,
+    NodeId, Pace, RequestId, TestSetup,
 };
 use std::sync::Arc;
 
@@ -132,9 +132,5 @@ impl Core for Custom {
             roles: named(&words::ROLES),
             ..Details::default()
         }
-    }
-
-    fn membership(_: Membership) -> Option<Op> {
-        None
     }
 }

@@ -19,11 +19,10 @@ impl Kv {
         let to = owner.map_or(replicas, |owner| vec![owner]);
         let owed = Arc::make_mut(&mut self.disk.owed);
         let known = owed.entry(Arc::clone(item.key())).or_insert(Owed { to: Vec::new(), sent: 0 });
-        let before = known.to.len();
         let new: Vec<NodeId> = to.into_iter().filter(|node| !known.to.contains(node)).collect();
-        known.to.extend(new);
+        known.to.extend(&new);
         known.sent = 0;
-        if let (Some(owner), true) = (owner, known.to.len() > before) {
+        if let Some(owner) = owner.filter(|_| !new.is_empty()) {
             out.milestone(Milestone::Hinted { key: Arc::clone(item.key()), owner });
         }
     }

@@ -114,7 +114,7 @@ impl Monitor<Kv> for Invariants {
     }
 
     fn tallies(&self) -> Vec<u64> {
-        self.counts.list()
+        self.counts.to_vec()
     }
 
     fn weight(&self) -> usize {

@@ -313,10 +313,7 @@ impl Node {
 mod tests {
     use super::*;
     use crate::base::{Chance, Draws, Micros, NodeId};
-    use crate::protocol::kv::dvv::DvvSet;
-    use crate::protocol::kv::siblings::Siblings;
-    use crate::protocol::kv::vector::{Actor, Dot};
-    use crate::protocol::kv::version::{Version, WriteId};
+    use crate::protocol::kv::{Actor, Dot, DvvSet, Siblings, Version, WriteId};
     use std::collections::BTreeMap;
 
     fn item(key: &str, counter: u64) -> Arc<Item> {

@@ -116,11 +116,10 @@ impl Kv {
 
     pub(super) fn on_reap_answer(&mut self, from: NodeId, grave: &Grave, yes: bool, out: &mut Out) {
         let key = &grave.key;
-        let current = self.votes.get(key).filter(|vote| self.grave(key, vote) == *grave);
-        let Some(mut vote) = current.cloned() else {
+        let is_current = self.votes.get(key).is_some_and(|vote| self.grave(key, vote) == *grave);
+        let Some(mut vote) = is_current.then(|| self.votes.remove(key)).flatten() else {
             return;
         };
-        self.votes.remove(key);
         let is_unchanged = self.item(key).is_some_and(|item| Bits(item.digest()) == grave.digest);
         if !yes || !is_unchanged {
             // The vote starts again after a while.

@@ -19,9 +19,14 @@ const FEW: usize = 6;
 type Ranges = Arc<[(u64, u64)]>;
 
 impl Kv {
+    /// Asks the next node whether both have the same data.
     pub(super) fn on_comparison_due(&mut self, out: &mut Out) {
-        if let Some(peer) = self.next_peer() {
-            self.compare_with(peer, out);
+        if let Some(peer) = self.next_peer()
+            && let ranges = self.ring.common(self.id, peer)
+            && !ranges.is_empty()
+        {
+            let (sum, _) = self.disk.store.sum(Part::WHOLE, &ranges);
+            out.send(peer, Message::Compare { ring: self.ring_identity(), sum: Bits(sum) });
         }
         out.set_timer(Timer::AntiEntropy, self.options.anti_entropy);
     }
@@ -34,16 +39,6 @@ impl Kv {
         let place = self.compared.checked_rem(up.len() as u64)?;
         self.compared += 1;
         Some(up[place as usize])
-    }
-
-    /// Asks a node whether both have the same data.
-    fn compare_with(&self, peer: NodeId, out: &mut Out) {
-        let ranges = self.ring.common(self.id, peer);
-        if ranges.is_empty() {
-            return;
-        }
-        let (sum, _) = self.disk.store.sum(Part::WHOLE, &ranges);
-        out.send(peer, Message::Compare { ring: self.ring_identity(), sum: Bits(sum) });
     }
 
     pub(super) fn ring_identity(&self) -> Bits {

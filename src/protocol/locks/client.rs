@@ -110,8 +110,10 @@ impl Memory {
                         let late = self.holds.iter_mut().filter(|held| held.token < *newest);
                         late.for_each(|held| held.used += 1);
                     }
-                    Error::Expired | Error::NoSession => self.holds.clear(),
-                    Error::NotHeld | Error::NotHolder { .. } => self.holds.clear(),
+                    Error::Expired
+                    | Error::NoSession
+                    | Error::NotHeld
+                    | Error::NotHolder { .. } => self.holds.clear(),
                     _ => {}
                 }
                 self.refused = Some(error.clone());

@@ -134,8 +134,8 @@ impl StateMachine for LockTable {
     }
 
     fn show_stamp(stamp: &Stamp) -> serde_json::Value {
-        let lease = |(token, until): (u64, Micros)| serde_json::json!({ "token": token, "lease_until_ms": until.as_ms() });
-        stamp.trusts.map_or(serde_json::Value::Null, lease)
+        let Some((token, until)) = stamp.trusts else { return serde_json::Value::Null };
+        serde_json::json!({ "token": token, "lease_until_ms": until.as_ms() })
     }
 
     fn client_clock(

@@ -26,7 +26,7 @@ numbered!(pub(super) NAMES {
     ENDS = "every waiter ends",
 });
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 struct Held {
     client: ClientId,
     mode: Mode,

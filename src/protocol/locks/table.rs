@@ -217,12 +217,9 @@ impl LockTable {
     /// Renews the client's session, or starts one. Returns its time to live and the index of the
     /// entry that started it.
     fn open(&mut self, step: &mut Step, client: ClientId, ttl: Micros) -> (Micros, u64) {
-        let mut opened = false;
-        let session = self.sessions.entry(&client, || {
-            opened = true;
-            Session::default()
-        });
-        if opened || session.expired {
+        let unknown = || Session { expired: true, ..Session::default() };
+        let session = self.sessions.entry(&client, unknown);
+        if session.expired {
             *session = Session { opened: step.index, ..Session::default() };
             step.state(Fact::Opened { client });
         }

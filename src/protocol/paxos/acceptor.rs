@@ -137,18 +137,14 @@ impl Acceptor {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::protocol::paxos::{Command, Mode};
+    use crate::protocol::paxos::Mode;
 
     fn ballot(round: u32, node: u16) -> Ballot {
         Ballot { round, node: NodeId(node) }
     }
 
-    fn text(text: &str) -> Value {
-        Value::new(Command::Text(text.into()))
-    }
-
     fn accept(ballot: Ballot, value: &str) -> Accept {
-        Accept { ballot, slot: 1, values: text(value).into(), chosen: 0 }
+        Accept { ballot, slot: 1, values: Value::text(value).into(), chosen: 0 }
     }
 
     fn single(mutant: Option<Mutant>) -> Options {
@@ -199,7 +195,7 @@ mod tests {
     fn slots_that_a_snapshot_covers_stay_forgotten() {
         let (mut acceptor, options) = (Acceptor::default(), Options::default());
         acceptor.compact(2);
-        let values = ["A", "B", "C"].map(text).into_iter().collect();
+        let values = ["A", "B", "C"].map(Value::text).into_iter().collect();
         let request = Accept { ballot: ballot(1, 0), slot: 1, values, chosen: 0 };
         assert_eq!(acceptor.accept(&request, &options), Ok(3));
         let held = [1, 2, 3].map(|slot| acceptor.proposal(slot).is_some());

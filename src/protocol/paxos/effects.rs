@@ -99,7 +99,7 @@ impl Handler<'_, '_> {
         if let Some(chosen) = self.node.chosen(1) {
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
         }
-        let value = Value::new(Command::Text(op.text()));
+        let value = Value::text(op.text());
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });
         let proposer = &mut self.node.proposer;
         if !proposer.waiting.contains(&id) {

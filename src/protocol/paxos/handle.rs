@@ -4,8 +4,8 @@ use super::effects::Handler;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    NodeId, Pace, RequestId, TestSetup,
+    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
+    RequestId, TestSetup,
 };
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
@@ -130,10 +130,5 @@ impl Core for Paxos {
             return Some("consensus");
         }
         KvMachine::MODEL
-    }
-
-    /// The members do not change.
-    fn membership(_: Membership) -> Option<Op> {
-        None
     }
 }

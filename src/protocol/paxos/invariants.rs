@@ -160,8 +160,8 @@ impl Invariants {
             report(found, PROMISES, &[node], text);
         }
         // Parliament, 2.1, B1: "each ballot in B has a unique ballot number", so it has one decree.
-        let differs = |(_, digest): (Ballot, u64)| digest != value.digest();
-        if self.accepted(slot, ballot, ballot).any(differs) {
+        let differs = |votes: &Votes| votes.digest != value.digest();
+        if self.accepted(slot, ballot, ballot).any(|votes| differs(&votes)) {
             let text = format!(
                 "Node {node} accepts {value} in ballot {ballot}{site}, but another value was already \
                  accepted in that ballot"
@@ -182,8 +182,10 @@ impl Invariants {
                     "Two values are chosen{site}: {chosen} in ballot {at}, and {value} in ballot \
                      {ballot}"
                 );
-                let first = (slot, *at, chosen.digest());
-                let nodes = self.voted(first).chain(voters.nodes()).collect::<Vec<_>>();
+                let (at, digest) = (*at, chosen.digest());
+                let first = self.accepted(slot, at, at).find(|votes| votes.digest == digest);
+                let nodes: Vec<_> =
+                    first.unwrap_or_default().voters.nodes().chain(voters.nodes()).collect();
                 report(found, ONE_VALUE, &nodes, text);
             }
             // P2b (Simple, 2.2): "if a proposal with value v is chosen, then every higher-numbered
@@ -200,15 +202,13 @@ impl Invariants {
                 self.was_proposed(site, value, voters, found);
                 // P2b holds for what was accepted before the choice too.
                 let mut above = self.accepted(slot, ballot, HIGHEST);
-                if let Some((other, digest)) =
-                    above.find(|(at, digest)| *at > ballot && differs((*at, *digest)))
-                {
+                if let Some(other) = above.find(|votes| votes.ballot > ballot && differs(votes)) {
                     let text = format!(
                         "{value} is chosen in ballot {ballot}{site}, although another value was \
-                         accepted in ballot {other}"
+                         accepted in ballot {}",
+                        other.ballot
                     );
-                    let others = self.voted((slot, other, digest));
-                    let nodes: Vec<NodeId> = others.chain(voters.nodes()).collect();
+                    let nodes: Vec<NodeId> = other.voters.nodes().chain(voters.nodes()).collect();
                     report(found, CHOSEN_STAYS, &nodes, text);
                 }
             }
@@ -216,22 +216,12 @@ impl Invariants {
         }
     }
 
-    /// What was accepted in a slot in a range of ballots: each ballot with the digest of the value.
-    fn accepted(&self, slot: u64, from: Ballot, to: Ballot) -> impl Iterator<Item = (Ballot, u64)> {
+    /// The votes for a slot in a range of ballots.
+    fn accepted(&self, slot: u64, from: Ballot, to: Ballot) -> impl Iterator<Item = Votes> {
         let others = self.others.range((slot, from, 0)..=(slot, to, u64::MAX));
-        let others = others.map(|(&(_, ballot, digest), _)| (ballot, digest));
+        let others = others.map(|(&(_, ballot, digest), &voters)| Votes { ballot, digest, voters });
         let latest = self.slots.at(slot).map(|known| known.latest);
-        let latest = latest.filter(|latest| (from..=to).contains(&latest.ballot));
-        others.chain(latest.map(|latest| (latest.ballot, latest.digest)))
-    }
-
-    /// The acceptors that have accepted the value with this digest in a ballot.
-    fn voted(&self, (slot, ballot, digest): (u64, Ballot, u64)) -> impl Iterator<Item = NodeId> {
-        let latest = self.slots.at(slot).map(|known| known.latest);
-        let latest = latest.filter(|latest| (latest.ballot, latest.digest) == (ballot, digest));
-        let other = self.others.get(&(slot, ballot, digest)).copied();
-        let voters = latest.map(|latest| latest.voters).or(other);
-        voters.unwrap_or_default().nodes()
+        others.chain(latest.filter(|latest| (from..=to).contains(&latest.ballot)))
     }
 
     /// Counts a vote; returns everybody who has voted for that value in that ballot.
@@ -245,8 +235,7 @@ impl Invariants {
             let new = Votes { ballot, digest, voters: [node].into_iter().collect() };
             let old = std::mem::replace(latest, new);
             if !old.ballot.is_none() {
-                let key = (slot, old.ballot, old.digest);
-                self.others.insert(key, old.voters);
+                self.others.insert((slot, old.ballot, old.digest), old.voters);
             }
             return Some(new.voters);
         }

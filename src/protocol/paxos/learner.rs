@@ -220,17 +220,13 @@ impl Learner {
 mod tests {
     use super::*;
 
-    fn text(text: &str) -> Value {
-        Value::new(Command::Text(text.into()))
-    }
-
     /// After how many of these votes three acceptors are a quorum: acceptor, round and value.
     fn chosen_after(mutant: Option<Mutant>, votes: &[(u16, u32, &str)]) -> Option<usize> {
         let options = Options { mutant, ..Options::default() };
-        let mut learner = Learner::new(Ledger::default());
+        let mut learner = Learner::default();
         let mut count = |(acceptor, round, value): &(u16, u32, &str)| {
             let ballot = Ballot { round: *round, node: NodeId(0) };
-            learner.count(NodeId(*acceptor), 1, ballot, &text(value), 3, &options)
+            learner.count(NodeId(*acceptor), 1, ballot, &Value::text(*value), 3, &options)
         };
         votes.iter().position(|vote| count(vote).is_some()).map(|place| place + 1)
     }
@@ -251,28 +247,28 @@ mod tests {
 
     #[test]
     fn commands_are_executed_in_order_and_without_gaps() {
-        let mut learner = Learner::new(Ledger::default());
-        assert!(learner.learn(2, &text("B")) && !learner.learn(2, &text("B")));
+        let mut learner = Learner::default();
+        assert!(learner.learn(2, &Value::text("B")) && !learner.learn(2, &Value::text("B")));
         assert_eq!(learner.advance(), None);
-        assert!(learner.learn(1, &text("A")));
-        assert_eq!(learner.advance(), Some((1, text("A"))));
-        assert_eq!(learner.advance(), Some((2, text("B"))));
+        assert!(learner.learn(1, &Value::text("A")));
+        assert_eq!(learner.advance(), Some((1, Value::text("A"))));
+        assert_eq!(learner.advance(), Some((2, Value::text("B"))));
         assert_eq!(learner.advance(), None);
-        assert!(!learner.learn(learner.next() + AHEAD_MAX + 1, &text("C")), "too far ahead");
+        assert!(!learner.learn(learner.next() + AHEAD_MAX + 1, &Value::text("C")), "too far ahead");
     }
 
     #[test]
     fn a_snapshot_carries_the_state_to_another_learner() {
-        let mut learner = Learner::new(Ledger::default());
+        let mut learner = Learner::default();
         for (slot, value) in [(1, "A"), (2, "B")] {
             assert_eq!(learner.take_snapshot(2), None);
-            learner.learn(slot, &text(value));
+            learner.learn(slot, &Value::text(value));
             let (slot, value) = learner.advance().expect("it is the next one");
             assert_eq!(learner.apply(slot, &value, Micros::ZERO), None);
         }
         assert_eq!(learner.take_snapshot(2), Some(2));
         let snapshot = learner.ledger.snapshot.clone().expect("it has just been taken");
-        let mut other = Learner::new(Ledger::default());
+        let mut other = Learner::default();
         assert!(other.install(&snapshot) && !other.install(&snapshot));
         assert_eq!((other.executed, other.chain), (2, learner.chain));
         assert_eq!(other.ledger, learner.ledger);
@@ -281,12 +277,12 @@ mod tests {
 
     #[test]
     fn a_leader_repeats_its_own_undecided_proposals() {
-        let mut learner = Learner::new(Ledger::default());
+        let mut learner = Learner::default();
         let ballot = |round| Ballot { round, node: NodeId(0) };
         for (slot, round) in [(1, 2), (2, 2), (3, 2), (4, 2), (5, 3), (6, 2)] {
-            learner.open(slot, ballot(round), &text(&slot.to_string()));
+            learner.open(slot, ballot(round), &Value::text(slot.to_string()));
         }
-        learner.learn(3, &text("3"));
+        learner.learn(3, &Value::text("3"));
         let runs = learner.undecided(1..7, ballot(2));
         let runs = runs.iter().map(|(slot, values)| format!("{slot} {values}"));
         assert_eq!(runs.collect::<Vec<_>>(), ["1 [1, 2]", "4 [4]", "6 [6]"]);

@@ -259,13 +259,12 @@ fn proposes(
 mod tests {
     use super::*;
     use crate::base::Milestone as _;
-    use crate::protocol::paxos::Command;
 
     #[test]
     fn milestones_read_as_plain_sentences() {
         let sentence = |milestone: Milestone| milestone.sentence(NodeId(2));
         let ballot = |round, node| Ballot { round, node: NodeId(node) };
-        let value = Value::new(Command::Text("B".into()));
+        let value = Value::text("B");
         let proposed =
             |bound| Milestone::Proposed { ballot: ballot(5, 2), value: value.clone(), bound };
         assert_eq!(

@@ -127,17 +127,11 @@ impl Options {
     pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
         let nodes = u16::try_from(nodes).unwrap_or(u16::MAX);
         let n = self.acceptors_of(nodes);
-        let counts = [
-            ("nodes", nodes, [1, 101]),
-            ("acceptors", self.acceptors, [0, nodes]),
-            ("phase1_quorum", self.phase1_quorum, [0, n]),
-            ("phase2_quorum", self.phase2_quorum, [0, n]),
-        ];
         beyond_limits(self, Options::DESCRIBED)
-            .or_else(|| {
-                let mut counts = counts.into_iter();
-                counts.find_map(|(path, value, ends)| InvalidValue::of_number(path, value, ends))
-            })
+            .or_else(|| InvalidValue::of_number("nodes", nodes, [1, 101]))
+            .or_else(|| InvalidValue::of_number("acceptors", self.acceptors, [0, nodes]))
+            .or_else(|| InvalidValue::of_number("phase1_quorum", self.phase1_quorum, [0, n]))
+            .or_else(|| InvalidValue::of_number("phase2_quorum", self.phase2_quorum, [0, n]))
             .or_else(|| InvalidValue::of_range("back_off_ms", self.back_off_span))
             .or_else(|| invalid_timeout(self.election_timeout, self.heartbeat))
             .or_else(|| self.invalid_quorums(u32::from(n)))

@@ -240,14 +240,10 @@ impl Proposer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::paxos::{Command, Mode};
+    use crate::protocol::paxos::Mode;
 
     fn ballot(round: u32, node: u16) -> Ballot {
         Ballot { round, node: NodeId(node) }
-    }
-
-    fn text(text: &str) -> Value {
-        Value::new(Command::Text(text.into()))
     }
 
     /// The promise of an acceptor that has accepted a value in a ballot of some round, or nothing.
@@ -255,7 +251,7 @@ mod tests {
         let report = accepted.map(|(round, value)| Report {
             slot: 1,
             ballot: Ballot { round, node: NodeId(0) },
-            value: text(value),
+            value: Value::text(value),
             chosen: false,
         });
         Promise { ballot, reports: report.into_iter().collect(), snapshot: None }
@@ -265,7 +261,7 @@ mod tests {
     fn choice(mutant: Option<Mutant>, accepted: &[Option<(u32, &str)>]) -> String {
         let options = Options { mode: Mode::Single, mutant, ..Options::default() };
         let mut proposer = Proposer::new(6, Ballot::NONE);
-        proposer.wish = Some(text("own"));
+        proposer.wish = Some(Value::text("own"));
         let ballot = proposer.prepare(NodeId(4), &options).expect("rounds are left");
         for (acceptor, accepted) in accepted.iter().enumerate() {
             let counted = proposer.add_promise(

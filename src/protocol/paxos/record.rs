@@ -43,17 +43,14 @@ impl Record {
     /// The notes on a ballot, for writing.
     pub(super) fn of(&mut self, ballot: Ballot) -> &mut Notes {
         let ballots = Arc::make_mut(&mut self.0);
-        let place = match ballots.binary_search_by_key(&ballot, |notes| notes.ballot) {
-            Ok(place) => place,
-            Err(place) => {
-                ballots.insert(place, Notes { ballot, ..Notes::default() });
-                let full = ballots.len() > Record::BALLOTS_MAX && place > 0;
-                if full {
-                    ballots.remove(0);
-                }
-                place - usize::from(full)
+        let mut place = ballots.partition_point(|notes| notes.ballot < ballot);
+        if ballots.get(place).is_none_or(|notes| notes.ballot != ballot) {
+            ballots.insert(place, Notes { ballot, ..Notes::default() });
+            if ballots.len() > Record::BALLOTS_MAX && place > 0 {
+                ballots.remove(0);
+                place -= 1;
             }
-        };
+        }
         &mut ballots[place]
     }
 }

@@ -47,6 +47,11 @@ impl Value {
         Value::new(Command::Noop)
     }
 
+    /// The value that proposes a text.
+    pub(super) fn text(text: impl Into<Arc<str>>) -> Value {
+        Value::new(Command::Text(text.into()))
+    }
+
     /// What it asks for.
     pub fn command(&self) -> &Command {
         &self.0.command

@@ -136,7 +136,7 @@ impl Faulty<'_> {
     pub fn broadcast(&mut self, message: &Message) {
         let changed = self.changed(message);
         self.remember(message);
-        let swapped = self.swap_numbers(&changed);
+        let swapped = self.swap_numbers(&changed).unwrap_or_default();
         let order = match message {
             Message::PrePrepare(sealed) => Some(sealed.body()),
             _ => None,

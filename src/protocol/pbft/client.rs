@@ -69,13 +69,8 @@ pub(super) fn judge(
     let same =
         |known: &Received| (known.result, known.read_only) == (answer.result, answer.read_only);
     let place = memory.results.iter().position(same).unwrap_or_else(|| {
-        let &Answer { result, read_only, .. } = answer;
-        memory.results.push(Received {
-            result,
-            read_only,
-            by: Replicas::default(),
-            view: u64::MAX,
-        });
+        let (&Answer { result, read_only, view, .. }, by) = (answer, Replicas::default());
+        memory.results.push(Received { result, read_only, by, view });
         memory.results.len() - 1
     });
     let received = &mut memory.results[place];

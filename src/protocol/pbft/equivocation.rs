@@ -34,23 +34,20 @@ impl Faulty<'_> {
     }
 
     /// As primary: once it has assigned two numbers in a row, it swaps their requests for the
-    /// second group. Returns the pre-prepares for that group, or none if `message` does not
+    /// second group. Returns the pre-prepares for that group, or `None` if `message` does not
     /// complete such a pair.
-    pub fn swap_numbers(&mut self, message: &Message) -> Vec<Message> {
+    pub fn swap_numbers(&mut self, message: &Message) -> Option<Vec<Message>> {
         let Message::PrePrepare(sealed) = message else {
-            return Vec::new();
+            return None;
         };
         if !self.does(Way::Equivocate) || sealed.sender() != self.replica.me {
-            return Vec::new();
+            return None;
         }
         let PrePrepare { view, seq, digest, request } = sealed.body().clone();
-        let before = self.replica.slot(seq - 1).and_then(|slot| slot.pre_prepare.as_ref());
-        let Some(before) = before.map(|sealed| sealed.body()).filter(|it| it.request.is_some())
-        else {
-            return Vec::new();
-        };
-        if self.liar.forks.get(&(seq - 1)).is_some_and(|fork| fork.view == view) {
-            return Vec::new();
+        let before = self.replica.slot(seq - 1)?.pre_prepare.as_ref()?.body();
+        let is_swapped = self.liar.forks.get(&(seq - 1)).is_some_and(|fork| fork.view == view);
+        if before.request.is_none() || is_swapped {
+            return None;
         }
         let fork = |digests| Fork { view, digests };
         self.liar.forks.insert(seq - 1, fork([before.digest, digest]));
@@ -61,7 +58,7 @@ impl Faulty<'_> {
         let first = PrePrepare { view, seq: seq - 1, digest, request };
         let second = PrePrepare { view, seq, ..before.clone() };
         let seal = |ordered| Message::PrePrepare(self.seal(ordered));
-        vec![seal(first), seal(second)]
+        Some(vec![seal(first), seal(second)])
     }
 
     /// What one node receives instead of a message. `swapped` are the pre-prepares for the second

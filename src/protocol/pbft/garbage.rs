@@ -1,8 +1,8 @@
 //! Messages that no correct replica sends. They test what a replica refuses.
 
 use super::{
-    Checkpoint, Claim, Digest, Message, NewView, Note, Party, Phase, PrePrepare, Proof, Request,
-    Seal, Sealed, ViewChange, Vote,
+    Checkpoint, Claim, Digest, Message, NewView, Note, Party, Phase, PrePrepare, Request, Seal,
+    Sealed, ViewChange, Vote,
 };
 use crate::base::{Draws, NodeId, RequestId};
 use crate::protocol::machine::KvOp;
@@ -55,7 +55,7 @@ pub(super) fn garbage(rng: &mut Draws) -> Message {
         12 => note(Note::Fetch { seq }),
         _ => {
             let id = RequestId { client: 0, serial: huge };
-            let seal = Seal::new(Party::Client(0), digest, Proof::None, None);
+            let seal = Seal::bare(Party::Client(0), digest);
             let request = Request::new(id, KvOp::Get("x".into()), Arc::new(seal));
             Message::Relay(Arc::new(request))
         }

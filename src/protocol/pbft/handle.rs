@@ -8,12 +8,12 @@ use super::refusals;
 use super::view::{self, View};
 use super::wire::Kind;
 use super::{
-    Authentication, Body, Disk, Invariants, Message, Milestone, Note, Party, Pbft, Reply, Request,
-    RoleName, Sealed, Stamp, Timer, Way,
+    Authentication, Body, Disk, Invariants, KeyRing, Keys, Message, Milestone, Note, Party, Pbft,
+    Reply, Request, RoleName, Sealed, Stamp, Timer, Way,
 };
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    NodeId, Pace, RequestId, Target, TestSetup,
+    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
+    RequestId, Target, TestSetup,
 };
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use crate::protocol::validate::{Validity, ensure};
@@ -45,7 +45,7 @@ impl Core for Pbft {
     }
 
     fn prepare(options: &mut Options, seed: u64, nodes: usize) {
-        options.make_keys(seed, nodes);
+        options.keys = KeyRing(Some(Keys::of(seed, options.replicas(nodes), options.auth)));
     }
 
     fn boot(
@@ -149,10 +149,6 @@ impl Core for Pbft {
 
     fn model(_: &Options) -> Option<&'static str> {
         KvMachine::MODEL
-    }
-
-    fn membership(_: Membership) -> Option<KvOp> {
-        None
     }
 }
 

@@ -195,11 +195,10 @@ impl Invariants {
     fn check_prepared(
         &mut self,
         who: NodeId,
-        at: Place,
+        (seq, view): Place,
         digest: Digest,
         found: &mut Vec<Violation>,
     ) {
-        let (seq, view) = at;
         let known = self.prepared.entry((seq, view)).or_insert(PreparedBy {
             digest,
             first: who,
@@ -224,8 +223,13 @@ impl Invariants {
     /// A request that is committed at a correct replica "will commit locally at f + 1 or more
     /// non-faulty replicas eventually", since as many have prepared it (section 4.2). So every
     /// quorum of a view change includes one of them.
-    fn check_committed(&self, core: &Pbft, at: Place, digest: Digest, found: &mut Vec<Violation>) {
-        let (seq, view) = at;
+    fn check_committed(
+        &self,
+        core: &Pbft,
+        (seq, view): Place,
+        digest: Digest,
+        found: &mut Vec<Violation>,
+    ) {
         let known = self.prepared.get(&(seq, view));
         if known.is_some_and(|known| known.digest != digest) {
             // This was reported when the request was prepared.

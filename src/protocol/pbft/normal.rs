@@ -244,7 +244,8 @@ impl Pbft {
                 self.take_checkpoint(seq, out);
             }
         }
-        self.stop_fetching_executed();
+        // It needs no state that it has reached by itself.
+        self.fetching = self.fetching.filter(|it| it.checkpoint.seq > self.disk.executed);
         self.watch_primary(out);
     }
 

@@ -84,11 +84,6 @@ impl Options {
         }
     }
 
-    /// Makes the keys for a run.
-    pub(super) fn make_keys(&mut self, seed: u64, nodes: usize) {
-        self.keys = KeyRing(Some(Keys::of(seed, self.replicas(nodes), self.auth)));
-    }
-
     /// The keys of the run. Options that never began a run have the keys of seed 0.
     pub fn keys(&self, nodes: usize) -> Arc<Keys> {
         match &self.keys.0 {

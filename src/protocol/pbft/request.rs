@@ -32,7 +32,7 @@ fn request_digest(id: RequestId, op: &KvOp) -> Digest {
 fn seal(keys: &Arc<Keys>, signer: Party, id: RequestId, op: &KvOp) -> Stamp {
     let content = request_digest(id, op);
     let proof = keys.prove(signer, &content);
-    Arc::new(Seal::new(Party::Client(id.client), content, proof, Some(Arc::clone(keys))))
+    Arc::new(Seal::new(Party::Client(id.client), content, proof, keys))
 }
 
 /// The digest of a request, or of the null request.

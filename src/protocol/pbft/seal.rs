@@ -22,13 +22,13 @@ pub struct Seal {
 }
 
 impl Seal {
-    pub(super) fn new(
-        sender: Party,
-        content: Digest,
-        proof: Proof,
-        keys: Option<Arc<Keys>>,
-    ) -> Seal {
-        Seal { sender, content, proof, keys: KeyRing(keys) }
+    pub(super) fn new(sender: Party, content: Digest, proof: Proof, keys: &Arc<Keys>) -> Seal {
+        Seal { sender, content, proof, keys: KeyRing(Some(Arc::clone(keys))) }
+    }
+
+    /// A seal without a proof.
+    pub(super) fn bare(sender: Party, content: Digest) -> Seal {
+        Seal { sender, content, proof: Proof::None, keys: KeyRing(None) }
     }
 
     /// The replicas that would refuse this proof.
@@ -138,8 +138,7 @@ impl<T: Body> Sealed<T> {
         let sender = Party::Replica(signer);
         let content = content(sender, &body);
         let proof = keys.prove_to(to, sender, &content);
-        let seal = Seal::new(sender, content, proof, Some(Arc::clone(keys)));
-        Sealed { body, seal }
+        Sealed { body, seal: Seal::new(sender, content, proof, keys) }
     }
 
     /// A message to all replicas that `signer` signs and that names `sender` as its sender. If they
@@ -148,8 +147,7 @@ impl<T: Body> Sealed<T> {
         let sender = Party::Replica(sender);
         let content = content(sender, &body);
         let proof = keys.prove(Party::Replica(signer), &content);
-        let seal = Seal::new(sender, content, proof, Some(Arc::clone(keys)));
-        Sealed { body, seal }
+        Sealed { body, seal: Seal::new(sender, content, proof, keys) }
     }
 
     /// A copy with an invalid proof, as faulty replicas send it.
@@ -165,8 +163,7 @@ impl<T: Body> Sealed<T> {
     /// A message without a proof.
     pub(super) fn bare(sender: NodeId, body: T) -> Arc<Sealed<T>> {
         let sender = Party::Replica(sender);
-        let seal = Seal::new(sender, content(sender, &body), Proof::None, None);
-        Arc::new(Sealed { body, seal })
+        Arc::new(Sealed { seal: Seal::bare(sender, content(sender, &body)), body })
     }
 
     /// Whether `receiver` can be sure who sent this. The digest is computed again from the content.

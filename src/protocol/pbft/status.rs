@@ -2,7 +2,7 @@
 //! says what it has, and the others send what it lacks. If nothing is lost, nobody asks.
 
 use super::outbox::Outbox;
-use super::{Message, Note, Pbft, Phase, Replicas, Timer};
+use super::{Message, Note, Pbft, Replicas, Timer};
 use crate::base::NodeId;
 use std::sync::Arc;
 
@@ -127,7 +127,7 @@ impl Pbft {
             {
                 self.send(to, Message::PrePrepare(Arc::clone(sealed)), out);
             }
-            let votes = slot.votes(Phase::Prepare).iter().chain(slot.votes(Phase::Commit));
+            let votes = slot.prepares.iter().chain(&slot.commits);
             for own in votes.filter(|vote| vote.sender() == self.me) {
                 self.send(to, Message::Vote(Arc::clone(own)), out);
             }

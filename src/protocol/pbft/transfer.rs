@@ -64,12 +64,6 @@ impl Pbft {
         self.ask_next(out);
     }
 
-    /// Stops asking for a state that the replica has reached by itself.
-    pub(super) fn stop_fetching_executed(&mut self) {
-        let executed = self.disk.executed;
-        self.fetching = self.fetching.filter(|fetching| fetching.checkpoint.seq > executed);
-    }
-
     /// FETCH: another replica asks for a state.
     pub(super) fn on_fetch(&self, from: NodeId, seq: u64, out: &mut Outbox) {
         let Some((_, state)) = self.disk.checkpoints.get(&seq) else {

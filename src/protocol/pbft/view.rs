@@ -4,7 +4,7 @@ use super::message::{Message, Phase, Shown};
 use super::slot::Slot;
 use super::{Digest, Pbft, RoleName, Way};
 use crate::base::{NodeId, Schema};
-use crate::protocol::machine::KvMachine;
+use crate::protocol::machine::{KvMachine, KvOutput, Session};
 use serde::Serialize;
 
 /// A view shows at most this many sequence numbers.
@@ -113,6 +113,10 @@ pub struct SessionView {
 impl View {
     pub(super) fn of(pbft: &Pbft) -> View {
         let disk = &pbft.disk;
+        let session = |&Session { client, serial, output }: &Session<KvOutput>| {
+            let result = output.map_or_else(String::new, |it| it.to_string());
+            SessionView { client, timestamp: serial, result }
+        };
         View {
             role: RoleName::NAMES[pbft.role() as usize],
             replica: pbft.me,
@@ -134,16 +138,7 @@ impl View {
             conduct: pbft.conduct().names(Way::NAMES).collect(),
             allies: pbft.liar.iter().flat_map(|liar| liar.allies().iter()).collect(),
             machine: pbft.machine().clone(),
-            sessions: disk
-                .state
-                .sessions
-                .iter()
-                .map(|session| SessionView {
-                    client: session.client,
-                    timestamp: session.serial,
-                    result: session.output.map_or_else(String::new, |it| it.to_string()),
-                })
-                .collect(),
+            sessions: disk.state.sessions.iter().map(session).collect(),
         }
     }
 }

@@ -5,8 +5,8 @@ use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use super::{Invariants, Message, Milestone, Op, Options, Reply};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, Membership, NodeId,
-    Pace, RequestId, TestSetup,
+    ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, NodeId, Pace,
+    RequestId, TestSetup,
 };
 use std::sync::Arc;
 
@@ -96,9 +96,5 @@ impl Core for Sequence {
             facts: Milestone::FACTS.to_vec(),
             ..Details::default()
         }
-    }
-
-    fn membership(_: Membership) -> Option<Op> {
-        None
     }
 }

@@ -1,6 +1,7 @@
 //! The facts that a node reports.
 
 use super::edits::shown;
+use crate::base::words::joined;
 use crate::base::{DescribeFacts, Display, NodeId, RequestId, Schema, counted};
 use crate::text::{Edit, Patch};
 use serde::Serialize;
@@ -126,15 +127,12 @@ impl Change {
 /// A few changes in words.
 fn list(changes: &[Change]) -> String {
     const SHOWN: usize = 3;
-    let mut words: Vec<String> = changes.iter().take(SHOWN).map(Change::to_string).collect();
-    let rest = changes.len().saturating_sub(SHOWN);
-    if rest > 0 {
-        words.push(format!("and {rest} more"));
+    let first = joined(changes.iter().take(SHOWN), ", ");
+    match changes.len() {
+        0 => "its text stays the same".to_owned(),
+        1..=SHOWN => first,
+        all => format!("{first}, and {} more", all - SHOWN),
     }
-    if words.is_empty() {
-        return "its text stays the same".to_owned();
-    }
-    words.join(", ")
 }
 
 fn wrote(node: NodeId, how: How, changes: &[Change]) -> String {

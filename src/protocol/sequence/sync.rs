@@ -76,24 +76,19 @@ impl Sequence {
     }
 
     fn receive_edits(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Out) {
-        let counted: Vec<Edit>;
-        let mut taken = edits;
-        if self.is(Mutant::AppliedTwice) {
-            // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises
-            // a duplicate by its id.
-            counted = self.as_new(edits);
-            taken = &counted;
-        }
+        // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
+        // duplicate by its id.
+        let edits = if self.is(Mutant::AppliedTwice) { &self.as_new(edits) } else { edits };
         let is_known = |edit: &Edit| {
             let end = edit.id.seq.saturating_add(edit.len);
             end <= self.known.of(edit.id.replica)
         };
-        if taken.iter().all(is_known) {
+        if edits.iter().all(is_known) {
             return out.milestone(Milestone::Knew { from });
         }
         let before = self.document.history_len();
         let held = self.document.held_back();
-        let Ok(patches) = Arc::make_mut(&mut self.document).apply_edits(taken) else {
+        let Ok(patches) = Arc::make_mut(&mut self.document).apply_edits(edits) else {
             return out.ignore("an edit of a letter that does not exist");
         };
         let now_held = self.document.held_back();

@@ -2,7 +2,7 @@
 //! promises it.
 
 use super::super::{Context, Key};
-use super::counts;
+use super::counts::{self, count_guarantee};
 use super::oracle::Number;
 use super::state::{Invariants, Waiting};
 use crate::base::ClientId;
@@ -35,7 +35,7 @@ impl Invariants {
         context: &Context,
         waiting: &Waiting,
     ) {
-        self.counts.add(counts::READS);
+        self.counts[counts::READS] += 1;
         let Some(truth) = self.keys.get(&context.key).map(Arc::clone) else {
             return;
         };
@@ -63,15 +63,20 @@ impl Invariants {
         });
         let orders: Vec<_> = orders.collect();
         let counts = &mut self.counts;
-        if is_stale {
-            counts.add(counts::STALE_READS);
-        }
-        counts.add_guarantee(sees_own, [counts::OWN_WRITE_SEEN, counts::OWN_WRITE_MISSED]);
-        counts.add_guarantee(goes_on, [counts::READ_FORWARD, counts::READ_BACKWARD]);
+        counts[counts::STALE_READS] += u64::from(is_stale);
+        count_guarantee(counts, sees_own, [counts::OWN_WRITE_SEEN, counts::OWN_WRITE_MISSED]);
+        count_guarantee(counts, goes_on, [counts::READ_FORWARD, counts::READ_BACKWARD]);
         for (after_write, after_read) in orders {
-            counts
-                .add_guarantee(after_write, [counts::WRITES_IN_ORDER, counts::WRITES_OUT_OF_ORDER]);
-            counts.add_guarantee(after_read, [counts::WRITE_AFTER_READ, counts::WRITE_BEFORE_READ]);
+            count_guarantee(
+                counts,
+                after_write,
+                [counts::WRITES_IN_ORDER, counts::WRITES_OUT_OF_ORDER],
+            );
+            count_guarantee(
+                counts,
+                after_read,
+                [counts::WRITE_AFTER_READ, counts::WRITE_BEFORE_READ],
+            );
         }
         self.truth(&context.key).sessions.entry(client).or_default().read = heads;
     }

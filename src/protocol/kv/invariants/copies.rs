@@ -60,7 +60,7 @@ impl Invariants {
         }
         let all = lost.len();
         lost.retain(|write| *write >= self.lost_until);
-        (lost.len()..all).for_each(|_| self.counts.add(counts::LOST_WITH_DISK));
+        self.counts[counts::LOST_WITH_DISK] += (all - lost.len()) as u64;
         lost
     }
 }

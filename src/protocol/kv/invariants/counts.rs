@@ -19,22 +19,11 @@ numbered!(pub(super) NAMES {
     LOST_WITH_DISK = "writes lost with a disk",
 });
 
-#[derive(Clone, Debug, Default)]
-pub(super) struct Counts([u64; NAMES.len()]);
+pub(super) type Counts = [u64; NAMES.len()];
 
-impl Counts {
-    pub(super) fn add(&mut self, count: usize) {
-        self.0[count] += 1;
-    }
-
-    /// Counts whether a guarantee was kept, if there was something to keep.
-    pub(super) fn add_guarantee(&mut self, kept: Option<bool>, [yes, no]: [usize; 2]) {
-        if let Some(kept) = kept {
-            self.add(if kept { yes } else { no });
-        }
-    }
-
-    pub(super) fn list(&self) -> Vec<u64> {
-        self.0.to_vec()
+/// Counts whether a guarantee was kept, if it applied.
+pub(super) fn count_guarantee(counts: &mut Counts, kept: Option<bool>, [yes, no]: [usize; 2]) {
+    if let Some(kept) = kept {
+        counts[if kept { yes } else { no }] += 1;
     }
 }

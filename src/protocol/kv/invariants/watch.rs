@@ -128,7 +128,8 @@ impl Watch<'_> {
         }
         self.all.oracle.change(write, |write| write.lost = true);
         if self.all.lww && self.all.sees(after, write, true) {
-            return self.all.counts.add(counts::LOST_TO_TIMESTAMP);
+            self.all.counts[counts::LOST_TO_TIMESTAMP] += 1;
+            return;
         }
         let text = format!(
             "Node {} no longer has {} to {key}, although no client that had read it has replaced it",
