@@ -1,4 +1,4 @@
-//! The door: every input goes to the program.
+//! The implementation of `Core`: every input goes to the program.
 
 use super::commands::carry_out;
 use super::op::{self, Op, Reply};
@@ -25,13 +25,13 @@ impl Core for Custom {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::GLANCE;
+    const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = view::ROLES;
     const WORKLOADS: &'static [&'static str] = op::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::KNOWN;
 
     fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.fault(nodes).map_or(Ok(()), Err)
+        options.first_invalid(nodes).map_or(Ok(()), Err)
     }
 
     fn is_there() -> bool {
@@ -95,7 +95,7 @@ impl Core for Custom {
     }
 
     fn glance(&self, out: &mut Vec<f64>) {
-        view::glance(self, out);
+        view::summary(self, out);
     }
 
     fn workload(workload: usize, (): &(), client: ClientId, n: u64, draws: &mut Draws) -> Op {

@@ -1,10 +1,10 @@
-//! Nodes whose code is given with the scenario: somebody writes the handlers, and the world runs them like any core.
+//! Nodes whose code comes with the scenario. A user writes the handlers, and the simulator runs them like any core.
 //!
-//! The core itself knows no language. It hands each input to a [`Program`], which answers with the node's next state and
-//! with what the node wants done. A state is a number that the program gives out. The same state and input always lead to
-//! the same answer, so that a clone of a node is a number, and a run can be walked back, branched and repeated.
+//! The core knows no programming language. It passes each input to a [`Program`], which returns the node's next state and
+//! its commands. A state is a number that the program assigns. The same state and input always give the same result. So a
+//! clone of a node is only a number, and a run can be rewound, branched and repeated.
 //!
-//! Messages, operations, answers and what is saved are JSON texts. What a node does not save is gone after a crash.
+//! Messages, operations, responses and saved data are JSON texts. A crash erases what a node has not saved.
 
 mod commands;
 mod handle;

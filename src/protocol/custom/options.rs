@@ -71,7 +71,7 @@ impl Options {
     }
 
     /// The first option that makes no sense here.
-    pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
+    pub(super) fn first_invalid(&self, nodes: usize) -> Option<InvalidValue> {
         if !self.code.is_empty() && !is_there() {
             let expected = "none: code of nodes runs in the page, and by tools/grade.js";
             return Some(InvalidValue::new("code", "code", expected));

@@ -21,8 +21,8 @@ pub struct View {
 /// The roles that a frame tells apart.
 pub(super) const ROLES: &[&str] = &names(&words::ROLES);
 
-/// What [`glance`] writes, in order.
-pub(super) const GLANCE: &[&str] = &["role", "epoch"];
+/// What [`summary`] writes, in order.
+pub(super) const SUMMARY: &[&str] = &["role", "epoch"];
 
 fn memory(node: &Custom) -> Value {
     let text = ask(|program| program.memory(node.state));
@@ -37,7 +37,7 @@ impl View {
     }
 }
 
-pub(super) fn glance(node: &Custom, out: &mut Vec<f64>) {
+pub(super) fn summary(node: &Custom, out: &mut Vec<f64>) {
     let memory = memory(node);
     let role = memory.get("role").and_then(Value::as_str);
     let place = ROLES.iter().position(|known| Some(*known) == role);

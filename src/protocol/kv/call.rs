@@ -28,7 +28,7 @@ impl Kv {
             asked,
             responded: vec![self.id],
             done: false,
-            widened: !sloppy,
+            asked_stand_ins: !sloppy,
             due: self.now + first_timeout,
         };
         for asked in call.asked.iter().filter(|(node, _)| *node != self.id) {
@@ -130,21 +130,21 @@ impl Kv {
         let (due, rest) = calls.partition(|call: &Call| call.due <= now);
         self.calls = rest;
         for mut call in due {
-            if call.widened {
+            if call.asked_stand_ins {
                 self.give_up(&call, out);
                 continue;
             }
-            call.widened = true;
+            call.asked_stand_ins = true;
             let timeout = self.options.patience;
             call.due = now + Micros(timeout.0 - timeout.0 / 2);
-            self.widen(&mut call, out);
+            self.ask_stand_ins(&mut call, out);
             self.continue_call(call, out);
         }
         self.set_call_timer(out);
     }
 
     /// Asks the next nodes on the ring in place of those that have not responded (section 4.6).
-    fn widen(&self, call: &mut Call, out: &mut Out) {
+    fn ask_stand_ins(&self, call: &mut Call, out: &mut Out) {
         if call.done && matches!(call.kind, CallKind::Read { .. }) {
             return;
         }

@@ -73,9 +73,9 @@ impl<V: Clone> DvvSet<V> {
     }
 
     /// Whether a correct node can have made it.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn is_valid(&self) -> bool {
         let dots = || self.versions.iter().map(|(dot, _)| *dot);
-        self.clock.is_sound()
+        self.clock.is_valid()
             && dots().is_sorted_by(|a, b| a < b)
             && dots().all(|dot| dot.counter > 0 && self.clock.covers(dot))
     }
@@ -171,7 +171,7 @@ mod tests {
                 for (set, model) in cluster.sets.iter().zip(&cluster.models) {
                     let dots = set.versions().iter().map(|(dot, _)| dot);
                     assert!(dots.eq(&model.live), "seed {seed}");
-                    assert!(set.is_sound());
+                    assert!(set.is_valid());
                 }
                 let [a, b, c] = [0, 1, 2].map(|n| &cluster.sets[n]);
                 assert_eq!(a.sync(b).sync(c), a.sync(&b.sync(c)), "seed {seed}");

@@ -23,14 +23,14 @@ impl Core for Kv {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::GLANCE;
+    const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = Role::NAMES;
     const WORKLOADS: &'static [&'static str] = client::WORKLOADS;
 
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.fault(nodes).map_or(Ok(()), Err)
+        options.first_invalid(nodes).map_or(Ok(()), Err)
     }
 
     fn boot(options: &Arc<Options>, disk: Disk, ctx: &mut NodeContext, out: &mut Out) -> Self {
@@ -59,7 +59,7 @@ impl Core for Kv {
     }
 
     fn glance(&self, out: &mut Vec<f64>) {
-        view::glance(self, out);
+        view::summary(self, out);
     }
 
     fn weight(&self) -> usize {

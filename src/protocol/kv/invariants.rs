@@ -45,8 +45,9 @@ impl Monitor<Kv> for Invariants {
                 watch.on_acknowledgement(*request, key, *write);
             }
             Milestone::Asked { request, key } => {
-                let truth = self.keys.get(key);
-                let acknowledged = truth.map_or_else(Vec::new, |truth| truth.acknowledged.clone());
+                let record = self.keys.get(key);
+                let acknowledged =
+                    record.map_or_else(Vec::new, |record| record.acknowledged.clone());
                 self.reads.insert((*request, node), acknowledged);
             }
             Milestone::Answered { request, key, item, .. } => {
@@ -69,11 +70,11 @@ impl Monitor<Kv> for Invariants {
         if let Some(Basis::Context(_)) = op.basis() {
             self.scripted.insert(id);
         }
-        let truth = op.key().and_then(|key| self.keys.get(key));
-        let session = truth.and_then(|truth| truth.sessions.get(&id.client));
+        let record = op.key().and_then(|key| self.keys.get(key));
+        let session = record.and_then(|record| record.sessions.get(&id.client));
         let waiting = Waiting {
             request: id,
-            confirmed: truth.map_or_else(Vec::new, |truth| truth.confirmed.clone()),
+            confirmed: record.map_or_else(Vec::new, |record| record.confirmed.clone()),
             session: session.cloned().unwrap_or_default(),
             written: None,
         };
@@ -95,7 +96,7 @@ impl Monitor<Kv> for Invariants {
     fn sent(&mut self, message: &Message) {
         if let Message::Handoff(parcel) = message {
             let heads = self.numbers(&parcel.item);
-            self.truth(parcel.item.key()).under_way.push(heads);
+            self.record(parcel.item.key()).in_flight.push(heads);
         }
     }
 
@@ -104,12 +105,12 @@ impl Monitor<Kv> for Invariants {
             return;
         };
         let (key, heads) = (parcel.item.key(), self.numbers(&parcel.item));
-        let truth = self.truth(key);
-        if let Some(place) = truth.under_way.iter().position(|other| *other == heads) {
-            truth.under_way.swap_remove(place);
+        let record = self.record(key);
+        if let Some(place) = record.in_flight.iter().position(|other| *other == heads) {
+            record.in_flight.swap_remove(place);
         }
         // If the message had the last copy, then the node that has deleted its own is the cause.
-        let node = truth.released_by.unwrap_or(to);
+        let node = record.released_by.unwrap_or(to);
         Watch { node, all: self, found }.check_lost(key);
     }
 
@@ -130,7 +131,7 @@ impl Monitor<Kv> for Invariants {
         (self.lost_until, self.quorums_changed) = (self.oracle.next(), true);
         let keys: Vec<Key> = self.keys.keys().cloned().collect();
         for key in keys {
-            self.truth(&key).held.retain(|(at, _)| *at != node);
+            self.record(&key).held.retain(|(at, _)| *at != node);
             self.remove_lost(&key);
         }
     }

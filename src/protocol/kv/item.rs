@@ -37,7 +37,7 @@ impl Context {
 #[schemars(
     rename = "StoredItem",
     with = "ItemRecord",
-    description = "A key with the versions that stand. A version without a value is a tombstone; it \
+    description = "A key with its current versions. A version without a value is a tombstone; it \
                has a dot, or a clock of its own, or neither, as the option `clocks` says."
 )]
 pub struct Item {
@@ -124,7 +124,7 @@ impl Item {
         ensure(self.siblings.fits(clocks), "versions with another kind of clock")?;
         validate_key(&self.key)?;
         ensure(self.position == position_of(&self.key), "a key at the wrong place on the ring")?;
-        ensure(self.siblings.is_sound(), "versions with invalid clocks")
+        ensure(self.siblings.is_valid(), "versions with invalid clocks")
     }
 
     /// An item with these parts, valid or not.

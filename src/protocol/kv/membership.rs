@@ -83,7 +83,7 @@ impl Kv {
         Ok(())
     }
 
-    /// Reads and writes need enough members, so no member may go if there are no more than that.
+    /// Reads and writes need enough members, so none may leave if only that many remain.
     fn check_enough_stay(&self) -> Result<(), Refusal> {
         let least = self.options.least_members();
         let is_enough = self.ring.members().len() > least as usize;
@@ -173,15 +173,15 @@ impl Kv {
         // after that. So all votes start again.
         self.votes.clear();
         if self.is_removed(self.id) {
-            self.start_anew(out);
+            self.reset(out);
         }
     }
 
     /// Deletes all data of this node as if it had lost its disk, except for the table of members.
-    fn start_anew(&mut self, out: &mut Out) {
+    fn reset(&mut self, out: &mut Out) {
         self.take_new_name();
         let Disk { named, writes, beat, table, .. } = std::mem::take(&mut self.disk);
-        // With the new time of birth, all earlier messages are too old.
+        // With the new start time, the node refuses all earlier messages as too old.
         let born = Some(self.now);
         self.disk = Disk { born, named, writes, beat, table, ..Disk::default() };
         self.calls.clear();

@@ -57,7 +57,7 @@ impl Part {
     }
 
     /// Whether dividing the ring can give it.
-    pub(super) fn is_sound(self) -> bool {
+    pub(super) fn is_valid(self) -> bool {
         self.depth <= DEPTH_MAX && self.from & self.rest() == 0
     }
 }
@@ -85,11 +85,11 @@ struct Node {
     sum: u64,
     /// The number of items below.
     count: usize,
-    kids: Kids,
+    children: Children,
 }
 
 #[derive(Clone, Debug)]
-enum Kids {
+enum Children {
     /// Sorted by position and key.
     Leaf(Vec<Entry>),
     Branch(Box<[Option<Arc<Node>>; FAN]>),
@@ -114,7 +114,7 @@ impl Entry {
 
 impl Default for Node {
     fn default() -> Node {
-        Node { sum: 0, count: 0, kids: Kids::Leaf(Vec::new()) }
+        Node { sum: 0, count: 0, children: Children::Leaf(Vec::new()) }
     }
 }
 
@@ -181,7 +181,7 @@ impl Tree {
 
     /// The sums of the sixteen parts of `part`.
     pub fn sums(&self, part: Part, ranges: &[(u64, u64)]) -> [u64; FAN] {
-        std::array::from_fn(|n| part.kid(n).map_or(0, |kid| self.sum(kid, ranges).0))
+        std::array::from_fn(|n| part.kid(n).map_or(0, |child| self.sum(child, ranges).0))
     }
 }
 
@@ -198,7 +198,7 @@ fn overlaps(part: Part, ranges: &[(u64, u64)]) -> impl Iterator<Item = (u64, u64
 }
 
 /// Which of the sixteen parts of a part at `depth` has this position.
-fn kid_of(position: u64, depth: u8) -> usize {
+fn child_index(position: u64, depth: u8) -> usize {
     let shift = u64::BITS - (u32::from(depth) + 1) * BITS;
     (position >> shift) as usize & (FAN - 1)
 }
@@ -214,21 +214,25 @@ fn entries_in(entries: &[Entry], (from, to): (u64, u64)) -> impl Iterator<Item =
 }
 
 /// The parts of a branch that overlap a range. The branch is at `part`.
-fn kids_in(
-    kids: &[Option<Arc<Node>>; FAN],
+fn children_in(
+    children: &[Option<Arc<Node>>; FAN],
     part: Part,
     (from, to): (u64, u64),
 ) -> impl Iterator<Item = (&Node, Part)> {
-    let kids = kids.iter().enumerate();
-    let kids = kids.filter_map(move |(n, kid)| Some((kid.as_deref()?, part.kid(n)?)));
-    kids.filter(move |(_, part)| part.from <= to && part.to() >= from)
+    let children = children.iter().enumerate();
+    let children = children.filter_map(move |(n, child)| Some((child.as_deref()?, part.kid(n)?)));
+    children.filter(move |(_, part)| part.from <= to && part.to() >= from)
 }
 
 impl Node {
     fn get(&self, address: (u64, &str), depth: u8) -> Option<&Arc<Item>> {
-        match &self.kids {
-            Kids::Leaf(entries) => find(entries, address).ok().map(|place| &entries[place].item),
-            Kids::Branch(kids) => kids[kid_of(address.0, depth)].as_ref()?.get(address, depth + 1),
+        match &self.children {
+            Children::Leaf(entries) => {
+                find(entries, address).ok().map(|place| &entries[place].item)
+            }
+            Children::Branch(children) => {
+                children[child_index(address.0, depth)].as_ref()?.get(address, depth + 1)
+            }
         }
     }
 
@@ -238,18 +242,18 @@ impl Node {
         self.replace((item.position(), item.key()), Some(entry), depth)
     }
 
-    /// Stores `entry` at its address, or removes the entry there if `entry` is none. Returns the
+    /// Stores `entry` at its address, or removes the entry there if `entry` is `None`. Returns the
     /// former entry.
     fn replace(&mut self, address: (u64, &str), entry: Option<Entry>, depth: u8) -> Option<Entry> {
         let digest_of = |entry: &Option<Entry>| entry.as_ref().map_or(0, Entry::digest);
         self.sum = self.sum.wrapping_add(digest_of(&entry));
         self.count += usize::from(entry.is_some());
-        let before = match &mut self.kids {
-            Kids::Branch(kids) => {
-                let kid = kids[kid_of(address.0, depth)].get_or_insert_default();
-                Arc::make_mut(kid).replace(address, entry, depth + 1)
+        let before = match &mut self.children {
+            Children::Branch(children) => {
+                let child = children[child_index(address.0, depth)].get_or_insert_default();
+                Arc::make_mut(child).replace(address, entry, depth + 1)
             }
-            Kids::Leaf(entries) => match (find(entries, address), entry) {
+            Children::Leaf(entries) => match (find(entries, address), entry) {
                 (Ok(place), Some(entry)) => Some(std::mem::replace(&mut entries[place], entry)),
                 (Ok(place), None) => Some(entries.remove(place)),
                 (Err(place), Some(entry)) => {
@@ -270,12 +274,12 @@ impl Node {
 
     /// Divides a leaf that has become too long.
     fn divide(&mut self, depth: u8) {
-        if let Kids::Leaf(entries) = &mut self.kids
+        if let Children::Leaf(entries) = &mut self.children
             && entries.len() > LEAF_MAX
             && depth < DEPTH_MAX
         {
             let entries = std::mem::take(entries);
-            *self = Node { kids: Kids::Branch(Box::default()), ..Node::default() };
+            *self = Node { children: Children::Branch(Box::default()), ..Node::default() };
             for entry in entries {
                 self.put(entry, depth);
             }
@@ -284,10 +288,11 @@ impl Node {
 
     /// Adds the entries that are in `range` to `found`. This node is at `part`.
     fn collect<'a>(&'a self, part: Part, range: (u64, u64), found: &mut Vec<&'a Entry>) {
-        match &self.kids {
-            Kids::Leaf(entries) => found.extend(entries_in(entries, range)),
-            Kids::Branch(kids) => {
-                kids_in(kids, part, range).for_each(|(kid, part)| kid.collect(part, range, found));
+        match &self.children {
+            Children::Leaf(entries) => found.extend(entries_in(entries, range)),
+            Children::Branch(children) => {
+                children_in(children, part, range)
+                    .for_each(|(child, part)| child.collect(part, range, found));
             }
         }
     }
@@ -297,12 +302,13 @@ impl Node {
         if range.0 <= part.from && part.to() <= range.1 {
             return (self.sum, self.count);
         }
-        match &self.kids {
-            Kids::Leaf(entries) => {
+        match &self.children {
+            Children::Leaf(entries) => {
                 entries_in(entries, range).map(|entry| (entry.digest(), 1)).fold((0, 0), add)
             }
-            Kids::Branch(kids) => {
-                let sums = kids_in(kids, part, range).map(|(kid, part)| kid.sum_of(part, range));
+            Children::Branch(children) => {
+                let sums = children_in(children, part, range)
+                    .map(|(child, part)| child.sum_of(part, range));
                 sums.fold((0, 0), add)
             }
         }

@@ -270,9 +270,9 @@ impl Message {
             | Message::Reap(Grave { key, .. })
             | Message::ReapAnswer { grave: Grave { key, .. }, .. } => validate_key(key)?,
             Message::Gossip(table) | Message::GossipReply(table) => table.validate()?,
-            Message::Branches(branches) => validate_parts(&branches.list, |it| it.part.is_sound())?,
+            Message::Branches(branches) => validate_parts(&branches.list, |it| it.part.is_valid())?,
             Message::Leaves(leaves) => validate_parts(&leaves.list, |leaf| {
-                leaf.part.is_sound() && leaf.held.is_sorted() && leaf.held.len() <= LIST_MAX
+                leaf.part.is_valid() && leaf.held.is_sorted() && leaf.held.len() <= LIST_MAX
             })?,
             Message::Fetched { .. } | Message::Stored { .. } | Message::Compare { .. } => {}
         }

@@ -34,7 +34,7 @@ pub enum Op {
 }
 
 impl Op {
-    /// The key that it reads or writes; none if it changes the members.
+    /// The key that it reads or writes. `None` if it changes the members.
     pub(super) fn key(&self) -> Option<&Key> {
         match self {
             Op::Put(Put { key, .. }) | Op::Get(key) | Op::Delete(Delete { key, .. }) => Some(key),
@@ -42,7 +42,7 @@ impl Op {
         }
     }
 
-    /// The value that it writes; none for anything but a put.
+    /// The value that it writes. `None` unless it is a put.
     pub(super) fn value(&self) -> Option<&Value> {
         match self {
             Op::Put(put) => Some(&put.value),
@@ -50,7 +50,7 @@ impl Op {
         }
     }
 
-    /// What a write replaces; none if it is no write.
+    /// What a write replaces. `None` unless it is a write.
     pub(super) fn basis(&self) -> Option<&Basis> {
         match self {
             Op::Put(Put { basis, .. }) | Op::Delete(Delete { basis, .. }) => Some(basis),

@@ -113,7 +113,7 @@ impl Options {
     }
 
     /// The first option that is invalid for a cluster of `nodes`.
-    pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
+    pub(super) fn first_invalid(&self, nodes: usize) -> Option<InvalidValue> {
         let nodes = u32::try_from(nodes).unwrap_or(u32::MAX);
         let interval = self.anti_entropy;
         beyond_limits(self, Options::DESCRIBED)

@@ -2,9 +2,9 @@
 //!
 //! If a tombstone is removed too early, a node that was away can spread the deleted value again. So a
 //! replica asks all nodes, twice. A node agrees if it has nothing of the key but this tombstone. Once
-//! all have agreed in the first round, only messages that are under way can still carry what was
-//! deleted. In the second round, a node that agrees bars messages about the key that name a heartbeat
-//! of it from before then, and so all that are under way. Once all have agreed again, the tombstone is
+//! all have agreed in the first round, only messages that are in flight can still carry what was
+//! deleted. In the second round, a node that agrees *bars* the key: it refuses messages about the key
+//! that name one of its earlier heartbeats, which includes all that are in flight. Once all have agreed again, the tombstone is
 //! removed.
 
 use super::message::{Bits, Grave, LIST_MAX, Message};

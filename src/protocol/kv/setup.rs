@@ -4,7 +4,7 @@ use super::client::{Memory, workload};
 use super::{Basis, Delete, Key, Mutant, Op, Put, Value};
 use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 
-/// A request beside those of the built-in clients. Most of them are for a few keys that no client uses,
+/// A request that a hunt sends in addition to those of the built-in clients. Most are for a few keys that no client uses,
 /// so that nothing else writes, deletes or reads these keys.
 pub(super) fn sample(kind: usize, client: ClientId, n: u64, rng: &mut Draws) -> Op {
     let key: Key = format!("t{}", rng.between(0, 1)).into();
@@ -18,20 +18,20 @@ pub(super) fn sample(kind: usize, client: ClientId, n: u64, rng: &mut Draws) -> 
 
 /// A random setup. With a mutant, one in which the rule that it leaves out matters.
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-    let own = named(&Mutant::ALL, mutant);
+    let mutant = named(&Mutant::ALL, mutant);
     let nodes: u16 = match pace {
         Pace::Natural => rng.one(&[2, 3, 4, 5, 6]),
         Pace::ByHand => rng.one(&[2, 3]),
     };
     // The rule for quorums needs other replicas to wait for. The rule for old messages needs every
     // node to be a replica.
-    let wide = matches!(own, Some(Mutant::AcksNotAckers | Mutant::TakeOldMessages));
+    let wide = matches!(mutant, Some(Mutant::AcksNotAckers | Mutant::TakeOldMessages));
     let nodes = if wide { rng.one(&[2, 3, 3]) } else { nodes };
     let n = match wide {
         true => u64::from(nodes),
         false => rng.between(1, u64::from(nodes).min(3)),
     };
-    let w = match own {
+    let w = match mutant {
         Some(Mutant::AcksNotAckers) => n,
         _ => rng.between(1, n),
     };
@@ -39,23 +39,23 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
         nodes,
         workload: rng.one(&[0, 0, 1, 2, 3]),
         hardships: Hardships {
-            disk_loss: own == Some(Mutant::ReusedReplicaId) || rng.coin(),
-            membership: own == Some(Mutant::NoHandover) || rng.coin(),
+            disk_loss: mutant == Some(Mutant::ReusedReplicaId) || rng.coin(),
+            membership: mutant == Some(Mutant::NoHandover) || rng.coin(),
             ..Hardships::ASYNCHRONOUS
         },
         ..TestSetup::default()
     };
     // It takes seconds until a tombstone is removed and a late message arrives.
     setup.of_time =
-        matches!(own, Some(Mutant::EarlyReap | Mutant::TakeOldMessages | Mutant::EarlyHintDrop));
+        matches!(mutant, Some(Mutant::EarlyReap | Mutant::TakeOldMessages | Mutant::EarlyHintDrop));
     if setup.of_time || rng.between(0, 3) == 0 {
         setup.tail = Micros::from_ms(3_000);
     }
-    let sloppy = own == Some(Mutant::EarlyHintDrop) || rng.coin();
+    let sloppy = mutant == Some(Mutant::EarlyHintDrop) || rng.coin();
     setup.set("n", n);
     setup.set("r", rng.between(1, n));
     setup.set("w", w);
-    setup.set("sloppy", sloppy && own != Some(Mutant::AcksNotAckers));
+    setup.set("sloppy", sloppy && mutant != Some(Mutant::AcksNotAckers));
     setup.set("virtual_nodes", rng.one(&[1, 4, 8]));
     let resolvers = ["siblings", "siblings", "siblings", "lww", "union", "max"];
     setup.set("resolver", rng.one(&resolvers));

@@ -213,10 +213,10 @@ impl Siblings {
         )
     }
 
-    pub(super) fn is_sound(&self) -> bool {
-        let fits = self.len() <= 2 * SIBLINGS_MAX && self.vectors().all(VersionVector::is_sound);
+    pub(super) fn is_valid(&self) -> bool {
+        let fits = self.len() <= 2 * SIBLINGS_MAX && self.vectors().all(VersionVector::is_valid);
         match self {
-            Siblings::Dotted(set) => fits && set.is_sound(),
+            Siblings::Dotted(set) => fits && set.is_valid(),
             Siblings::Server(_) | Siblings::Client(_) => fits,
         }
     }

@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// What survives a crash. All times are by the node's own clock.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// When this disk was empty; none while it is.
+    /// When the node first started with this disk. `None` for an empty disk.
     pub born: Option<Micros>,
     /// When the node took the name under which it numbers its writes.
     pub named: Micros,
@@ -25,7 +25,7 @@ pub struct Disk {
     pub store: Tree,
     /// The keys that it has to hand over.
     pub owed: Arc<BTreeMap<Key, Owed>>,
-    /// The keys of which only tombstones are left, with the heartbeat since when.
+    /// The keys of which only tombstones are left, each with the heartbeat at which that began.
     pub graves: Arc<BTreeMap<Key, u64>>,
     /// The keys with conflicting versions.
     pub conflicts: Arc<BTreeSet<Key>>,
@@ -75,7 +75,7 @@ pub(super) struct Call {
     /// The client has its response.
     pub done: bool,
     /// Other nodes were asked in place of those that had not responded.
-    pub widened: bool,
+    pub asked_stand_ins: bool,
     /// When the call times out.
     pub due: Micros,
 }

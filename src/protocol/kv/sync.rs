@@ -45,7 +45,7 @@ impl Kv {
         Bits(self.disk.table.identity())
     }
 
-    /// The ranges that both nodes store; none if the message was made for another ring.
+    /// The ranges that both nodes store. `None` if the message was made for another ring.
     fn shared(&self, from: NodeId, ring: Bits, out: &mut Out) -> Option<Ranges> {
         if ring != self.ring_identity() {
             out.ignore("a comparison based on another ring");
@@ -59,12 +59,12 @@ impl Kv {
             return;
         };
         if self.disk.store.sum(Part::WHOLE, &ranges).0 != sum.0 {
-            self.go_down(from, &[Part::WHOLE], &ranges, out);
+            self.descend(from, &[Part::WHOLE], &ranges, out);
         }
     }
 
     /// Sends what is below each part: the items if there are only a few, otherwise sums.
-    fn go_down(&self, to: NodeId, parts: &[Part], ranges: &Ranges, out: &mut Out) {
+    fn descend(&self, to: NodeId, parts: &[Part], ranges: &Ranges, out: &mut Out) {
         let ring = self.ring_identity();
         let (mut leaves, mut branches) = (Vec::new(), Vec::new());
         for part in parts.iter().take(LIST_MAX).copied() {
@@ -93,10 +93,10 @@ impl Kv {
         let mut differ = Vec::new();
         for Branch { part, sums } in &branches.list {
             let own = self.disk.store.sums(*part, &ranges);
-            let kids = (0..FAN).filter(|n| own[*n] != sums[*n].0);
-            differ.extend(kids.filter_map(|n| part.kid(n)));
+            let children = (0..FAN).filter(|n| own[*n] != sums[*n].0);
+            differ.extend(children.filter_map(|n| part.kid(n)));
         }
-        self.go_down(from, &differ, &ranges, out);
+        self.descend(from, &differ, &ranges, out);
     }
 
     pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Out) {

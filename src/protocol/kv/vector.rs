@@ -238,7 +238,7 @@ impl VersionVector {
     }
 
     /// Whether a correct node can have made it.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn is_valid(&self) -> bool {
         let is_valid = |(_, counter): &(Actor, u64)| (1..=NUMBER_MAX).contains(counter);
         self.entries.is_sorted_by(|a, b| a.0 < b.0) && self.entries.iter().all(is_valid)
     }
@@ -340,7 +340,7 @@ mod tests {
             assert_eq!(ab, a.joined(&b));
             assert_eq!(merged(&ab, &c), merged(&a, &merged(&b, &c)));
             assert_eq!(merged(&ab, &ab), ab);
-            assert!(ab.descends(&a) && ab.descends(&b) && ab.is_sound());
+            assert!(ab.descends(&a) && ab.descends(&b) && ab.is_valid());
             // It is the least that knows both.
             if c.descends(&a) && c.descends(&b) {
                 assert!(c.descends(&ab));

@@ -7,7 +7,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// Identifies a write independently of all vectors, for readers and for checkers. Ordered by
-/// timestamp, which decides if the last writer wins.
+/// timestamp, which decides when the last writer wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[derive(Schema, Display, SerializeDisplay)]
 #[schemars(with = "String")]
@@ -47,7 +47,7 @@ impl<'de> Deserialize<'de> for WriteId {
     }
 }
 
-/// A value as one write left it.
+/// The value that one write has stored.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct Version {
     id: WriteId,

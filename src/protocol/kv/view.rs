@@ -207,11 +207,11 @@ fn call_view(kv: &Kv, call: &Call) -> CallView {
     }
 }
 
-/// The names of the numbers that [`glance`] writes. The epoch is how often the ring has changed.
-pub(super) const GLANCE: &[&str] =
+/// The names of the numbers that [`summary`] writes. The epoch is how often the ring has changed.
+pub(super) const SUMMARY: &[&str] =
     &["role", "epoch", "keys", "conflicts", "owed", "graves", "writes", "suspects", "calls"];
 
-pub(super) fn glance(kv: &Kv, out: &mut Vec<f64>) {
+pub(super) fn summary(kv: &Kv, out: &mut Vec<f64>) {
     out.extend([
         f64::from(role(kv) as u8),
         kv.table().changes() as f64,

@@ -49,13 +49,13 @@ fn needs_timeout(session: &Session) -> bool {
 
 impl Clocks {
     /// The timers of a new leader whose log ends with entry `before`.
-    pub(super) fn from(before: u64) -> Clocks {
+    pub(super) fn new(before: u64) -> Clocks {
         Clocks { before, ..Clocks::default() }
     }
 
     /// A waiting client has repeated its request. That restarts its session's timer without a log
     /// entry.
-    pub(super) fn hear(&mut self, client: ClientId, now: Micros) {
+    pub(super) fn on_retry(&mut self, client: ClientId, now: Micros) {
         if let Some(timer) = self.sessions.get_mut(&client) {
             timer.at = timer.at.max(now);
         }

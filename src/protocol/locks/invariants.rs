@@ -128,8 +128,8 @@ impl Watch<LockTable> for LockWatch {
             None => {
                 self.reports.push(FirstReport { index, digest, node });
                 *self.progress_of(node) = Progress::At(place + 1);
-                self.oracle.take(fact);
-                self.timeouts.take(fact);
+                self.oracle.observe(fact);
+                self.timeouts.observe(fact);
             }
         }
         self.report(node, found);

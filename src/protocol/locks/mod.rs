@@ -100,7 +100,7 @@ impl StateMachine for LockTable {
     }
 
     fn take_office(last: u64) -> Clocks {
-        Clocks::from(last)
+        Clocks::new(last)
     }
 
     fn due(&self, options: &Options, clocks: &mut Clocks, now: Micros) -> Vec<LockOp> {
@@ -108,7 +108,7 @@ impl StateMachine for LockTable {
     }
 
     fn hear(&self, clocks: &mut Clocks, client: ClientId, now: Micros) {
-        clocks.hear(client, now);
+        clocks.on_retry(client, now);
     }
 
     fn dials(&self, _: &Options, clocks: &Clocks, now: Micros) -> Dials {

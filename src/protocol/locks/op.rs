@@ -85,7 +85,7 @@ pub enum LockOp {
 
 impl LockOp {
     /// Why the operation is invalid in every state, if it is.
-    pub(super) fn fault(&self, default_ttl: Micros) -> Option<Error> {
+    pub(super) fn error(&self, default_ttl: Micros) -> Option<Error> {
         let name = match self {
             LockOp::Acquire(name, _)
             | LockOp::TryAcquire(name, _)

@@ -34,7 +34,7 @@ struct Held {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct LockModel {
     holders: Vec<Held>,
     queue: Vec<(ClientId, u64, Mode)>,
     /// How many at the front of the queue share the lock already.
@@ -44,7 +44,7 @@ struct Known {
 /// The model.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Oracle {
-    locks: BTreeMap<Arc<str>, Known>,
+    locks: BTreeMap<Arc<str>, LockModel>,
     /// Which lock each client waits for.
     waits: BTreeMap<ClientId, Arc<str>>,
     expired: BTreeSet<ClientId>,
@@ -64,7 +64,7 @@ pub(super) struct Oracle {
 
 impl Oracle {
     /// Checks the next fact, and applies it to the model.
-    pub fn take(&mut self, fact: &Fact) {
+    pub fn observe(&mut self, fact: &Fact) {
         match fact {
             Fact::Opened { client } => {
                 self.expired.remove(client);
@@ -198,7 +198,7 @@ impl Oracle {
     fn write(&mut self, resource: &Arc<str>, client: ClientId, token: u64) {
         let mut lost = self.lost.get(&client).into_iter().flatten();
         let lost = lost.find(|(old, _)| *old == token).map(|(_, lock)| lock);
-        let holds = |known: &Known| {
+        let holds = |known: &LockModel| {
             let mut holders = known.holders.iter();
             holders.any(|held| (held.client, held.token) == (client, token))
         };
@@ -244,7 +244,7 @@ impl Oracle {
     }
 
     /// Whether a cycle of waits leads through `client`.
-    fn is_stuck(&self, client: ClientId) -> bool {
+    fn is_deadlocked(&self, client: ClientId) -> bool {
         let mut seen = BTreeSet::new();
         let mut next = self.waited_for(client);
         while let Some(other) = next.pop() {
@@ -291,7 +291,7 @@ impl Oracle {
             }
         }
         for client in std::mem::take(&mut self.queued) {
-            if self.is_stuck(client) {
+            if self.is_deadlocked(client) {
                 let text = format!(
                     "Client {client} is in a deadlock that the service has not found: the clients \
                      that it waits for also wait for it"

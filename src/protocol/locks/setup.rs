@@ -9,8 +9,8 @@ const IMPATIENT: u64 = 7;
 
 /// Changes Raft's test setup into one for the lock manager.
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws, setup: &mut TestSetup) {
-    let own = named(&Mutant::ALL, mutant);
-    let workload = match own {
+    let mutant = named(&Mutant::ALL, mutant);
+    let workload = match mutant {
         Some(Mutant::ForgetsWaits) => IMPATIENT,
         // Workloads that write after each grant, so that a write can arrive too late.
         Some(Mutant::NoFencingCheck) => rng.one(&[0, 0, 3]),
@@ -30,7 +30,7 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws, setup: &m
     setup.tail = Micros::from_ms(1_500);
     let ttl = match pace {
         // The lease must end before the client's request times out.
-        Pace::Natural if own == Some(Mutant::NoFencingCheck) => rng.one(&[150, 300]),
+        Pace::Natural if mutant == Some(Mutant::NoFencingCheck) => rng.one(&[150, 300]),
         Pace::Natural => rng.one(&[300, 800, 1_500]),
         Pace::ByHand => 60_000,
     };

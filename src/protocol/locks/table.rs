@@ -115,7 +115,7 @@ impl LockTable {
             return Answer::Now(LockOutput::Noted);
         }
         self.cancel_older_wait(step, id);
-        if let Some(error) = op.fault(step.options.ttl) {
+        if let Some(error) = op.error(step.options.ttl) {
             return Answer::Now(LockOutput::Refused(error));
         }
         let done = match op {

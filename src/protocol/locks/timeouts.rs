@@ -65,7 +65,7 @@ impl WaitTimeouts {
     }
 
     /// Notes the start or the end of a wait.
-    pub fn take(&mut self, fact: &Fact) {
+    pub fn observe(&mut self, fact: &Fact) {
         match fact {
             Fact::Queued { client, serial, .. } => {
                 if let Some(timeout) = self.asked.remove(&(*client, *serial)) {

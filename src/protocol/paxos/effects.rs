@@ -25,7 +25,7 @@ pub(super) struct Handler<'a, 'c> {
     pub out: &'a mut Effects<Paxos>,
 }
 
-/// What happens to a node.
+/// The inputs of a node.
 impl Handler<'_, '_> {
     /// The node starts, for the first time or after a crash.
     pub(super) fn start(&mut self) {
@@ -33,8 +33,8 @@ impl Handler<'_, '_> {
         if self.node.is_single() {
             return self.set_ask_timer();
         }
-        // It may have granted a lease before a crash and forgotten the leader. So it turns
-        // everybody away for as long as a lease lasts (Live, 5.2).
+        // It may have granted a lease before a crash and forgotten the leader. So it refuses
+        // all proposers for as long as a lease lasts (Live, 5.2).
         if self.node.options.reads == Reads::Lease && !self.node.promised().is_none() {
             self.grant_lease(None);
         }
@@ -105,7 +105,7 @@ impl Handler<'_, '_> {
         if !proposer.waiting.contains(&id) {
             proposer.waiting.push(id);
         }
-        proposer.wish.get_or_insert(value);
+        proposer.own_value.get_or_insert(value);
         if proposer.attempt.is_none() {
             proposer.failures = 0;
             self.prepare();
@@ -140,7 +140,7 @@ impl Handler<'_, '_> {
                 self.out.milestone(Milestone::promised(&promise, self.node.is_single()));
                 self.send(from, Message::Promise(promise));
                 if from != self.node.id {
-                    self.give_way(ballot);
+                    self.on_later_ballot(ballot);
                 }
             }
         }
@@ -180,14 +180,14 @@ impl Handler<'_, '_> {
         match &mut proposer.attempt {
             Some(attempt) if attempt.ballot == ballot => {
                 attempt.refused.insert(from);
-                self.give_way(promised);
+                self.on_later_ballot(promised);
             }
             _ => self.out.ignore("a refusal of a ballot that is over"),
         }
     }
 
     /// Another proposer works on a later ballot.
-    fn give_way(&mut self, later: Ballot) {
+    fn on_later_ballot(&mut self, later: Ballot) {
         if self.node.is_single() {
             self.back_off(later);
         } else {
@@ -320,7 +320,7 @@ impl Handler<'_, '_> {
         }
         let Some((first, last)) = chosen else { return };
         if single {
-            self.tell_others(ballot, values);
+            self.notify_learners(ballot, values);
         } else {
             self.out.milestone(Milestone::Chosen { first, last, ballot });
         }
@@ -330,7 +330,7 @@ impl Handler<'_, '_> {
     /// Single-decree: a distinguished learner "informs the other learners when a value has been
     /// chosen" (Simple, 2.3). Here that is the ballot's proposer, even if it works on a later
     /// ballot by now.
-    fn tell_others(&mut self, ballot: Ballot, values: &Values) {
+    fn notify_learners(&mut self, ballot: Ballot, values: &Values) {
         let proposer = &self.node.proposer;
         let is_proposer = ballot.node == self.node.id || proposer.phase_2() == Some(ballot);
         if is_proposer && self.node.options.learners == Learning::Proposer {
@@ -610,7 +610,7 @@ impl Handler<'_, '_> {
         self.execute();
     }
 
-    /// Takes the sender of a message for the leader, unless the node knows of a later ballot.
+    /// Accepts the sender of a message as the leader, unless the node knows of a later ballot.
     fn follow(&mut self, from: NodeId, ballot: Ballot) {
         if self.node.proposer.attempt.is_some() {
             self.step_down(ballot);
@@ -624,10 +624,10 @@ impl Handler<'_, '_> {
 
     /// Another proposer works on a later ballot, so the node gives up its own.
     ///
-    /// A leader must do so as soon as it hears of a later ballot. When it says up to where every
-    /// slot is chosen, others take what they have accepted from it for the chosen values. So it may
-    /// only call chosen what it has proposed itself. For the same reason it ignores what others
-    /// call chosen.
+    /// A leader must do so as soon as it hears of a later ballot. When it announces that all
+    /// slots up to some number are chosen, followers learn the values that they have accepted from it.
+    /// So it may announce only values that it has proposed itself. For the same reason it ignores
+    /// what other nodes report as chosen.
     fn step_down(&mut self, later: Ballot) {
         let node = &mut *self.node;
         let Some(ballot) = node.proposer.ballot() else {
@@ -698,7 +698,7 @@ impl Handler<'_, '_> {
         allowed
     }
 
-    /// As acceptor: promises nothing to the rivals of `leader` from now on.
+    /// As acceptor: promises nothing to proposers other than `leader` until the lease ends.
     fn grant_lease(&mut self, leader: Option<NodeId>) {
         let until = self.node.now + self.node.options.election_timeout[0];
         self.node.grant = Some(Grant { leader, until });
@@ -724,8 +724,8 @@ impl Handler<'_, '_> {
     }
 }
 
-/// Messages, some of which a node sends to itself. Those arrive at once, after the others are on
-/// their way.
+/// Messages, some of which a node sends to itself. Those arrive at once, after the others are
+/// sent.
 impl Handler<'_, '_> {
     fn send(&mut self, to: NodeId, message: Message) {
         if to == self.node.id {

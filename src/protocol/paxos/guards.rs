@@ -53,7 +53,7 @@ impl Paxos {
         }
     }
 
-    /// Live, 5.2: while the lease that it has granted runs, an acceptor helps nobody else to lead.
+    /// Live, 5.2: while the lease that it has granted runs, an acceptor promises nothing to other proposers.
     fn lease_excludes(&self, proposer: NodeId) -> bool {
         self.grant.is_some_and(|grant| grant.excludes(proposer, self.now, &self.options))
     }

@@ -23,7 +23,7 @@ impl Core for Paxos {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::GLANCE;
+    const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
     const WORKLOADS: &'static [&'static str] =
@@ -32,7 +32,7 @@ impl Core for Paxos {
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.fault(nodes).map_or(Ok(()), Err)
+        options.first_invalid(nodes).map_or(Ok(()), Err)
     }
 
     fn boot(
@@ -73,7 +73,7 @@ impl Core for Paxos {
     }
 
     fn glance(&self, out: &mut Vec<f64>) {
-        view::glance(self, out);
+        view::summary(self, out);
     }
 
     fn weight(&self) -> usize {

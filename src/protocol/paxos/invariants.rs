@@ -108,22 +108,22 @@ impl Monitor<Paxos> for Invariants {
                 *promised = (*ballot).max(*promised);
             }
             Milestone::Accepted { slot, ballot, value, .. } => {
-                self.accepts(at(slot), *ballot, value, found)
+                self.check_accepted(at(slot), *ballot, value, found)
             }
             Milestone::Learned { slot, value, .. } => {
-                self.learns(at(slot), value, found);
+                self.check_learned(at(slot), value, found);
             }
-            Milestone::Executed { slot, chain } => self.executes(node, *slot, *chain, found),
+            Milestone::Executed { slot, chain } => self.check_executed(node, *slot, *chain, found),
             Milestone::SnapshotTaken { slot } => {
                 of_node(&mut self.progress, node).snapshot = *slot;
             }
             Milestone::SnapshotInstalled { slot, chain } => {
                 *of_node(&mut self.progress, node) =
                     Progress { last: *slot, snapshot: *slot, diverged: false };
-                self.compares(node, *slot, *chain, found);
+                self.check_same_order(node, *slot, *chain, found);
             }
             Milestone::Acknowledged { request, slot, digest } => {
-                self.acknowledges(at(slot), *request, *digest, found)
+                self.check_acknowledged(at(slot), *request, *digest, found)
             }
             _ => {}
         }
@@ -147,7 +147,13 @@ impl Monitor<Paxos> for Invariants {
 }
 
 impl Invariants {
-    fn accepts(&mut self, site: Site, ballot: Ballot, value: &Value, found: &mut Vec<Violation>) {
+    fn check_accepted(
+        &mut self,
+        site: Site,
+        ballot: Ballot,
+        value: &Value,
+        found: &mut Vec<Violation>,
+    ) {
         let Site { node, core, slot } = site;
         // P1a (Simple, 2.2): "an acceptor can accept a proposal numbered n iff it has not responded
         // to a prepare request having a number greater than n". Only this breaks a promise.
@@ -199,7 +205,7 @@ impl Invariants {
             }
             None if voters.len() >= quorum => {
                 known.chosen = Some((ballot, value.clone()));
-                self.was_proposed(site, value, voters, found);
+                self.check_proposed(site, value, voters, found);
                 // P2b holds for what was accepted before the choice too.
                 let mut above = self.accepted(slot, ballot, HIGHEST);
                 if let Some(other) = above.find(|votes| votes.ballot > ballot && differs(votes)) {
@@ -224,7 +230,7 @@ impl Invariants {
         others.chain(latest.filter(|latest| (from..=to).contains(&latest.ballot)))
     }
 
-    /// Counts a vote; returns everybody who has voted for that value in that ballot.
+    /// Counts a vote; returns the acceptors that have voted for that value in that ballot.
     fn vote(&mut self, node: NodeId, (slot, ballot, digest): (u64, Ballot, u64)) -> Option<Voters> {
         let latest = &mut of_index(&mut self.slots, slot)?.latest;
         if (latest.ballot, latest.digest) == (ballot, digest) {
@@ -245,7 +251,13 @@ impl Invariants {
     }
 
     /// Only a value that a client has proposed can be chosen, or a no-op in a gap of the log.
-    fn was_proposed(&self, site: Site, value: &Value, voters: Voters, found: &mut Vec<Violation>) {
+    fn check_proposed(
+        &self,
+        site: Site,
+        value: &Value,
+        voters: Voters,
+        found: &mut Vec<Violation>,
+    ) {
         let proposed = match value.command() {
             Command::Noop => !site.core.options.is_single(),
             Command::Text(_) => self.texts.contains(&value.digest()),
@@ -261,7 +273,7 @@ impl Invariants {
         }
     }
 
-    fn learns(&mut self, site: Site, value: &Value, found: &mut Vec<Violation>) {
+    fn check_learned(&mut self, site: Site, value: &Value, found: &mut Vec<Violation>) {
         let Site { node, slot, .. } = site;
         let Some(known) = of_index(&mut self.slots, slot) else {
             return;
@@ -289,12 +301,12 @@ impl Invariants {
         if let Some((digest, request)) = known.acknowledged
             && digest != value.digest()
         {
-            lost(found, site, request);
+            report_lost(found, site, request);
         }
     }
 
     /// Simple, section 3: a command is executed when all commands before it have been.
-    fn executes(&mut self, node: NodeId, slot: u64, chain: u64, found: &mut Vec<Violation>) {
+    fn check_executed(&mut self, node: NodeId, slot: u64, chain: u64, found: &mut Vec<Violation>) {
         let progress = of_node(&mut self.progress, node);
         if progress.diverged {
             return;
@@ -302,7 +314,7 @@ impl Invariants {
         let next = progress.last + 1;
         progress.last = slot;
         if slot == next {
-            return self.compares(node, slot, chain, found);
+            return self.check_same_order(node, slot, chain, found);
         }
         progress.diverged = true;
         let text = if slot > next {
@@ -314,7 +326,13 @@ impl Invariants {
     }
 
     /// Two nodes that have executed the same slots have executed the same commands.
-    fn compares(&mut self, node: NodeId, slot: u64, chain: u64, found: &mut Vec<Violation>) {
+    fn check_same_order(
+        &mut self,
+        node: NodeId,
+        slot: u64,
+        chain: u64,
+        found: &mut Vec<Violation>,
+    ) {
         let Some(known) = of_index(&mut self.slots, slot) else {
             return;
         };
@@ -332,19 +350,25 @@ impl Invariants {
     }
 
     /// The value of an acknowledged request is the one that is chosen for its slot.
-    fn acknowledges(&mut self, site: Site, id: RequestId, digest: u64, found: &mut Vec<Violation>) {
+    fn check_acknowledged(
+        &mut self,
+        site: Site,
+        id: RequestId,
+        digest: u64,
+        found: &mut Vec<Violation>,
+    ) {
         let Some(known) = of_index(&mut self.slots, site.slot) else { return };
         known.acknowledged.get_or_insert((digest, id));
         let differs = |value: &Value| value.digest() != digest;
         let learned = known.learned.as_ref().is_some_and(|(it, _)| differs(it));
         let chosen = known.chosen.as_ref().is_some_and(|(_, it)| differs(it));
         if learned || chosen {
-            lost(found, site, id);
+            report_lost(found, site, id);
         }
     }
 }
 
-fn lost(found: &mut Vec<Violation>, Site { node, slot, .. }: Site, request: RequestId) {
+fn report_lost(found: &mut Vec<Violation>, Site { node, slot, .. }: Site, request: RequestId) {
     let RequestId { client, serial } = request;
     let text = format!(
         "Client {client} was told that its operation {serial} is done as slot {slot}, but another \

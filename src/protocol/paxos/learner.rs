@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// How far beyond the slots that it has executed a node takes part in others. A leader has no more
-/// slots open than clients wait for.
+/// A node ignores slots that are further than this beyond those that it has executed. A leader has
+/// only one open slot for each waiting request.
 const AHEAD_MAX: u64 = 1 << 16;
 
 /// The votes for a slot, in the latest ballot of which there are any.
@@ -34,7 +34,7 @@ pub(super) struct Learner {
     pub state: Replicated<KvMachine>,
     /// The votes for the slots after `executed`.
     pub tallies: VecDeque<Tally>,
-    /// Up to where a leader has reported every slot as chosen.
+    /// A leader has reported all slots up to this one as chosen.
     pub reported: u64,
 }
 
@@ -97,7 +97,7 @@ impl Learner {
         }
     }
 
-    /// Counts an acceptor's vote. Returns everybody who has voted for the value once those are a
+    /// Counts an acceptor's vote. Returns the acceptors that have voted for the value once they are a
     /// quorum, which makes the value chosen.
     ///
     /// Parliament, 2.1: a decree is passed by a ballot in which every priest of a quorum has voted.
@@ -133,13 +133,13 @@ impl Learner {
         (tally.votes >= quorum).then_some(tally.voters)
     }
 
-    /// Writes into the ledger that a value is chosen; returns whether that is news.
+    /// Writes into the ledger that a value is chosen; returns whether that is new.
     pub(super) fn learn(&mut self, slot: u64, value: &Value) -> bool {
-        let is_news = self.chosen(slot).is_none() && slot >= self.next() && !self.is_too_far(slot);
-        if is_news {
+        let is_new = self.chosen(slot).is_none() && slot >= self.next() && !self.is_too_far(slot);
+        if is_new {
             self.ledger.write(slot, value.clone());
         }
-        is_news
+        is_new
     }
 
     /// The next value to execute. Simple, section 3: a command is executed when all commands before

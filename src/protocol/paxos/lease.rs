@@ -1,5 +1,5 @@
-//! Leases (Live, section 5.2): while one runs, so many acceptors turn a leader's rivals away that
-//! none of them can have finished phase 1. So the leader may answer reads from its own state.
+//! Leases (Live, section 5.2): while a lease runs, enough acceptors refuse other proposers that
+//! none of them can finish phase 1. So the leader may answer reads from its own state.
 
 use super::{Mutant, Options, Voters};
 use crate::base::{Micros, NodeId};
@@ -45,7 +45,7 @@ impl Lease {
         self.granted.insert(acceptor);
         if self.granted.len() >= needed {
             self.pending = false;
-            // An acceptor grants the lease after it was requested, and keeps to it for as long by
+            // An acceptor grants the lease after it was requested, and keeps it for the same time by
             // its own clock. So the lease must not count from when the response arrives.
             let since = if options.is(Mutant::LeaseFromAnswer) { now } else { self.requested_at };
             self.until = Some(since + options.lease());
@@ -63,7 +63,7 @@ pub(super) struct Grant {
 }
 
 impl Grant {
-    /// Whether the acceptor has to turn `proposer` away.
+    /// Whether the acceptor has to refuse `proposer`.
     pub fn excludes(self, proposer: NodeId, now: Micros, options: &Options) -> bool {
         self.leader != Some(proposer) && now < self.until && !options.is(Mutant::LeaseNotHonoured)
     }

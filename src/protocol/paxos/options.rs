@@ -124,7 +124,7 @@ impl Options {
     }
 
     /// The first option that is invalid for a cluster of `nodes`.
-    pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
+    pub(super) fn first_invalid(&self, nodes: usize) -> Option<InvalidValue> {
         let nodes = u16::try_from(nodes).unwrap_or(u16::MAX);
         let n = self.acceptors_of(nodes);
         beyond_limits(self, Options::DESCRIBED)
@@ -298,13 +298,13 @@ mod tests {
             (3, 2, false),
             (4, 1, false),
         ] {
-            let invalid = with(first, second, false).fault(5);
+            let invalid = with(first, second, false).first_invalid(5);
             assert_eq!(invalid.is_none(), fits, "{first} and {second}: {invalid:?}");
-            assert_eq!(with(first, second, true).fault(5), None);
+            assert_eq!(with(first, second, true).first_invalid(5), None);
         }
-        let invalid = with(2, 2, false).fault(5).expect("they may not overlap");
+        let invalid = with(2, 2, false).first_invalid(5).expect("they may not overlap");
         assert_eq!(invalid.path, "phase2_quorum");
         assert!(invalid.expected.starts_with("at least 4"), "{invalid}");
-        assert!(with(6, 0, true).fault(5).is_some(), "there are five");
+        assert!(with(6, 0, true).first_invalid(5).is_some(), "there are five");
     }
 }

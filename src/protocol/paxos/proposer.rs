@@ -23,7 +23,7 @@ pub(super) struct Proposer {
     /// Single-decree: whether it was refused, and waits before it tries again.
     pub backs_off: bool,
     /// Single-decree: the first value that a client asked it to propose.
-    pub wish: Option<Value>,
+    pub own_value: Option<Value>,
     /// Single-decree: the requests to answer once a value is chosen.
     pub waiting: Vec<RequestId>,
 }
@@ -84,7 +84,8 @@ pub(super) struct Leading {
 
 impl Reported {
     /// P2c (Simple, 2.2): the proposer must propose "the value of the highest-numbered proposal
-    /// among all proposals numbered less than n accepted by the acceptors in S", its quorum.
+    /// among all proposals numbered less than n accepted by the acceptors in S", its quorum. Returns
+    /// that proposal, or `None` if the proposer is free to choose.
     pub(super) fn binding(&self, slot: u64, options: &Options) -> Option<&ReportedVote> {
         let votes = self.votes.get(&slot)?;
         let mut best = votes.first()?;
@@ -133,7 +134,7 @@ impl Proposer {
         }
     }
 
-    /// The same for changing, with the ballot in which it leads.
+    /// The same, mutable, with the ballot in which it leads.
     pub(super) fn leading_mut(&mut self) -> Option<(Ballot, &mut Leading)> {
         let attempt = self.attempt.as_mut()?;
         match &mut attempt.phase {
@@ -142,7 +143,7 @@ impl Proposer {
         }
     }
 
-    /// Phase 1 (a) (Simple, 2.2): "a proposer selects a proposal number n". None is left once the
+    /// Phase 1 (a) (Simple, 2.2): "a proposer selects a proposal number n". Returns `None` once the
     /// rounds are used up.
     pub(super) fn prepare(&mut self, node: NodeId, options: &Options) -> Option<Ballot> {
         // Simple, 2.5: "each proposer remembers (in stable storage) the highest-numbered proposal
@@ -218,7 +219,7 @@ impl Proposer {
     /// value of the highest-numbered proposal among the responses, or is any value if the responses
     /// reported no proposals".
     pub(super) fn choose(&self, reported: Reported, options: &Options) -> Option<Choice> {
-        let own = self.wish.clone().map(|value| (value, None));
+        let own = self.own_value.clone().map(|value| (value, None));
         if options.is(Mutant::KeepsOwnValue) && own.is_some() {
             return own;
         }
@@ -261,7 +262,7 @@ mod tests {
     fn choice(mutant: Option<Mutant>, accepted: &[Option<(u32, &str)>]) -> String {
         let options = Options { mode: Mode::Single, mutant, ..Options::default() };
         let mut proposer = Proposer::new(6, Ballot::NONE);
-        proposer.wish = Some(Value::text("own"));
+        proposer.own_value = Some(Value::text("own"));
         let ballot = proposer.prepare(NodeId(4), &options).expect("rounds are left");
         for (acceptor, accepted) in accepted.iter().enumerate() {
             let counted = proposer.add_promise(

@@ -10,8 +10,8 @@ const PROPOSALS: usize = 4;
 
 /// A random test setup. With a mutant, it is one in which the missing rule matters.
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-    let own = named(&Mutant::ALL, mutant);
-    let single = match own {
+    let mutant = named(&Mutant::ALL, mutant);
+    let single = match mutant {
         Some(
             Mutant::GapsUnasked
             | Mutant::SkipsHoles
@@ -21,7 +21,7 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
         Some(_) => true,
         None => rng.coin(),
     };
-    let mut setup = if single { single_decree(own, pace, rng) } else { multi(own, rng) };
+    let mut setup = if single { single_decree(mutant, pace, rng) } else { multi(mutant, rng) };
     if pace == Pace::ByHand {
         setup.set("ballot_timeout_ms", 100_000);
         setup.set("back_off_ms", vec![100_000, 100_000]);
@@ -44,8 +44,8 @@ fn quorums(setup: &mut TestSetup, rng: &mut Draws) {
     }
 }
 
-fn single_decree(own: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup {
-    let sizes: &[u16] = match (own, pace) {
+fn single_decree(mutant: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup {
+    let sizes: &[u16] = match (mutant, pace) {
         (Some(Mutant::HalfQuorum), _) => &[4],
         (Some(Mutant::RoundNotPersisted), Pace::ByHand) => &[4],
         (Some(Mutant::MostFrequent | Mutant::VotesNotVoters), Pace::ByHand) => &[5],
@@ -59,12 +59,12 @@ fn single_decree(own: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup 
         ..TestSetup::default()
     };
     setup.set("mode", "single");
-    let learners = match own {
+    let learners = match mutant {
         Some(Mutant::CountsValues) => "everybody",
         _ => rng.one(&["proposer", "proposer", "everybody"]),
     };
     setup.set("learners", learners);
-    match (own, pace) {
+    match (mutant, pace) {
         (Some(Mutant::RoundNotPersisted), Pace::ByHand) => {
             setup.set("acceptors", 3);
             // To propose twice in one ballot, the proposer needs promises from other acceptors.
@@ -76,7 +76,7 @@ fn single_decree(own: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup 
         (_, Pace::ByHand) => {}
         _ => {
             // This mutant differs only where a quorum is a majority.
-            if own != Some(Mutant::HalfQuorum) {
+            if mutant != Some(Mutant::HalfQuorum) {
                 quorums(&mut setup, rng);
             }
             setup.set("repromise", rng.coin());
@@ -89,8 +89,8 @@ fn single_decree(own: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSetup 
     setup
 }
 
-fn multi(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
-    let lease = matches!(own, Some(Mutant::LeaseNotHonoured | Mutant::LeaseFromAnswer));
+fn multi(mutant: Option<Mutant>, rng: &mut Draws) -> TestSetup {
+    let lease = matches!(mutant, Some(Mutant::LeaseNotHonoured | Mutant::LeaseFromAnswer));
     let reads = if lease { "lease" } else { rng.one(&["log", "lease"]) };
     let mut setup = TestSetup {
         nodes: if lease { 3 } else { rng.one(&[3, 4, 5]) },

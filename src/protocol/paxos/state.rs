@@ -156,7 +156,7 @@ impl Paxos {
         &self.learner.state.machine
     }
 
-    /// Multi-Paxos: the node that it takes for the leader.
+    /// Multi-Paxos: the node that it believes to be the leader.
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }

@@ -160,7 +160,7 @@ impl View {
                 .map(|vote| VoteView { ballot: vote.ballot, value: vote.value.clone() }),
             proposer: proposer_view(paxos),
             round: paxos.proposer.round,
-            wish: paxos.proposer.wish.clone(),
+            wish: paxos.proposer.own_value.clone(),
             waiting: paxos.proposer.waiting.len(),
             ballots: ballots(paxos),
             decided: paxos.chosen(1).filter(|_| single).cloned(),
@@ -255,9 +255,9 @@ fn slots(paxos: &Paxos) -> Vec<SlotView> {
     paxos.acceptor.reports(first, ledger).map(view).collect()
 }
 
-/// The names of the numbers that [`glance`] writes, in order. The leader is -1 if there is none,
+/// The names of the numbers that [`summary`] writes, in order. The leader is -1 if there is none,
 /// and the round is 0 if there is no ballot.
-pub(super) const GLANCE: &[&str] = &[
+pub(super) const SUMMARY: &[&str] = &[
     "role",
     "epoch",
     "round",
@@ -275,7 +275,7 @@ pub(super) const GLANCE: &[&str] = &[
 
 /// The epoch is that of the node's own ballot, if it works on one, else that of the ballot that it
 /// has promised.
-pub(super) fn glance(paxos: &Paxos, out: &mut Vec<f64>) {
+pub(super) fn summary(paxos: &Paxos, out: &mut Vec<f64>) {
     let [first, second] = paxos.own_quorums();
     let (ballot, votes, needed) = match &paxos.proposer.attempt {
         None => (paxos.promised().max(paxos.leader_ballot), 0, second),

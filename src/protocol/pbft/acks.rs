@@ -46,8 +46,8 @@ impl Pbft {
         }
     }
 
-    /// Most view changes that a replica acknowledges beyond the limit must be made up. Discards its
-    /// acknowledgements of that sender, and no other replica's.
+    /// A replica that acknowledges more view changes of one sender than the limit has invented most of
+    /// them. Discards these acknowledgements, and keeps those of other replicas.
     fn limit_acks(&mut self, from: NodeId, of: NodeId) {
         let acks = self.acks.iter();
         let acknowledged = acks.filter(|((sender, _), by)| *sender == of && by.has(from));

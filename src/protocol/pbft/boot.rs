@@ -34,8 +34,8 @@ impl Pbft {
             awaits_view: false,
             early: Vec::new(),
             fetching: None,
-            status_runs: false,
-            status_mark: (0, false, 0),
+            status_timer_is_set: false,
+            progress_at_status: (0, false, 0),
             reads: BTreeMap::new(),
             liar: None,
             now: ctx.now,
@@ -48,7 +48,7 @@ impl Pbft {
         pbft
     }
 
-    /// Goes on after a crash. The disk may be behind the others, and messages may have been lost.
+    /// Continues after a crash. The disk may be behind the others, and messages may have been lost.
     fn resume(&mut self, out: &mut Outbox) {
         let slots = self.disk.slots.iter();
         let requests: Vec<Arc<Request>> =

@@ -15,7 +15,7 @@ use crate::protocol::machine::{KvMachine, KvOp, KvOutput, Replicated, StateMachi
 use std::sync::Arc;
 
 /// At most this many messages are kept to be sent again.
-const HEARD_KEPT: usize = 64;
+const REPLAYS_KEPT: usize = 64;
 
 /// A faulty replica while it handles an input.
 pub(super) struct Faulty<'a> {
@@ -156,7 +156,7 @@ impl Faulty<'_> {
             self.impersonate(order);
         }
         if self.does(Way::Replay)
-            && let Some(old) = self.liar.heard.pop_front()
+            && let Some(old) = self.liar.replays.pop_front()
         {
             self.replica.others.iter().for_each(|node| self.emit(*node, old.clone()));
         }
@@ -177,9 +177,9 @@ impl Faulty<'_> {
     /// Keeps a message to send it again later.
     fn remember(&mut self, message: &Message) {
         if self.does(Way::Replay) {
-            self.liar.heard.push_back(message.clone());
-            if self.liar.heard.len() > HEARD_KEPT {
-                self.liar.heard.pop_front();
+            self.liar.replays.push_back(message.clone());
+            if self.liar.replays.len() > REPLAYS_KEPT {
+                self.liar.replays.pop_front();
             }
         }
     }
@@ -192,9 +192,9 @@ impl Faulty<'_> {
                 if self.does(Way::Forge)
                     && let Some(request) = &ordered.request
                 {
-                    let made_up = self.made_up(request);
-                    ordered.digest = made_up.digest();
-                    ordered.request = Some(Arc::new(made_up));
+                    let forged_request = self.forged_request(request);
+                    ordered.digest = forged_request.digest();
+                    ordered.request = Some(Arc::new(forged_request));
                 }
                 if self.does(Way::WrongDigest) {
                     ordered.digest = ordered.digest.altered();
@@ -262,16 +262,16 @@ impl Faulty<'_> {
     // Messages that arrive.
 
     /// Reacts to a message before the replica does.
-    pub fn overhear(&mut self, message: &Message) {
+    pub fn on_message(&mut self, message: &Message) {
         self.remember(message);
         match message {
             Message::Relay(request) if self.replica.is_primary() => self.reply_early(request),
-            Message::PrePrepare(sealed) => self.overhear_order(sealed.sender(), sealed.body()),
+            Message::PrePrepare(sealed) => self.on_pre_prepare(sealed.sender(), sealed.body()),
             _ => {}
         }
     }
 
-    fn overhear_order(&mut self, sender: NodeId, ordered: &PrePrepare) {
+    fn on_pre_prepare(&mut self, sender: NodeId, ordered: &PrePrepare) {
         if ordered.view != self.replica.disk.view || sender != self.replica.primary() {
             return;
         }
@@ -284,12 +284,12 @@ impl Faulty<'_> {
         }
     }
 
-    /// The replica that it impersonates all others to: the last one that it deceives.
+    /// The replica that receives its forged messages: the last one that it deceives.
     fn victim(&self) -> Option<NodeId> {
         self.deceived().iter().last().filter(|_| self.does(Way::Impersonate))
     }
 
-    /// Sends one replica votes in the names of all others, so that it commits a made-up request.
+    /// Sends one replica forged votes of all others, so that it commits a forged request.
     /// Only votes of allies have valid signatures.
     fn impersonate(&mut self, ordered: &PrePrepare) {
         let (Some(victim), Some(request)) = (self.victim(), &ordered.request) else {
@@ -297,7 +297,7 @@ impl Faulty<'_> {
         };
         let &PrePrepare { view, seq, .. } = ordered;
         let (replica, primary) = (self.replica, self.replica.primary());
-        let request = self.made_up(request);
+        let request = self.forged_request(request);
         let digest = request.digest();
         let order = PrePrepare { view, seq, digest, request: Some(Arc::new(request)) };
         let mut messages = vec![Message::PrePrepare(self.forged(primary, order))];
@@ -318,8 +318,8 @@ impl Faulty<'_> {
         Arc::new(Sealed::forged(&self.replica.keys, signer, sender, body))
     }
 
-    /// A request that no client sent, in the name of the client that sent another.
-    fn made_up(&self, request: &Request) -> Request {
+    /// A request that no client sent, with the id of a real one.
+    fn forged_request(&self, request: &Request) -> Request {
         let id = request.id();
         let key = match request.op() {
             KvOp::Put(key, _) | KvOp::Get(key) | KvOp::Cas(key, ..) | KvOp::Delete(key) => key,

@@ -33,7 +33,7 @@ impl Pbft {
             // The checkpoint is stable already.
             return;
         }
-        if self.announced.get(&seq).is_some_and(|all| has_one_of(all, sender)) {
+        if self.announced.get(&seq).is_some_and(|all| has_sender(all, sender)) {
             return out.ignore("a checkpoint that this node already has");
         }
         if seq > self.high() && !self.make_room_beyond_window(seq, sender) {
@@ -54,7 +54,7 @@ impl Pbft {
     fn make_room_beyond_window(&mut self, seq: u64, sender: NodeId) -> bool {
         let most = (self.options.window / self.options.checkpoint_interval) as usize + 1;
         let beyond = self.announced.range(self.high() + 1..);
-        let own = beyond.filter(|(_, all)| has_one_of(all, sender));
+        let own = beyond.filter(|(_, all)| has_sender(all, sender));
         let own: Vec<u64> = own.map(|(seq, _)| *seq).collect();
         if own.len() < most {
             return true;
@@ -144,7 +144,7 @@ impl Pbft {
     }
 }
 
-fn has_one_of(all: &[Announcement], sender: NodeId) -> bool {
+fn has_sender(all: &[Announcement], sender: NodeId) -> bool {
     all.iter().any(|known| known.sender() == sender)
 }
 

@@ -66,7 +66,7 @@ pub(super) struct Liar {
     /// What it sends late, and when.
     pub held: VecDeque<(Micros, Held)>,
     /// Messages to send again.
-    pub heard: VecDeque<Message>,
+    pub replays: VecDeque<Message>,
     /// The sequence numbers for which it names different requests to different replicas.
     pub forks: BTreeMap<u64, Fork>,
 }

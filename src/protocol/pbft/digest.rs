@@ -21,7 +21,7 @@ impl Digest {
         sha.end()
     }
 
-    /// A digest that nothing is known to have, for faulty replicas.
+    /// A digest that matches no request, for faulty replicas.
     pub(super) fn altered(mut self) -> Digest {
         self.0[0] ^= 0xff;
         self

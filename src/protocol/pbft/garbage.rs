@@ -73,7 +73,7 @@ mod tests {
         let keys = Keys::of(1, 4, Authentication::Macs);
         assert_garbage_is_refused(9, 8, |message: &Message| {
             message.validate(4, 20)?;
-            ensure(message.holds(&keys, NodeId(3)), "an invalid proof")
+            ensure(message.is_authentic(&keys, NodeId(3)), "an invalid proof")
         });
     }
 }

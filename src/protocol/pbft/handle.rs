@@ -32,7 +32,7 @@ impl Core for Pbft {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::GLANCE;
+    const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = KvMachine::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;
@@ -86,7 +86,7 @@ impl Core for Pbft {
     }
 
     fn glance(&self, out: &mut Vec<f64>) {
-        view::glance(self, out);
+        view::summary(self, out);
     }
 
     fn weight(&self) -> usize {
@@ -171,7 +171,7 @@ impl Pbft {
             return out.ignore(reason);
         }
         if let Some(mut faulty) = out.faulty(self) {
-            faulty.overhear(&message);
+            faulty.on_message(&message);
         }
         match message {
             Message::Relay(request) => self.on_relay(request, out),
@@ -202,7 +202,7 @@ impl Pbft {
     fn validate(&self, message: &Message) -> Validity {
         message.validate(self.replicas, u64::from(self.options.window))?;
         ensure(message.sender() != Some(self.me), "a message in this node's own name")?;
-        if self.is(Mutant::NoAuthentication) || message.holds(&self.keys, self.me) {
+        if self.is(Mutant::NoAuthentication) || message.is_authentic(&self.keys, self.me) {
             return Ok(());
         }
         Err(match (message, self.options.auth) {
@@ -214,7 +214,8 @@ impl Pbft {
 
     /// Whether a request is from its client.
     pub(super) fn is_from_client(&self, request: &Request) -> bool {
-        self.is(Mutant::NoAuthentication) || request.holds(&self.keys, Party::Replica(self.me))
+        self.is(Mutant::NoAuthentication)
+            || request.is_authentic(&self.keys, Party::Replica(self.me))
     }
 
     /// Whether a sealed message is from the replica that it names.

@@ -44,7 +44,7 @@ pub struct Invariants {
     /// Replicas that have misbehaved at some time.
     faulty: Replicas,
     /// Nodes that have lost their disk, and so do not know what they promised.
-    amnesiac: Vec<NodeId>,
+    without_disk: Vec<NodeId>,
     /// For each number, what was executed first, and by which replica.
     executed: Seq<Option<(Digest, NodeId)>>,
     /// For each client, by serial number.
@@ -69,7 +69,7 @@ impl Monitor<Pbft> for Invariants {
         milestone: &Milestone,
         found: &mut Vec<Violation>,
     ) {
-        if core.is_faulty() || self.amnesiac.contains(&node) {
+        if core.is_faulty() || self.without_disk.contains(&node) {
             self.faulty.add(core.replica());
             return;
         }
@@ -133,8 +133,8 @@ impl Monitor<Pbft> for Invariants {
     }
 
     fn crashed(&mut self, node: NodeId, disk_lost: bool) {
-        if disk_lost && !self.amnesiac.contains(&node) {
-            self.amnesiac.push(node);
+        if disk_lost && !self.without_disk.contains(&node) {
+            self.without_disk.push(node);
         }
     }
 }

@@ -1,10 +1,10 @@
 //! The keys of a run. Signatures and MACs are real.
 //!
 //! All keys follow from the run's seed. A correct replica signs only with its own key, and a faulty
-//! one also with the keys of its allies. Nothing else stops a simulated node from taking another's
-//! key, as only secrecy stops a real one.
+//! one also with the keys of its allies. The simulation does not hide keys: the code of a node
+//! simply does not use those of others.
 
-use super::known::Known;
+use super::cache::SignatureCache;
 use super::{Authentication, Digest, Party, Proof};
 use crate::base::{ClientId, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
@@ -26,7 +26,7 @@ pub struct Keys {
     /// The key that replicas i and j share, at `i * replicas + j`, as a MAC that has hashed it.
     shared: Vec<Hmac<Sha256>>,
     clients: Mutex<BTreeMap<ClientId, Arc<ClientKeys>>>,
-    known: Mutex<Known>,
+    verified: Mutex<SignatureCache>,
 }
 
 struct ClientKeys {
@@ -68,7 +68,7 @@ impl Keys {
             signing: Vec::new(),
             shared: Vec::new(),
             clients: Mutex::default(),
-            known: Mutex::new(Known::new(replicas)),
+            verified: Mutex::new(SignatureCache::new(replicas)),
         };
         match auth {
             Authentication::Signatures => {
@@ -150,7 +150,7 @@ impl Keys {
         }
     }
 
-    /// Does something with a party's signing key. Nothing if it has none.
+    /// Calls `act` with a party's signing key, if it has one.
     fn with_signing_key<T>(&self, party: Party, act: impl FnOnce(&SigningKey) -> T) -> Option<T> {
         match party {
             Party::Replica(id) => self.signing.get(id.index()).map(act),
@@ -160,7 +160,7 @@ impl Keys {
 
     fn sign(&self, signer: Party, content: &Digest) -> Proof {
         // Ed25519 is deterministic: the same content gets the same signature.
-        if let Some(signature) = lock(&self.known).get(signer, content) {
+        if let Some(signature) = lock(&self.verified).get(signer, content) {
             return Proof::Signature(*signature);
         }
         let signature = self.with_signing_key(signer, |key| key.sign(&content.0).to_bytes());
@@ -183,7 +183,7 @@ impl Keys {
     }
 
     /// Whether `proof` proves to `receiver` that `sender` sent `content`.
-    pub(super) fn holds(
+    pub(super) fn is_valid(
         &self,
         sender: Party,
         receiver: Party,
@@ -204,7 +204,7 @@ impl Keys {
     }
 
     fn verify(&self, sender: Party, content: &Digest, bytes: &[u8; 64]) -> bool {
-        if lock(&self.known).get(sender, content) == Some(bytes) {
+        if lock(&self.verified).get(sender, content) == Some(bytes) {
             return true;
         }
         let signature = Signature::from_bytes(bytes);
@@ -212,7 +212,7 @@ impl Keys {
         let verifies = |key: &SigningKey| key.verify(&content.0, &signature).is_ok();
         let is_valid = self.with_signing_key(sender, verifies) == Some(true);
         if is_valid {
-            lock(&self.known).put(sender, content, bytes);
+            lock(&self.verified).put(sender, content, bytes);
         }
         is_valid
     }
@@ -237,7 +237,7 @@ fn mac(key: &Hmac<Sha256>, content: &Digest) -> u128 {
     code.first_chunk().map_or(0, |half| u128::from_le_bytes(*half))
 }
 
-/// The keys among the options. No scenario contains them.
+/// The keys of a run, as a field of its options. No scenario contains them.
 #[derive(Clone, Default)]
 pub struct KeyRing(pub(super) Option<Arc<Keys>>);
 
@@ -270,7 +270,7 @@ mod tests {
         let signer = Party::Replica(NodeId(1));
         let keys = Keys::of(seed, 4, Authentication::Signatures);
         let first = keys.prove(signer, &content);
-        assert!(keys.holds(signer, Party::Replica(NodeId(2)), &content, &first));
+        assert!(keys.is_valid(signer, Party::Replica(NodeId(2)), &content, &first));
         let again = Keys::of(seed, 4, Authentication::Signatures);
         assert!(Arc::ptr_eq(&keys, &again), "the keys are cached");
         assert_eq!(again.prove(signer, &content), first);
@@ -278,7 +278,7 @@ mod tests {
         assert_eq!(uncached.prove(signer, &content), first);
         let other = Keys::of(seed + 1, 4, Authentication::Signatures);
         assert_ne!(other.prove(signer, &content), first);
-        assert!(!other.holds(signer, Party::Replica(NodeId(2)), &content, &first));
+        assert!(!other.is_valid(signer, Party::Replica(NodeId(2)), &content, &first));
     }
 
     #[test]
@@ -292,19 +292,19 @@ mod tests {
             for signer in parties {
                 let proof = keys.prove(signer, &content);
                 for receiver in parties.into_iter().take(4).filter(|party| *party != signer) {
-                    assert!(keys.holds(signer, receiver, &content, &proof));
-                    assert!(!keys.holds(signer, receiver, &Digest::of(&"other"), &proof));
-                    assert!(!keys.holds(signer, receiver, &content, &proof.spoilt()));
-                    assert!(!other_run.holds(signer, receiver, &content, &proof));
+                    assert!(keys.is_valid(signer, receiver, &content, &proof));
+                    assert!(!keys.is_valid(signer, receiver, &Digest::of(&"other"), &proof));
+                    assert!(!keys.is_valid(signer, receiver, &content, &proof.corrupted()));
+                    assert!(!other_run.is_valid(signer, receiver, &content, &proof));
                     for claimed in parties.into_iter().filter(|claimed| *claimed != signer) {
-                        assert!(!keys.holds(claimed, receiver, &content, &proof));
+                        assert!(!keys.is_valid(claimed, receiver, &content, &proof));
                     }
                 }
             }
             let reply = keys.prove_to(Party::Client(7), replica(2), &content);
-            assert!(keys.holds(replica(2), Party::Client(7), &content, &reply));
+            assert!(keys.is_valid(replica(2), Party::Client(7), &content, &reply));
             let for_all = auth == Authentication::Signatures;
-            assert_eq!(keys.holds(replica(2), Party::Client(8), &content, &reply), for_all);
+            assert_eq!(keys.is_valid(replica(2), Party::Client(8), &content, &reply), for_all);
         }
     }
 

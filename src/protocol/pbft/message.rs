@@ -302,7 +302,7 @@ pub enum Message {
     NewView(Arc<Sealed<NewView>>),
     /// The state of a checkpoint.
     State(Arc<Sealed<State>>),
-    /// Something short.
+    /// A short message.
     Note(Arc<Sealed<Note>>),
 }
 
@@ -323,10 +323,10 @@ impl Message {
     }
 
     /// Whether `receiver` can be sure who sent it.
-    pub(super) fn holds(&self, keys: &Keys, receiver: NodeId) -> bool {
+    pub(super) fn is_authentic(&self, keys: &Keys, receiver: NodeId) -> bool {
         let receiver = Party::Replica(receiver);
         match self {
-            Message::Relay(request) => request.holds(keys, receiver),
+            Message::Relay(request) => request.is_authentic(keys, receiver),
             Message::PrePrepare(sealed) => sealed.holds(keys, receiver),
             Message::Vote(sealed) => sealed.holds(keys, receiver),
             Message::Checkpoint(sealed) => sealed.holds(keys, receiver),

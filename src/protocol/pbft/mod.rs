@@ -31,6 +31,7 @@
 mod acks;
 mod boot;
 mod byzantine;
+mod cache;
 mod checkpoint;
 mod client;
 mod conduct;
@@ -41,7 +42,6 @@ mod garbage;
 mod handle;
 mod invariants;
 mod keys;
-mod known;
 mod message;
 mod milestone;
 mod new_view;

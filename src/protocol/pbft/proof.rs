@@ -1,11 +1,11 @@
-//! What proves who sent something.
+//! Signatures and MACs: the proofs of who sent a message.
 
 use crate::base::{ClientId, DescribeChoices, NodeId, Schema};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// What proves who said something.
+/// How replicas and clients authenticate their messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[serde(rename_all = "snake_case")]
@@ -32,7 +32,7 @@ pub enum Party {
     Client(ClientId),
 }
 
-/// What proves who sent something.
+/// A proof of who sent a message.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Proof {
     /// No proof.
@@ -48,7 +48,7 @@ pub enum Proof {
 
 impl Proof {
     /// An invalid copy: some bits are inverted.
-    pub(super) fn spoilt(&self) -> Proof {
+    pub(super) fn corrupted(&self) -> Proof {
         match self {
             Proof::None => Proof::None,
             Proof::Signature(bytes) => {

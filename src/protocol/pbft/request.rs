@@ -72,9 +72,10 @@ impl Request {
     }
 
     /// Whether `receiver` can be sure that the client sent this.
-    pub(super) fn holds(&self, keys: &Keys, receiver: Party) -> bool {
+    pub(super) fn is_authentic(&self, keys: &Keys, receiver: Party) -> bool {
         let client = Party::Client(self.id.client);
-        self.seal.sender == client && keys.holds(client, receiver, &self.digest(), &self.seal.proof)
+        self.seal.sender == client
+            && keys.is_valid(client, receiver, &self.digest(), &self.seal.proof)
     }
 
     pub(super) fn validate(&self) -> Validity {

@@ -1,5 +1,5 @@
-//! Clients' requests (section 4.1). A replica answers what it has executed, and watches that the
-//! primary gets the rest executed.
+//! Clients' requests (section 4.1). A replica answers what it has executed, and uses a timer to
+//! check that the primary orders the rest.
 
 use super::outbox::Outbox;
 use super::{Message, Mutant, Pbft, Request, Timer};

@@ -1,4 +1,4 @@
-//! Sealed messages: what a replica says, with its name and a proof.
+//! Sealed messages: the content, with the name of its sender and a proof.
 
 use super::digest::{Digest, Sha};
 use super::{KeyRing, Keys, Party, Proof};
@@ -37,7 +37,7 @@ impl Seal {
         all.filter(|id| {
             let receiver = Party::Replica(*id);
             receiver != self.sender
-                && !keys.holds(self.sender, receiver, &self.content, &self.proof)
+                && !keys.is_valid(self.sender, receiver, &self.content, &self.proof)
         })
         .collect()
     }
@@ -66,7 +66,7 @@ impl Serialize for Seal {
         record.serialize_field("proof", &self.proof.to_string())?;
         if let Some(keys) = &self.keys.0 {
             let holds = match self.proof {
-                Proof::Mac(to, _) => keys.holds(self.sender, to, &self.content, &self.proof),
+                Proof::Mac(to, _) => keys.is_valid(self.sender, to, &self.content, &self.proof),
                 _ => {
                     let fails = self.fails_for(keys);
                     if !fails.is_empty() && fails.len() + 1 < keys.replicas() {
@@ -82,7 +82,7 @@ impl Serialize for Seal {
 }
 
 schema!(Seal as "Seal" {
-    "description": "Who is said to have said it, and whether the proof holds.",
+    "description": "The claimed sender, and whether its proof is valid.",
     "type": "object",
     "properties": {
         "kind": { "enum": ["none", "Ed25519", "HMAC-SHA256"] },
@@ -156,7 +156,7 @@ impl<T: Body> Sealed<T> {
         T: Clone,
     {
         let mut sealed = self.clone();
-        sealed.seal.proof = sealed.seal.proof.spoilt();
+        sealed.seal.proof = sealed.seal.proof.corrupted();
         sealed
     }
 
@@ -169,7 +169,7 @@ impl<T: Body> Sealed<T> {
     /// Whether `receiver` can be sure who sent this. The digest is computed again from the content.
     pub fn holds(&self, keys: &Keys, receiver: Party) -> bool {
         let content = content(self.seal.sender, &self.body);
-        keys.holds(self.seal.sender, receiver, &content, &self.seal.proof)
+        keys.is_valid(self.seal.sender, receiver, &content, &self.seal.proof)
     }
 }
 

@@ -123,9 +123,9 @@ pub struct Pbft {
     /// Messages of views that have not begun here.
     pub(super) early: Vec<Message>,
     pub(super) fetching: Option<Fetching>,
-    pub(super) status_runs: bool,
+    pub(super) status_timer_is_set: bool,
     /// The progress when the status timer was set.
-    pub(super) status_mark: (u64, bool, u64),
+    pub(super) progress_at_status: (u64, bool, u64),
     /// The last read of each client that was answered without being ordered.
     pub(super) reads: BTreeMap<u32, u64>,
     /// What a faulty replica needs to misbehave.

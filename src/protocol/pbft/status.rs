@@ -12,9 +12,9 @@ const SENT_AGAIN: u64 = 8;
 impl Pbft {
     /// Starts the status timer if something is missing and it does not run.
     pub(super) fn start_status_timer(&mut self, out: &mut Outbox) {
-        if !self.status_runs && self.lacks_something() {
-            self.status_runs = true;
-            self.status_mark = self.progress();
+        if !self.status_timer_is_set && self.lacks_something() {
+            self.status_timer_is_set = true;
+            self.progress_at_status = self.progress();
             out.set_timer(Timer::Status, self.options.status);
         }
     }
@@ -50,8 +50,8 @@ impl Pbft {
     }
 
     pub(super) fn on_status_timer(&mut self, out: &mut Outbox) {
-        self.status_runs = false;
-        if self.lacks_something() && self.status_mark == self.progress() {
+        self.status_timer_is_set = false;
+        if self.lacks_something() && self.progress_at_status == self.progress() {
             // If the unproven new view arrives again, the replica may ask about it again.
             self.unproven = None;
             // No replica may have the requested state any more, but a later one.

@@ -211,8 +211,8 @@ fn slot_view(pbft: &Pbft, seq: u64, slot: &Slot) -> SlotView {
     }
 }
 
-/// The names of the numbers that [`glance`] writes. The epoch is the view plus one, as in messages.
-pub(super) const GLANCE: &[&str] = &[
+/// The names of the numbers that [`summary`] writes. The epoch is the view plus one, as in messages.
+pub(super) const SUMMARY: &[&str] = &[
     "role",
     "epoch",
     "view",
@@ -233,7 +233,7 @@ pub(super) const GLANCE: &[&str] = &[
 
 /// The node in a few numbers. The prepares and commits are those for the first number that is not
 /// executed. The primary's pre-prepare counts as a prepare.
-pub(super) fn glance(pbft: &Pbft, out: &mut Vec<f64>) {
+pub(super) fn summary(pbft: &Pbft, out: &mut Vec<f64>) {
     let open = pbft.disk.executed + 1;
     let slot = pbft.slot(open).filter(|slot| slot.pre_prepare.is_some());
     let votes = |phase| slot.map_or(0, |slot| pbft.matching(slot, phase).count());

@@ -129,7 +129,7 @@ pub(super) enum Kind {
 }
 
 impl Message {
-    fn which(&self) -> Kind {
+    fn shown_kind(&self) -> Kind {
         match self {
             Message::Relay(_) => Kind::Relay,
             Message::PrePrepare(_) => Kind::PrePrepare,
@@ -156,7 +156,7 @@ impl Wire for Message {
     const KINDS: &'static [&'static str] = Kind::NAMES;
 
     fn kind(&self) -> usize {
-        self.which().place()
+        self.shown_kind().place()
     }
 
     fn is_reply(&self) -> bool {
@@ -214,7 +214,7 @@ impl Hash for Message {
 }
 
 schema!(Message as "PbftMessage" with auth: super::seal::Seal {
-    "description": "What a message says, by its kind, and who is said to have sent it.",
+    "description": "The fields of a message, which depend on its kind, and its claimed sender.",
     "type": "object",
     "properties": { "auth": auth },
     "required": ["auth"]

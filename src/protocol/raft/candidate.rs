@@ -2,19 +2,16 @@
 
 use super::config::{Config, quorum};
 use super::message::{Ask, Message, Vote};
-use super::state::{Ballot, Outbox, Raft, Role};
+use super::state::{Outbox, Raft, Role, Votes};
 use super::{Milestone, Mutant};
 use crate::base::{Effects, NodeId};
 use crate::protocol::machine::StateMachine;
 use crate::protocol::validate::NUMBER_MAX;
 
-impl Ballot {
-    /// A candidate's ballot: it votes for itself, if it has a vote.
-    fn own(id: NodeId, config: &Config) -> Ballot {
-        Ballot {
-            granted: config.votes(id).then_some(id).into_iter().collect(),
-            refused: Vec::new(),
-        }
+impl Votes {
+    /// A candidate begins with its own vote, if it is a voter.
+    fn own(id: NodeId, config: &Config) -> Votes {
+        Votes { granted: config.votes(id).then_some(id).into_iter().collect(), refused: Vec::new() }
     }
 
     /// Whether the votes are a majority of the voters: of both sets while the configuration is
@@ -29,13 +26,14 @@ impl Ballot {
 }
 
 impl<M: StateMachine> Raft<M> {
-    /// The election timer: no leader was heard, and no vote granted, for an election timeout.
+    /// The election timer has fired: for an election timeout, the node has neither heard from a leader nor
+    /// granted a vote.
     pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<M>) {
         if self.is_leader() {
             return;
         }
-        // A node that the newest configuration leaves out asks first in any case: the others may
-        // have gone on without it, and it must not disturb them (thesis, 4.2.3).
+        // A node that is not in the newest configuration always uses PreVote: the others may
+        // have continued without it, and it must not disturb them (thesis, 4.2.3).
         if self.options.pre_vote || !self.config().votes(self.id) {
             self.pre_campaign(out);
         } else {
@@ -43,7 +41,7 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    /// TimeoutNow (thesis, 3.10): as if the election timer had gone off.
+    /// TimeoutNow (thesis, 3.10): as if the election timer had fired.
     pub(super) fn on_timeout_now(&mut self, from: NodeId, term: u64, out: &mut Outbox<M>) {
         if term < self.disk.term {
             return out.ignore("a handover from an older term");
@@ -56,12 +54,12 @@ impl<M: StateMachine> Raft<M> {
 
     /// Thesis, 9.6: asks whether an election could be won, before the term is raised.
     fn pre_campaign(&mut self, out: &mut Outbox<M>) {
-        if !self.may_stand() || self.disk.term >= NUMBER_MAX {
+        if !self.may_campaign() || self.disk.term >= NUMBER_MAX {
             return;
         }
         self.leader = None;
-        self.role = Role::PreCandidate(Box::new(Ballot::own(self.id, self.config())));
-        self.arm_election(out);
+        self.role = Role::PreCandidate(Box::new(Votes::own(self.id, self.config())));
+        self.reset_election_timer(out);
         let term = self.disk.term + 1;
         out.milestone(Milestone::PreCampaigned { term });
         let ask = Ask { term, last: self.disk.log.last(), transfer: false };
@@ -72,14 +70,14 @@ impl<M: StateMachine> Raft<M> {
     /// Section 5.2: "to begin an election, a follower increments its current term and transitions
     /// to candidate state. It then votes for itself and issues RequestVote RPCs in parallel".
     pub(super) fn campaign(&mut self, transfer: bool, out: &mut Outbox<M>) {
-        if !self.may_stand() || self.disk.term >= NUMBER_MAX {
+        if !self.may_campaign() || self.disk.term >= NUMBER_MAX {
             return;
         }
         self.disk.term += 1;
         self.disk.vote = Some(self.id);
         self.leader = None;
-        self.role = Role::Candidate(Box::new(Ballot::own(self.id, self.config())));
-        self.arm_election(out);
+        self.role = Role::Candidate(Box::new(Votes::own(self.id, self.config())));
+        self.reset_election_timer(out);
         let term = self.disk.term;
         out.milestone(Milestone::Campaigned { term, transfer });
         let ask = Ask { term, last: self.disk.log.last(), transfer };
@@ -97,24 +95,24 @@ impl<M: StateMachine> Raft<M> {
     }
 
     pub(super) fn on_vote(&mut self, from: NodeId, vote: Vote, pre: bool, out: &mut Outbox<M>) {
-        let repeats = self.is(Mutant::VotesNotVoters);
-        let knows = self.config().votes(from);
-        let ballot = match &mut self.role {
-            // A granted PreVote bears the term that was asked for, a refused one the voter's.
-            Role::PreCandidate(ballot)
+        let counts_twice = self.is(Mutant::VotesNotVoters);
+        let is_voter = self.config().votes(from);
+        let votes = match &mut self.role {
+            // A granted PreVote carries the requested term. A refused one carries the voter's term.
+            Role::PreCandidate(votes)
                 if pre && (!vote.granted || vote.term == self.disk.term + 1) =>
             {
-                ballot
+                votes
             }
-            Role::Candidate(ballot) if !pre => ballot,
+            Role::Candidate(votes) if !pre => votes,
             _ => return out.ignore("a vote in an election that is over"),
         };
-        if !knows {
+        if !is_voter {
             return out.ignore("a vote from a node that has no vote");
         }
-        let side = if vote.granted { &mut ballot.granted } else { &mut ballot.refused };
-        // Section 5.2: votes "from a majority of the servers": a voter that is heard twice is one.
-        if side.contains(&from) && !repeats {
+        let side = if vote.granted { &mut votes.granted } else { &mut votes.refused };
+        // Section 5.2: votes "from a majority of the servers". A duplicated vote counts once.
+        if side.contains(&from) && !counts_twice {
             return out.ignore("a vote that is already counted");
         }
         side.push(from);
@@ -125,11 +123,10 @@ impl<M: StateMachine> Raft<M> {
         let half = self.is(Mutant::HalfQuorum);
         let config = self.config();
         match &self.role {
-            Role::Candidate(ballot) if ballot.wins(config, half) => {
-                let votes = ballot.granted.clone();
-                self.become_leader(votes, out);
+            Role::Candidate(votes) if votes.wins(config, half) => {
+                self.become_leader(votes.granted.clone(), out);
             }
-            Role::PreCandidate(ballot) if ballot.wins(config, half) => {
+            Role::PreCandidate(votes) if votes.wins(config, half) => {
                 self.campaign(false, out);
             }
             _ => {}

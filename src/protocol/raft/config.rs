@@ -50,7 +50,7 @@ impl Config {
     }
 
     /// Whether a correct leader could have written it: the sets are sorted, and no node is both voter and learner.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn is_valid(&self) -> bool {
         let sorted = |set: &[NodeId]| set.is_sorted_by(|a, b| a < b);
         !self.voters.is_empty()
             && [&self.voters, &self.outgoing, &self.learners]
@@ -151,7 +151,7 @@ mod tests {
         assert_eq!(joint.to_string(), "members 0,1,2,3 together with the old members 0,1,2");
         let new = joint.without_outgoing();
         assert_eq!((new.to_string(), new.is_joint()), ("members 0,1,2,3".into(), false));
-        assert!(joint.is_sound() && new.is_sound() && !Config::default().is_sound());
+        assert!(joint.is_valid() && new.is_valid() && !Config::default().is_valid());
         let left = new.joint_with(new.with_voter(NodeId(0), false));
         assert_eq!(left.everybody(), nodes(&[0, 1, 2, 3]));
         assert!(left.votes(NodeId(0)) && !left.without_outgoing().knows(NodeId(0)));

@@ -32,18 +32,18 @@ impl<M: StateMachine> Raft<M> {
                 self.disk.vote = Some(from);
                 out.milestone(Milestone::Voted { term: ask.term, candidate: from });
             }
-            // Figure 2, followers: an election begins "without [...] granting vote to candidate".
-            self.arm_election(out);
+            // Figure 2, followers: granting a vote restarts the election timer.
+            self.reset_election_timer(out);
         }
         let vote = Vote { term: self.disk.term, granted };
         out.send(from, Message::RequestVoteReply(vote));
     }
 
-    /// PreVote (thesis, 9.6): yes if the candidate's log is new enough and no leader was heard
-    /// within the least election timeout. Neither term nor vote changes.
+    /// PreVote (thesis, 9.6): granted if the candidate's log is up to date, and this node has not heard
+    /// from a leader within the minimum election timeout. Neither term nor vote changes.
     pub(super) fn on_pre_vote(&mut self, from: NodeId, ask: Ask, out: &mut Effects<Self>) {
         let granted =
-            ask.term > self.disk.term && !self.hears_leader() && self.up_to_date(ask.last);
+            ask.term > self.disk.term && !self.has_recent_leader() && self.up_to_date(ask.last);
         let vote = Vote { term: if granted { ask.term } else { self.disk.term }, granted };
         out.send(from, Message::PreVoteReply(vote));
     }
@@ -51,7 +51,7 @@ impl<M: StateMachine> Raft<M> {
     /// AppendEntries (figure 2).
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let late = append.term < self.disk.term;
-        // 1. "Reply false if term < currentTerm." The answer tells the sender of the later term.
+        // 1. "Reply false if term < currentTerm." The response carries the later term.
         if late && !self.is(Mutant::NoTermCheck) {
             out.ignore("entries from a leader of an older term");
             return self.refuse(from, append, Position::default(), out);
@@ -96,7 +96,7 @@ impl<M: StateMachine> Raft<M> {
         self.role = Role::Follower;
         self.leader = Some(from);
         self.heard = Some(self.now);
-        self.arm_election(out);
+        self.reset_election_timer(out);
         true
     }
 
@@ -139,7 +139,7 @@ impl<M: StateMachine> Raft<M> {
         // A configuration takes effect when it is in the log (section 6). A learner has no election
         // timer. It needs one when it gets its vote, because voters stand for election (section 5.2).
         if !had_vote && self.config().votes(self.id) {
-            self.arm_election(out);
+            self.reset_election_timer(out);
         }
     }
 
@@ -160,7 +160,7 @@ impl<M: StateMachine> Raft<M> {
         }
         if self.configs.len() < known {
             // The node may have its vote again, and then needs an election timer.
-            self.arm_election(out);
+            self.reset_election_timer(out);
         }
     }
 
@@ -199,7 +199,7 @@ impl<M: StateMachine> Raft<M> {
         self.commit = index;
         self.applied = index;
         out.milestone(Milestone::SnapshotInstalled { index, term, chain: snapshot.chain });
-        self.arm_election(out);
+        self.reset_election_timer(out);
         self.answer_snapshot(from, index, out);
     }
 

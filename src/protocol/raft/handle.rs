@@ -24,7 +24,7 @@ impl<M: StateMachine> Core for Raft<M> {
     type View = View<M>;
     type Invariants = Invariants<M::Watch>;
 
-    const GLANCE: &'static [&'static str] = view::GLANCE;
+    const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = M::WORKLOADS;
 
@@ -39,7 +39,7 @@ impl<M: StateMachine> Core for Raft<M> {
     }
 
     fn check_options(options: &Self::Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.fault(nodes).map_or(Ok(()), Err)
+        options.first_invalid(nodes).map_or(Ok(()), Err)
     }
 
     fn boot(
@@ -67,7 +67,7 @@ impl<M: StateMachine> Core for Raft<M> {
     }
 
     fn into_disk(self) -> Disk<M> {
-        self.remains()
+        self.crash()
     }
 
     fn view(&self) -> View<M> {
@@ -75,7 +75,7 @@ impl<M: StateMachine> Core for Raft<M> {
     }
 
     fn glance(&self, out: &mut Vec<f64>) {
-        view::glance(self, out);
+        view::summary(self, out);
     }
 
     fn weight(&self) -> usize {
@@ -178,10 +178,10 @@ impl<M: StateMachine> Raft<M> {
                 Message::RequestVote(ask) if self.protects_leader(ask) => {
                     return out.ignore("this node has heard from a leader recently");
                 }
-                _ if from_follower && self.is_left_out(from) => {
+                _ if from_follower && self.is_removed_peer(from) => {
                     return out.ignore("a later term from a node that is not a member");
                 }
-                _ => self.adopt(message.term(), out),
+                _ => self.adopt_term(message.term(), out),
             }
         } else if message.term() < self.disk.term
             && (from_follower || matches!(message, Message::RequestVoteReply(_)))
@@ -209,12 +209,12 @@ impl<M: StateMachine> Raft<M> {
     /// timeout of hearing from a current leader, it does not update its term or grant its vote",
     /// unless the leader itself asked for the election.
     fn protects_leader(&self, ask: &Ask) -> bool {
-        self.options.protects_leader() && !ask.transfer && self.hears_leader()
+        self.options.protects_leader() && !ask.transfer && self.has_recent_leader()
     }
 
     /// Section 6: "removed servers can disrupt the cluster". A leader sends to a removed node until that
     /// node knows of its removal. A later term in its responses does not depose the leader.
-    fn is_left_out(&self, node: NodeId) -> bool {
+    fn is_removed_peer(&self, node: NodeId) -> bool {
         self.options.protects_leader() && self.is_leader() && !self.config().knows(node)
     }
 }

@@ -56,20 +56,20 @@ struct Elected {
 }
 
 /// For how many leaders the monitor remembers that part.
-const ELECTED_MOST: usize = 64;
+const LEADERS_MAX: usize = 64;
 
 /// How many properties are Raft's own. Those of the state machine come after them.
 const OWN: usize = PROPERTIES.len();
 
 /// The largest number of properties, of Raft and a state machine together.
-const MOST: usize = 32;
+const PROPERTIES_MAX: usize = 32;
 
 /// The names of Raft's properties, then those of the state machine.
 struct Names<M>(PhantomData<M>);
 
 impl<M: StateMachine> Names<M> {
-    const JOINED: &'static [&'static str; MOST] = &{
-        let mut joined = [""; MOST];
+    const JOINED: &'static [&'static str; PROPERTIES_MAX] = &{
+        let mut joined = [""; PROPERTIES_MAX];
         let (own, rest) = joined.split_at_mut(OWN);
         own.copy_from_slice(PROPERTIES);
         rest.split_at_mut(M::Watch::NAMES.len()).0.copy_from_slice(M::Watch::NAMES);
@@ -81,13 +81,13 @@ impl<M: StateMachine> Names<M> {
 /// The monitor of a run. `W` checks the facts of the state machine.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants<W = ()> {
-    log: LogWatch,
+    log: LogMonitor,
     machine: W,
 }
 
 /// The monitor of elections and logs.
 #[derive(Clone, Debug, Default)]
-struct LogWatch {
+struct LogMonitor {
     /// The leader of each term.
     leaders: BTreeMap<u64, NodeId>,
     /// The leader of the newest term.
@@ -101,7 +101,7 @@ struct LogWatch {
     acknowledged: BTreeMap<u64, (RequestId, Entry)>,
     /// The leaders of the latest terms.
     elected: BTreeMap<u64, Elected>,
-    /// Up to where each node has applied its log since it started.
+    /// The last index that each node has applied since it started.
     applied: Vec<u64>,
 }
 
@@ -165,7 +165,7 @@ fn renumber(of_machine: &mut [Violation]) {
     }
 }
 
-impl LogWatch {
+impl LogMonitor {
     fn observe<M: StateMachine>(
         &mut self,
         node: NodeId,
@@ -177,27 +177,27 @@ impl LogWatch {
             &Milestone::Appended { index, term, chain } => {
                 // Only the leader of a term writes entries of that term. So an entry reveals a second leader.
                 if core.is_leader() && term == core.term() {
-                    self.leads(node, term, found);
+                    self.check_election_safety(node, term, found);
                 }
-                self.matches(node, Entry { index, term, chain }, found);
+                self.check_log_matching(node, Entry { index, term, chain }, found);
             }
             &Milestone::Applied { index, term, chain } => {
                 *of_node(&mut self.applied, node) = index;
-                self.agrees(node, Entry { index, term, chain }, found);
+                self.check_applied(node, Entry { index, term, chain }, found);
             }
             Milestone::Acknowledged { request, index, chain } => {
                 let (index, term, chain) = (*index, core.term(), *chain);
-                self.acknowledges(node, *request, Entry { index, term, chain }, found);
+                self.check_acknowledged(node, *request, Entry { index, term, chain }, found);
             }
             Milestone::Elected { term, .. } => {
-                self.leads(node, *term, found);
-                self.has_what_is_decided(node, *term, core, found);
-                self.is_elected(node, *term, core);
+                self.check_election_safety(node, *term, found);
+                self.check_leader_completeness(node, *term, core, found);
+                self.record_leader(node, *term, core);
             }
             Milestone::Committed { index, .. } => {
                 if let Some(chain) = core.chain_at(*index) {
                     let (index, term) = (*index, core.term());
-                    self.commits(node, Entry { index, term, chain }, found);
+                    self.check_commit(node, Entry { index, term, chain }, found);
                 }
             }
             Milestone::Truncated { from, .. } | Milestone::CutShort { from, .. }
@@ -207,7 +207,7 @@ impl LogWatch {
                 report(found, LEADER_APPEND_ONLY, &[node], text);
             }
             &Milestone::SnapshotInstalled { index, term, chain } => {
-                self.goes_on_from(node, Entry { index, term, chain }, found);
+                self.check_snapshot(node, Entry { index, term, chain }, found);
             }
             _ => {}
         }
@@ -218,7 +218,7 @@ impl LogWatch {
     }
 
     /// Election safety: at most one leader in a term.
-    fn leads(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
+    fn check_election_safety(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
         if self.newest == Some((term, node)) {
             return;
         }
@@ -232,7 +232,7 @@ impl LogWatch {
     }
 
     /// Log matching: two entries of the same index and term have the same log before them.
-    fn matches(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+    fn check_log_matching(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = entry;
         let Some(known) = of_index(&mut self.known, index) else {
             return;
@@ -259,7 +259,7 @@ impl LogWatch {
     }
 
     /// State machine safety: no two nodes apply different entries at one index.
-    fn agrees(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+    fn check_applied(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = entry;
         let Some(known) = of_index(&mut self.known, index) else {
             return;
@@ -287,7 +287,7 @@ impl LogWatch {
     }
 
     /// A node that installs a snapshot has applied all entries of the snapshot, and does not go back.
-    fn goes_on_from(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
+    fn check_snapshot(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
         let index = entry.index;
         let before = std::mem::replace(of_node(&mut self.applied, node), index);
         if index < before {
@@ -297,12 +297,12 @@ impl LogWatch {
             );
             report(found, STATE_MACHINE_SAFETY, &[node], text);
         }
-        self.agrees(node, entry, found);
+        self.check_applied(node, entry, found);
     }
 
-    /// Leader completeness: the leaders of all later terms have every committed entry, and every entry of
-    /// which a client knows. In true time, the leader of an earlier term may be elected later.
-    fn has_what_is_decided<M: StateMachine>(
+    /// Leader completeness: the leaders of all later terms have every committed entry, and every entry that
+    /// was acknowledged to a client. In real time, the leader of an earlier term may be elected later.
+    fn check_leader_completeness<M: StateMachine>(
         &mut self,
         node: NodeId,
         term: u64,
@@ -318,7 +318,6 @@ impl LogWatch {
         let lower = self.committed.range(..term);
         if let Some((_, committed)) = lower.rev().find(|(_, decided)| lacks(decided)) {
             let Entry { index, term: of, .. } = committed;
-            // It has another entry at that index, so the index is not missing.
             let text = match core.chain_at(*index) {
                 None => format!(
                     "Node {node} leads term {term} without entry {index}, which was committed in term {of}"
@@ -344,18 +343,18 @@ impl LogWatch {
 
     /// Remembers a leader's log, so that it can be compared with entries that are committed later in an
     /// earlier term.
-    fn is_elected<M: StateMachine>(&mut self, node: NodeId, term: u64, core: &Raft<M>) {
+    fn record_leader<M: StateMachine>(&mut self, node: NodeId, term: u64, core: &Raft<M>) {
         let known = self.committed.values().map(|decided| decided.index).max();
         let first = known.unwrap_or(0).max(core.log().base().index) + 1;
         let chains = (first..).map_while(|index| core.chain_at(index)).collect();
         self.elected.insert(term, Elected { node, first, chains });
-        if self.elected.len() > ELECTED_MOST {
+        if self.elected.len() > LEADERS_MAX {
             self.elected.pop_first();
         }
     }
 
     /// Leader completeness again, because the leader of a later term may be elected already.
-    fn commits(&mut self, node: NodeId, decided: Entry, found: &mut Vec<Violation>) {
+    fn check_commit(&mut self, node: NodeId, decided: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = decided;
         for (higher, leader) in self.elected.range(term + 1..) {
             let Some(place) = index.checked_sub(leader.first) else {
@@ -379,7 +378,7 @@ impl LogWatch {
     }
 
     /// If a client knows that its operation is done, all nodes have the operation at the same index.
-    fn acknowledges(
+    fn check_acknowledged(
         &mut self,
         node: NodeId,
         request: RequestId,

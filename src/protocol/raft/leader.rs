@@ -100,7 +100,7 @@ impl<M: StateMachine> Raft<M> {
             leader.peers.iter_mut().for_each(|peer| peer.active = false);
             return out.set_timer(Timer::Quorum, self.options.election_timeout[1]);
         }
-        self.follow(self.disk.term, StepDown::NoQuorum, out);
+        self.become_follower(self.disk.term, StepDown::NoQuorum, out);
     }
 
     pub(super) fn on_append_reply(

@@ -44,7 +44,7 @@ pub enum Payload<O> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry<O> {
     term: u64,
-    /// Digest of the payload, made once where the entry is made.
+    /// Digest of the payload, computed once when the entry is created.
     digest: u64,
     payload: Payload<O>,
 }
@@ -167,7 +167,7 @@ impl<O> Default for Log<O> {
 }
 
 impl<O> Log<O> {
-    /// An empty log that goes on after `base`, whose digest is `chain`.
+    /// An empty log that continues after `base`, whose digest is `chain`.
     pub(super) fn after(base: Position, chain: u64) -> Log<O> {
         Log { slots: Seq::starting_at(base.index.saturating_add(1)), base, base_chain: chain }
     }
@@ -224,7 +224,7 @@ impl<O> Log<O> {
         self.slots.range(from, to.saturating_add(1)).map(|slot| &slot.entry)
     }
 
-    /// Appends an entry; gives its index and the digest of the log up to it.
+    /// Appends an entry. Returns its index and the digest of the log up to it.
     pub(super) fn push(&mut self, entry: Arc<Entry<O>>) -> (u64, u64) {
         let before = self.slots.last().map_or(self.base_chain, |slot| slot.chain);
         let chain = Digest::of(&(before, entry.term, entry.digest));

@@ -149,7 +149,7 @@ impl<M: StateMachine> Raft<M> {
             // first notifies the others of the commit. The next leader promotes any remaining
             // learner.
             self.send_to_all(true, out);
-            return self.follow(self.disk.term, StepDown::Removed, out);
+            return self.become_follower(self.disk.term, StepDown::Removed, out);
         }
         if let Some(node) = config.learners.first().copied() {
             self.promote_if_caught_up(node, out);

@@ -287,7 +287,7 @@ impl<O> Append<O> {
             ensure(entry.term() >= term.max(1), "entries whose terms decrease")?;
             term = entry.term();
             if let Payload::Config(config) = entry.payload() {
-                ensure(config.is_sound(), "an invalid configuration")?;
+                ensure(config.is_valid(), "an invalid configuration")?;
             }
         }
         ensure(term <= self.term, "an entry of a term later than the leader's")
@@ -314,7 +314,7 @@ impl<M: StateMachine> Snapshot<M> {
         self.last.validate()?;
         ensure(self.last.index > 0, "an empty snapshot")?;
         ensure(self.last.term <= term, "an entry of a term later than the leader's")?;
-        ensure(self.config.is_sound(), "an invalid configuration")
+        ensure(self.config.is_valid(), "an invalid configuration")
     }
 }
 

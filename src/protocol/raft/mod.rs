@@ -1,10 +1,10 @@
 //! Raft: one leader at a time keeps one log, and a majority makes an entry final.
 //!
 //! A leader is elected for a numbered term by a majority of votes, and only if its log holds
-//! everything that is committed (section 5.4.1). It alone takes commands, adds them to its log
-//! and sends them to the others, who take an entry only after the one before it (section 5.3).
-//! What a majority holds, counted on an entry of the leader's own term, is committed: no later
-//! leader can lack it, so every node can apply it (section 5.4.2).
+//! everything that is committed (section 5.4.1). Only the leader accepts commands. It adds them to its
+//! log and sends them to the followers, which accept an entry only if they have the one before it
+//! (section 5.3). Once a majority has an entry of the leader's own term, that entry and all earlier
+//! ones are committed. Every later leader has them, so every node can apply them (section 5.4.2).
 //!
 //! Sources: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended
 //! Version)*, 2014, cited by section; Ongaro, *Consensus: Bridging Theory and Practice*, 2014,

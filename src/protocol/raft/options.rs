@@ -143,13 +143,13 @@ impl<O: Switches> Options<O> {
         self.mutant == Some(mutant)
     }
 
-    /// Whether nodes ignore vote requests within the least election timeout of hearing a leader
+    /// Whether nodes ignore vote requests within the minimum election timeout of hearing from a leader
     /// (section 6, thesis 4.2.3). Leases are safe only with that (thesis 6.4.1).
     pub(super) fn protects_leader(&self) -> bool {
         self.protect_leader || self.check_quorum || self.reads == Reads::Lease
     }
 
-    /// How long a lease lasts from the moment its round was sent: the least election timeout,
+    /// How long a lease lasts from the moment its round was sent: the minimum election timeout,
     /// shortened so that it has ended by any clock within the assumed drift (thesis 6.4.1).
     pub(super) fn lease(&self) -> Micros {
         self.election_timeout[0].less_drift(self.lease_drift_ppm)
@@ -170,7 +170,7 @@ impl<O: Switches> Options<O> {
     }
 
     /// The first option that is invalid for a cluster of `nodes`.
-    pub(super) fn fault(&self, nodes: usize) -> Option<InvalidValue> {
+    pub(super) fn first_invalid(&self, nodes: usize) -> Option<InvalidValue> {
         let described = Self::DESCRIBED.iter().chain(O::DESCRIBED);
         beyond_limits(self, described)
             .or_else(|| InvalidValue::of_number("nodes", nodes, [1, 101]))

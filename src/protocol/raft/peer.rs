@@ -113,8 +113,9 @@ impl Peer {
         }
     }
 
-    /// The follower has refused an append, because its log lacks the entry at `prev` or has another one (section 5.3: "the leader decrements
-    /// nextIndex and retries"). Returns false for an outdated response.
+    /// The follower has refused an append, because its log lacks the entry at `prev` or has another
+    /// one (section 5.3: "the leader decrements nextIndex and retries").
+    /// Returns false for an outdated response.
     pub(super) fn on_refused<O: Clone + Hash>(
         &mut self,
         (prev, last, conflict): (u64, u64, Position),

@@ -1,9 +1,9 @@
 //! Reads that write nothing to the log (thesis, section 6.4).
 //!
-//! A leader may have been deposed without knowing, so before it answers from its state it makes
-//! sure by a *round*: a majority has to answer a message that it sent after the read arrived.
-//! One round serves all reads that came before it began; those that come while one is under way
-//! wait for the next.
+//! A leader may have been deposed without knowing, so it confirms its leadership before it answers
+//! from its state. That takes a *round*: a majority has to respond to a message that the leader sent
+//! after the read arrived. One round serves all reads that arrived before it began. Later reads wait
+//! for the next round.
 
 use super::rounds::Read;
 use super::state::{Outbox, Raft, Role};
@@ -102,8 +102,8 @@ impl<M: StateMachine> Raft<M> {
         let rounds = &mut leader.rounds;
         rounds.open = false;
         if leader.transfer.is_none() && !rounds.lease_disabled {
-            // Those who answered did so after `started`, and elect nobody for the least election
-            // timeout from then on.
+            // These followers responded after `started`. They vote for no other node for the minimum
+            // election timeout from then on.
             rounds.lease_until = Some(rounds.started + lease);
         }
         let is_due = |read: &&Read<M::Op>| read.round.is_some_and(|round| round <= rounds.begun);

@@ -14,10 +14,10 @@ pub(super) fn setup<M: StateMachine>(
     pace: Pace,
     rng: &mut Draws,
 ) -> TestSetup {
-    let own = named(&Mutant::ALL, mutant).filter(|_| M::Options::mutants().is_empty());
-    let mut setup = switches(own, rng);
+    let own_mutant = named(&Mutant::ALL, mutant).filter(|_| M::Options::mutants().is_empty());
+    let mut setup = random_setup(own_mutant, rng);
     if pace == Pace::ByHand {
-        setup.nodes = match own {
+        setup.nodes = match own_mutant {
             Some(Mutant::HalfQuorum | Mutant::VotesNotVoters) => rng.one(&[4, 5]),
             Some(Mutant::EarlySingleChange) => 4,
             _ => 3,
@@ -43,20 +43,20 @@ pub(super) fn setup<M: StateMachine>(
     setup
 }
 
-fn switches(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
-    let reads = match own {
+fn random_setup(mutant: Option<Mutant>, rng: &mut Draws) -> TestSetup {
+    let reads = match mutant {
         Some(Mutant::ReadBeforeCommit | Mutant::ReusedReadToken) => "read_index",
         _ => rng.one(&["read_index", "log", "lease"]),
     };
-    let no_op = match own {
+    let no_op = match mutant {
         // The no-op travels with the old entries, and commits them (thesis, section 6.4).
         Some(Mutant::OldTermCommit | Mutant::ReadBeforeCommit | Mutant::MatchOwnLast) => false,
         // The old entry keeps its majority until the change has reached the others.
         Some(Mutant::EarlySingleChange) => false,
         _ => rng.between(0, 4) > 0,
     };
-    let membership = own == Some(Mutant::EarlySingleChange) || (own.is_none() && rng.coin());
-    let snapshots: &[u32] = match own {
+    let membership = mutant == Some(Mutant::EarlySingleChange) || (mutant.is_none() && rng.coin());
+    let snapshots: &[u32] = match mutant {
         Some(Mutant::OldSnapshot | Mutant::CommitOwnLast) => &[3, 20],
         _ => &[0, 3, 20],
     };
@@ -74,11 +74,11 @@ fn switches(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     };
     setup.set("pre_vote", rng.coin());
     setup.set("check_quorum", rng.coin());
-    setup.set("protect_leader", own.is_none() && rng.coin());
+    setup.set("protect_leader", mutant.is_none() && rng.coin());
     setup.set("no_op", no_op);
     setup.set("reads", reads);
     setup.set("lease_drift_ppm", DRIFT_PPM);
-    let batches: &[u32] = match own {
+    let batches: &[u32] = match mutant {
         Some(Mutant::OldTermCommit) => &[1],
         _ => &[1, 4, 64],
     };
@@ -86,7 +86,7 @@ fn switches(own: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     setup.set("window", rng.one(&[1, 2, 8]));
     setup.set("fast_backtrack", rng.coin());
     setup.set("snapshot_every", rng.one(snapshots));
-    match own {
+    match mutant {
         // From an even number of nodes, two changes at once lead to majorities without a common node.
         Some(Mutant::EarlySingleChange) => {
             setup.nodes = 4;

@@ -47,7 +47,7 @@ impl Timer {
 
 /// Votes in an election, or the promise of votes in a pre-election.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Ballot {
+pub(super) struct Votes {
     /// The nodes that voted yes, in order of arrival. The node itself comes first.
     pub granted: Vec<NodeId>,
     /// The nodes that voted no.
@@ -58,8 +58,8 @@ pub(super) struct Ballot {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role<M: StateMachine> {
     Follower,
-    PreCandidate(Box<Ballot>),
-    Candidate(Box<Ballot>),
+    PreCandidate(Box<Votes>),
+    Candidate(Box<Votes>),
     Leader(Box<Leader<M>>),
 }
 
@@ -96,7 +96,7 @@ pub struct Raft<M: StateMachine> {
     pub(super) commit: u64,
     /// Figure 2's lastApplied.
     pub(super) applied: u64,
-    /// The configurations in the log, each with its index. The first one is that with which the log begins. The
+    /// The configurations in the log, each with its index. The log begins with the first one. The
     /// last one is in effect, whether it is committed or not (section 6).
     pub(super) configs: Vec<(u64, Arc<Config>)>,
     pub(super) state: Replicated<M>,
@@ -155,12 +155,12 @@ impl<M: StateMachine> Raft<M> {
         if options.reads == Reads::Lease && raft.disk.term > 0 {
             raft.heard = Some(out.ctx.now);
         }
-        raft.arm_election(out);
+        raft.reset_election_timer(out);
         raft
     }
 
     /// What remains after a crash.
-    pub(super) fn remains(mut self) -> Disk<M> {
+    pub(super) fn crash(mut self) -> Disk<M> {
         if self.options.is(Mutant::VoteNotPersisted) {
             self.disk.vote = None;
         }
@@ -215,7 +215,7 @@ impl<M: StateMachine> Raft<M> {
         self.leader
     }
 
-    /// Whether it believes to be the leader.
+    /// Whether it believes that it is the leader.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
@@ -259,7 +259,7 @@ impl<M: StateMachine> Raft<M> {
     /// committed: it may be the only node with the newest log, and then no other node can win an
     /// election (thesis, 4.2.2).
     #[inline]
-    pub(super) fn may_stand(&self) -> bool {
+    pub(super) fn may_campaign(&self) -> bool {
         for (index, config) in self.configs.iter().rev() {
             if config.votes(self.id) {
                 return true;
@@ -282,8 +282,8 @@ impl<M: StateMachine> Raft<M> {
     /// Sets the election timer to a new random timeout (section 5.2). A node that does not stand for
     /// election has no such timer.
     #[inline]
-    pub(super) fn arm_election(&mut self, out: &mut Outbox<M>) {
-        if !self.may_stand() {
+    pub(super) fn reset_election_timer(&mut self, out: &mut Outbox<M>) {
+        if !self.may_campaign() {
             return;
         }
         let [low, high] = self.options.election_timeout;
@@ -293,7 +293,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Whether the node has heard from a leader within the minimum election timeout. A leader counts as its own.
-    pub(super) fn hears_leader(&self) -> bool {
+    pub(super) fn has_recent_leader(&self) -> bool {
         let least = self.options.election_timeout[0];
         let heard = |heard: Micros| self.now.since(heard) < least;
         self.is_leader() || self.heard.is_some_and(heard)
@@ -301,20 +301,20 @@ impl<M: StateMachine> Raft<M> {
 
     /// Adopts a later term (section 5.1: "if one server's current term is smaller than the
     /// other's, then it updates its current term to the larger value").
-    pub(super) fn adopt(&mut self, term: u64, out: &mut Outbox<M>) {
+    pub(super) fn adopt_term(&mut self, term: u64, out: &mut Outbox<M>) {
         let led = self.disk.term;
         self.disk.term = term;
         self.disk.vote = None;
         if self.is_leader() && self.is(Mutant::KeepsLeading) {
             return;
         }
-        self.follow(led, StepDown::LaterTerm(term), out);
+        self.become_follower(led, StepDown::LaterTerm(term), out);
     }
 
     /// Becomes a follower (section 5.1: "if a candidate or leader discovers that its term is out
     /// of date, it immediately reverts to follower state"). `led` is the term of the
     /// leadership that ends.
-    pub(super) fn follow(&mut self, led: u64, reason: StepDown, out: &mut Outbox<M>) {
+    pub(super) fn become_follower(&mut self, led: u64, reason: StepDown, out: &mut Outbox<M>) {
         self.leader = None;
         let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) else {
             return;
@@ -327,7 +327,7 @@ impl<M: StateMachine> Raft<M> {
         // As a leader it had no election timer. Without one it would never stand for election again, and
         // a cluster of such nodes would stop.
         if !self.is(Mutant::NoRearm) {
-            self.arm_election(out);
+            self.reset_election_timer(out);
         }
     }
 

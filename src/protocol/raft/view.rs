@@ -139,9 +139,9 @@ impl<M: StateMachine> View<M> {
             applied: raft.applied,
             log: log_view(raft),
             election: match &raft.role {
-                Role::PreCandidate(ballot) | Role::Candidate(ballot) => Some(ElectionView {
-                    granted: ballot.granted.clone(),
-                    refused: ballot.refused.clone(),
+                Role::PreCandidate(votes) | Role::Candidate(votes) => Some(ElectionView {
+                    granted: votes.granted.clone(),
+                    refused: votes.refused.clone(),
                     needed: needed(raft),
                 }),
                 _ => None,
@@ -204,14 +204,14 @@ fn needed<M: StateMachine>(raft: &Raft<M>) -> usize {
     quorum(raft.config().voters.len(), raft.is(Mutant::HalfQuorum))
 }
 
-/// What [`glance`] writes, in order. -1 means no node.
-pub(super) const GLANCE: &[&str] =
+/// What [`summary`] writes, in order. -1 means no node.
+pub(super) const SUMMARY: &[&str] =
     &["role", "epoch", "votes", "needed", "commit", "last", "voted_for", "leader"];
 
-pub(super) fn glance<M: StateMachine>(raft: &Raft<M>, out: &mut Vec<f64>) {
+pub(super) fn summary<M: StateMachine>(raft: &Raft<M>, out: &mut Vec<f64>) {
     let node = |node: Option<NodeId>| node.map_or(-1.0, |node| f64::from(node.0));
     let votes = match &raft.role {
-        Role::PreCandidate(ballot) | Role::Candidate(ballot) => ballot.granted.len(),
+        Role::PreCandidate(votes) | Role::Candidate(votes) => votes.granted.len(),
         _ => 0,
     };
     out.extend([

@@ -8,7 +8,7 @@ use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;
 
 /// The kind of an edit, and its changes to the text.
-type Made = (How, Vec<Change>);
+type Edited = (How, Vec<Change>);
 
 impl Sequence {
     pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Out) {
@@ -22,8 +22,8 @@ impl Sequence {
         }
         let reply = match self.execute(id.client, op) {
             Ok(_) if matches!(op, Op::Read) => Reply::Text(self.document.text().into()),
-            Ok(made) => {
-                self.publish(id, made, out);
+            Ok(edited) => {
+                self.publish(id, edited, out);
                 Reply::Done { len: self.document.len() as u32, cursor: self.cursor(id.client) }
             }
             Err(refusal) => Reply::Refused(refusal),
@@ -40,7 +40,7 @@ impl Sequence {
         found.map_or(self.document.len(), |extent| extent.chars) as u32
     }
 
-    fn execute(&mut self, client: ClientId, op: &Op) -> Result<Option<Made>, Refusal> {
+    fn execute(&mut self, client: ClientId, op: &Op) -> Result<Option<Edited>, Refusal> {
         match op {
             Op::Insert(Insert { at, text }) => {
                 let at = at.unwrap_or_else(|| self.cursor(client));
@@ -93,8 +93,8 @@ impl Sequence {
     }
 
     /// Reports a client's edit, and sends it to the other nodes.
-    fn publish(&mut self, request: RequestId, made: Option<Made>, out: &mut Out) {
-        let Some((how, changes)) = made else { return };
+    fn publish(&mut self, request: RequestId, edited: Option<Edited>, out: &mut Out) {
+        let Some((how, changes)) = edited else { return };
         let edits: Arc<[Edit]> = Arc::make_mut(&mut self.document).take_edits().into();
         if edits.is_empty() {
             return; // Nothing to erase, or to undo.

@@ -221,7 +221,7 @@ impl Watch<'_> {
     /// Reports which rule is broken when a text does not match its version.
     fn explain(&mut self, core: &Sequence, held: &Held, expected: &str) {
         let shown: Vec<Element> = core.document().elements().collect();
-        let wrong = self.what_is_wrong(&shown, &held.version);
+        let wrong = self.first_difference(&shown, &held.version);
         let (invariant, what) = wrong.unwrap_or((
             ORDER,
             "letters that were inserted at the same time are in a different order".to_owned(),
@@ -232,7 +232,7 @@ impl Watch<'_> {
         self.report_here(invariant, text);
     }
 
-    fn what_is_wrong(&self, shown: &[Element], version: &Version) -> Option<(usize, String)> {
+    fn first_difference(&self, shown: &[Element], version: &Version) -> Option<(usize, String)> {
         let oracle = &self.all.oracle;
         let mut places: BTreeMap<ElementId, usize> = BTreeMap::new();
         for (place, element) in shown.iter().enumerate() {
@@ -334,8 +334,8 @@ fn byte_of(text: &str, index: usize) -> Option<usize> {
 
 /// As much of a text as fits into a sentence.
 fn short(text: &str) -> String {
-    const MOST: usize = 60;
-    match text.char_indices().nth(MOST) {
+    const LETTERS_MAX: usize = 60;
+    match text.char_indices().nth(LETTERS_MAX) {
         None => text.to_owned(),
         Some((at, _)) => format!("{}…", &text[..at]),
     }

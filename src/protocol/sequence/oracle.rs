@@ -11,7 +11,7 @@ const ROOT: u32 = 0;
 
 /// What one operation did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Made {
+enum Operation {
     /// Inserted this letter.
     Letter(u32),
     /// Deleted that letter.
@@ -48,7 +48,7 @@ pub(super) struct Letter {
 #[derive(Clone, Debug)]
 pub(super) struct Oracle {
     /// By author, what each operation did.
-    made: BTreeMap<ReplicaId, Vec<Made>>,
+    made: BTreeMap<ReplicaId, Vec<Operation>>,
     letters: Vec<Letter>,
     /// The letters in order, without the root.
     order: Vec<u32>,
@@ -82,7 +82,7 @@ impl Oracle {
     /// The letter with this identity.
     pub fn find(&self, id: ElementId) -> Option<u32> {
         match self.made.get(&id.replica)?.get(id.seq as usize)? {
-            Made::Letter(number) => Some(*number),
+            Operation::Letter(number) => Some(*number),
             _ => None,
         }
     }
@@ -106,29 +106,29 @@ impl Oracle {
             }
             let made = self.make(edit, n, scalar, version);
             let list = self.made.entry(id.replica).or_default();
-            list.resize(id.seq as usize, Made::Nothing);
+            list.resize(id.seq as usize, Operation::Nothing);
             list.push(made);
         }
         twice
     }
 
     /// Whether the `n`-th operation of `edit` equals an earlier operation.
-    fn is_same(&self, before: Made, edit: &Edit, n: u32, scalar: char) -> bool {
+    fn is_same(&self, before: Operation, edit: &Edit, n: u32, scalar: char) -> bool {
         match (before, &edit.what) {
-            (Made::Letter(number), What::Insert { left, .. }) => {
+            (Operation::Letter(number), What::Insert { left, .. }) => {
                 let known = self.letter(number);
                 let behind = (known.left != ROOT).then(|| self.letter(known.left).id);
                 known.letter == scalar && (n > 0 || behind == *left)
             }
-            (Made::Deleted(number), What::Delete { target, backwards }) => {
+            (Operation::Deleted(number), What::Delete { target, backwards }) => {
                 self.find(nth(*target, *backwards, n)) == Some(number)
             }
-            (Made::Undid(known), What::Restore { seq }) => known == seq + n,
+            (Operation::Undid(known), What::Restore { seq }) => known == seq + n,
             _ => false,
         }
     }
 
-    fn make(&mut self, edit: &Edit, n: u32, scalar: char, version: &Version) -> Made {
+    fn make(&mut self, edit: &Edit, n: u32, scalar: char, version: &Version) -> Operation {
         let id = ElementId { seq: edit.id.seq + n, ..edit.id };
         match &edit.what {
             What::Insert { left, right, .. } => {
@@ -136,30 +136,32 @@ impl Oracle {
                 let left = if n > 0 { Some(before) } else { *left };
                 let left = left.and_then(|id| self.find(id)).unwrap_or(ROOT);
                 let right = right.and_then(|id| self.find(id));
-                Made::Letter(self.insert(letter(id, scalar, left, right), version))
+                Operation::Letter(self.insert(letter(id, scalar, left, right), version))
             }
             What::Delete { target, backwards } => {
                 let Some(number) = self.find(nth(*target, *backwards, n)) else {
-                    return Made::Nothing;
+                    return Operation::Nothing;
                 };
                 let deletion = Deletion { id, undone_by: None };
                 self.letters[number as usize].deletions.push(deletion);
-                Made::Deleted(number)
+                Operation::Deleted(number)
             }
             What::Restore { seq } => {
                 let seq = seq + n;
                 let made = self.made.get(&id.replica);
-                if let Some(Made::Deleted(number)) = made.and_then(|made| made.get(seq as usize)) {
+                if let Some(Operation::Deleted(number)) =
+                    made.and_then(|made| made.get(seq as usize))
+                {
                     let deletions = &mut self.letters[*number as usize].deletions;
                     let undone = ElementId { seq, ..id };
                     if let Some(deletion) = deletions.iter_mut().find(|it| it.id == undone) {
                         deletion.undone_by = deletion.undone_by.or(Some(id.seq));
                     }
                 }
-                Made::Undid(seq)
+                Operation::Undid(seq)
             }
             // The nodes of this protocol never restore a past version.
-            What::RestoreOthers { .. } => Made::Nothing,
+            What::RestoreOthers { .. } => Operation::Nothing,
         }
     }
 

@@ -7,8 +7,8 @@ use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 const NEVER_MS: u64 = 120_000;
 
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-    let own = named(&Mutant::ALL, mutant);
-    let nodes: u16 = match (pace, own) {
+    let mutant = named(&Mutant::ALL, mutant);
+    let nodes: u16 = match (pace, mutant) {
         // This needs a third node, which receives one edit and misses another.
         (Pace::Natural, Some(Mutant::RightOriginIgnored)) => rng.one(&[3, 4, 5]),
         (Pace::Natural, _) => rng.one(&[2, 3, 3, 4, 5]),
@@ -17,12 +17,12 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSe
     };
     let mut setup = TestSetup {
         nodes,
-        workload: match own {
+        workload: match mutant {
             Some(Mutant::RightOriginIgnored) => 1,
             _ => rng.one(&[0, 1, 1, 2]),
         },
         hardships: Hardships {
-            disk_loss: own == Some(Mutant::ReusedName) || rng.coin(),
+            disk_loss: mutant == Some(Mutant::ReusedName) || rng.coin(),
             ..Hardships::ASYNCHRONOUS
         },
         tail: Micros::from_ms(400),

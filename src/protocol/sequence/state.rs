@@ -36,7 +36,7 @@ pub(super) struct PeerState {
     /// The last version vector that it sent.
     pub version: Option<Version>,
     /// Whether both had the same version, and this node has not changed since.
-    pub even: bool,
+    pub in_sync: bool,
 }
 
 /// One node: a replica of the text.
@@ -89,7 +89,7 @@ impl Sequence {
             out.set_timer(Timer::AntiEntropy, ctx.between(Micros(1), span));
         }
         let others = ctx.members.iter().filter(|node| **node != ctx.id);
-        let heard = |node: &NodeId| PeerState { node: *node, version: None, even: false };
+        let heard = |node: &NodeId| PeerState { node: *node, version: None, in_sync: false };
         let others: Vec<PeerState> = others.map(heard).collect();
         Sequence {
             id: ctx.id,
@@ -137,7 +137,7 @@ impl Sequence {
         }
         self.known.join(&self.document.version());
         for other in &mut self.others {
-            other.even = false;
+            other.in_sync = false;
         }
     }
 }

@@ -20,7 +20,7 @@ impl Sequence {
             Message::Repair(edits) => self.receive_edits(from, Way::Repair, &edits, out),
             Message::Summary(version) => {
                 self.note_version(from, &version);
-                let edits = self.lacking(&version);
+                let edits = self.missing_from(&version);
                 let version = self.known.clone();
                 let summary = Summary { version, edits };
                 out.send(from, Message::SummaryReply(Arc::new(summary)));
@@ -38,9 +38,9 @@ impl Sequence {
                     let edits = self.document.history_len();
                     out.milestone(Milestone::Even { with: from, edits });
                 }
-                let lacking = self.lacking(version);
-                if !lacking.is_empty() {
-                    out.send(from, Message::Repair(lacking.into()));
+                let missing = self.missing_from(version);
+                if !missing.is_empty() {
+                    out.send(from, Message::Repair(missing.into()));
                 }
             }
         }
@@ -58,7 +58,7 @@ impl Sequence {
     }
 
     /// The edits of this node that `version` does not cover.
-    fn lacking(&self, version: &Version) -> Vec<Edit> {
+    fn missing_from(&self, version: &Version) -> Vec<Edit> {
         if version.covers(&self.known) {
             return Vec::new();
         }
@@ -67,18 +67,18 @@ impl Sequence {
 
     /// Notes another node's version. Returns whether the two versions have just become equal.
     fn note_version(&mut self, from: NodeId, version: &Version) -> bool {
-        let even = *version == self.known;
+        let in_sync = *version == self.known;
         let Some(other) = self.others.iter_mut().find(|other| other.node == from) else {
             return false;
         };
         other.version = Some(version.clone());
-        even && !std::mem::replace(&mut other.even, even)
+        in_sync && !std::mem::replace(&mut other.in_sync, in_sync)
     }
 
     fn receive_edits(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Out) {
         // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
         // duplicate by its id.
-        let edits = if self.is(Mutant::AppliedTwice) { &self.as_new(edits) } else { edits };
+        let edits = if self.is(Mutant::AppliedTwice) { &self.renumbered(edits) } else { edits };
         let is_known = |edit: &Edit| {
             let end = edit.id.seq.saturating_add(edit.len);
             end <= self.known.of(edit.id.replica)
@@ -92,9 +92,9 @@ impl Sequence {
             return out.ignore("an edit of a letter that does not exist");
         };
         let now_held = self.document.held_back();
-        let news = self.document.history_len() - before;
+        let new = self.document.history_len() - before;
         let waiting = now_held as u32;
-        if news == 0 {
+        if new == 0 {
             return out.milestone(match now_held > held {
                 true => Milestone::Waits { from, waiting },
                 false => Milestone::Knew { from },
@@ -104,14 +104,14 @@ impl Sequence {
         out.milestone(Milestone::Took {
             from,
             way,
-            edits: news as u32,
+            edits: new as u32,
             changes: patches.iter().map(Change::of).collect(),
             waiting,
         });
     }
 
     /// For the mutant: renumbers edits so that duplicates look new.
-    fn as_new(&self, edits: &[Edit]) -> Vec<Edit> {
+    fn renumbered(&self, edits: &[Edit]) -> Vec<Edit> {
         let mut counts = self.known.clone();
         let mut renumbered = edits.to_vec();
         for edit in &mut renumbered {

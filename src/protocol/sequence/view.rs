@@ -174,11 +174,11 @@ fn peer(node: &Sequence, other: &super::state::PeerState) -> Peer {
     }
 }
 
-/// What [`glance`] writes, in order. The epoch is a hash of the text.
-pub(super) const GLANCE: &[&str] =
+/// What [`summary`] writes, in order. The epoch is a hash of the text.
+pub(super) const SUMMARY: &[&str] =
     &["role", "epoch", "length", "edits", "waiting", "ahead", "lacking"];
 
-pub(super) fn glance(node: &Sequence, out: &mut Vec<f64>) {
+pub(super) fn summary(node: &Sequence, out: &mut Vec<f64>) {
     let lacking = node.others.iter().filter(|other| {
         let version = other.version.as_ref();
         !version.is_some_and(|version| version.covers(&node.known))

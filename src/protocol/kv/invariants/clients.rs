@@ -11,19 +11,19 @@ use std::sync::Arc;
 impl Invariants {
     /// A client learns that its write is stored.
     pub(super) fn on_confirmation(&mut self, client: ClientId, key: &Key, waiting: &Waiting) {
-        let (Some(write), Some(truth)) = (waiting.written, self.keys.get(key)) else {
+        let (Some(write), Some(record)) = (waiting.written, self.keys.get(key)) else {
             return;
         };
-        let is_replaced = self.sees(&truth.confirmed, write, self.lww)
-            || self.sees(&truth.reaped, write, self.lww);
-        let mut confirmed = truth.confirmed.clone();
+        let is_replaced = self.sees(&record.confirmed, write, self.lww)
+            || self.sees(&record.reaped, write, self.lww);
+        let mut confirmed = record.confirmed.clone();
         if !is_replaced {
             confirmed.retain(|other| !self.sees(&[write], *other, self.lww));
             confirmed.push(write);
         }
-        let truth = self.truth(key);
-        truth.confirmed = confirmed;
-        truth.sessions.entry(client).or_default().written = Some(write);
+        let record = self.record(key);
+        record.confirmed = confirmed;
+        record.sessions.entry(client).or_default().written = Some(write);
         let session = Arc::new(waiting.session.clone());
         self.oracle.change(write, |write| write.before = Some(session));
     }
@@ -36,22 +36,22 @@ impl Invariants {
         waiting: &Waiting,
     ) {
         self.counts[counts::READS] += 1;
-        let Some(truth) = self.keys.get(&context.key).map(Arc::clone) else {
+        let Some(record) = self.keys.get(&context.key).map(Arc::clone) else {
             return;
         };
         let heads = context.read.iter().filter_map(|id| self.oracle.number(*id));
         let heads: Vec<Number> = heads.collect();
         let is_lost = |write: Number| self.oracle.write(write).is_some_and(|write| write.lost);
         let is_known = |write: Number, lww: bool| {
-            self.respects(&truth.dropped, &heads, write, lww)
-                || self.sees(&truth.reaped, write, lww)
+            self.respects(&record.dropped, &heads, write, lww)
+                || self.sees(&record.reaped, write, lww)
         };
         let sees = |write: &Number| is_known(*write, self.lww) || is_lost(*write);
         let is_stale = !waiting.confirmed.iter().all(sees);
-        let session = truth.sessions.get(&client).cloned().unwrap_or_default();
+        let session = record.sessions.get(&client).cloned().unwrap_or_default();
         // A client that finds a later timestamp in place of its write has not seen its write.
         let sees_own = session.written.map(|write| is_known(write, false));
-        let goes_on = (!session.read.is_empty()).then(|| session.read.iter().all(sees));
+        let is_monotonic = (!session.read.is_empty()).then(|| session.read.iter().all(sees));
         // For each version that the client sees, whether what its writer knew before comes before it.
         let comes_before =
             |write: &Number| (is_known(*write, false) || is_lost(*write)) && !heads.contains(write);
@@ -65,7 +65,7 @@ impl Invariants {
         let counts = &mut self.counts;
         counts[counts::STALE_READS] += u64::from(is_stale);
         count_guarantee(counts, sees_own, [counts::OWN_WRITE_SEEN, counts::OWN_WRITE_MISSED]);
-        count_guarantee(counts, goes_on, [counts::READ_FORWARD, counts::READ_BACKWARD]);
+        count_guarantee(counts, is_monotonic, [counts::READ_FORWARD, counts::READ_BACKWARD]);
         for (after_write, after_read) in orders {
             count_guarantee(
                 counts,
@@ -78,6 +78,6 @@ impl Invariants {
                 [counts::WRITE_AFTER_READ, counts::WRITE_BEFORE_READ],
             );
         }
-        self.truth(&context.key).sessions.entry(client).or_default().read = heads;
+        self.record(&context.key).sessions.entry(client).or_default().read = heads;
     }
 }

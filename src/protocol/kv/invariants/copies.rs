@@ -33,28 +33,28 @@ impl Invariants {
     }
 
     pub(super) fn has_data(&self, node: NodeId) -> bool {
-        self.keys.values().any(|truth| truth.held.iter().any(|(at, _)| *at == node))
+        self.keys.values().any(|record| record.held.iter().any(|(at, _)| *at == node))
     }
 
     /// Removes the acknowledged writes that have no copy any more, at a node or in a message. Returns
     /// those that were not on a lost disk.
     pub(super) fn remove_lost(&mut self, key: &Key) -> Vec<Number> {
-        let Some(truth) = self.keys.get(key) else {
+        let Some(record) = self.keys.get(key) else {
             return Vec::new();
         };
         let has_copy = |write: &Number| {
-            let held = truth.held.iter().map(|(_, held)| &held.heads);
-            let mut copies = held.chain(&truth.under_way);
-            copies.any(|heads| self.respects(&truth.dropped, heads, *write, self.lww))
+            let held = record.held.iter().map(|(_, held)| &held.heads);
+            let mut copies = held.chain(&record.in_flight);
+            copies.any(|heads| self.respects(&record.dropped, heads, *write, self.lww))
         };
         let mut lost: Vec<Number> =
-            truth.acknowledged.iter().copied().filter(|write| !has_copy(write)).collect();
+            record.acknowledged.iter().copied().filter(|write| !has_copy(write)).collect();
         if lost.is_empty() {
             return lost;
         }
-        let truth = self.truth(key);
-        truth.acknowledged.retain(|write| !lost.contains(write));
-        truth.confirmed.retain(|write| !lost.contains(write));
+        let record = self.record(key);
+        record.acknowledged.retain(|write| !lost.contains(write));
+        record.confirmed.retain(|write| !lost.contains(write));
         for write in &lost {
             self.oracle.change(*write, |write| write.lost = true);
         }

@@ -9,11 +9,11 @@ use std::sync::Arc;
 
 /// What the checker knows of a key.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Truth {
+pub(super) struct KeyRecord {
     /// The versions of each node that has some, sorted by node.
     pub(super) held: Vec<(NodeId, Held)>,
     /// The writes in each message that hands the key over and has not arrived yet.
-    pub(super) under_way: Vec<Vec<Number>>,
+    pub(super) in_flight: Vec<Vec<Number>>,
     /// The acknowledged writes that no other acknowledged write has replaced.
     pub(super) acknowledged: Vec<Number>,
     /// The same for the writes whose clients have received the response.
@@ -27,7 +27,7 @@ pub(super) struct Truth {
     /// The last node that deleted its copy after handing it over.
     pub(super) released_by: Option<NodeId>,
     pub(super) sessions: BTreeMap<ClientId, Session>,
-    /// A script has written with a context that covers writes that do not exist yet. The store believes
+    /// A script has written with a context that covers writes that do not exist yet. The store trusts
     /// it, so from then on nothing is promised for this key.
     pub(super) forged: bool,
 }
@@ -54,7 +54,7 @@ pub(super) struct Waiting {
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
     pub(super) oracle: Oracle,
-    pub(super) keys: BTreeMap<Key, Arc<Truth>>,
+    pub(super) keys: BTreeMap<Key, Arc<KeyRecord>>,
     /// The reads that each coordinator has started, with the writes that were acknowledged before.
     pub(super) reads: BTreeMap<(RequestId, NodeId), Vec<Number>>,
     pub(super) clients: BTreeMap<ClientId, Waiting>,
@@ -72,7 +72,7 @@ pub struct Invariants {
 }
 
 impl Invariants {
-    pub(super) fn truth(&mut self, key: &Key) -> &mut Truth {
+    pub(super) fn record(&mut self, key: &Key) -> &mut KeyRecord {
         Arc::make_mut(self.keys.entry(Arc::clone(key)).or_default())
     }
 

@@ -40,7 +40,7 @@ impl Watch<'_> {
     }
 
     fn is_forged(&self, key: &Key) -> bool {
-        self.all.keys.get(key).is_some_and(|truth| truth.forged)
+        self.all.keys.get(key).is_some_and(|record| record.forged)
     }
 
     fn name(&self, write: Number) -> String {
@@ -68,11 +68,11 @@ impl Watch<'_> {
         };
         let is_forged = |context: &Context| !oracle.has_made(position, &context.clock);
         if is_scripted && context.is_some_and(is_forged) {
-            self.all.truth(key).forged = true;
+            self.all.record(key).forged = true;
         }
         let write = self.all.oracle.accept(version, position, dot, read);
         if version.is_tombstone() {
-            remember(&mut self.all.truth(key).deletions, &[write]);
+            remember(&mut self.all.record(key).deletions, &[write]);
         }
         self.on_merge(item, &[write], true);
     }
@@ -81,8 +81,9 @@ impl Watch<'_> {
     /// exactly those versions that no other one has replaced.
     pub(super) fn on_merge(&mut self, item: &Arc<Item>, sent: &[Number], has_changed: bool) {
         let key = item.key();
-        let truth = self.all.keys.get(key);
-        let held = truth.and_then(|truth| truth.held.iter().find(|(node, _)| *node == self.node));
+        let record = self.all.keys.get(key);
+        let held =
+            record.and_then(|record| record.held.iter().find(|(node, _)| *node == self.node));
         let before = held.map_or_else(Vec::new, |(_, held)| held.heads.clone());
         let after = self.all.numbers(item);
         let gone = before.iter().chain(sent).copied().filter(|write| !after.contains(write));
@@ -106,13 +107,13 @@ impl Watch<'_> {
 
     /// If a version is gone, another one has replaced it.
     fn check_replaced(&mut self, key: &Key, write: Number, after: &[Number]) {
-        let truth = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
+        let record = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
         let is_deletion = self.all.oracle.deletes(write);
         // No node has to know a deletion whose tombstone was removed.
-        if truth.reaped.contains(&write) || self.all.sees(after, write, false) {
+        if record.reaped.contains(&write) || self.all.sees(after, write, false) {
             return;
         }
-        if self.all.respects(&truth.dropped, after, write, false) {
+        if self.all.respects(&record.dropped, after, write, false) {
             if is_deletion {
                 self.on_drop(key, write);
             }
@@ -120,7 +121,7 @@ impl Watch<'_> {
         }
         // A read may get a version from one replica and its deletion from another. It drops both before
         // it updates the replicas.
-        if !is_deletion && self.all.sees(&truth.deletions, write, false) {
+        if !is_deletion && self.all.sees(&record.deletions, write, false) {
             return;
         }
         if self.all.oracle.write(write).is_some_and(|write| write.lost) {
@@ -142,12 +143,12 @@ impl Watch<'_> {
     /// A node has dropped a tombstone beside a value. No later write replaces such a deletion, so the checker
     /// stops tracking it when it leaves the list of dropped ones.
     fn on_drop(&mut self, key: &Key, deletion: Number) {
-        let truth = self.all.truth(key);
-        let oldest = truth.dropped.first().copied();
-        remember(&mut truth.dropped, &[deletion]);
-        if let Some(forgotten) = oldest.filter(|oldest| !truth.dropped.contains(oldest)) {
-            truth.acknowledged.retain(|write| *write != forgotten);
-            truth.confirmed.retain(|write| *write != forgotten);
+        let record = self.all.record(key);
+        let oldest = record.dropped.first().copied();
+        remember(&mut record.dropped, &[deletion]);
+        if let Some(forgotten) = oldest.filter(|oldest| !record.dropped.contains(oldest)) {
+            record.acknowledged.retain(|write| *write != forgotten);
+            record.confirmed.retain(|write| *write != forgotten);
         }
     }
 
@@ -168,13 +169,13 @@ impl Watch<'_> {
     /// Once the tombstone of an acknowledged deletion was removed, what it has deleted does not return.
     fn check_not_deleted(&mut self, key: &Key, head: Number) {
         let oracle = &self.all.oracle;
-        let has_deleted = |grave: &Number| {
-            oracle.write(*grave).is_some_and(|write| write.acknowledged)
-                && *grave != head
-                && oracle.knows(*grave, head)
+        let has_deleted = |deletion: &Number| {
+            oracle.write(*deletion).is_some_and(|write| write.acknowledged)
+                && *deletion != head
+                && oracle.knows(*deletion, head)
         };
-        let truth = self.all.keys.get(key);
-        if truth.is_some_and(|truth| truth.reaped.iter().any(has_deleted)) {
+        let record = self.all.keys.get(key);
+        if record.is_some_and(|record| record.reaped.iter().any(has_deleted)) {
             let name = self.name(head);
             let text = format!("Node {} has {name} to {key}, although it was deleted", self.node);
             self.report(DELETED, key, head, text);
@@ -183,10 +184,10 @@ impl Watch<'_> {
 
     /// Two replicas with the same vector have the same versions.
     fn check_same(&mut self, key: &Key, held: &Held) {
-        let truth = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
+        let record = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
         let clock = held.item.siblings().clock();
         let node = self.node;
-        for (other, theirs) in truth.held.iter().filter(|(other, _)| *other != node) {
+        for (other, theirs) in record.held.iter().filter(|(other, _)| *other != node) {
             let same_item = theirs.item.digest() == held.item.digest();
             if same_item || theirs.item.siblings().clock() != clock {
                 continue;
@@ -210,11 +211,11 @@ impl Watch<'_> {
 
     fn hold(&mut self, key: &Key, held: Option<Held>) {
         let node = self.node;
-        let truth = self.all.truth(key);
-        truth.held.retain(|(other, _)| *other != node);
+        let record = self.all.record(key);
+        record.held.retain(|(other, _)| *other != node);
         if let Some(held) = held {
-            let place = truth.held.partition_point(|(other, _)| *other < node);
-            truth.held.insert(place, (node, held));
+            let place = record.held.partition_point(|(other, _)| *other < node);
+            record.held.insert(place, (node, held));
         }
     }
 
@@ -232,7 +233,7 @@ impl Watch<'_> {
     /// A node has deleted its copy after handing it over.
     pub(super) fn on_release(&mut self, item: &Item) {
         self.hold(item.key(), None);
-        self.all.truth(item.key()).released_by = Some(self.node);
+        self.all.record(item.key()).released_by = Some(self.node);
         self.check_lost(item.key());
     }
 
@@ -241,14 +242,14 @@ impl Watch<'_> {
     pub(super) fn on_reap(&mut self, item: &Item) {
         let key = item.key();
         self.hold(key, None);
-        let mut truth = self.all.truth(key).clone();
-        let graves = [&truth.dropped[..], &self.all.numbers(item)].concat();
+        let mut record = self.all.record(key).clone();
+        let deletions = [&record.dropped[..], &self.all.numbers(item)].concat();
         let all = &self.all;
-        let is_left = |write: &Number| !all.respects(&graves, &graves, *write, all.lww);
-        truth.acknowledged.retain(is_left);
-        truth.confirmed.retain(is_left);
-        remember(&mut truth.reaped, &graves);
-        *self.all.truth(key) = truth;
+        let is_left = |write: &Number| !all.respects(&deletions, &deletions, *write, all.lww);
+        record.acknowledged.retain(is_left);
+        record.confirmed.retain(is_left);
+        remember(&mut record.reaped, &deletions);
+        *self.all.record(key) = record;
         self.check_lost(key);
     }
 
@@ -263,16 +264,16 @@ impl Watch<'_> {
             waiting.written = Some(write);
         }
         let (all, lww) = (&*self.all, self.all.lww);
-        let Some(truth) = all.keys.get(key) else {
+        let Some(record) = all.keys.get(key) else {
             return;
         };
-        if all.sees(&truth.acknowledged, write, lww) || all.sees(&truth.reaped, write, lww) {
+        if all.sees(&record.acknowledged, write, lww) || all.sees(&record.reaped, write, lww) {
             return;
         }
-        let rest = truth.acknowledged.iter().copied();
+        let rest = record.acknowledged.iter().copied();
         let rest = rest.filter(|other| !all.sees(&[write], *other, lww));
         let acknowledged = rest.chain([write]).collect();
-        self.all.truth(key).acknowledged = acknowledged;
+        self.all.record(key).acknowledged = acknowledged;
         self.check_lost(key);
     }
 
@@ -288,10 +289,11 @@ impl Watch<'_> {
         if !promised || self.all.quorums_changed || self.is_forged(key) {
             return;
         }
-        let truth = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
+        let record = self.all.keys.get(key).map(Arc::clone).unwrap_or_default();
         let mut heads = item.map_or_else(Vec::new, |item| self.all.numbers(item));
-        heads.extend(&truth.reaped);
-        let sees = |write: &Number| self.all.respects(&truth.dropped, &heads, *write, self.all.lww);
+        heads.extend(&record.reaped);
+        let sees =
+            |write: &Number| self.all.respects(&record.dropped, &heads, *write, self.all.lww);
         if let Some(write) = acknowledged.into_iter().find(|write| !sees(write)) {
             let text = format!(
                 "Node {} answers a read of {key} without {}, although that write was confirmed \
