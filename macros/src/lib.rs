@@ -1,5 +1,5 @@
-//! The derives by which a protocol describes itself. The first paragraph of a doc comment is the help that a page
-//! shows; what only readers of the code need stands in paragraphs after it. `#[describe(…)]` says the rest.
+//! Derives that describe a protocol for the page. The first paragraph of a doc comment is the help text that the page
+//! shows. Later paragraphs are only for readers of the code. `#[describe(…)]` gives the rest.
 
 mod marks;
 mod names;
@@ -12,7 +12,7 @@ use proc_macro2::{Ident, TokenStream as Tokens};
 use quote::quote;
 use syn::{Data, DataEnum, DeriveInput, Error, Fields, Lit, Result, parse_macro_input};
 
-/// Makes of a struct of options the table `DESCRIBED`, which has an `OptionInfo` for each field with a label.
+/// For a struct of options: generates the table `DESCRIBED`, with an `OptionInfo` for each field with a label.
 ///
 /// ```text
 /// /// How often a leader sends to each follower.
@@ -21,9 +21,9 @@ use syn::{Data, DataEnum, DeriveInput, Error, Fields, Lit, Result, parse_macro_i
 /// pub heartbeat: Micros,
 /// ```
 ///
-/// The type of the field says what it takes. `from` and `to` narrow that down, `unit` names what a plain number
-/// counts. A group goes on until a field names another. `name` is the option's place in a scenario's `options` where
-/// the field's own name is not; `#[describe(under = "machine")]` on the struct says where all its fields stand.
+/// The field's type decides which values are valid, and `from` and `to` limit them. `unit` is the unit of a number. A
+/// group continues until a field names another. `name` is the option's path in a scenario's `options`, if it differs
+/// from the field's name. `#[describe(under = "machine")]` on the struct is a prefix for all paths.
 ///
 /// If a field has a `default`, the derive also implements `Default`. The other fields get the default of their type.
 /// `bound` on the struct is a bound of that implementation.
@@ -32,7 +32,7 @@ pub fn describe_options(input: TokenStream) -> TokenStream {
     finish(options(&parse_macro_input!(input)))
 }
 
-/// Makes of a plain enum, whose values are written in snake case, the tables `ALL`, `NAMES` and `DESCRIBED`. An option
+/// For an enum without fields, written in snake case: generates the tables `ALL`, `NAMES` and `DESCRIBED`. An option
 /// can be of this type.
 ///
 /// ```text
@@ -41,14 +41,14 @@ pub fn describe_options(input: TokenStream) -> TokenStream {
 /// VoteNotPersisted,
 /// ```
 ///
-/// Where there is no label the name is one, in small letters. `name` replaces the name.
+/// The default label is the name in lower case. `name` replaces the name.
 #[proc_macro_derive(DescribeChoices, attributes(describe))]
 pub fn describe_choices(input: TokenStream) -> TokenStream {
     finish(choices(&parse_macro_input!(input)))
 }
 
-/// Makes of the kinds of messages the tables `NAMES` and `DESCRIBED`, and `place`, which says the kind of a message by
-/// its place there. The names are those of the variants.
+/// For an enum of messages: generates the tables `NAMES` and `DESCRIBED`, and `place`, which returns a message's index
+/// in them. The names are those of the variants.
 ///
 /// ```text
 /// /// A candidate asks for a vote.
@@ -63,7 +63,7 @@ pub fn describe_messages(input: TokenStream) -> TokenStream {
     finish(messages(&parse_macro_input!(input)))
 }
 
-/// Makes of the facts that a protocol states the table `FACTS`, and `info`, which finds a fact there.
+/// For an enum of facts: generates the table `FACTS`, and `info`, which returns a fact's entry.
 ///
 /// ```text
 /// /// A node leads.
@@ -74,7 +74,7 @@ pub fn describe_messages(input: TokenStream) -> TokenStream {
 /// },
 /// ```
 ///
-/// The word is the fact's class. `name` is its kind where the variant's own name is not. A field whose name says enough
+/// The word is the fact's class. `name` is its kind, if that differs from the variant's name. A field whose name says enough
 /// needs no comment.
 ///
 /// If the variants have sentences, the derive also implements `Milestone`. `#[sentence(…)]` takes the arguments of
@@ -167,7 +167,7 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
     let inner = within(
         input,
         &quote! {
-            /// What there is to tell of each option.
+            /// The description of each option.
             pub const DESCRIBED: &'static [::synod::base::OptionInfo] = &[#(#infos),*];
         },
     );
@@ -189,7 +189,7 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
 
 /// A limit as a field of `OptionInfo`.
 fn limit(end: &Tokens, value: &Tokens) -> Tokens {
-    // Written as a whole number it is no `f64` yet.
+    // A literal without a decimal point has to be converted to `f64`.
     let value = match syn::parse2(value.clone()) {
         Ok(Lit::Int(whole)) => {
             whole.base10_digits().parse::<f64>().map_or(quote!(#value), |value| quote!(#value))
@@ -210,7 +210,7 @@ fn choices(input: &DeriveInput) -> Result<Tokens> {
     let inner = within(
         input,
         &quote! {
-            /// Every one of them, in order.
+            /// All variants, in order.
             pub const ALL: [Self; #count] = [#(Self::#idents),*];
             #tables
         },
@@ -243,7 +243,7 @@ fn messages(input: &DeriveInput) -> Result<Tokens> {
     Ok(quote!(#inner #kinds))
 }
 
-/// Lets code that knows no more than the trait read the tables of an enum.
+/// Implements `Kinds`, so that generic code can read the tables of an enum.
 fn kinds(input: &DeriveInput, place: &Tokens) -> Tokens {
     let items = quote! {
         const NAMES: &'static [&'static str] = Self::NAMES;
@@ -294,9 +294,9 @@ fn facts(input: &DeriveInput) -> Result<Tokens> {
     let inner = within(
         input,
         &quote! {
-            /// What there is to tell of each fact.
+            /// The description of each fact.
             pub const FACTS: &'static [::synod::base::FactInfo] = &[#(#infos),*];
-            /// What there is to tell of this one.
+            /// The description of this fact.
             pub fn info(&self) -> &'static ::synod::base::FactInfo {
                 &Self::FACTS[#place]
             }
@@ -391,7 +391,7 @@ fn described(data: &DataEnum, spell: fn(&Ident) -> String) -> Result<Tokens> {
     Ok(quote! {
         /// Their names, in order.
         pub const NAMES: &'static [&'static str] = &[#(#names),*];
-        /// What there is to tell of each.
+        /// The description of each.
         pub const DESCRIBED: &'static [::synod::base::Named] = &[#(#infos),*];
     })
 }

@@ -1,22 +1,22 @@
-//! What stands beside an item: `#[describe(…)]`, and its doc comment.
+//! Reads the attribute `#[describe(…)]` and the doc comment of an item.
 
 use proc_macro2::{Ident, TokenStream as Tokens, TokenTree};
 use quote::ToTokens;
 use syn::parse::{Parse, ParseStream};
 use syn::{Attribute, Error, Expr, Lit, LitStr, Meta, Result, Token};
 
-/// What `#[describe(…)]` says, of which each part is taken out as it is used.
+/// The arguments of `#[describe(…)]`. A derive removes each one that it uses.
 #[derive(Default)]
 pub struct Marks {
-    /// The text that stands first.
+    /// The leading string.
     pub label: Option<LitStr>,
-    /// A word that stands alone.
+    /// A word without a value.
     pub word: Option<Ident>,
     values: Vec<(Ident, Tokens)>,
 }
 
 impl Marks {
-    /// Those of an item; nothing where it has none.
+    /// The arguments of an item. They are empty if it has no such attribute.
     pub fn of(attributes: &[Attribute]) -> Result<Marks> {
         let own = attributes.iter().find(|it| it.path().is_ident("describe"));
         own.map_or_else(|| Ok(Marks::default()), Attribute::parse_args)
@@ -28,22 +28,22 @@ impl Marks {
         Some(self.values.remove(place).1)
     }
 
-    /// The same where it has to be a text.
+    /// The same for a value that must be a string.
     pub fn take_text(&mut self, name: &str) -> Result<Option<String>> {
         match self.take(name) {
             None => Ok(None),
             Some(value) => match syn::parse2::<LitStr>(value.clone()) {
                 Ok(text) => Ok(Some(text.value())),
-                Err(_) => Err(Error::new_spanned(value, "a text is expected here")),
+                Err(_) => Err(Error::new_spanned(value, "expected a string")),
             },
         }
     }
 
-    /// Refuses what nothing has asked for.
+    /// Fails if an argument was not used.
     pub fn finish(self) -> Result<()> {
         let left = self.values.into_iter().map(|(name, _)| name);
         match self.word.into_iter().chain(left).next() {
-            Some(unknown) => Err(Error::new_spanned(unknown, "this says nothing here")),
+            Some(unknown) => Err(Error::new_spanned(unknown, "unknown argument")),
             None => Ok(()),
         }
     }
@@ -90,7 +90,7 @@ pub fn help_of(attributes: &[Attribute], item: &impl ToTokens) -> Result<String>
     Ok(help)
 }
 
-/// The same, or nothing where there is no doc comment.
+/// The same, but empty if there is no doc comment.
 pub fn paragraph(attributes: &[Attribute]) -> String {
     let lines = attributes.iter().filter_map(|attribute| match &attribute.meta {
         Meta::NameValue(doc) if doc.path.is_ident("doc") => text_of(&doc.value),

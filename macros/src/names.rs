@@ -2,7 +2,7 @@
 
 use syn::{Error, Expr, Field, LitStr, Result, Token};
 
-/// The name of a field, as serde's `rename` has it.
+/// The name of a field, after serde's `rename`.
 pub fn renamed(field: &Field) -> Result<String> {
     let Some(ident) = &field.ident else {
         return Err(Error::new_spanned(field, "a field needs a name"));

@@ -1,4 +1,4 @@
-//! Texts that stand beside a struct or variant: `#[display(…)]`, `#[sentence(…)]` and `#[predicate(…)]`.
+//! The text attributes of a struct or variant: `#[display(…)]`, `#[sentence(…)]` and `#[predicate(…)]`.
 
 use crate::marks::until_comma;
 use proc_macro2::{TokenStream as Tokens, TokenTree};

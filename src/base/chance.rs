@@ -38,7 +38,7 @@ impl Chance {
         mix(self.key.wrapping_add(n.wrapping_add(1).wrapping_mul(STEP)))
     }
 
-    /// The `n`-th draw brought into `low..=high` (in either order).
+    /// The `n`-th draw, scaled to `low..=high` (in either order).
     #[inline]
     pub const fn between(self, n: u64, low: u64, high: u64) -> u64 {
         let (low, high) = if low <= high { (low, high) } else { (high, low) };
@@ -52,7 +52,7 @@ impl Chance {
     }
 }
 
-/// Brings 64 uniform bits into `low..=high`, where `low <= high`: by a product where the span is
+/// Scales 64 uniform bits to `low..=high`, where `low <= high`: by a multiplication if the span is
 /// small, since a division costs more than the rest of the draw.
 #[inline]
 const fn scale(bits: u64, low: u64, high: u64) -> u64 {

@@ -1,7 +1,7 @@
-//! The contract between a protocol core and the world that runs it.
+//! The contract between a protocol core and the simulator.
 //!
 //! A core is a deterministic state machine without clock, socket, thread or random source.
-//! The world hands it one [`Input`] at a time with a [`Context`], and carries out what it wrote
+//! The simulator gives it one [`Input`] at a time with a [`Context`], and carries out what it wrote
 //! into [`Effects`]. What a core keeps in its [`Core::Disk`] survives a crash; nothing else does.
 
 use super::chance::{Chance, Draws};
@@ -381,7 +381,7 @@ pub enum Effect<C: Core> {
     SetTimer {
         /// The timer.
         timer: C::Timer,
-        /// The span after which it goes off, by the node's own clock.
+        /// The span after which it fires, by the node's own clock.
         after: Micros,
     },
     /// Cancel a timer.
@@ -482,7 +482,7 @@ pub trait Wire: Clone + Hash + Debug + Display + PartialEq + Serialize {
     fn garbage(rng: &mut Draws) -> Self;
 }
 
-/// A protocol fact worth teaching and checking.
+/// A fact that a node reports, for readers and for monitors.
 pub trait Milestone: Clone + Hash + Debug + Serialize {
     /// The kind of fact, as reports name it: `elected`, `committed`, ...
     fn kind(&self) -> &'static str;

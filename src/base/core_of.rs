@@ -192,7 +192,7 @@ impl<P: Protocol> Core for CoreOf<P> {
     }
 }
 
-/// A message on its way, with what a picture of the run shows of it.
+/// A message in flight, with what a picture of the run shows of it.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Packet<M> {
     /// The message. For a malformed one, only the index of its kind.

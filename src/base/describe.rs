@@ -304,7 +304,7 @@ pub struct FieldInfo {
 mod tests {
     use super::*;
 
-    /// What is watched here.
+    /// An example of choices.
     #[derive(Clone, Copy, Serialize, DescribeChoices)]
     #[serde(rename_all = "snake_case")]
     enum Sight {

@@ -21,7 +21,7 @@ use std::hash::Hash;
 /// `Self` is the node's memory: a crash erases it, and the node starts again with its default.
 /// What has to survive a crash belongs on [`Protocol::Disk`].
 ///
-/// The world calls one function at a time and carries out what it asked of its [`Node`] after it has
+/// The simulator calls one function at a time. It performs the effects on [`Node`] after the function has
 /// returned. By then the disk is written, so no message leaves before what it promises is durable.
 pub trait Protocol: Clone + Default + Serialize + 'static {
     /// What a node keeps on disk.

@@ -1,11 +1,11 @@
-//! How many make a quorum.
+//! The sizes of quorums.
 
 /// The smallest number of `n` nodes such that any two such sets share a node.
 pub const fn majority(n: usize) -> usize {
     n / 2 + 1
 }
 
-/// The most Byzantine nodes that `n` replicas can bear: the largest f with n >= 3f + 1
+/// The most Byzantine nodes that `n` replicas can tolerate: the largest f with n >= 3f + 1
 /// (Pease, Shostak and Lamport 1980).
 pub const fn byzantine_faults(n: usize) -> usize {
     n.saturating_sub(1) / 3

@@ -15,7 +15,7 @@ const CHUNK: usize = 256;
 pub struct Seq<T> {
     /// Index of the first item of `sealed[0]` (or of `tail` when nothing is sealed).
     base: u64,
-    /// Index of the first item that counts; what lies between `base` and it is garbage.
+    /// Index of the first item. The items between `base` and it are dropped, but still stored.
     start: u64,
     sealed: Vec<Arc<Vec<T>>>,
     tail: Vec<T>,
@@ -58,8 +58,8 @@ impl<T> Seq<T> {
         self.len() % CHUNK * size_of::<T>() + self.len() / CHUNK * 8
     }
 
-    /// How far `index` lies behind `base`, if it is not dropped. A peer may name any index: one
-    /// that is too great for this machine's words must not come out as a small one.
+    /// The offset of `index` from `base`, if it is not dropped. A peer may send any index. One that is too
+    /// large for `usize` must not wrap around.
     fn offset(&self, index: u64) -> Option<usize> {
         let held = index >= self.start;
         held.then(|| usize::try_from(index - self.base).ok())?
@@ -125,7 +125,7 @@ impl<T: Clone> Seq<T> {
         }
     }
 
-    /// The item at `index` for changing, if it is held; a shared chunk is copied first.
+    /// The item at `index`, mutable, if it is held; a shared chunk is copied first.
     pub fn at_mut(&mut self, index: u64) -> Option<&mut T> {
         let offset = self.offset(index)?;
         let sealed = self.sealed.len() * CHUNK;

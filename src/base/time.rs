@@ -25,7 +25,7 @@ impl Micros {
         Micros(ms * 1_000)
     }
 
-    /// This time in milliseconds, for display and for JSON only: no decision rests on it.
+    /// This time in milliseconds, for display and for JSON only: no decision depends on it.
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1_000.0
     }

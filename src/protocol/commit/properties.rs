@@ -23,7 +23,7 @@ impl base::Properties<Fact> for Properties {
         match *fact {
             Fact::Voted { trip, yes: false } => _ = self.no.insert(trip, node),
             Fact::Decided { trip, decision } => {
-                // AC1: all that decide, decide the same. AC2: a decision is final.
+                // AC1: all nodes that decide reach the same decision. AC2: a decision is final.
                 let first = *self.decided.entry(trip).or_insert((decision, node));
                 if first.0 != decision {
                     let sentence = fact.sentence(node);

@@ -128,7 +128,7 @@ impl Data {
         Reply::Done
     }
 
-    /// Takes in the changes that another copy knows. Returns whether any of them was new.
+    /// Merges the changes that another copy knows. Returns whether any of them was new.
     pub fn merge(&mut self, other: &Data) -> bool {
         let before = self.clone();
         for (name, counter) in &other.counters {

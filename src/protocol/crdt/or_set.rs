@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub type Tag = (NodeId, u64);
 
 /// A set in which a removal takes away the insertions that it has seen, and no others: *observed
-/// remove* (Shapiro et al. 2011, specification 15). Who inserts at the same time as another
-/// removes wins.
+/// remove* (Shapiro et al. 2011, specification 15). If an insertion and a removal are concurrent, the
+/// insertion wins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct OrSet {
     /// The insertions of each element that is there.

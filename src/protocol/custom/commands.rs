@@ -1,9 +1,9 @@
-//! Reading what a program answers: one command a line, its parts with a space between, JSON last.
+//! Reads a program's commands. Each is one line: words with spaces between them, then JSON.
 
 use super::{Custom, Json, Message, Milestone, Reply, Timer};
 use crate::base::{Effects, Micros, NodeId, RequestId};
 
-/// Carries out the commands of `text` at `node`. Lines that are no commands are ignored.
+/// Executes the commands of `text` at `node`, and ignores all other lines.
 pub(super) fn carry_out(node: &mut Custom, text: &str, out: &mut Effects<Custom>) {
     for line in text.lines() {
         let _ = carry_out_one(node, line, out);

@@ -3,7 +3,7 @@
 use super::{Custom, Milestone};
 use crate::base::{Monitor, NodeId, Violation};
 
-/// The watch over a run. What a protocol promises its clients is judged from their history.
+/// The monitor of a run. The history checker tests what the protocol promises its clients.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants;
 

@@ -1,4 +1,4 @@
-//! JSON as text: what crosses between nodes whose code this library does not know.
+//! JSON as text. Nodes exchange it, and this library does not interpret it.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;

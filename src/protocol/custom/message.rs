@@ -12,10 +12,10 @@ use std::fmt;
 #[serde(transparent)]
 pub struct Message(pub Json);
 
-/// The fields that give a message its colour, the first that is there.
+/// The first of these fields that a message has decides its colour.
 pub(super) const EPOCHS: [&str; 4] = ["term", "ballot", "view", "round"];
 
-/// The number by which people order times: `3`, or the first of `[3, 1]`.
+/// The number in a term or ballot: `3`, or the first of `[3, 1]`.
 pub(super) fn epoch_of(fields: &Value) -> u64 {
     let found = EPOCHS.iter().find_map(|name| fields.get(name));
     let number = found.map(|found| found.get(0).unwrap_or(found));
@@ -23,7 +23,7 @@ pub(super) fn epoch_of(fields: &Value) -> u64 {
 }
 
 impl Message {
-    /// The text behind the first `"type":`, which is how a message names its kind.
+    /// The text after the first `"type":`, which is how a message names its kind.
     fn name(&self) -> Option<&str> {
         let (_, rest) = self.0.text().split_once("\"type\":\"")?;
         rest.split('"').next()
@@ -54,7 +54,7 @@ impl Wire for Message {
     }
 
     fn garbage(_: &mut Draws) -> Message {
-        // Code that withstands crashes need not withstand liars: all that is strange is the type.
+        // Code that tolerates crashes need not tolerate Byzantine nodes. So only the type is unknown.
         Message(Json::written(r#"{"type":"?","term":0,"ballot":0,"view":0}"#))
     }
 }

@@ -1,4 +1,4 @@
-//! What a node is: a number that its program knows, and what it has saved.
+//! The state of a node: a number that its program has assigned, and its saved data.
 
 use super::json::Json;
 use crate::base::NodeId;
@@ -39,7 +39,7 @@ impl Timer {
         Timer::named("sync"),
     ];
 
-    /// The timer of that name, of which the first 24 bytes count.
+    /// The timer with this name. Only the first 24 bytes count.
     pub const fn named(name: &str) -> Timer {
         let (bytes, mut kept, mut place) = (name.as_bytes(), [0; NAME_MAX], 0);
         while place < bytes.len() && place < NAME_MAX {

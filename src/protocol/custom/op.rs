@@ -1,4 +1,4 @@
-//! What clients ask and are answered: any JSON value, with two answers that mean something to the client itself.
+//! Requests and responses. Each is any JSON value, and the client itself acts on two kinds of responses.
 
 use super::json::Json;
 use crate::base::{ClientId, Draws, Judgement, NodeId, plain_words};
@@ -32,7 +32,7 @@ impl Reply {
     }
 }
 
-/// What the built-in clients ask: values for one of them to be chosen, or registers to be written and read.
+/// The built-in workloads: clients propose values, or write and read registers.
 pub(super) const WORKLOADS: &[&str] = &["proposals", "registers"];
 
 pub(super) fn workload(workload: usize, client: ClientId, n: u64, draws: &mut Draws) -> Op {

@@ -15,7 +15,7 @@ pub struct Options {
     /// Nodes that run other code.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub parts: Vec<Part>,
-    /// What the clients' history is held against; nothing when left out.
+    /// The model against which the clients' history is checked. No check if left out.
     pub model: Option<Model>,
 }
 
@@ -57,7 +57,7 @@ impl Language {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Model {
-    /// One value is chosen of those proposed, and every client receives it.
+    /// One of the proposed values is chosen, and every client receives it.
     Consensus,
     /// A key-value store, linearizable.
     KeyValue,

@@ -1,4 +1,4 @@
-//! What runs the nodes' code: given from outside, since this library holds no interpreter.
+//! The program that runs the nodes' code. The caller provides it, since this library has no interpreter.
 
 use std::cell::RefCell;
 
@@ -11,7 +11,7 @@ pub struct Start<'a> {
     pub nodes: u16,
     /// The node's clock, in milliseconds.
     pub now_ms: f64,
-    /// 64 random bits, from which all randomness of this life of the node follows.
+    /// The random seed of the node until its next crash: 64 bits.
     pub seed: [u32; 2],
     /// The language of the code.
     pub language: &'a str,
@@ -42,10 +42,10 @@ pub enum HandlerInput<'a> {
     },
 }
 
-/// Runs the code of nodes. The same arguments always have the same answer: the number of the node's next state, and its
+/// Runs the code of nodes. The same arguments always give the same result: the number of the node's next state, and its
 /// commands, one a line: see docs/CUSTOM.md.
 pub trait Program {
-    /// A run begins. Unless several go on at a time, nobody asks for the states of earlier runs any more.
+    /// A run begins. Unless several runs are active at once, the states of earlier runs are no longer needed.
     fn begin(&mut self) {}
     /// Starts a node.
     fn start(&mut self, start: Start<'_>) -> (u32, String);
@@ -73,7 +73,7 @@ pub fn set_program(program: Box<dyn Program>) {
     PROGRAM.set(Some(program));
 }
 
-/// Asks the program something. The answer is the default if no program is set, or if the program is being asked already.
+/// Calls the program. Returns the default if no program is set, or if a call is already in progress.
 pub(super) fn ask<T: Default>(question: impl FnOnce(&mut (dyn Program + 'static)) -> T) -> T {
     PROGRAM.with(|program| match program.try_borrow_mut() {
         Ok(mut program) => program.as_deref_mut().map(question).unwrap_or_default(),

@@ -1,4 +1,4 @@
-//! Where nodes with code of their own are hunted: in the cluster that their program names.
+//! The test setup for nodes with their own code: the cluster that their program names.
 
 use super::op::WORKLOADS;
 use super::program::ask;
@@ -24,7 +24,7 @@ pub(super) fn setup() -> TestSetup {
         options: cluster.options,
         workload: workload.unwrap_or_default(),
         hardships: Hardships { timers: true, clients: true, ..Hardships::default() },
-        // Timers take the times that the code gives them, so that no hunt can hold them back.
+        // The code sets its own timers, so a hunt cannot delay them.
         of_time: true,
         ..TestSetup::default()
     }

@@ -1,4 +1,4 @@
-//! A node as the outside sees it: what its code remembers.
+//! The view of a node: the variables of its code.
 
 use super::message::epoch_of;
 use super::program::ask;
@@ -10,7 +10,7 @@ use serde_json::Value;
 /// A node in full.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct View {
-    /// What its code says it is, in a variable `role`; `node` without one.
+    /// The value of its variable `role`; `node` if it has none.
     pub role: String,
     /// The variables of its code.
     pub memory: Value,

@@ -1,4 +1,4 @@
-//! What the kinds of messages and the roles mean that many protocols have.
+//! Descriptions of the messages and roles that many protocols have.
 
 use crate::base::Named;
 
@@ -27,7 +27,7 @@ pub(super) const KINDS: [Word; 18] = [
     ("edit", "brings a change of the text"),
 ];
 
-/// Roles; a node that names another one, or none, has the first.
+/// The roles. A node with an unknown role, or with none, has the first.
 pub(super) const ROLES: [Word; 4] = [
     ("node", "names no role"),
     ("follower", "follows a leader"),

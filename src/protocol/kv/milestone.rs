@@ -159,7 +159,7 @@ pub enum Milestone {
     #[predicate("learns that the ring now has {}, and has {} to hand over",
         names(members), counted(*moving, "key"))]
     RingChanged {
-        /// Who belongs to it.
+        /// Its members.
         members: Arc<[NodeId]>,
         /// How many keys it has to hand over.
         moving: u32,

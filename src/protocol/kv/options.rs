@@ -174,7 +174,7 @@ pub enum Resolver {
     Siblings,
     /// The version with the latest timestamp stays. The others are lost, even if they were confirmed.
     ///
-    /// The timestamps are those of the nodes that took the writes.
+    /// The timestamps are those of the nodes that accepted the writes.
     #[describe("last writer wins")]
     Lww,
     /// The store keeps all versions, and a read returns a set with the items of all of them.

@@ -11,8 +11,10 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[derive(Schema, Display, SerializeDisplay)]
 #[schemars(with = "String")]
-#[schemars(description = "Which write: its request, the node that took it, and that node's clock \
-    in milliseconds, as in `c0#1@2/12.345`.")]
+#[schemars(
+    description = "Which write: its request, the node that accepted it, and that node's clock \
+    in milliseconds, as in `c0#1@2/12.345`."
+)]
 #[display("{request}@{node}/{at}")]
 pub struct WriteId {
     /// The time by the clock of the node that accepted it.

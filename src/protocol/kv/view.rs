@@ -28,9 +28,9 @@ pub struct View {
     pub sloppy: bool,
     /// How the store resolves concurrent versions.
     pub resolver: Resolver,
-    /// Who belongs to the ring, as far as it knows.
+    /// The members of the ring, as far as it knows.
     pub members: Vec<NodeId>,
-    /// Who seems to be down.
+    /// The nodes that seem to be down.
     pub suspects: Vec<NodeId>,
     /// The virtual nodes: each one's position on the ring, from 0 to 1, and its owner.
     pub tokens: Vec<(f64, NodeId)>,
@@ -78,11 +78,11 @@ pub struct VersionView {
     pub dot: Option<String>,
     /// Its vector, where versions have one each.
     pub clock: Option<VersionVector>,
-    /// The node that took the write.
+    /// The node that accepted the write.
     pub node: NodeId,
     /// The client that asked for it.
     pub client: u32,
-    /// When it was taken, by the node's clock, in milliseconds.
+    /// When it was accepted, by the node's clock, in milliseconds.
     pub at_ms: f64,
     /// The writes that its client had read.
     pub read: Vec<WriteId>,
@@ -98,7 +98,7 @@ pub struct CallView {
     pub kind: &'static str,
     /// The key.
     pub key: String,
-    /// Who has answered.
+    /// The nodes that have responded.
     pub heard: Vec<NodeId>,
     /// The nodes that it has asked.
     pub asked: Vec<NodeId>,

@@ -74,7 +74,7 @@ pub enum Fact {
     Released {
         /// The lock.
         lock: Arc<str>,
-        /// Who held it.
+        /// The client that held it.
         client: ClientId,
         /// How often it still holds it.
         left: u32,
@@ -119,7 +119,7 @@ pub enum Fact {
     Written {
         /// The resource.
         resource: Arc<str>,
-        /// Who wrote.
+        /// The client that wrote.
         client: ClientId,
         /// The token.
         token: u64,
@@ -135,7 +135,7 @@ pub enum Fact {
     WriteRefused {
         /// The resource.
         resource: Arc<str>,
-        /// Who wanted to write.
+        /// The client that wanted to write.
         client: ClientId,
         /// The token.
         token: u64,

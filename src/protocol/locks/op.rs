@@ -68,7 +68,7 @@ pub enum LockOp {
     /// A session has timed out at the leader. This has no effect if a later entry has renewed it.
     #[serde(skip_deserializing)]
     Expire {
-        /// Whose session.
+        /// The client whose session has timed out.
         client: ClientId,
         /// The entry that renewed it last, as far as the leader knew.
         renewed: u64,
@@ -224,9 +224,9 @@ impl fmt::Display for Cycle<'_> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
 #[schemars(rename = "LockSeen")]
 pub struct Seen {
-    /// Who holds it.
+    /// Its holders.
     pub holders: Vec<ClientId>,
-    /// Who waits for it, in order.
+    /// The clients that wait for it, in order.
     pub queue: Vec<ClientId>,
 }
 

@@ -32,7 +32,7 @@ pub struct LockTable {
 pub struct Lock {
     /// The holders, sorted by client.
     pub holders: Vec<Hold>,
-    /// Who waits for it, in order.
+    /// The clients that wait for it, in order.
     pub queue: BTreeMap<Place, Waiter>,
 }
 

@@ -34,9 +34,9 @@ pub struct LockTableView {
 pub struct LockView {
     /// Its name.
     pub name: Arc<str>,
-    /// Who holds it, in the order of their tokens.
+    /// Its holders, in the order of their tokens.
     pub holders: Vec<HolderView>,
-    /// Who waits for it, in order; the first 256.
+    /// The clients that wait for it, in order; the first 256.
     pub queue: Vec<WaiterView>,
     /// How many wait.
     pub waiting: usize,

@@ -65,7 +65,7 @@ pub enum Message {
     Heartbeat {
         /// The leader's ballot.
         ballot: Ballot,
-        /// Up to where the leader knows every slot to be chosen.
+        /// The leader knows that all slots up to this one are chosen.
         chosen: u64,
         /// The number of its present request for a lease; 0 where there are none.
         lease: u64,
@@ -159,7 +159,7 @@ pub struct Accept {
     pub slot: u64,
     /// The values.
     pub values: Values,
-    /// Up to where the proposer knows every slot to be chosen.
+    /// The proposer knows that all slots up to this one are chosen.
     pub chosen: u64,
 }
 

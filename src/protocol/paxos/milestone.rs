@@ -82,7 +82,7 @@ pub enum Milestone {
         ballot: Ballot,
         /// The value.
         value: Value,
-        /// Who has accepted it.
+        /// The acceptors that have accepted it.
         voters: Voters,
     },
     /// As learner of Multi-Paxos it has counted a quorum for some slots (Simple, 2.3).
@@ -115,7 +115,7 @@ pub enum Milestone {
     Elected {
         /// Its ballot.
         ballot: Ballot,
-        /// Who has promised it.
+        /// The acceptors that have promised it.
         promised: Voters,
         /// The first slot that is not known to be chosen.
         first: u64,

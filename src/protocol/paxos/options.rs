@@ -201,7 +201,8 @@ pub enum Reads {
     /// While its lease runs, the leader answers without asking anyone. If a clock drifts more than
     /// assumed, a read can return an old value.
     ///
-    /// The leader answers at once while so many acceptors turn every rival away that none can have
+    /// The leader answers at once while so many acceptors refuse other proposers that none
+    /// can have
     /// finished phase 1 (Live, 5.2).
     #[describe("trust a lease (depends on clocks)")]
     Lease,

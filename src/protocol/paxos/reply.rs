@@ -16,7 +16,7 @@ pub enum Op {
     /// Single-decree: propose this text, and say what is chosen.
     #[display("propose {}", _0.propose)]
     Propose(Propose),
-    /// An operation of the replicated machine. Single-decree Paxos takes it for a text.
+    /// An operation of the replicated machine. Single-decree Paxos treats it as a text.
     #[display("{_0}")]
     Machine(KvOp),
 }

@@ -40,7 +40,7 @@ pub struct View {
     pub ballots: Vec<BallotView>,
     /// As learner of single-decree Paxos: what is chosen.
     pub decided: Option<Value>,
-    /// Up to where every slot is chosen and carried out.
+    /// The last slot that it has executed. All slots up to it are chosen.
     pub executed: u64,
     /// The last slot for which it has a value.
     pub last: u64,
@@ -55,7 +55,7 @@ pub struct View {
     /// Until when its lease holds, in milliseconds of its own clock.
     #[serde(rename = "lease_until_ms")]
     pub lease_until: Option<Micros>,
-    /// Until when it turns rivals of the leader away, in milliseconds of its own clock.
+    /// Until when it refuses proposers other than the leader, in milliseconds of its own clock.
     #[serde(rename = "guards_until_ms")]
     pub guards_until: Option<Micros>,
 }
@@ -70,7 +70,7 @@ pub struct VoteView {
     pub value: Value,
 }
 
-/// A proposer at work.
+/// A proposer's current ballot.
 #[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 #[schemars(rename = "PaxosProposerView")]
 pub struct ProposerView {
@@ -78,11 +78,11 @@ pub struct ProposerView {
     pub phase: u8,
     /// Its ballot.
     pub ballot: Ballot,
-    /// Who has promised the ballot.
+    /// The acceptors that have promised the ballot.
     pub promised: Voters,
-    /// Who has refused it.
+    /// The acceptors that have refused it.
     pub refused: Voters,
-    /// In phase 2: who has accepted, of the first slot that is not carried out yet.
+    /// In phase 2: the acceptors that have voted for the first slot that is not executed yet.
     pub accepted: Voters,
     /// How many are needed in this phase.
     pub needed: usize,
@@ -102,7 +102,7 @@ pub struct MustView {
     pub value: Value,
     /// The highest ballot that was reported.
     pub ballot: Ballot,
-    /// Who reported it.
+    /// The acceptor that reported it.
     pub acceptor: NodeId,
 }
 

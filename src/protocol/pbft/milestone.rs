@@ -120,7 +120,7 @@ pub enum Milestone {
         seq: u64,
         /// The digest of the state.
         digest: Digest,
-        /// Who sent it.
+        /// The replica that sent it.
         from: NodeId,
     },
     /// It has executed a sequence number.

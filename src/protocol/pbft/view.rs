@@ -50,7 +50,7 @@ pub struct View {
     pub faulty: bool,
     /// How it misbehaves now.
     pub conduct: Vec<&'static str>,
-    /// Those it colludes with.
+    /// The replicas that it colludes with.
     pub allies: Vec<NodeId>,
     /// The replicated machine.
     pub machine: KvMachine,
@@ -69,11 +69,11 @@ pub struct SlotView {
     pub text: String,
     /// The operation, without the client.
     pub op: String,
-    /// Whose prepares match; the primary counts as one by its pre-prepare.
+    /// The replicas whose prepares match; the primary counts as one by its pre-prepare.
     pub prepares: Vec<NodeId>,
-    /// Whose commits match.
+    /// The replicas whose commits match.
     pub commits: Vec<NodeId>,
-    /// Whose votes name another digest.
+    /// The replicas whose votes name another digest.
     pub against: Vec<NodeId>,
     /// Whether it is prepared.
     pub prepared: bool,
@@ -92,7 +92,7 @@ pub struct CheckpointView {
     pub seq: u64,
     /// The digest of the state there.
     pub digest: Digest,
-    /// Who announced the same.
+    /// The replicas that announced the same digest.
     pub by: Vec<NodeId>,
     /// Whether it is stable.
     pub stable: bool,

@@ -57,7 +57,7 @@ pub enum Message<M: StateMachine> {
     InstallSnapshotReply {
         /// The follower's term.
         term: u64,
-        /// Up to where its log is now known to be the leader's.
+        /// The last index at which its log is known to match the leader's.
         matched: u64,
     },
     /// The leader hands over its leadership: the receiver starts an election at once.
@@ -101,7 +101,7 @@ pub struct Append<O> {
     pub round: u64,
     /// The entry before the new ones, which the follower must have.
     pub prev: Position,
-    /// Up to where the leader's log is committed.
+    /// The leader's commit index.
     pub commit: u64,
     /// The entries.
     pub entries: Batch<O>,

@@ -25,7 +25,7 @@ pub enum Milestone<F = NoFact> {
     #[predicate(if *transfer, "asks for votes in term {term}, as the leader told it to")]
     #[predicate("asks for votes in term {term}")]
     Campaigned {
-        /// The term it stands in.
+        /// The term of the election.
         term: u64,
         /// The leader asked it to (thesis, 3.10).
         transfer: bool,
@@ -36,7 +36,7 @@ pub enum Milestone<F = NoFact> {
     Voted {
         /// The term.
         term: u64,
-        /// Who gets the vote.
+        /// The candidate that gets the vote.
         candidate: NodeId,
     },
     /// It leads (section 5.2).
@@ -45,7 +45,7 @@ pub enum Milestone<F = NoFact> {
     Elected {
         /// The term it leads.
         term: u64,
-        /// Whose votes it has, in the order of their arrival.
+        /// The nodes that voted for it, in order of arrival.
         votes: Arc<[NodeId]>,
     },
     /// It no longer leads.
@@ -174,7 +174,7 @@ pub enum Milestone<F = NoFact> {
         /// Digest of the log up to there.
         chain: u64,
     },
-    /// It tells a client that its command is carried out.
+    /// It tells a client that its command is executed.
     #[describe(Quiet)]
     #[predicate("tells client {} that entry {index} is done", request.client)]
     Acknowledged {

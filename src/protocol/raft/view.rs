@@ -24,21 +24,21 @@ pub struct View<M: StateMachine> {
     pub role: &'static str,
     /// Its term.
     pub term: u64,
-    /// Who has its vote in this term.
+    /// The candidate that has its vote in this term.
     pub voted_for: Option<NodeId>,
     /// The leader, as far as it knows.
     pub leader: Option<NodeId>,
-    /// Up to where it knows the log to be committed.
+    /// The last index that it knows to be committed.
     pub commit: u64,
-    /// Up to where it has applied the log.
+    /// The last index that it has applied.
     pub applied: u64,
     /// Its log.
     pub log: LogView,
-    /// The election that it stands in.
+    /// The election in which it is a candidate.
     pub election: Option<ElectionView>,
     /// What it knows of the others as leader.
     pub peers: Option<Vec<PeerView>>,
-    /// Who belongs to the cluster.
+    /// The members of the cluster.
     pub config: Config,
     /// The replicated machine.
     pub machine: M,
@@ -87,9 +87,9 @@ pub struct EntryView {
 /// An election, or the question whether one could be won.
 #[derive(Clone, Debug, PartialEq, Serialize, Schema)]
 pub struct ElectionView {
-    /// Who said yes.
+    /// The nodes that voted yes.
     pub granted: Vec<NodeId>,
-    /// Who said no.
+    /// The nodes that voted no.
     pub refused: Vec<NodeId>,
     /// How many it needs.
     pub needed: usize,
@@ -102,14 +102,14 @@ pub struct PeerView {
     pub node: NodeId,
     /// The next entry to send.
     pub next: u64,
-    /// Up to where its log is known to match.
+    /// The last index at which its log is known to match.
     #[serde(rename = "match")]
     pub matched: u64,
-    /// How many appends with entries are under way to it.
+    /// How many appends with entries are in flight to it.
     pub in_flight: usize,
     /// `probe`, `replicate` or `snapshot`.
     pub mode: &'static str,
-    /// How long ago it was heard, in milliseconds.
+    /// How long ago it last responded, in milliseconds.
     #[serde(rename = "heard_ms")]
     pub heard: Option<Micros>,
 }
