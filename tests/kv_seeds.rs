@@ -1,17 +1,17 @@
 //! The key-value store in bulk: small clusters under a mixed load of faults, joins and leaves, with
 //! every invariant watched. Once the network is mended and nobody writes any more, all replicas
-//! come to hold the same. A run that fails prints its scenario.
+//! hold the same data. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod common;
 #[path = "kv/storm.rs"]
 mod storm;
 
-use common::runs::{catches, report};
+use common::runs::{catches, converges, report};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use storm::storm;
-use synod::scenario::{Report, Verdict};
+use synod::scenario::Report;
 
 const SEEDS: u64 = 2_000;
 
@@ -63,25 +63,12 @@ fn apart(report: &Report) -> Option<String> {
 #[test]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
-    let mut answered = 0;
     for seed in 0..SEEDS {
-        let document = storm(seed);
-        let report = report(&document);
-        let first = report.violations.first().map(|violation| &violation.text);
-        assert_eq!(report.verdict, Verdict::Ok, "{first:?}\n{document}");
-        if let Some(apart) = apart(&report) {
-            panic!("{apart}\n{document}");
-        }
-        for fact in &report.milestones {
-            *sums.entry(fact.kind.clone()).or_default() += 1;
-        }
-        for tally in &report.tallies {
-            *sums.entry(tally.name.clone()).or_default() += tally.count;
-        }
-        answered += report.availability.answered as u64;
+        converges(&storm(seed), apart, &mut sums);
     }
-    println!("{answered} answers, {sums:#?}");
-    // The load must have teeth, and the store must live through it.
+    let answered = sums["answers"];
+    println!("{sums:#?}");
+    // The faults must have effects, and the store must still answer.
     assert!(answered > 20 * SEEDS, "only {answered} answers");
     for (what, each) in [("conflict", 2), ("hinted", 1), ("handed_over", 1), ("repaired", 1)] {
         let found = sums.get(what).copied().unwrap_or_default();

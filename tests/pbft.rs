@@ -21,7 +21,7 @@ mod waits;
 #[path = "pbft/windows.rs"]
 mod windows;
 
-use desk::{Desk, id, is, kinds, macs, node, put};
+use desk::{Desk, id, is, macs, node, put};
 use std::sync::Arc;
 use synod::base::quorum::{byzantine_faults, byzantine_quorum};
 use synod::protocol::pbft::{
@@ -60,9 +60,12 @@ fn backups_accept_pre_prepares_as_section_4_2_says() {
             (with(Digest::NULL, None), Some("a null request that is part of no new view")),
         ] {
             let mut desk = desk();
-            let said = desk.answers_to(3, message.clone());
+            let said = desk.hand(0, 3, message.clone());
             match dropped {
-                None => assert_eq!(kinds(&said), ["Prepare"], "{message}"),
+                None => assert!(
+                    said.len() == 3 && said.iter().all(|it| is(it, &["Prepare"])),
+                    "{message}"
+                ),
                 Some(reason) => {
                     assert_eq!(said, [], "{message}");
                     assert!(desk.dropped(reason), "{message}: {:?}", desk.ignored);
@@ -71,12 +74,12 @@ fn backups_accept_pre_prepares_as_section_4_2_says() {
         }
         // A copy changes nothing. Another request is refused and reported.
         let mut desk = desk();
-        desk.answers_to(3, order(0, 0, 1));
-        assert_eq!(desk.answers_to(3, order(0, 0, 1)), []);
+        desk.hand(0, 3, order(0, 0, 1));
+        assert_eq!(desk.hand(0, 3, order(0, 0, 1)), []);
         let second = desk.order(0, 0, 1, &other);
-        assert_eq!(desk.answers_to(3, second), []);
+        assert_eq!(desk.hand(0, 3, second), []);
         assert!(desk.dropped("a second request for the same number"));
-        assert_eq!(desk.said(3, "conflict"), 1);
+        assert_eq!(desk.count(3, "conflict"), 1);
     }
 }
 
@@ -91,27 +94,27 @@ fn certificates_need_quorums() {
         let me = replicas - 1;
         if me == 0 {
             desk.ask(0, 0, 1, put("x", 1));
-            assert_eq!((desk.said(0, "committed"), desk.executed()), (1, vec![1]), "alone");
+            assert_eq!((desk.count(0, "committed"), desk.executed()), (1, vec![1]), "alone");
             continue;
         }
         let order = desk.order(0, 0, 1, &request);
-        desk.answers_to(me, order);
+        desk.hand(0, me, order);
         // Its own prepare counts.
         for sender in 1..quorum - 1 {
-            assert_eq!(desk.said(me, "prepared"), 0, "{sender} of {replicas}");
+            assert_eq!(desk.count(me, "prepared"), 0, "{sender} of {replicas}");
             let prepare = desk.vote(sender, Phase::Prepare, 0, 1, &request);
-            desk.answers_to(me, prepare.clone());
-            desk.answers_to(me, prepare);
+            desk.hand(0, me, prepare.clone());
+            desk.hand(0, me, prepare);
         }
-        assert_eq!(desk.said(me, "prepared"), 1, "{replicas}");
+        assert_eq!(desk.count(me, "prepared"), 1, "{replicas}");
         // Its own commit counts.
         for sender in 0..quorum - 1 {
-            assert_eq!(desk.said(me, "committed"), 0, "{sender} of {replicas}");
+            assert_eq!(desk.count(me, "committed"), 0, "{sender} of {replicas}");
             let commit = desk.vote(sender, Phase::Commit, 0, 1, &request);
-            desk.answers_to(me, commit.clone());
-            desk.answers_to(me, commit);
+            desk.hand(0, me, commit.clone());
+            desk.hand(0, me, commit);
         }
-        assert_eq!(desk.said(me, "committed"), 1, "{replicas}");
+        assert_eq!(desk.count(me, "committed"), 1, "{replicas}");
         assert_eq!(desk.cores[me].executed(), 1);
         assert!(quorum > 2 * byzantine_faults(replicas));
     }
@@ -126,29 +129,29 @@ fn only_matching_votes_count() {
         let request = desk.request(0, 1, put("x", 1));
         let other = desk.request(1, 1, put("x", 2));
         let early = desk.vote(2, Phase::Prepare, 0, 1, &request);
-        desk.answers_to(3, early);
+        desk.hand(0, 3, early);
         let wrong = desk.vote(1, Phase::Prepare, 0, 1, &other);
-        desk.answers_to(3, wrong);
+        desk.hand(0, 3, wrong);
         let of_primary = desk.vote(0, Phase::Prepare, 0, 1, &request);
-        desk.answers_to(3, of_primary);
+        desk.hand(0, 3, of_primary);
         assert!(desk.dropped("a prepare from the primary, which should send none"));
-        assert_eq!(desk.said(3, "prepared"), 0);
+        assert_eq!(desk.count(3, "prepared"), 0);
         let order = desk.order(0, 0, 1, &request);
-        desk.answers_to(3, order);
-        assert_eq!(desk.said(3, "prepared"), 1, "the early prepare of node 2 counts");
-        assert_eq!(desk.said(3, "conflict"), 1, "node 1 has another request");
+        desk.hand(0, 3, order);
+        assert_eq!(desk.count(3, "prepared"), 1, "the early prepare of node 2 counts");
+        assert_eq!(desk.count(3, "conflict"), 1, "node 1 has another request");
         for sender in [0, 1] {
             let Message::Vote(commit) = desk.vote(sender, Phase::Commit, 0, 1, &request) else {
                 unreachable!("a vote");
             };
-            desk.answers_to(3, Message::Vote(Arc::new(commit.spoilt())));
+            desk.hand(0, 3, Message::Vote(Arc::new(commit.spoilt())));
         }
-        assert_eq!(desk.said(3, "committed"), 0, "their proofs are invalid");
+        assert_eq!(desk.count(3, "committed"), 0, "their proofs are invalid");
         for sender in [0, 1] {
             let commit = desk.vote(sender, Phase::Commit, 0, 1, &request);
-            desk.answers_to(3, commit);
+            desk.hand(0, 3, commit);
         }
-        assert_eq!(desk.said(3, "committed"), 1);
+        assert_eq!(desk.count(3, "committed"), 1);
     }
 }
 
@@ -168,7 +171,7 @@ fn no_replica_can_use_the_name_of_another() {
             digest: request.digest(),
         };
         let forged = Sealed::forged(&desk.keys(), node(1), node(2), vote);
-        desk.answers_to(3, Message::Vote(Arc::new(forged)));
+        desk.hand(0, 3, Message::Vote(Arc::new(forged)));
         assert!(desk.dropped(reason));
         let keys = desk.keys();
         let to_two = Sealed::to_one(&keys, node(1), Party::Replica(node(2)), vote);
@@ -195,7 +198,7 @@ fn execution_follows_the_numbers() {
     });
     desk.deliver_all();
     assert_eq!(desk.executed(), [0; 4], "number 2 waits for number 1");
-    assert_eq!(desk.said(3, "committed"), 1);
+    assert_eq!(desk.count(3, "committed"), 1);
     desk.letters.extend(first);
     desk.deliver_all();
     assert_eq!(desk.executed(), [2; 4]);
@@ -210,10 +213,10 @@ fn promises_survive_a_crash() {
     let request = desk.request(0, 1, put("x", 1));
     let other = desk.request(1, 1, put("x", 2));
     let order = desk.order(0, 0, 1, &request);
-    desk.answers_to(3, order);
+    desk.hand(0, 3, order);
     desk.restart(3);
     let second = desk.order(0, 0, 1, &other);
-    desk.answers_to(3, second);
+    desk.hand(0, 3, second);
     assert!(desk.dropped("a second request for the same number"));
     assert!(desk.timers[3].contains_key(&Timer::ViewChange), "it still waits for the request");
     // The primary does not assign a number twice either.
@@ -243,7 +246,10 @@ fn lost_messages_are_sent_again() {
         assert_eq!(desk.executed(), [1; 4], "{lost:?}");
     }
     let mut desk = Desk::new(4, macs());
-    desk.work(1, 5);
+    for serial in 1..=5 {
+        desk.ask(0, 0, serial, put("x", serial as i64));
+        desk.deliver_all();
+    }
     assert_eq!(desk.executed(), [5; 4]);
     for replica in 0..4 {
         if desk.timers[replica].contains_key(&Timer::Status) {

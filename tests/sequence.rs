@@ -88,7 +88,7 @@ fn comparing_sends_exactly_what_is_lacking() {
     desk.deliver_all();
     desk.compare(0);
     desk.deliver_all();
-    assert_eq!(desk.kinds(0).iter().filter(|kind| **kind == "even").count(), 1);
+    assert_eq!(desk.reported(0).iter().filter(|kind| **kind == "even").count(), 1);
 }
 
 #[test]
@@ -99,13 +99,13 @@ fn what_comes_early_waits_and_what_comes_again_is_dropped() {
     desk.deliver_all();
     desk.delete(1, 0, 1);
     desk.deliver_all();
-    assert_eq!(desk.kinds(2), ["waits"]);
+    assert_eq!(desk.reported(2), ["waits"]);
     assert_eq!(desk.cores[2].document().held_back(), 1);
     assert!(!desk.cores[2].known().covers(desk.cores[1].known()));
     for _ in 0..2 {
         desk.give(late.0.index(), late.1.index(), late.2.clone());
     }
-    assert_eq!(desk.kinds(2), ["waits", "took", "knew"]);
+    assert_eq!(desk.reported(2), ["waits", "took", "knew"]);
     assert_eq!([desk.text(0), desk.text(1), desk.text(2)], ["", "", ""]);
     assert_eq!(desk.cores[2].known(), desk.cores[1].known());
     assert_eq!(desk.found, []);
@@ -191,7 +191,7 @@ fn a_crash_keeps_document_and_name_and_a_lost_disk_neither() {
     assert_eq!(desk.text(0), "abc");
     let name = desk.cores[0].document().name();
     assert_eq!((name, shown_name(name)), (name_of(NodeId(0), Micros::ZERO), "0".into()));
-    assert!(!desk.kinds(0).contains(&"reborn"));
+    assert!(!desk.reported(0).contains(&"reborn"));
     desk.deliver_all();
     desk.restart_empty(0);
     assert_eq!(desk.text(0), "");

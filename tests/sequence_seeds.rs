@@ -7,39 +7,27 @@ mod common;
 #[path = "sequence/storm.rs"]
 mod storm;
 
-use common::runs::{catches, report};
+use common::runs::{catches, converges};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use storm::{apart, storm};
 use synod::hunt::{Hunt, Order};
-use synod::scenario::{Verdict, describe};
+use synod::scenario::describe;
 
 const SEEDS: u64 = 2_000;
 
 #[test]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
-    let (mut answered, mut letters) = (0, 0);
+    let mut letters = 0;
     for seed in 0..SEEDS {
-        let document = storm(seed);
-        let report = report(&document);
-        let first = report.violations.first().map(|violation| &violation.text);
-        assert_eq!(report.verdict, Verdict::Ok, "{first:?}\n{document}");
-        if let Some(apart) = apart(&report) {
-            panic!("{apart}\n{document}");
-        }
-        for fact in &report.milestones {
-            *sums.entry(fact.kind.clone()).or_default() += 1;
-        }
-        for tally in &report.tallies {
-            *sums.entry(tally.name.clone()).or_default() += tally.count;
-        }
-        answered += report.availability.answered as u64;
+        let report = converges(&storm(seed), apart, &mut sums);
         let length = report.final_nodes[0].view.pointer("/length");
         letters += length.and_then(Value::as_u64).unwrap_or_default();
     }
-    println!("{answered} answers, {letters} letters, {sums:#?}");
-    // The load must have teeth, and people must get on with their text.
+    let answered = sums["answers"];
+    println!("{letters} letters, {sums:#?}");
+    // The faults must have effects, and clients must still be able to edit.
     assert!(answered > 50 * SEEDS, "only {answered} answers");
     assert!(letters > 100 * SEEDS, "only {letters} letters");
     for (what, least) in [

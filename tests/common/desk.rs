@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use synod::base::{
-    Chance, ClientId, Context, Core, Draws, Effect, Effects, Input, Micros, Monitor, NodeId,
-    RequestId, Violation, Wire,
+    Chance, ClientId, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone, Monitor,
+    NodeId, RequestId, Violation, Wire,
 };
 
 /// A message in flight: sender, receiver, content.
@@ -156,6 +156,10 @@ impl<C: Core> DeskOf<C> {
         self.input(to, Input::Message { from: node(from), message });
     }
 
+    pub fn receive(&mut self, (from, to, message): LetterOf<C>) {
+        self.give(from.index(), to.index(), message);
+    }
+
     /// Fails unless a node ignores malformed messages with a reason, and responds to none.
     pub fn refuses_garbage(&mut self, to: usize) {
         let mut rng = Draws::new(Chance::from_seed(9));
@@ -186,8 +190,7 @@ impl<C: Core> DeskOf<C> {
         for _ in 0..200_000 {
             let Some(letter) = self.letters.pop_front() else { return };
             if !lost(&letter) && letter.1.index() < self.cores.len() {
-                let (from, to, message) = letter;
-                self.input(to.index(), Input::Message { from, message });
+                self.receive(letter);
             }
         }
         panic!("the nodes never stop sending messages");
@@ -210,7 +213,12 @@ impl<C: Core> DeskOf<C> {
         own.map(|(_, reply)| reply).collect()
     }
 
-    /// All clocks go on.
+    /// The kinds of the facts that a node has reported, in order.
+    pub fn reported(&self, id: usize) -> Vec<&'static str> {
+        self.facts.iter().filter(|(by, _)| *by == node(id)).map(|(_, fact)| fact.kind()).collect()
+    }
+
+    /// Advances all clocks.
     pub fn pass_time(&mut self, time: Micros) {
         self.clocks.iter_mut().for_each(|clock| *clock += time);
     }

@@ -2,6 +2,7 @@
 
 use super::blame::check_names;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use synod::base::Micros;
 use synod::scenario::{self, BUDGET, Report, Scenario, Verdict, build, run};
@@ -25,6 +26,24 @@ pub fn check_all(seeds: Range<u64>, make: fn(u64) -> Value, check: fn(&Value) ->
         |seed: &u64| check(&make(*seed)).inspect_err(|it| println!("seed {seed}: {it}")).is_err();
     let failed: Vec<u64> = seeds.filter(fails).collect();
     assert!(failed.is_empty(), "{} runs fail; the first:\n{}", failed.len(), make(failed[0]));
+}
+
+/// Runs a scenario that must violate nothing, and in which `apart` must find no difference between replicas. Adds
+/// its facts, tallies and `answers` to `sums`.
+pub fn converges(
+    document: &Value,
+    apart: fn(&Report) -> Option<String>,
+    sums: &mut BTreeMap<String, u64>,
+) -> Report {
+    let report = report(document);
+    let first = report.violations.first().map(|violation| &violation.text);
+    assert_eq!(report.verdict, Verdict::Ok, "{first:?}\n{document}");
+    assert_eq!(apart(&report), None, "{document}");
+    let mut add = |name: &str, count| *sums.entry(name.to_owned()).or_default() += count;
+    report.milestones.iter().for_each(|fact| add(&fact.kind, 1));
+    report.tallies.iter().for_each(|tally| add(&tally.name, tally.count));
+    add("answers", report.availability.answered as u64);
+    report
 }
 
 pub type Checked<T> = Result<T, String>;

@@ -15,12 +15,10 @@ pub type Desk = DeskOf<Kv>;
 impl DeskOf<Kv> {
     /// The answer to a request, if there is one.
     pub fn reply(&self, request: RequestId) -> Option<&Reply> {
-        let mut replies = self.replies.iter().rev();
-        let found = replies.find(|(id, _)| *id == request);
-        found.map(|(_, reply)| reply)
+        self.replies.iter().rfind(|(id, _)| *id == request).map(|(_, reply)| reply)
     }
 
-    /// Reads a key by way of a node, with all letters delivered.
+    /// Reads a key at a node, and delivers all messages.
     pub fn read(&mut self, id: usize, client: u32, key: &str) -> Arc<Found> {
         let request = self.ask_next(id, client, get(key));
         self.deliver_all();
@@ -32,14 +30,11 @@ impl DeskOf<Kv> {
 
     /// The values of a key at a node.
     pub fn values(&self, id: usize, key: &str) -> Vec<String> {
-        let item = self.cores[id].item(key);
-        item.map_or_else(Vec::new, |item| {
-            item.values().iter().map(|value| value.to_string()).collect()
-        })
+        let values = self.cores[id].item(key).map(|item| item.values()).unwrap_or_default();
+        values.iter().map(ToString::to_string).collect()
     }
 
-    /// Lets time pass: the hearts of these nodes beat so often, with all letters between them
-    /// delivered and those to others lost.
+    /// These nodes send `times` heartbeats each. Messages between them arrive, and all others are lost.
     pub fn beat(&mut self, nodes: &[usize], times: usize) {
         for _ in 0..times {
             for id in nodes {
@@ -59,8 +54,7 @@ impl DeskOf<Kv> {
     pub fn compare(&mut self, a: usize, b: usize) {
         for _ in 0..self.cores.len() {
             self.fire(a, Timer::AntiEntropy);
-            let to_others = |(_, to, _): &Letter| to.index() != a && to.index() != b;
-            self.deliver(to_others);
+            self.deliver(|(_, to, _)| to.index() != a && to.index() != b);
         }
     }
 }
@@ -73,17 +67,17 @@ pub fn get(key: &str) -> Op {
     Op::Get(key.into())
 }
 
-/// A write that knows what its client has read last.
+/// A write with the context of its client's last read.
 pub fn put(key: &str, value: Value) -> Op {
     Op::Put(Put { key: key.into(), value, basis: Basis::LastRead })
 }
 
-/// A write that knows nothing.
+/// A write without a context.
 pub fn blind(key: &str, value: Value) -> Op {
     Op::Put(Put { key: key.into(), value, basis: Basis::Nothing })
 }
 
-/// A write that knows this.
+/// A write with this context.
 pub fn knowing(key: &str, value: Value, context: &Arc<Context>) -> Op {
     Op::Put(Put { key: key.into(), value, basis: Basis::Context(Arc::clone(context)) })
 }

@@ -11,7 +11,7 @@ pub struct Desk {
     pub state: Replicated<LockTable>,
     pub index: u64,
     pub serials: BTreeMap<ClientId, u64>,
-    /// What those that waited were answered since, in order.
+    /// The responses to requests that had to wait, in order.
     pub answers: Vec<(ClientId, LockOutput)>,
     pub facts: Vec<Fact>,
 }
@@ -39,17 +39,14 @@ impl Desk {
         let mut step = Step::new(&self.options, self.index, Micros::ZERO);
         let outcome = self.state.apply(&mut step, id, op, true);
         self.facts.extend(step.facts);
-        let response = step.answers.into_iter();
-        self.answers.extend(response.map(|(id, output)| (id.client, output)));
+        self.answers.extend(step.answers.into_iter().map(|(id, output)| (id.client, output)));
         outcome
     }
 
     /// A client asks; nothing comes back while it waits.
     pub fn ask(&mut self, client: ClientId, text: &str) -> Option<LockOutput> {
-        let serial = self.serials.entry(client).or_default();
-        *serial += 1;
-        let id = RequestId { client, serial: *serial };
-        match self.apply(id, &op(text)) {
+        let serial = *self.serials.entry(client).and_modify(|last| *last += 1).or_insert(1);
+        match self.apply(RequestId { client, serial }, &op(text)) {
             Outcome::New(output) => Some(output),
             Outcome::Later { again: false } => None,
             other => panic!("{other:?}"),
@@ -70,7 +67,7 @@ impl Desk {
         }
     }
 
-    /// Who was granted something since, in order, and the token.
+    /// The waiting clients that have got a lock since the last call, with their tokens.
     pub fn served(&mut self) -> Vec<(ClientId, u64)> {
         let granted = |(client, output)| match output {
             LockOutput::Granted { token, .. } => Some((client, token)),

@@ -4,7 +4,7 @@ pub use crate::common::desk::node;
 
 use crate::common::desk::{DeskOf, LetterOf};
 use std::sync::Arc;
-use synod::base::{Core, Input};
+use synod::base::Core;
 use synod::protocol::machine::KvOp;
 use synod::protocol::raft::{Append, Ask, Entry, KvRaft, Op, Options, Payload, Position, Timer};
 
@@ -18,12 +18,11 @@ pub fn unprotected() -> Options {
 }
 
 impl DeskOf<KvRaft> {
-    /// Delivers letters in order until `there`.
-    pub fn deliver_until(&mut self, there: impl Fn(&Desk) -> bool) {
-        while !there(self) {
-            let letter = self.letters.pop_front();
-            let (from, to, message) = letter.expect("it is there before the nodes come to rest");
-            self.input(to.index(), Input::Message { from, message });
+    /// Delivers messages in order until `done` is true.
+    pub fn deliver_until(&mut self, done: impl Fn(&Desk) -> bool) {
+        while !done(self) {
+            let letter = self.letters.pop_front().expect("the condition holds before the end");
+            self.receive(letter);
         }
     }
 
@@ -42,7 +41,8 @@ impl DeskOf<KvRaft> {
 
     /// The terms of a node's log, entry by entry.
     pub fn terms(&self, id: usize) -> Vec<u64> {
-        terms(&self.cores[id])
+        let log = self.cores[id].log();
+        (1..=log.last_index()).filter_map(|index| log.term_at(index)).collect()
     }
 
     /// Gives a node a log of entries of those terms, as their leaders would have.
@@ -53,11 +53,6 @@ impl DeskOf<KvRaft> {
             assert_eq!(self.terms(id), terms);
         }
     }
-}
-
-pub fn terms(core: &KvRaft) -> Vec<u64> {
-    let log = core.log();
-    (1..=log.last_index()).filter_map(|index| log.term_at(index)).collect()
 }
 
 /// Empty entries of those terms.

@@ -4,7 +4,7 @@ pub use crate::common::desk::node;
 
 use crate::common::desk::DeskOf;
 use std::collections::BTreeMap;
-use synod::base::{Input, RequestId};
+use synod::base::RequestId;
 use synod::protocol::machine::KvOp;
 use synod::protocol::paxos::{
     Accept, Ballot, Command, Message, Mode, Op, Options, Paxos, Promise, Report, Timer, Value,
@@ -22,10 +22,8 @@ pub fn text(text: &str) -> Value {
 
 /// The value of a client's put.
 pub fn put_value(client: u32, serial: u64, value: i64) -> Value {
-    Value::new(Command::Machine {
-        id: RequestId { client, serial },
-        op: KvOp::Put("x".into(), value),
-    })
+    let (id, op) = (RequestId { client, serial }, KvOp::Put("x".into(), value));
+    Value::new(Command::Machine { id, op })
 }
 
 pub fn put(value: i64) -> Op {
@@ -74,11 +72,8 @@ impl DeskOf<Paxos> {
 
     /// Delivers the messages from one node to another, and no others.
     pub fn pass(&mut self, from: usize, to: usize) {
-        for (from, to, message) in
-            self.hold(|letter| (letter.0, letter.1) == (node(from), node(to)))
-        {
-            self.input(to.index(), Input::Message { from, message });
-        }
+        let held = self.hold(|letter| (letter.0, letter.1) == (node(from), node(to)));
+        held.into_iter().for_each(|letter| self.receive(letter));
     }
 
     /// Makes a node the leader, with everybody's help.
@@ -90,17 +85,12 @@ impl DeskOf<Paxos> {
 
     /// What a node proposes for each slot in the messages that are in flight.
     pub fn proposals(&self, of: usize) -> BTreeMap<u64, String> {
-        let mut proposals = BTreeMap::new();
-        for (from, _, message) in &self.letters {
-            if let Message::Accept(accept) = message
-                && *from == node(of)
-            {
-                for (slot, value) in accept.values.slots_from(accept.slot) {
-                    proposals.insert(slot, value.to_string());
-                }
-            }
-        }
-        proposals
+        let accepts = self.letters.iter().filter_map(|letter| match letter {
+            (from, _, Message::Accept(accept)) if *from == node(of) => Some(accept),
+            _ => None,
+        });
+        let values = accepts.flat_map(|accept| accept.values.slots_from(accept.slot));
+        values.map(|(slot, value)| (slot, value.to_string())).collect()
     }
 
     pub fn promised(&self, id: usize) -> String {

@@ -77,7 +77,7 @@ fn a_new_leader_finishes_what_was_begun() {
                 snapshot: None,
             });
             let before = desk.letters.len();
-            desk.input(4, synod::base::Input::Message { from: node(acceptor), message: sent });
+            desk.give(acceptor, 4, sent);
             assert!(acceptor == 1 || desk.letters.len() == before, "two are not enough");
         }
         let expected: BTreeMap<u64, String> =
@@ -448,10 +448,7 @@ fn a_long_log_is_recovered_whole() {
         .collect();
     desk.fire(2, Timer::Election);
     desk.letters.clear();
-    desk.input(
-        2,
-        synod::base::Input::Message { from: node(1), message: promise(ballot(1, 2), &reports) },
-    );
+    desk.give(1, 2, promise(ballot(1, 2), &reports));
     let proposals = desk.proposals(2);
     assert_eq!(proposals.len(), 600);
     assert_eq!((&*proposals[&7], &*proposals[&600]), ("no-op", "put x 600"));

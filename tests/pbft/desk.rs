@@ -4,7 +4,7 @@ pub use crate::common::desk::node;
 
 use crate::common::desk::{DeskOf, LetterOf};
 use std::sync::Arc;
-use synod::base::{Conduct, Input, RequestId};
+use synod::base::{Conduct, Input, RequestId, Wire};
 use synod::protocol::machine::KvOp;
 use synod::protocol::pbft::{
     Authentication, Keys, Message, Options, Pbft, Phase, PrePrepare, Request, Sealed, Vote, Way,
@@ -30,12 +30,6 @@ impl DeskOf<Pbft> {
         self.options.keys(self.cores.len())
     }
 
-    /// Delivers `message`, and returns what the receiver sends at once. The network names node 0 as the sender, which no
-    /// replica may trust.
-    pub fn answers_to(&mut self, to: usize, message: Message) -> Vec<Letter> {
-        self.hand(0, to, message)
-    }
-
     pub fn conduct(&mut self, id: usize, ways: &[Way]) {
         let bits = ways.iter().fold(0, |bits, way| bits | 1 << *way as u32);
         self.input(id, Input::Conduct(Conduct(bits)));
@@ -59,23 +53,13 @@ impl DeskOf<Pbft> {
         Message::PrePrepare(Arc::new(Sealed::to_all(&self.keys(), node(sender), order)))
     }
 
-    pub fn said(&self, id: usize, kind: &str) -> usize {
-        let by = self.facts.iter().filter(|(who, _)| *who == node(id));
-        by.filter(|(_, fact)| synod::base::Milestone::kind(fact) == kind).count()
+    pub fn count(&self, id: usize, kind: &str) -> usize {
+        self.reported(id).iter().filter(|fact| **fact == kind).count()
     }
 
     /// Whether the node dropped something for that reason since the last look.
     pub fn dropped(&mut self, reason: &str) -> bool {
         std::mem::take(&mut self.ignored).contains(&reason)
-    }
-
-    /// Lets `count` requests of client 0 be executed everywhere, from serial number `first` on.
-    pub fn work(&mut self, first: u64, count: u64) {
-        let primary = self.cores[0].primary().index();
-        for serial in first..first + count {
-            self.ask(primary, 0, serial, put("x", serial as i64));
-            self.deliver_all();
-        }
     }
 
     pub fn executed(&self) -> Vec<u64> {
@@ -89,11 +73,5 @@ pub fn is(letter: &Letter, kinds: &[&str]) -> bool {
 }
 
 pub fn kind(message: &Message) -> &'static str {
-    <Message as synod::base::Wire>::KINDS[synod::base::Wire::kind(message)]
-}
-
-pub fn kinds(letters: &[Letter]) -> Vec<&'static str> {
-    let mut kinds: Vec<_> = letters.iter().map(|(.., message)| kind(message)).collect();
-    kinds.dedup();
-    kinds
+    Message::KINDS[message.kind()]
 }

@@ -19,14 +19,14 @@ fn early_messages_of_one_replica_displace_no_others() {
     let request = desk.request(0, 1, put("x", 1));
     for k in 0..2_000 {
         let vote = desk.vote(3, Phase::Commit, 7, 1 + k % 20, &request);
-        desk.answers_to(1, vote);
+        desk.hand(0, 1, vote);
     }
     let refused = "too many messages from a view that has not begun";
     assert!(desk.ignored.contains(&refused), "there is a limit");
     assert!(!desk.timers[1].contains_key(&Timer::Status));
     desk.ignored.clear();
     let vote = desk.vote(2, Phase::Prepare, 1, 1, &request);
-    desk.answers_to(1, vote);
+    desk.hand(0, 1, vote);
     assert!(desk.ignored.is_empty(), "{:?}", desk.ignored);
     assert!(desk.timers[1].contains_key(&Timer::Status));
 }
@@ -46,11 +46,11 @@ fn made_up_acknowledgements_displace_no_others() {
         let (view, digest) = (1, Digest::of(&k));
         let of = node(2 + k as usize % 2);
         let ack = note(&desk, 0, 1, Note::Ack { view, of, digest });
-        desk.answers_to(1, ack);
+        desk.hand(0, 1, ack);
     }
     let mut said = Vec::new();
     for (_, _, change) in changes {
-        said.extend(desk.answers_to(1, change));
+        said.extend(desk.hand(0, 1, change));
     }
     assert!(said.iter().any(|letter| is(letter, &["NewView"])));
 }
@@ -64,7 +64,7 @@ fn no_replica_receives_its_own_pre_prepare() {
     let status = Note::Status { view: 0, active: true, stable: 0, executed: 0 };
     for (asks, orders) in [(0, 0), (2, 1)] {
         let status = note(&desk, asks, 1, status);
-        let said = desk.answers_to(1, status);
+        let said = desk.hand(0, 1, status);
         assert!(said.iter().any(|letter| is(letter, &["Commit"])));
         let sent = said.iter().filter(|letter| is(letter, &["PrePrepare"]));
         assert_eq!(sent.count(), orders, "to node {asks}");
@@ -83,9 +83,9 @@ fn a_late_old_checkpoint_displaces_no_newer_one() {
     };
     for seq in [110, 100] {
         let checkpoint = announced(&desk, 0, seq);
-        assert!(desk.answers_to(1, checkpoint).is_empty());
+        assert!(desk.hand(0, 1, checkpoint).is_empty());
     }
     let checkpoint = announced(&desk, 2, 110);
-    let said = desk.answers_to(1, checkpoint);
+    let said = desk.hand(0, 1, checkpoint);
     assert!(said.iter().any(|letter| is(letter, &["Fetch"])));
 }

@@ -144,7 +144,7 @@ fn a_replica_joins_f_plus_one_others() {
             panic!("three view changes to node 2");
         };
         for (letter, expected) in [(a, (0, true)), (b, (0, true)), (c, (1, false))] {
-            desk.answers_to(2, letter.2.clone());
+            desk.hand(0, 2, letter.2.clone());
             assert_eq!(views(&desk)[2], expected);
         }
     }
@@ -198,7 +198,7 @@ fn a_new_view_starts_from_the_newest_checkpoint() {
         (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
         desk.deliver_all();
         assert!(views(&desk).iter().all(|view| *view == (1, true)));
-        assert_eq!(desk.said(3, "state_fetched"), 1);
+        assert_eq!(desk.count(3, "state_fetched"), 1);
         assert_eq!(desk.executed(), [6; 4], "number 5 is agreed on again, but executed once");
         assert_eq!(desk.cores[3].machine(), desk.cores[1].machine());
     }
@@ -215,7 +215,7 @@ fn backups_check_the_new_view() {
         desk.deliver(|letter| is(letter, &["Commit"]));
         [1, 2, 3].into_iter().for_each(|id| desk.fire(id, Timer::ViewChange));
         desk.deliver_all();
-        assert_eq!(desk.said(2, "new_view_refused"), 1);
+        assert_eq!(desk.count(2, "new_view_refused"), 1);
         assert!(!desk.cores[2].is_active() && !desk.cores[3].is_active());
         // The next primary is correct.
         [0, 2, 3].into_iter().for_each(|id| desk.fire(id, Timer::ViewChange));
@@ -275,7 +275,7 @@ fn a_new_view_needs_a_quorum_and_its_primary() {
             (of(&desk, 1, 2, true), false),
             (of(&desk, 1, 3, false), true),
         ] {
-            desk.answers_to(3, message);
+            desk.hand(0, 3, message);
             assert_eq!(desk.cores[3].is_active(), active);
         }
     }

@@ -25,7 +25,7 @@ fn left_behind(options: Options, by: &[usize]) -> (Desk, Vec<Letter>) {
     let mut said = Vec::new();
     for sender in by {
         let message = checkpoint(&desk, *sender, 4, digest);
-        said.extend(desk.answers_to(3, message));
+        said.extend(desk.hand(0, 3, message));
     }
     (desk, said)
 }
@@ -39,7 +39,7 @@ fn a_replica_asks_all_others_for_a_state() {
             desk.fire(3, Timer::Status);
             desk.deliver(|letter| is(letter, &["Fetch"]) && letter.1 != node(0));
         }
-        assert_eq!(desk.said(3, "state_fetched"), 1);
+        assert_eq!(desk.count(3, "state_fetched"), 1);
     }
 }
 
@@ -80,7 +80,7 @@ fn an_older_checkpoint_that_two_replicas_share_counts() {
     let mut desk = Desk::new(4, small(macs()));
     for (sender, seq) in [(0, 10), (0, 12), (1, 8), (1, 10)] {
         let message = checkpoint(&desk, sender, seq, Digest::of(&seq));
-        let said = desk.answers_to(3, message);
+        let said = desk.hand(0, 3, message);
         let asks = said.iter().any(|letter| is(letter, &["Fetch"]));
         assert_eq!(asks, (sender, seq) == (1, 10), "{sender} {seq}");
     }
@@ -92,7 +92,7 @@ fn one_replica_alone_does_not_make_others_ask() {
     let mut desk = Desk::new(4, small(macs()));
     for (sender, asks) in [(2, false), (1, true)] {
         let message = checkpoint(&desk, sender, 1_000, Digest::of(&sender));
-        desk.answers_to(3, message);
+        desk.hand(0, 3, message);
         assert_eq!(desk.timers[3].contains_key(&Timer::Status), asks);
     }
 }
@@ -149,7 +149,7 @@ fn replicas_acknowledge_view_changes_of_the_present_view() {
     let query = Note::Query { view: 1, of: node(3), digest: change.content() };
     let to = Party::Replica(node(2));
     let query = Sealed::to_one(&desk.keys(), node(0), to, query);
-    let said = desk.answers_to(2, Message::Note(Arc::new(query)));
+    let said = desk.hand(0, 2, Message::Note(Arc::new(query)));
     assert!(said.iter().any(|letter| is(letter, &["ViewChangeAck"])));
 }
 

@@ -22,7 +22,7 @@ fn numbers_stay_in_the_window() {
     for client in 0..7 {
         desk.ask(0, client, 1, put("x", 1));
     }
-    let ordered = |desk: &Desk| desk.said(0, "ordered");
+    let ordered = |desk: &Desk| desk.count(0, "ordered");
     assert_eq!(ordered(&desk), 4, "L numbers after the last stable checkpoint");
     desk.deliver_all();
     assert_eq!((ordered(&desk), desk.executed()), (7, vec![7; 4]));
@@ -48,16 +48,16 @@ fn a_checkpoint_is_stable_with_a_quorum() {
         for (sender, digest, low) in [(1, digest, 0), (1, digest, 0), (2, other, 0), (0, digest, 2)]
         {
             let message = checkpoint(&desk, sender, 2, digest);
-            desk.answers_to(3, message);
+            desk.hand(0, 3, message);
             assert_eq!(desk.cores[3].low(), low, "{sender}");
         }
         // The log up to there is deleted.
         let request = desk.request(0, 1, put("x", 1));
         let late = desk.vote(1, Phase::Commit, 0, 2, &request);
-        desk.answers_to(3, late);
+        desk.hand(0, 3, late);
         assert!(desk.dropped("a number outside the window"));
         let odd = checkpoint(&desk, 1, 3, digest);
-        desk.answers_to(3, odd);
+        desk.hand(0, 3, odd);
         assert!(desk.dropped("a checkpoint at a number where none is due"));
     }
 }
@@ -87,7 +87,7 @@ fn a_replica_that_is_behind_copies_a_state() {
             }
         }
         assert_eq!(desk.executed(), [10; 4]);
-        assert_eq!(desk.said(3, "state_fetched"), 1);
+        assert_eq!(desk.count(3, "state_fetched"), 1);
         assert_eq!(desk.cores[3].machine(), desk.cores[0].machine());
         // Like the others, it can reply again to an earlier request.
         desk.replies.clear();
@@ -113,7 +113,7 @@ fn a_replica_refuses_a_false_state() {
     let digest = digest.expect("node 0 has taken one");
     for sender in [1, 2] {
         let message = checkpoint(&desk, sender, 4, digest);
-        let said = desk.answers_to(3, message);
+        let said = desk.hand(0, 3, message);
         desk.letters.extend(said);
     }
     desk.fire(3, Timer::Status);
@@ -142,7 +142,7 @@ fn no_replica_announces_a_state_that_it_lacks() {
     let mut asks = Vec::new();
     for sender in [0, 1, 2] {
         let message = checkpoint(&desk, sender, 4, digest);
-        asks.extend(desk.answers_to(3, message));
+        asks.extend(desk.hand(0, 3, message));
     }
     assert_eq!((desk.cores[3].low(), desk.cores[3].executed()), (4, 0));
     let status = |desk: &Desk| {
@@ -150,12 +150,12 @@ fn no_replica_announces_a_state_that_it_lacks() {
         Message::Note(Arc::new(Sealed::to_all(&desk.keys(), node(1), status)))
     };
     let question = status(&desk);
-    assert_eq!(desk.answers_to(3, question), []);
+    assert_eq!(desk.hand(0, 3, question), []);
     // Once it has the state, it announces the checkpoint.
     desk.letters.extend(asks);
     desk.deliver_all();
     assert_eq!(taken(&desk, 3), Some(digest));
     let question = status(&desk);
-    let answers = desk.answers_to(3, question);
+    let answers = desk.hand(0, 3, question);
     assert!(answers.iter().any(|letter| is(letter, &["Checkpoint"])));
 }

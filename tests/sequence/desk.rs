@@ -1,7 +1,7 @@
 //! Replicas of a text on which nothing happens by itself.
 
 use crate::common::desk::DeskOf;
-use synod::base::{Input, Milestone, NodeId, RequestId};
+use synod::base::{Input, RequestId};
 use synod::protocol::sequence::{Delete, Insert, Op, Reply, Sequence, Timer};
 
 pub type Desk = DeskOf<Sequence>;
@@ -37,10 +37,5 @@ impl DeskOf<Sequence> {
 
     pub fn text(&self, node: usize) -> String {
         self.cores[node].document().text()
-    }
-
-    pub fn kinds(&self, node: usize) -> Vec<&'static str> {
-        let own = self.facts.iter().filter(|(at, _)| *at == NodeId(node as u16));
-        own.map(|(_, fact)| fact.kind()).collect()
     }
 }
