@@ -27,7 +27,7 @@ fn a_write_is_acknowledged_by_w_replicas() {
             for answered in 1..=n {
                 let done = desk.reply(request).is_some();
                 assert_eq!(done, answered >= w, "N={n} W={w}, {answered} have it");
-                if let Some((from, to, store)) = desk.letters.pop_front() {
+                if let Some((from, to, store)) = desk.in_flight.pop_front() {
                     let answer = desk.hand(from.index(), to.index(), store);
                     for (from, to, message) in answer {
                         desk.hand(from.index(), to.index(), message);
@@ -62,9 +62,9 @@ fn a_read_merges_and_repairs() {
     for read_repair in [true, false] {
         let mut desk = Desk::new(3, Options { read_repair, ..strict(3, 3, 1) });
         desk.ask_next(0, 1, put("theme", text("dark")));
-        desk.letters.clear();
+        desk.in_flight.clear();
         desk.ask_next(1, 2, put("theme", text("light")));
-        desk.letters.clear();
+        desk.in_flight.clear();
         let found = desk.read(2, 3, "theme");
         assert!(found.conflict && found.values.len() == 2, "{found}");
         let repaired = if read_repair { 2 } else { 0 };
@@ -92,7 +92,7 @@ fn a_read_is_answered_by_r_replicas() {
 fn a_missed_quorum_is_reported() {
     let mut desk = Desk::new(3, strict(3, 2, 2));
     let request = desk.ask_next(0, 1, put("theme", text("dark")));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.clocks[0] += desk.options.patience;
     desk.fire(0, Timer::Patience);
     assert!(desk.reply(request).is_none());
@@ -198,7 +198,7 @@ fn nothing_that_arrives_makes_a_node_panic() {
     let mut desk = Desk::new(4, options);
     let mut rng = Draws::new(Chance::from_seed(4));
     let keys = ["x", "y", "z"];
-    let mut kept: Vec<desk::Letter> = Vec::new();
+    let mut kept: Vec<desk::Envelope> = Vec::new();
     for n in 0..60_000u64 {
         let to = rng.between(0, 3) as usize;
         let from = rng.between(0, 5) as usize;
@@ -240,7 +240,7 @@ fn nothing_that_arrives_makes_a_node_panic() {
             }
             _ => {
                 for _ in 0..30 {
-                    let next = desk.letters.pop_front();
+                    let next = desk.in_flight.pop_front();
                     let Some((from, to, message)) = next else {
                         break;
                     };
@@ -249,13 +249,13 @@ fn nothing_that_arrives_makes_a_node_panic() {
                     }
                     if to.index() < desk.cores.len() {
                         let answers = desk.hand(from.index(), to.index(), message);
-                        desk.letters.extend(answers);
+                        desk.in_flight.extend(answers);
                     }
                 }
             }
         }
-        if desk.letters.len() > 400 {
-            desk.letters.clear();
+        if desk.in_flight.len() > 400 {
+            desk.in_flight.clear();
         }
     }
     assert!(desk.replies.len() > 5_000, "{}", desk.replies.len());

@@ -191,7 +191,7 @@ fn every_wait_with_an_end_ends() {
     let mut waits = 0;
     for seed in 0..200 {
         let mut document = scenario(seed);
-        // Hands ask, each for a lock that somebody holds on to, and want to wait for so long.
+        // Scripted clients ask for a lock that another client keeps, each with a timeout.
         let script = document["script"].as_array_mut().expect("a list");
         for n in 0..6 {
             let terms = json!({ "timeout_ms": 50 * n });

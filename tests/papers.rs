@@ -12,14 +12,14 @@ mod members;
 mod snapshots;
 
 use desk::{
-    Desk, Letter, Message, append, ask_vote, at, entries, get, granted, node, put, unprotected,
+    Desk, Envelope, Message, append, ask_vote, at, entries, get, granted, node, put, unprotected,
 };
 use synod::base::{Chance, Context, Core, Draws, Effect, Effects, Input, Micros};
 use synod::protocol::machine::KvOutput;
 use synod::protocol::raft::{AppendResult, Ask, KvRaft, Options, Reads, Reply, Timer};
 
-fn result(letters: &[Letter]) -> AppendResult {
-    match letters {
+fn result(envelopes: &[Envelope]) -> AppendResult {
+    match envelopes {
         [(_, _, Message::AppendEntriesReply(reply))] => reply.result,
         other => panic!("one answer was expected: {other:?}"),
     }
@@ -194,7 +194,7 @@ fn pre_vote_keeps_a_returner_quiet() {
     desk.elect(0);
     for _ in 0..5 {
         desk.fire(2, Timer::Election);
-        desk.letters.clear();
+        desk.in_flight.clear();
     }
     assert_eq!(desk.cores[2].term(), desk.cores[0].term(), "it was alone, and raised nothing");
     desk.fire(2, Timer::Election);
@@ -205,7 +205,7 @@ fn pre_vote_keeps_a_returner_quiet() {
     desk.elect(0);
     for _ in 0..3 {
         desk.fire(2, Timer::Election);
-        desk.letters.clear();
+        desk.in_flight.clear();
     }
     desk.fire(2, Timer::Election);
     desk.deliver_all();
@@ -219,7 +219,7 @@ fn check_quorum_makes_a_lonely_leader_step_down() {
     desk.elect(0);
     desk.fire(0, Timer::Quorum);
     assert!(desk.cores[0].is_leader(), "it has just heard everybody");
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.fire(0, Timer::Quorum);
     assert!(!desk.cores[0].is_leader(), "since then it has heard nobody");
 }
@@ -265,7 +265,7 @@ fn reads_wait_until_the_leader_knows_that_it_leads() {
     // Cut off, it never answers.
     desk.replies.clear();
     desk.ask(0, 4, 3, get("x"));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.fire(0, Timer::Heartbeat);
     desk.deliver(|_| true);
     assert!(desk.replies.is_empty());
@@ -334,12 +334,12 @@ fn nothing_that_arrives_makes_a_node_panic() {
                 desk.fire(to, timer);
             }
             _ => {
-                if let Some((from, to, message)) = desk.letters.pop_front() {
+                if let Some((from, to, message)) = desk.in_flight.pop_front() {
                     desk.hand(from.index(), to.index(), message);
                 }
             }
         }
-        desk.letters.truncate(50);
+        desk.in_flight.truncate(50);
     }
 }
 

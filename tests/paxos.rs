@@ -108,7 +108,7 @@ fn each_phase_needs_its_quorum() {
                 desk.propose(0, 1, "A");
                 let alone = desk.cores[0].accepted(1).is_some();
                 assert_eq!(alone, promises == 1, "its own promise is one");
-                desk.letters.clear();
+                desk.in_flight.clear();
                 for helper in 1..=helpers {
                     desk.answers_to(helper, 0, promise(ballot(1, 0), &[]));
                 }
@@ -147,7 +147,7 @@ fn the_value_of_the_highest_ballot_must_be_proposed() {
         // It has heard of round 4, so its own ballot is 5.0.
         desk.answers_to(4, 0, prepare(ballot(4, 4)));
         desk.propose(0, 1, "own");
-        desk.letters.clear();
+        desk.in_flight.clear();
         for (acceptor, vote) in reports.iter().enumerate() {
             let vote = vote.map(|(round, of, value)| report(1, ballot(round, of), text(value)));
             desk.answers_to(acceptor + 1, 0, promise(ballot(5, 0), vote.as_slice()));
@@ -212,9 +212,9 @@ fn a_proposer_remembers_its_rounds_over_a_crash() {
         let mut desk = Desk::new(4, Options { mutant, ..options.clone() });
         desk.propose(3, 1, "A");
         desk.restart(3);
-        desk.letters.clear();
+        desk.in_flight.clear();
         desk.propose(3, 2, "B");
-        let (_, _, question) = &desk.letters[0];
+        let (_, _, question) = &desk.in_flight[0];
         assert_eq!(*question, prepare(ballot(round, 3)), "{mutant:?}");
     }
 }
@@ -226,7 +226,7 @@ fn a_refused_proposer_tries_a_higher_ballot() {
     for back_off in [true, false] {
         let mut desk = Desk::new(3, Options { back_off, ..single() });
         desk.propose(0, 1, "A");
-        desk.letters.clear();
+        desk.in_flight.clear();
         let refusal = Message::Refuse { ballot: ballot(1, 0), promised: ballot(7, 2) };
         let sent = desk.answers_to(1, 0, refusal.clone());
         assert_eq!(sent.len(), if back_off { 0 } else { 2 });
@@ -250,7 +250,7 @@ fn a_refused_proposer_tries_a_higher_ballot() {
 fn one_refusal_does_not_end_a_ballot() {
     let mut desk = Desk::new(3, single());
     desk.propose(0, 1, "A");
-    desk.letters.clear();
+    desk.in_flight.clear();
     let refusal = Message::Refuse { ballot: ballot(1, 0), promised: ballot(7, 2) };
     desk.answers_to(2, 0, refusal);
     desk.answers_to(1, 0, promise(ballot(1, 0), &[]));
@@ -309,7 +309,7 @@ fn a_late_learner_asks() {
     for helper in 0..3 {
         assert_eq!(desk.chosen(4, 1), None, "after {helper} responses");
         desk.fire(4, Timer::Ask);
-        let Some((_, to, question)) = desk.letters.pop_front() else {
+        let Some((_, to, question)) = desk.in_flight.pop_front() else {
             panic!("it asks no node");
         };
         // Node 0 knows the value and would answer with it; here it is down.
@@ -345,7 +345,7 @@ fn a_proposer_announces_the_result_of_an_earlier_ballot() {
     assert_eq!(desk.chosen(0, 1), None, "the vote of node 1 is under way");
     desk.pass(1, 0);
     assert_eq!(desk.chosen(0, 1).as_deref(), Some("A"));
-    let announced = desk.letters.iter();
+    let announced = desk.in_flight.iter();
     let announced = announced.filter(|(_, _, message)| matches!(message, Message::Chosen { .. }));
     let receivers: Vec<usize> = announced.map(|(_, to, _)| to.index()).collect();
     assert_eq!(receivers, [1, 2]);
@@ -399,7 +399,7 @@ fn a_proposer_need_not_be_an_acceptor() {
     let options = Options { acceptors: 3, ..single() };
     let mut desk = Desk::new(5, options);
     desk.propose(4, 1, "A");
-    assert_eq!(desk.letters.len(), 3, "only acceptors are asked");
+    assert_eq!(desk.in_flight.len(), 3, "only acceptors are asked");
     desk.deliver_all();
     for id in 0..5 {
         assert_eq!(desk.chosen(id, 1).as_deref(), Some("A"), "node {id}");

@@ -192,14 +192,14 @@ fn execution_follows_the_numbers() {
     let mut desk = Desk::new(4, macs());
     desk.ask(0, 0, 1, put("x", 1));
     desk.ask(0, 1, 1, put("x", 2));
-    let first = desk.hold(|letter| match &letter.2 {
+    let first = desk.hold(|envelope| match &envelope.2 {
         Message::PrePrepare(sealed) => sealed.body().seq == 1,
         _ => false,
     });
     desk.deliver_all();
     assert_eq!(desk.executed(), [0; 4], "number 2 waits for number 1");
     assert_eq!(desk.count(3, "committed"), 1);
-    desk.letters.extend(first);
+    desk.in_flight.extend(first);
     desk.deliver_all();
     assert_eq!(desk.executed(), [2; 4]);
     assert_eq!(desk.replies.len(), 8);
@@ -222,9 +222,9 @@ fn promises_survive_a_crash() {
     // The primary does not assign a number twice either.
     desk.ask(0, 0, 1, put("x", 1));
     desk.restart(0);
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.ask(0, 1, 1, put("x", 2));
-    let numbers = desk.letters.iter().filter_map(|letter| match &letter.2 {
+    let numbers = desk.in_flight.iter().filter_map(|envelope| match &envelope.2 {
         Message::PrePrepare(sealed) => Some(sealed.body().seq),
         _ => None,
     });
@@ -237,7 +237,7 @@ fn lost_messages_are_sent_again() {
     for lost in [&["PrePrepare"][..], &["Prepare"], &["Commit"], &["Prepare", "Commit"]] {
         let mut desk = Desk::new(4, macs());
         desk.ask(0, 0, 1, put("x", 1));
-        desk.deliver(|letter| letter.1 == node(3) && is(letter, lost));
+        desk.deliver(|envelope| envelope.1 == node(3) && is(envelope, lost));
         assert_eq!(desk.executed(), [1, 1, 1, 0], "{lost:?}");
         desk.ask(3, 0, 1, put("x", 1));
         assert!(desk.timers[3].contains_key(&Timer::Status));
@@ -255,7 +255,7 @@ fn lost_messages_are_sent_again() {
         if desk.timers[replica].contains_key(&Timer::Status) {
             desk.fire(replica, Timer::Status);
         }
-        assert!(desk.letters.is_empty(), "node {replica} asks for nothing");
+        assert!(desk.in_flight.is_empty(), "node {replica} asks for nothing");
         assert!(!desk.timers[replica].contains_key(&Timer::Status));
     }
 }

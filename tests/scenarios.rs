@@ -52,7 +52,7 @@ fn without_mutant(
         failures.push(format!("{name} without its mutant: not linearizable"));
     }
     if expect.unmet(&whole, scenario.clients.count).is_empty() {
-        failures.push(format!("{name} comes to the same without its mutant"));
+        failures.push(format!("{name} has the same result without its mutant"));
     }
     failures
 }

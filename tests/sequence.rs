@@ -33,12 +33,12 @@ fn an_edit_is_made_at_once_and_sent_to_all() {
     let mut desk = Desk::new(3, Options::default());
     desk.insert(0, 0, "Hi");
     assert_eq!(desk.text(0), "Hi");
-    assert_eq!(desk.letters.len(), 2, "one to each other");
-    assert_eq!(desk.letters[0].2.to_string(), "Edits +“Hi”@0:0");
-    assert_eq!(desk.letters[0].2.epoch(), 1, "the author's colour");
+    assert_eq!(desk.in_flight.len(), 2, "one to each other");
+    assert_eq!(desk.in_flight[0].2.to_string(), "Edits +“Hi”@0:0");
+    assert_eq!(desk.in_flight[0].2.epoch(), 1, "the author's colour");
     desk.deliver_all();
     assert_eq!([desk.text(1), desk.text(2)], ["Hi", "Hi"]);
-    assert!(desk.letters.is_empty(), "received edits are not passed on");
+    assert!(desk.in_flight.is_empty(), "received edits are not passed on");
     assert_eq!(desk.found, []);
 }
 
@@ -47,7 +47,7 @@ fn without_push_edits_travel_by_comparing_alone() {
     let options = Options { push: false, ..Options::default() };
     let mut desk = Desk::new(2, options);
     desk.insert(0, 0, "Hi");
-    assert!(desk.letters.is_empty());
+    assert!(desk.in_flight.is_empty());
     // Whichever of the two asks: what is lacking is pulled, or pushed.
     desk.compare(1);
     desk.deliver_all();
@@ -69,19 +69,19 @@ fn comparing_sends_exactly_what_is_lacking() {
     desk.deliver_all();
     desk.insert(0, 3, "def");
     desk.insert(1, 0, "x");
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.compare(0);
-    let (from, to, message) = desk.letters.pop_front().expect("a question");
+    let (from, to, message) = desk.in_flight.pop_front().expect("a question");
     assert_eq!((from, to), (NodeId(0), NodeId(1)));
     assert_eq!(message.to_string(), "Summary {0:6}");
     desk.give(0, 1, message);
-    let (_, _, answer) = desk.letters.pop_front().expect("an answer");
+    let (_, _, answer) = desk.in_flight.pop_front().expect("an answer");
     assert_eq!(answer.to_string(), "SummaryReply {0:3, 1:1} +“x”@1:0");
     desk.give(1, 0, answer);
-    let (_, _, rest) = desk.letters.pop_front().expect("the rest");
+    let (_, _, rest) = desk.in_flight.pop_front().expect("the rest");
     assert_eq!(rest.to_string(), "Repair +“def”@0:3");
     desk.give(0, 1, rest);
-    assert!(desk.letters.is_empty());
+    assert!(desk.in_flight.is_empty());
     assert_eq!([desk.text(0), desk.text(1)], ["xabcdef", "xabcdef"]);
     // Equal versions are reported once.
     desk.compare(0);
@@ -95,7 +95,7 @@ fn comparing_sends_exactly_what_is_lacking() {
 fn what_comes_early_waits_and_what_comes_again_is_dropped() {
     let mut desk = Desk::new(3, Options::default());
     desk.insert(0, 0, "e");
-    let late = desk.letters.remove(1).expect("to node 2");
+    let late = desk.in_flight.remove(1).expect("to node 2");
     desk.deliver_all();
     desk.delete(1, 0, 1);
     desk.deliver_all();
@@ -127,9 +127,9 @@ fn cursors_hold_on_to_letters() {
     // Another client's cursor was never moved: it is at the end. Erasing stops at the start.
     assert_eq!(desk.request(0, 8, typed("!")), done(11, 11));
     assert_eq!(desk.request(0, 8, erased(400)), done(0, 0));
-    let letters = desk.letters.len();
+    let letters = desk.in_flight.len();
     assert_eq!(desk.request(0, 8, erased(1)), done(0, 0), "nothing to erase");
-    assert_eq!(desk.letters.len(), letters, "and nothing to tell");
+    assert_eq!(desk.in_flight.len(), letters, "and nothing to tell");
     assert_eq!(desk.found, []);
 }
 
@@ -217,7 +217,7 @@ fn garbage_and_strangers_change_nothing() {
     }
     assert_eq!(desk.ignored.len(), 2_000);
     assert_eq!((desk.text(1).as_str(), desk.cores[1].known()), ("abc", &before));
-    assert!(desk.letters.is_empty());
+    assert!(desk.in_flight.is_empty());
 }
 
 #[test]
@@ -267,14 +267,14 @@ fn each_rule_left_out_breaks_its_own_invariant() {
         (Mutant::VersionOverwritten, "exactness of versions", |desk| {
             desk.insert(0, 0, "a");
             desk.insert(1, 0, "b");
-            desk.letters.clear();
+            desk.in_flight.clear();
             desk.compare(0);
             desk.deliver_all();
         }),
         (Mutant::AppliedTwice, "exactness of versions", |desk| {
             desk.insert(0, 0, "a");
-            let letter = desk.letters[0].clone();
-            desk.letters.push_back(letter);
+            let letter = desk.in_flight[0].clone();
+            desk.in_flight.push_back(letter);
             desk.deliver_all();
         }),
         (Mutant::ReusedName, "uniqueness of names", |desk| {

@@ -180,7 +180,7 @@ fn nothing_is_left_unfinished() {
 #[test]
 fn the_fields_words_are_used() {
     // Each word, what to say instead, and the uses that stay: released names and ordinary English.
-    let words: [(&str, &str, &[&str]); 9] = [
+    let words: [(&str, &str, &[&str]); 11] = [
         ("luck", "random numbers, random seed", &[]),
         ("misfit", "invalid value", &[]),
         ("befall", "allowed faults", &[]),
@@ -189,6 +189,8 @@ fn the_fields_words_are_used() {
         ("told", "notified, received", &["told:", "told(", "*told", "as told", "leader told"]),
         ("patience", "timeout", &[".patience", "patience:", "::patience", "\"patience\""]),
         ("ground", "test setup", &["ground(", "::ground", ".ground", "ground:", "`ground`"]),
+        ("hands", "callbacks", &["hands ", "hands`", ".hands", "get hands"]),
+        ("glance", "summary", &["fn glance(&self", ".glance", "::glance", "glance:", "\"glance\""]),
         ("NodeGlance", "NodeSummary", &[]),
     ];
     let explains = ["tests/released", "tests/tidy.rs", "docs/ARCHITECTURE.md"];
@@ -200,6 +202,8 @@ fn the_fields_words_are_used() {
         for (number, line) in numbered(&text) {
             for part in line.split(|c: char| !c.is_alphanumeric() && c != '_') {
                 if let Some((word, better, kept)) = words.iter().find(|(word, ..)| *word == part)
+                    // In JSON the field has its released name, and so it has in the page.
+                    && (*word != "glance" || path.ends_with(".rs"))
                     && !kept.iter().any(|kept| line.contains(kept))
                 {
                     wrong.push(format!("{path}:{number}: {word}; better: {better}"));

@@ -90,7 +90,7 @@ pub trait Core: Clone + Sized + 'static {
 
     /// Names of the numbers that [`Core::glance`] writes, in order. `role` and `epoch` come first.
     const GLANCE: &'static [&'static str];
-    /// Names of the roles, indexed by the glance's `role`.
+    /// Names of the roles, indexed by the `role` of a summary.
     const ROLES: &'static [&'static str];
     /// Names of the built-in client workloads; the first is the default.
     const WORKLOADS: &'static [&'static str];

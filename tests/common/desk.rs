@@ -9,12 +9,12 @@ use synod::base::{
 };
 
 /// A message in flight: sender, receiver, content.
-pub type LetterOf<C> = (NodeId, NodeId, <C as Core>::Message);
+pub type EnvelopeOf<C> = (NodeId, NodeId, <C as Core>::Message);
 
 pub struct DeskOf<C: Core> {
     pub options: Arc<C::Options>,
     pub cores: Vec<C>,
-    pub letters: VecDeque<LetterOf<C>>,
+    pub in_flight: VecDeque<EnvelopeOf<C>>,
     /// The running timers, each with the duration to which it was set.
     pub timers: Vec<BTreeMap<C::Timer, Micros>>,
     pub facts: Vec<(NodeId, C::Milestone)>,
@@ -44,7 +44,7 @@ impl<C: Core> DeskOf<C> {
         let mut desk = DeskOf {
             options: Arc::new(options),
             cores: Vec::new(),
-            letters: VecDeque::new(),
+            in_flight: VecDeque::new(),
             timers: Vec::new(),
             facts: Vec::new(),
             replies: Vec::new(),
@@ -111,7 +111,7 @@ impl<C: Core> DeskOf<C> {
         self.effects.clone_from(&out.list);
         for effect in out.list {
             match effect {
-                Effect::Send { to, message } => self.letters.push_back((node(id), to, message)),
+                Effect::Send { to, message } => self.in_flight.push_back((node(id), to, message)),
                 Effect::SetTimer { timer, after } => {
                     self.timers[id].insert(timer, after);
                 }
@@ -156,7 +156,7 @@ impl<C: Core> DeskOf<C> {
         self.input(to, Input::Message { from: node(from), message });
     }
 
-    pub fn receive(&mut self, (from, to, message): LetterOf<C>) {
+    pub fn receive(&mut self, (from, to, message): EnvelopeOf<C>) {
         self.give(from.index(), to.index(), message);
     }
 
@@ -173,10 +173,10 @@ impl<C: Core> DeskOf<C> {
     }
 
     /// Delivers `message`, and returns what the receiver sends at once.
-    pub fn hand(&mut self, from: usize, to: usize, message: C::Message) -> Vec<LetterOf<C>> {
-        let before = self.letters.len();
+    pub fn hand(&mut self, from: usize, to: usize, message: C::Message) -> Vec<EnvelopeOf<C>> {
+        let before = self.in_flight.len();
         self.give(from, to, message);
-        self.letters.drain(before..).collect()
+        self.in_flight.drain(before..).collect()
     }
 
     pub fn fire(&mut self, id: usize, timer: C::Timer) {
@@ -186,11 +186,11 @@ impl<C: Core> DeskOf<C> {
     }
 
     /// Delivers all messages in order, and those that follow from them. Messages that `lost` selects are dropped.
-    pub fn deliver(&mut self, lost: impl Fn(&LetterOf<C>) -> bool) {
+    pub fn deliver(&mut self, lost: impl Fn(&EnvelopeOf<C>) -> bool) {
         for _ in 0..200_000 {
-            let Some(letter) = self.letters.pop_front() else { return };
-            if !lost(&letter) && letter.1.index() < self.cores.len() {
-                self.receive(letter);
+            let Some(envelope) = self.in_flight.pop_front() else { return };
+            if !lost(&envelope) && envelope.1.index() < self.cores.len() {
+                self.receive(envelope);
             }
         }
         panic!("the nodes never stop sending messages");
@@ -201,9 +201,9 @@ impl<C: Core> DeskOf<C> {
     }
 
     /// Removes the messages that `held` selects, and returns them.
-    pub fn hold(&mut self, held: impl Fn(&LetterOf<C>) -> bool) -> Vec<LetterOf<C>> {
-        let (held, rest) = self.letters.drain(..).partition(held);
-        self.letters = rest;
+    pub fn hold(&mut self, held: impl Fn(&EnvelopeOf<C>) -> bool) -> Vec<EnvelopeOf<C>> {
+        let (held, rest) = self.in_flight.drain(..).partition(held);
+        self.in_flight = rest;
         held.into()
     }
 

@@ -26,7 +26,7 @@ fn requests_are_handed_on_to_a_replica() {
     let request = desk.ask_next(4, 1, put(&key, text("a")));
     let first = replicas(&desk, &key)[0];
     assert!(
-        matches!(&desk.letters[0], (from, to, Message::Forward(_)) if from.index() == 4 && to.index() == first)
+        matches!(&desk.in_flight[0], (from, to, Message::Forward(_)) if from.index() == 4 && to.index() == first)
     );
     desk.deliver_all();
     assert!(matches!(desk.reply(request), Some(Reply::Stored(_))));
@@ -67,7 +67,7 @@ fn the_next_node_stands_in_and_hands_over() {
     assert!(desk.values(3, &key).is_empty() && desk.cores[3].owed().is_empty());
 }
 
-/// A letter that gets lost is no handing over.
+/// A message that gets lost is no handing over.
 #[test]
 fn what_is_kept_for_others_is_kept_until_it_has_arrived() {
     let mut desk = Desk::new(4, Options::default());
@@ -115,7 +115,7 @@ fn a_coordinator_widens_its_circle() {
     let key = foreign_key(&desk, 4);
     let list = replicas(&desk, &key);
     let request = desk.ask_next(list[0], 1, put(&key, text("a")));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.clocks[list[0]] += Micros(desk.options.patience.0 / 2);
     desk.fire(list[0], Timer::Patience);
     desk.deliver(|(_, to, _)| list[1..].contains(&to.index()));
@@ -142,16 +142,16 @@ fn comparing_costs_what_differs() {
         desk.ask_next(0, 2, blind(key, text("changed")));
     }
     desk.ask_next(1, 3, blind("key 44", text("changed elsewhere")));
-    desk.letters.clear();
-    let (mut items, mut letters) = (0, 0);
+    desk.in_flight.clear();
+    let (mut items, mut envelopes) = (0, 0);
     desk.fire(0, Timer::AntiEntropy);
-    while let Some((from, to, message)) = desk.letters.pop_front() {
-        letters += 1;
+    while let Some((from, to, message)) = desk.in_flight.pop_front() {
+        envelopes += 1;
         if let Message::Entries(entries) = &message {
             items += entries.items.len();
         }
         let answers = desk.hand(from.index(), to.index(), message);
-        desk.letters.extend(answers);
+        desk.in_flight.extend(answers);
     }
     assert!(items <= 2 * 4, "{items} keys were sent for 4 that differ");
     assert!(letters <= 24, "{letters} letters");
@@ -236,7 +236,7 @@ fn only_who_keeps_a_key_takes_it_for_good() {
     desk.fire(2, Timer::Gossip);
     let handoffs = desk.hold(|(_, _, message)| matches!(message, Message::Handoff(_)));
     let (from, to, handoff) = handoffs[0].clone();
-    desk.letters.clear();
+    desk.in_flight.clear();
     let answer = desk.hand(from.index(), to.index(), handoff);
     assert!(answer.is_empty(), "it does not confirm: {answer:?}");
     assert_eq!(desk.values(2, &key), ["a"]);
@@ -386,7 +386,7 @@ fn a_message_that_is_too_old_is_sent_again() {
     for _ in 0..40 {
         desk.clocks[1] += desk.options.gossip;
         desk.fire(1, Timer::Gossip);
-        desk.letters.clear();
+        desk.in_flight.clear();
     }
     let request = desk.ask_next(0, 1, put("x", text("a")));
     desk.deliver(|(_, to, _)| to.index() == 2);

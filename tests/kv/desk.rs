@@ -2,14 +2,14 @@
 
 pub use crate::common::desk::node;
 
-use crate::common::desk::{DeskOf, LetterOf};
+use crate::common::desk::{DeskOf, EnvelopeOf};
 use std::sync::Arc;
 use synod::base::RequestId;
 use synod::protocol::kv::{
     Basis, Context, Delete, Found, Kv, Op, Options, Put, Reply, Timer, Value,
 };
 
-pub type Letter = LetterOf<Kv>;
+pub type Envelope = EnvelopeOf<Kv>;
 pub type Desk = DeskOf<Kv>;
 
 impl DeskOf<Kv> {

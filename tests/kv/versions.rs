@@ -12,7 +12,7 @@ fn two_themes_are_a_conflict_until_somebody_resolves_it() {
     let theme = |name: &str| Value::Record([("theme".into(), text(name))].into());
     desk.ask_next(0, 1, put("config", theme("dark")));
     desk.ask_next(1, 2, put("config", theme("light")));
-    desk.letters.clear();
+    desk.in_flight.clear();
     for (id, theme) in [(0, "dark"), (1, "light")] {
         assert_eq!(desk.values(id, "config"), [format!("theme {theme}")]);
     }
@@ -195,9 +195,9 @@ fn the_last_writer_is_the_same_everywhere() {
         desk.clocks[id] = Micros::from_ms(ms);
         desk.ask_next(id, id as u32, put("x", Value::Number(ms as i64)));
     }
-    let mut letters: Vec<_> = desk.hold(|_| true);
-    letters.reverse();
-    desk.letters = letters.into();
+    let mut envelopes: Vec<_> = desk.hold(|_| true);
+    envelopes.reverse();
+    desk.in_flight = envelopes.into();
     desk.deliver_all();
     for id in 0..3 {
         assert_eq!(desk.values(id, "x"), ["30"]);

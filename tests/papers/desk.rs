@@ -2,14 +2,14 @@
 
 pub use crate::common::desk::node;
 
-use crate::common::desk::{DeskOf, LetterOf};
+use crate::common::desk::{DeskOf, EnvelopeOf};
 use std::sync::Arc;
 use synod::base::Core;
 use synod::protocol::machine::KvOp;
 use synod::protocol::raft::{Append, Ask, Entry, KvRaft, Op, Options, Payload, Position, Timer};
 
 pub type Message = <KvRaft as Core>::Message;
-pub type Letter = LetterOf<KvRaft>;
+pub type Envelope = EnvelopeOf<KvRaft>;
 pub type Desk = DeskOf<KvRaft>;
 
 /// The defaults, where every node takes vote requests even while it hears a leader.
@@ -21,8 +21,8 @@ impl DeskOf<KvRaft> {
     /// Delivers messages in order until `done` is true.
     pub fn deliver_until(&mut self, done: impl Fn(&Desk) -> bool) {
         while !done(self) {
-            let letter = self.letters.pop_front().expect("the condition holds before the end");
-            self.receive(letter);
+            let letter = self.in_flight.pop_front().expect("the condition holds before the end");
+            self.receive(envelope);
         }
     }
 
@@ -82,6 +82,6 @@ pub fn get(key: &str) -> Op<KvOp> {
 }
 
 /// Whether the one answer is a vote granted.
-pub fn granted(letters: &[Letter]) -> bool {
-    matches!(letters, [(_, _, Message::RequestVoteReply(vote))] if vote.granted)
+pub fn granted(envelopes: &[Envelope]) -> bool {
+    matches!(envelopes, [(_, _, Message::RequestVoteReply(vote))] if vote.granted)
 }

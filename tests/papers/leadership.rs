@@ -1,6 +1,6 @@
 //! Handing leadership over, leases, and protecting a leader that works (thesis, 3.10, 4.2.3, 6.2, 6.4).
 
-use super::desk::{Desk, Letter, Message, ask_vote, at, get, granted, node, put, unprotected};
+use super::desk::{Desk, Envelope, Message, ask_vote, at, get, granted, node, put, unprotected};
 use synod::base::Micros;
 use synod::protocol::machine::KvOutput;
 use synod::protocol::raft::{Admin, Ask, Op, Options, Reads, Reply, Timer};
@@ -15,12 +15,12 @@ fn leadership_is_handed_over() {
     assert!(desk.cores[2].is_leader() && !desk.cores[0].is_leader());
 }
 
-/// A cluster whose leader 0 has asked node 2 to take over; that letter is held back.
-fn handing_over(options: Options) -> (Desk, Letter) {
+/// A cluster whose leader 0 has asked node 2 to take over; that message is held back.
+fn handing_over(options: Options) -> (Desk, Envelope) {
     let mut desk = Desk::new(3, options);
     desk.elect(0);
     desk.ask(0, 9, 1, Op::Admin(Admin::Transfer(node(2))));
-    let mut timeout_now = desk.hold(|letter| matches!(letter.2, Message::TimeoutNow { .. }));
+    let mut timeout_now = desk.hold(|envelope| matches!(envelope.2, Message::TimeoutNow { .. }));
     let timeout_now = timeout_now.pop().expect("its log is the leader's already");
     desk.deliver_all();
     (desk, timeout_now)
@@ -53,7 +53,7 @@ fn a_transfer_is_done_when_the_node_leads_that_was_asked_for() {
     assert_eq!(desk.answers(9), [&Reply::NotLeader(None)]);
     // It succeeds; the client follows the redirection.
     let (mut desk, timeout_now) = handing_over(Options::default());
-    desk.letters.push_back(timeout_now);
+    desk.in_flight.push_back(timeout_now);
     desk.deliver_all();
     assert_eq!(desk.answers(9), [&ask_there]);
     desk.ask(2, 9, 1, Op::Admin(Admin::Transfer(node(2))));
@@ -72,8 +72,8 @@ fn there_is_no_lease_once_a_node_was_asked_to_take_over() {
     desk.deliver_all();
     // All in the same moment, by perfect clocks.
     let campaign = desk.hand(0, 2, timeout_now.2);
-    desk.letters.extend(campaign);
-    let cut_off = |(from, to, _): &Letter| from.index() == 0 || to.index() == 0;
+    desk.in_flight.extend(campaign);
+    let cut_off = |(from, to, _): &Envelope| from.index() == 0 || to.index() == 0;
     desk.deliver(cut_off);
     assert!(desk.cores[2].is_leader() && desk.cores[0].is_leader());
     desk.ask(2, 4, 1, put("x", 5));
@@ -85,7 +85,7 @@ fn there_is_no_lease_once_a_node_was_asked_to_take_over() {
     let mut desk = Desk::new(3, lease);
     desk.elect(0);
     desk.ask(0, 1, 1, put("x", 1));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.ask(0, 9, 1, Op::Admin(Admin::Transfer(node(2))));
     desk.fire(0, Timer::Transfer);
     desk.fire(0, Timer::Heartbeat);

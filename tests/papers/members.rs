@@ -1,6 +1,6 @@
 //! Changes of the members (section 6; thesis, chapter 4).
 
-use super::desk::{Desk, Letter, append, at, entries, node, put, unprotected};
+use super::desk::{Desk, Envelope, append, at, entries, node, put, unprotected};
 use synod::protocol::raft::{Admin, Milestone, Op, Options, Reply, Timer};
 
 /// Two clusters whose leader 0 and node 1 have C_old,new in their logs, and nobody else has: one
@@ -152,7 +152,7 @@ fn an_addition_can_be_taken_back() {
     let mut desk = Desk::new(3, Options::default());
     let newcomer = desk.join();
     desk.elect(0);
-    let dead = |letter: &Letter| letter.1 == node(newcomer);
+    let dead = |envelope: &Envelope| envelope.1 == node(newcomer);
     desk.ask(0, 9, 1, Op::Admin(Admin::Add(node(newcomer))));
     desk.deliver(dead);
     desk.ask(0, 8, 1, Op::Admin(Admin::Remove(node(newcomer))));
@@ -169,7 +169,7 @@ fn a_learner_does_not_keep_a_removed_leader_in_office() {
     let mut desk = Desk::new(3, Options::default());
     let newcomer = desk.join();
     desk.elect(0);
-    let dead = |letter: &Letter| letter.1 == node(newcomer);
+    let dead = |envelope: &Envelope| envelope.1 == node(newcomer);
     desk.ask(0, 9, 1, Op::Admin(Admin::Add(node(newcomer))));
     desk.deliver(dead);
     desk.ask(0, 8, 1, Op::Admin(Admin::Remove(node(0))));
@@ -193,15 +193,15 @@ fn a_learner_that_becomes_a_voter_stands_for_election() {
     let mut lost = 0;
     while desk.cores[0].config().is_joint() {
         // What is sent to it of C_old,new is lost, so that it gets both in one append.
-        lost += desk.hold(|letter| letter.1 == node(4)).len();
-        let (from, to, message) = desk.letters.pop_front().expect("a majority of both answers");
+        lost += desk.hold(|envelope| envelope.1 == node(4)).len();
+        let (from, to, message) = desk.in_flight.pop_front().expect("a majority of both answers");
         let answers = desk.hand(from.index(), to.index(), message);
-        desk.letters.extend(answers);
+        desk.in_flight.extend(answers);
     }
     assert!(lost > 0);
-    desk.hold(|letter| [2, 3].contains(&letter.1.index()));
+    desk.hold(|envelope| [2, 3].contains(&envelope.1.index()));
     desk.deliver_until(|desk| desk.cores[4].config().voters.len() == 5);
-    desk.letters.clear();
+    desk.in_flight.clear();
     assert_eq!(desk.cores[4].config().voters.len(), 5);
     assert_eq!(desk.cores[2].config().outgoing.len(), 4, "it has C_old,new at the most");
     desk.wait();
@@ -218,7 +218,7 @@ fn a_node_that_is_being_removed_stands_for_election() {
     desk.elect(0);
     desk.ask(0, 9, 1, Op::Admin(Admin::Remove(node(0))));
     desk.deliver_until(|desk| !desk.cores[0].config().is_joint());
-    desk.letters.clear();
+    desk.in_flight.clear();
     assert!(desk.cores[1].config().is_joint(), "C_new is on node 0 alone");
     desk.restart(0);
     desk.wait();
@@ -226,7 +226,7 @@ fn a_node_that_is_being_removed_stands_for_election() {
     desk.deliver_all();
     assert!(!desk.cores[1].is_leader(), "its log is too old");
     desk.fire(0, Timer::Election);
-    assert_eq!(desk.letters.len(), 1, "its own vote is not enough");
+    assert_eq!(desk.in_flight.len(), 1, "its own vote is not enough");
     desk.deliver_all();
     assert_eq!(desk.cores[1].config().voters, [node(1)]);
     assert!(!desk.cores[0].is_leader(), "it steps down again");
@@ -246,9 +246,9 @@ fn a_removed_node_does_not_stand_for_election() {
     }
     desk.wait();
     desk.fire(3, Timer::Election);
-    assert!(desk.letters.is_empty());
+    assert!(desk.in_flight.is_empty());
     desk.fire(0, Timer::Heartbeat);
-    assert_eq!(desk.letters.len(), 2, "nobody speaks to it any more");
+    assert_eq!(desk.in_flight.len(), 2, "nobody speaks to it any more");
 }
 
 /// Section 6: "removed servers can disrupt the cluster". They do not where the leader is protected,

@@ -1,6 +1,6 @@
 //! Snapshots (section 7).
 
-use super::desk::{Desk, Letter, Message, append, at, entries, put};
+use super::desk::{Desk, Envelope, Message, append, at, entries, put};
 use synod::base::{Core, Micros};
 use synod::protocol::machine::KvOutput;
 use synod::protocol::raft::{Options, Reply, Timer};
@@ -18,8 +18,8 @@ fn a_snapshot_brings_a_follower_up_to_date() {
     let mut old = None;
     for _ in 0..20 {
         desk.fire(0, Timer::Heartbeat);
-        let snapshot = |letter: &&Letter| matches!(letter.2, Message::InstallSnapshot { .. });
-        old = old.or_else(|| desk.letters.iter().find(snapshot).cloned());
+        let snapshot = |envelope: &&Envelope| matches!(envelope.2, Message::InstallSnapshot { .. });
+        old = old.or_else(|| desk.in_flight.iter().find(snapshot).cloned());
         desk.deliver_all();
         desk.pass_time(Micros::from_ms(400));
     }

@@ -72,8 +72,8 @@ impl DeskOf<Paxos> {
 
     /// Delivers the messages from one node to another, and no others.
     pub fn pass(&mut self, from: usize, to: usize) {
-        let held = self.hold(|letter| (letter.0, letter.1) == (node(from), node(to)));
-        held.into_iter().for_each(|letter| self.receive(letter));
+        let held = self.hold(|envelope| (envelope.0, envelope.1) == (node(from), node(to)));
+        held.into_iter().for_each(|envelope| self.receive(envelope));
     }
 
     /// Makes a node the leader, with everybody's help.
@@ -85,7 +85,7 @@ impl DeskOf<Paxos> {
 
     /// What a node proposes for each slot in the messages that are in flight.
     pub fn proposals(&self, of: usize) -> BTreeMap<u64, String> {
-        let accepts = self.letters.iter().filter_map(|letter| match letter {
+        let accepts = self.in_flight.iter().filter_map(|envelope| match envelope {
             (from, _, Message::Accept(accept)) if *from == node(of) => Some(accept),
             _ => None,
         });

@@ -26,7 +26,7 @@ fn a_leader_needs_only_phase_2() {
     desk.elect(0);
     for serial in 1..=10 {
         desk.ask(0, 1, serial, put(serial as i64));
-        let kinds = desk.letters.iter().map(|(_, _, message)| message);
+        let kinds = desk.in_flight.iter().map(|(_, _, message)| message);
         assert_eq!(kinds.clone().count(), 4, "one message to each of the others");
         assert!(!kinds.clone().any(is_prepare));
         desk.deliver_all();
@@ -67,7 +67,7 @@ fn a_new_leader_finishes_what_was_begun() {
         let mut desk = Desk::new(5, Options::default());
         desk.answers_to(3, 4, prepare(ballot(4, 3)));
         desk.fire(4, Timer::Election);
-        desk.letters.clear();
+        desk.in_flight.clear();
         for (acceptor, reports) in reports.iter().enumerate() {
             let reports =
                 reports.iter().map(|(slot, round, n)| report(*slot, ballot(*round, 0), value(*n)));
@@ -76,14 +76,14 @@ fn a_new_leader_finishes_what_was_begun() {
                 reports: reports.collect(),
                 snapshot: None,
             });
-            let before = desk.letters.len();
+            let before = desk.in_flight.len();
             desk.give(acceptor, 4, sent);
-            assert!(acceptor == 1 || desk.letters.len() == before, "two are not enough");
+            assert!(acceptor == 1 || desk.in_flight.len() == before, "two are not enough");
         }
         let expected: BTreeMap<u64, String> =
             expected.iter().map(|(slot, text)| (*slot, (*text).to_owned())).collect();
         assert_eq!(desk.proposals(4), expected, "{reports:?}");
-        desk.letters.clear();
+        desk.in_flight.clear();
         desk.ask(4, 1, 1, put(5));
         let next = BTreeMap::from([(*free, "put x 5".to_owned())]);
         assert_eq!(desk.proposals(4), next, "the first free slot, {reports:?}");
@@ -96,7 +96,7 @@ fn nothing_is_executed_after_a_gap() {
     let mut desk = Desk::new(3, Options::default());
     desk.elect(0);
     desk.ask(0, 1, 1, put(1));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.ask(0, 2, 1, put(2));
     desk.deliver_all();
     assert_eq!(desk.chosen(0, 2).as_deref(), Some("put x 2"));
@@ -259,10 +259,10 @@ fn a_lease_lets_the_leader_answer_reads() {
         desk.deliver_all();
         for (after, at_once) in [(span - 1, true), (span, false)] {
             desk.clocks.fill(asked + ms(after));
-            desk.letters.clear();
+            desk.in_flight.clear();
             let before = desk.replies.len();
             desk.ask(0, 7, after, get());
-            assert_eq!(desk.letters.is_empty(), at_once, "{after} ms, drift {drift}");
+            assert_eq!(desk.in_flight.is_empty(), at_once, "{after} ms, drift {drift}");
             assert_eq!(desk.replies.len() - before, usize::from(at_once));
         }
     }
@@ -350,7 +350,7 @@ fn a_leader_repeats_only_its_own_proposals() {
         desk.elect(0);
         desk.ask(0, 1, 1, put(1));
         desk.ask(0, 2, 1, put(2));
-        desk.letters.clear();
+        desk.in_flight.clear();
         let later = put_value(7, 1, 7);
         desk.answers_to(1, 0, accepted(ballot(1, 0), 2, put_value(2, 1, 2)));
         if chosen {
@@ -364,7 +364,7 @@ fn a_leader_repeats_only_its_own_proposals() {
                 desk.fire(0, Timer::Heartbeat);
             }
         }
-        for (_, _, message) in &desk.letters {
+        for (_, _, message) in &desk.in_flight {
             if let Message::Accept(accept) = message {
                 let values = accept.values.slots_from(accept.slot);
                 for (slot, value) in values {
@@ -447,7 +447,7 @@ fn a_long_log_is_recovered_whole() {
         .map(|slot| report(slot, ballot(1, 0), put_value(1, slot, slot as i64)))
         .collect();
     desk.fire(2, Timer::Election);
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.give(1, 2, promise(ballot(1, 2), &reports));
     let proposals = desk.proposals(2);
     assert_eq!(proposals.len(), 600);

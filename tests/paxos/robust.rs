@@ -18,7 +18,7 @@ fn garbage_is_dropped_with_a_reason() {
         } else {
             desk.propose(0, 1, "A");
         }
-        desk.letters.clear();
+        desk.in_flight.clear();
         let before = desk.cores[0].clone();
         desk.refuses_garbage(0);
         assert_eq!(desk.cores[0], before);
@@ -95,7 +95,7 @@ fn nothing_that_arrives_makes_a_node_panic() {
                 1 => desk.ask(to, from as u32, number(&mut rng), put(1)),
                 2 => desk.restart(to),
                 3..=5 => {
-                    if let Some((from, to, message)) = desk.letters.pop_front() {
+                    if let Some((from, to, message)) = desk.in_flight.pop_front() {
                         desk.answers_to(from.index(), to.index(), message);
                     }
                 }
@@ -104,7 +104,7 @@ fn nothing_that_arrives_makes_a_node_panic() {
                     desk.answers_to(from, to, message);
                 }
             }
-            desk.letters.truncate(50);
+            desk.in_flight.truncate(50);
             desk.facts.clear();
             desk.ignored.clear();
             let _ = desk.cores[to].view();

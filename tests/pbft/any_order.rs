@@ -47,9 +47,9 @@ fn replicas_agree_whatever_the_order_of_messages() {
                     let (from, message) = old[again].clone();
                     desk.input(rng.between(0, 3) as usize, Input::Message { from, message });
                 }
-                _ if !desk.letters.is_empty() => {
-                    let place = rng.between(0, desk.letters.len() as u64 - 1) as usize;
-                    let (from, to, message) = desk.letters.remove(place).expect("it is there");
+                _ if !desk.in_flight.is_empty() => {
+                    let place = rng.between(0, desk.in_flight.len() as u64 - 1) as usize;
+                    let (from, to, message) = desk.in_flight.remove(place).expect("it is there");
                     old.push((from, message.clone()));
                     desk.input(to.index(), Input::Message { from, message });
                 }

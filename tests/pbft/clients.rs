@@ -84,7 +84,7 @@ fn a_request_is_executed_once() {
     for replica in 0..4 {
         desk.ask(replica, 0, 2, put("x", 2));
     }
-    assert!(desk.letters.is_empty(), "nothing is ordered again");
+    assert!(desk.in_flight.is_empty(), "nothing is ordered again");
     assert_eq!(desk.replies.len(), 4, "each sends its last reply again");
     desk.ask(0, 0, 1, put("x", 1));
     assert!(desk.dropped("a request older than the client's latest"));
@@ -100,7 +100,7 @@ fn a_request_needs_its_clients_signature() {
         let (id, op) = (id(0, 1), put("x", 1));
         let input = synod::base::Input::Request { id, op, stamp: stolen };
         desk.input(0, input);
-        assert!(desk.letters.is_empty());
+        assert!(desk.in_flight.is_empty());
         assert!(desk.dropped("a request that its client did not sign"));
     }
 }
@@ -110,7 +110,7 @@ fn a_request_needs_its_clients_signature() {
 fn a_backup_relays_requests() {
     let mut desk = Desk::new(4, Options::default());
     desk.ask(2, 0, 1, put("x", 1));
-    assert_eq!(desk.letters.len(), 1);
+    assert_eq!(desk.in_flight.len(), 1);
     assert!(desk.timers[2].contains_key(&Timer::ViewChange));
     desk.deliver_all();
     assert_eq!(desk.executed(), [1; 4]);
@@ -129,7 +129,7 @@ fn reads_may_be_answered_at_once() {
     for replica in 0..4 {
         desk.ask(replica, 0, 7, get());
     }
-    assert!(desk.letters.is_empty(), "replicas send each other nothing");
+    assert!(desk.in_flight.is_empty(), "replicas send each other nothing");
     let replies: Vec<Reply> = desk.replies.iter().map(|(.., reply)| reply.clone()).collect();
     let expected = [Judgement::Wait, Judgement::Wait, Judgement::Done, Judgement::Done];
     assert_eq!(judged(&desk, 4, &replies)[..3], expected[..3]);

@@ -2,7 +2,7 @@
 
 pub use crate::common::desk::node;
 
-use crate::common::desk::{DeskOf, LetterOf};
+use crate::common::desk::{DeskOf, EnvelopeOf};
 use std::sync::Arc;
 use synod::base::{Conduct, Input, RequestId, Wire};
 use synod::protocol::machine::KvOp;
@@ -10,7 +10,7 @@ use synod::protocol::pbft::{
     Authentication, Keys, Message, Options, Pbft, Phase, PrePrepare, Request, Sealed, Vote, Way,
 };
 
-pub type Letter = LetterOf<Pbft>;
+pub type Envelope = EnvelopeOf<Pbft>;
 pub type Desk = DeskOf<Pbft>;
 
 pub fn put(key: &str, value: i64) -> KvOp {
@@ -67,9 +67,9 @@ impl DeskOf<Pbft> {
     }
 }
 
-/// Whether a letter is one of these kinds.
-pub fn is(letter: &Letter, kinds: &[&str]) -> bool {
-    kinds.contains(&kind(&letter.2))
+/// Whether a message is one of these kinds.
+pub fn is(envelope: &Envelope, kinds: &[&str]) -> bool {
+    kinds.contains(&kind(&envelope.2))
 }
 
 pub fn kind(message: &Message) -> &'static str {

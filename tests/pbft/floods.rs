@@ -36,12 +36,12 @@ fn early_messages_of_one_replica_displace_no_others() {
 fn made_up_acknowledgements_displace_no_others() {
     let mut desk = Desk::new(4, macs());
     (1..4).for_each(|id| desk.ask(id, 0, 1, put("x", 1)));
-    desk.deliver(|letter| letter.1 == node(0));
+    desk.deliver(|envelope| envelope.1 == node(0));
     (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
-    let changes = desk.hold(|letter| letter.1 == node(1) && is(letter, &["ViewChange"]));
+    let changes = desk.hold(|envelope| envelope.1 == node(1) && is(envelope, &["ViewChange"]));
     assert_eq!(changes.len(), 2);
     // Node 1 first receives the acknowledgements of nodes 2 and 3 for each other's view change.
-    desk.deliver(|letter| letter.1 == node(0));
+    desk.deliver(|envelope| envelope.1 == node(0));
     for k in 0..200u64 {
         let (view, digest) = (1, Digest::of(&k));
         let of = node(2 + k as usize % 2);
@@ -52,7 +52,7 @@ fn made_up_acknowledgements_displace_no_others() {
     for (_, _, change) in changes {
         said.extend(desk.hand(0, 1, change));
     }
-    assert!(said.iter().any(|letter| is(letter, &["NewView"])));
+    assert!(said.iter().any(|envelope| is(envelope, &["NewView"])));
 }
 
 /// A replica that asks for what it lacks still has its own messages.
@@ -65,8 +65,8 @@ fn no_replica_receives_its_own_pre_prepare() {
     for (asks, orders) in [(0, 0), (2, 1)] {
         let status = note(&desk, asks, 1, status);
         let said = desk.hand(0, 1, status);
-        assert!(said.iter().any(|letter| is(letter, &["Commit"])));
-        let sent = said.iter().filter(|letter| is(letter, &["PrePrepare"]));
+        assert!(said.iter().any(|envelope| is(envelope, &["Commit"])));
+        let sent = said.iter().filter(|envelope| is(envelope, &["PrePrepare"]));
         assert_eq!(sent.count(), orders, "to node {asks}");
     }
 }
@@ -87,5 +87,5 @@ fn a_late_old_checkpoint_displaces_no_newer_one() {
     }
     let checkpoint = announced(&desk, 2, 110);
     let said = desk.hand(0, 1, checkpoint);
-    assert!(said.iter().any(|letter| is(letter, &["Fetch"])));
+    assert!(said.iter().any(|envelope| is(envelope, &["Fetch"])));
 }

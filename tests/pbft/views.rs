@@ -16,7 +16,7 @@ fn views(desk: &Desk) -> Vec<(u64, bool)> {
 
 /// The numbers that a new view begins with, and whether each has a request.
 fn chosen(desk: &Desk, view: u64) -> Vec<(u64, bool)> {
-    let found = desk.letters.iter().find_map(|letter| match &letter.2 {
+    let found = desk.in_flight.iter().find_map(|envelope| match &envelope.2 {
         Message::NewView(sealed) if sealed.body().view == view => Some(Arc::clone(sealed)),
         _ => None,
     });
@@ -65,16 +65,16 @@ fn the_timer_runs_for_one_request_at_a_time() {
     assert!(runs(&desk, 2));
     desk.ask(2, 1, 1, put("y", 1));
     let (first, second): (Vec<_>, Vec<_>) =
-        desk.hold(|_| true).into_iter().partition(|letter| match &letter.2 {
+        desk.hold(|_| true).into_iter().partition(|envelope| match &envelope.2 {
             Message::Relay(request) => request.id().client == 0,
             _ => false,
         });
     // The second request is executed first. The timer keeps running for the first one.
     desk.timers[2].insert(Timer::ViewChange, Micros(1));
-    desk.letters.extend(second);
+    desk.in_flight.extend(second);
     desk.deliver_all();
     assert_eq!(desk.timers[2].get(&Timer::ViewChange), Some(&Micros(1)));
-    desk.letters.extend(first);
+    desk.in_flight.extend(first);
     desk.deliver_all();
     assert_eq!(desk.executed(), [2; 4]);
     assert!((0..4).all(|id| !runs(&desk, id)));
@@ -93,14 +93,14 @@ fn timeouts_double() {
         desk.ask(id, 0, 1, put("x", 1));
         assert_eq!(timeout(&desk, id), Some(first));
     }
-    desk.letters.clear();
+    desk.in_flight.clear();
     for (times, doubled) in [1, 2, 4, 8, 16].into_iter().enumerate() {
         for id in 1..4 {
             desk.fire(id, Timer::ViewChange);
         }
         assert_eq!(timeout(&desk, 1), None, "the others have not asked for the view yet");
         // No new view ever begins.
-        desk.deliver(|letter| is(letter, &["NewView"]) || letter.0 == node(0));
+        desk.deliver(|envelope| is(envelope, &["NewView"]) || envelope.0 == node(0));
         if desk.cores[(times + 1) % 4].is_active() {
             assert_eq!(views(&desk)[(times + 1) % 4], (times as u64 + 1, true));
         }
@@ -139,12 +139,13 @@ fn a_replica_joins_f_plus_one_others() {
             desk.ask(id, 0, 1, put("x", 1));
             desk.fire(id, Timer::ViewChange);
         }
-        let first: Vec<_> = desk.hold(|letter| letter.1 == node(2) && is(letter, &["ViewChange"]));
+        let first: Vec<_> =
+            desk.hold(|envelope| envelope.1 == node(2) && is(envelope, &["ViewChange"]));
         let [a, b, c] = &first[..] else {
             panic!("three view changes to node 2");
         };
-        for (letter, expected) in [(a, (0, true)), (b, (0, true)), (c, (1, false))] {
-            desk.hand(0, 2, letter.2.clone());
+        for (envelope, expected) in [(a, (0, true)), (b, (0, true)), (c, (1, false))] {
+            desk.hand(0, 2, envelope.2.clone());
             assert_eq!(views(&desk)[2], expected);
         }
     }
@@ -160,14 +161,14 @@ fn a_new_view_keeps_what_was_prepared() {
             desk.ask(0, client, 1, put("x", i64::from(client)));
         }
         // Numbers 1 and 3 are prepared. No backup hears of number 2.
-        desk.deliver(|letter| match &letter.2 {
+        desk.deliver(|envelope| match &envelope.2 {
             Message::PrePrepare(sealed) => sealed.body().seq == 2,
-            _ => is(letter, &["Commit"]),
+            _ => is(envelope, &["Commit"]),
         });
         assert_eq!(desk.executed(), [0; 4]);
         (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
-        while !desk.letters.iter().any(|letter| is(letter, &["NewView"])) {
-            let (from, to, message) = desk.letters.pop_front().expect("a new view comes");
+        while !desk.in_flight.iter().any(|envelope| is(envelope, &["NewView"])) {
+            let (from, to, message) = desk.in_flight.pop_front().expect("a new view comes");
             desk.input(to.index(), synod::base::Input::Message { from, message });
         }
         assert_eq!(chosen(&desk, 1), [(1, true), (2, false), (3, true)]);
@@ -188,13 +189,13 @@ fn a_new_view_starts_from_the_newest_checkpoint() {
         let mut desk = Desk::new(4, options);
         for serial in 1..=5 {
             desk.ask(0, 0, serial, put("x", serial as i64));
-            desk.deliver(|letter| letter.1 == node(3));
+            desk.deliver(|envelope| envelope.1 == node(3));
         }
         assert_eq!((desk.executed(), desk.cores[2].low()), (vec![5, 5, 5, 0], 4));
         for id in 1..4 {
             desk.ask(id, 1, 1, put("y", 1));
         }
-        desk.letters.clear();
+        desk.in_flight.clear();
         (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
         desk.deliver_all();
         assert!(views(&desk).iter().all(|view| *view == (1, true)));
@@ -212,7 +213,7 @@ fn backups_check_the_new_view() {
         let mut desk = Desk::new(4, options);
         desk.conduct(1, &[Way::LieViewChange]);
         desk.ask(0, 0, 1, put("x", 1));
-        desk.deliver(|letter| is(letter, &["Commit"]));
+        desk.deliver(|envelope| is(envelope, &["Commit"]));
         [1, 2, 3].into_iter().for_each(|id| desk.fire(id, Timer::ViewChange));
         desk.deliver_all();
         assert_eq!(desk.count(2, "new_view_refused"), 1);
@@ -231,10 +232,10 @@ fn backups_check_the_new_view() {
 fn view_changes_need_proofs() {
     let mut desk = Desk::new(4, Options::default());
     desk.ask(3, 1, 1, put("x", 2));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.conduct(3, &[Way::LieViewChange, Way::Forge]);
     desk.ask(0, 0, 1, put("x", 1));
-    desk.deliver(|letter| is(letter, &["Commit"]));
+    desk.deliver(|envelope| is(envelope, &["Commit"]));
     (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
     desk.deliver_all();
     assert!(desk.ignored.contains(&"a view change with invalid proofs"));
@@ -255,9 +256,9 @@ fn a_new_view_needs_a_quorum_and_its_primary() {
         for id in 1..4 {
             desk.ask(id, 0, 1, put("x", 1));
         }
-        desk.letters.clear();
+        desk.in_flight.clear();
         (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
-        desk.deliver(|letter| is(letter, &["NewView"]));
+        desk.deliver(|envelope| is(envelope, &["NewView"]));
         let of = |desk: &Desk, signer: usize, count: usize, twice: bool| {
             let mut changes: Vec<_> = Vec::new();
             for id in 1..=count {
@@ -290,22 +291,22 @@ fn with_macs_replicas_acknowledge_view_changes() {
     for id in 1..4 {
         desk.ask(id, 0, 1, put("x", 1));
     }
-    desk.letters.clear();
+    desk.in_flight.clear();
     (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
     let acks = |desk: &Desk| {
-        desk.letters.iter().filter(|letter| kind(&letter.2) == "ViewChangeAck").count()
+        desk.in_flight.iter().filter(|envelope| kind(&envelope.2) == "ViewChangeAck").count()
     };
     // Node 2 does not receive node 3's view change, as if its MAC were invalid there.
-    desk.deliver(|letter| {
-        let of_three = letter.0 == node(3) && is(letter, &["ViewChange"]);
-        (of_three && letter.1 == node(2)) || is(letter, &["ViewChangeAck"])
+    desk.deliver(|envelope| {
+        let of_three = envelope.0 == node(3) && is(envelope, &["ViewChange"]);
+        (of_three && envelope.1 == node(2)) || is(envelope, &["ViewChangeAck"])
     });
     assert!(!desk.cores[1].is_active(), "no view change is acknowledged yet");
     // The others acknowledge them again when node 1 asks.
     desk.fire(1, Timer::Status);
     desk.fire(1, Timer::Status);
-    desk.deliver(|letter| {
-        is(letter, &["ViewChange"]) && letter.1 == node(2) && letter.0 == node(3)
+    desk.deliver(|envelope| {
+        is(envelope, &["ViewChange"]) && envelope.1 == node(2) && envelope.0 == node(3)
     });
     assert_eq!(acks(&desk), 0);
     assert!(desk.cores[1].is_active(), "node 0 acknowledges node 3's, and both the others");

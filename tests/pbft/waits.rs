@@ -2,7 +2,7 @@
 //! ever more of them.
 
 use super::windows::{checkpoint, small};
-use crate::desk::{Desk, Letter, is, macs, node, put};
+use crate::desk::{Desk, Envelope, is, macs, node, put};
 use std::sync::Arc;
 use synod::base::{Micros, Monitor};
 use synod::protocol::pbft::{
@@ -11,11 +11,11 @@ use synod::protocol::pbft::{
 
 /// Nodes 0 to 2 execute four numbers without node 3. Then node 3 receives the last checkpoint from
 /// the nodes in `by`. Returns the cluster and node 3's messages.
-fn left_behind(options: Options, by: &[usize]) -> (Desk, Vec<Letter>) {
+fn left_behind(options: Options, by: &[usize]) -> (Desk, Vec<Envelope>) {
     let mut desk = Desk::new(4, small(options));
     for serial in 1..=4 {
         desk.ask(0, 0, serial, put("x", serial as i64));
-        desk.deliver(|letter| letter.1 == node(3));
+        desk.deliver(|envelope| envelope.1 == node(3));
     }
     let digest = desk.facts.iter().find_map(|(_, fact)| match fact {
         Milestone::CheckpointTaken { seq: 4, digest } => Some(*digest),
@@ -37,7 +37,7 @@ fn a_replica_asks_all_others_for_a_state() {
         let (mut desk, _) = left_behind(options, &[1, 2]);
         for _ in 0..3 {
             desk.fire(3, Timer::Status);
-            desk.deliver(|letter| is(letter, &["Fetch"]) && letter.1 != node(0));
+            desk.deliver(|envelope| is(envelope, &["Fetch"]) && envelope.1 != node(0));
         }
         assert_eq!(desk.count(3, "state_fetched"), 1);
     }
@@ -48,7 +48,7 @@ fn a_replica_asks_all_others_for_a_state() {
 fn false_states_do_not_multiply_messages() {
     let (mut desk, said) = left_behind(macs(), &[0, 1, 2]);
     (0..3).for_each(|liar| desk.conduct(liar, &[Way::FalseCheckpoint]));
-    desk.letters.extend(said);
+    desk.in_flight.extend(said);
     let questions = |desk: &Desk| {
         let reasons = desk.ignored.iter();
         let false_ones =
@@ -81,7 +81,7 @@ fn an_older_checkpoint_that_two_replicas_share_counts() {
     for (sender, seq) in [(0, 10), (0, 12), (1, 8), (1, 10)] {
         let message = checkpoint(&desk, sender, seq, Digest::of(&seq));
         let said = desk.hand(0, 3, message);
-        let asks = said.iter().any(|letter| is(letter, &["Fetch"]));
+        let asks = said.iter().any(|envelope| is(envelope, &["Fetch"]));
         assert_eq!(asks, (sender, seq) == (1, 10), "{sender} {seq}");
     }
 }
@@ -105,11 +105,11 @@ fn a_primary_that_executes_nothing_leaves_its_view() {
     for options in [Options::default(), macs()] {
         let mut desk = Desk::new(4, options);
         desk.ask(2, 9, 1, put("y", 1));
-        desk.letters.clear();
+        desk.in_flight.clear();
         desk.fire(2, Timer::ViewChange);
         desk.deliver_all();
-        let withheld = |letter: &Letter| {
-            letter.0 == node(3) && letter.1 != node(1) && !is(letter, &["Prepare"])
+        let withheld = |envelope: &Envelope| {
+            envelope.0 == node(3) && envelope.1 != node(1) && !is(envelope, &["Prepare"])
         };
         (0..4).for_each(|id| desk.ask(id, 0, 1, put("x", 1)));
         desk.deliver(withheld);
@@ -138,19 +138,19 @@ fn a_request_that_a_client_gives_up_does_not_restart_the_timer() {
 fn replicas_acknowledge_view_changes_of_the_present_view() {
     let mut desk = Desk::new(4, macs());
     (1..4).for_each(|id| desk.ask(id, 0, 1, put("x", 1)));
-    desk.letters.clear();
+    desk.in_flight.clear();
     (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
     let change = desk.cores[3].own_view_change().expect("it has left view 0");
     desk.deliver_all();
     desk.ask(3, 0, 2, put("x", 2));
-    desk.letters.clear();
+    desk.in_flight.clear();
     desk.fire(3, Timer::ViewChange);
     desk.deliver_all();
     let query = Note::Query { view: 1, of: node(3), digest: change.content() };
     let to = Party::Replica(node(2));
     let query = Sealed::to_one(&desk.keys(), node(0), to, query);
     let said = desk.hand(0, 2, Message::Note(Arc::new(query)));
-    assert!(said.iter().any(|letter| is(letter, &["ViewChangeAck"])));
+    assert!(said.iter().any(|envelope| is(envelope, &["ViewChangeAck"])));
 }
 
 /// A violation names each node once: two that contradict each other, or one that contradicts

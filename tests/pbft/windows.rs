@@ -36,7 +36,7 @@ fn a_checkpoint_is_stable_with_a_quorum() {
         let mut desk = Desk::new(4, small(options));
         for serial in 1..=2 {
             desk.ask(0, 0, serial, put("x", serial as i64));
-            desk.deliver(|letter| is(letter, &["Checkpoint"]));
+            desk.deliver(|envelope| is(envelope, &["Checkpoint"]));
         }
         assert_eq!(desk.executed(), [2; 4]);
         let own = desk.facts.iter().find_map(|(who, fact)| match fact {
@@ -69,7 +69,7 @@ fn a_replica_that_is_behind_copies_a_state() {
         let mut desk = Desk::new(4, small(options));
         for serial in 1..=9 {
             desk.ask(0, 0, serial, put("x", serial as i64));
-            desk.deliver(|letter| letter.1 == node(3));
+            desk.deliver(|envelope| envelope.1 == node(3));
         }
         assert_eq!(desk.executed(), [9, 9, 9, 0]);
         desk.conduct(1, &[Way::FalseCheckpoint]);
@@ -103,7 +103,7 @@ fn a_replica_refuses_a_false_state() {
     desk.conduct(1, &[Way::FalseCheckpoint]);
     for serial in 1..=4 {
         desk.ask(0, 0, serial, put("x", serial as i64));
-        desk.deliver(|letter| letter.1 == node(3));
+        desk.deliver(|envelope| envelope.1 == node(3));
     }
     // Node 3 asks node 1 first, since node 1 has confirmed the right state.
     let digest = desk.facts.iter().find_map(|(who, fact)| match fact {
@@ -114,10 +114,12 @@ fn a_replica_refuses_a_false_state() {
     for sender in [1, 2] {
         let message = checkpoint(&desk, sender, 4, digest);
         let said = desk.hand(0, 3, message);
-        desk.letters.extend(said);
+        desk.in_flight.extend(said);
     }
     desk.fire(3, Timer::Status);
-    assert!(desk.letters.iter().any(|letter| is(letter, &["Fetch"]) && letter.1 == node(1)));
+    assert!(
+        desk.in_flight.iter().any(|envelope| is(envelope, &["Fetch"]) && envelope.1 == node(1))
+    );
     desk.deliver_all();
     assert!(desk.ignored.contains(&"a state that does not match its digest"));
     assert_eq!((desk.cores[3].executed(), desk.cores[3].machine().value("x")), (4, Some(4)));
@@ -130,7 +132,7 @@ fn no_replica_announces_a_state_that_it_lacks() {
     let mut desk = Desk::new(4, small(macs()));
     for serial in 1..=4 {
         desk.ask(0, 0, serial, put("x", serial as i64));
-        desk.deliver(|letter| letter.1 == node(3));
+        desk.deliver(|envelope| envelope.1 == node(3));
     }
     let taken = |desk: &Desk, id: usize| {
         desk.facts.iter().find_map(|(who, fact)| match fact {
@@ -152,10 +154,10 @@ fn no_replica_announces_a_state_that_it_lacks() {
     let question = status(&desk);
     assert_eq!(desk.hand(0, 3, question), []);
     // Once it has the state, it announces the checkpoint.
-    desk.letters.extend(asks);
+    desk.in_flight.extend(asks);
     desk.deliver_all();
     assert_eq!(taken(&desk, 3), Some(digest));
     let question = status(&desk);
     let answers = desk.hand(0, 3, question);
-    assert!(answers.iter().any(|letter| is(letter, &["Checkpoint"])));
+    assert!(answers.iter().any(|envelope| is(envelope, &["Checkpoint"])));
 }
