@@ -141,7 +141,7 @@ fn a_repeated_request_is_no_new_trip() {
     assert_eq!(cluster.request(0, 1, Request::Book(2)), ["client: abort"]);
 }
 
-/// Until then there are faults; then everything is mended.
+/// Until then there are faults; then all faults have ended.
 const CALM_MS: u64 = 2_000;
 const UNTIL_MS: u64 = 3_000;
 /// The longest that a message travels, where nothing is wrong.

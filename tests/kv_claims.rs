@@ -1,5 +1,4 @@
-//! What scripts and links claim of a key: contexts that nobody was ever given. The store takes them at
-//! their word, and what honest clients write afterwards is stored all the same.
+//! What scripts and links claim of a key: contexts that nobody was ever given. The store trusts them, and what honest clients write afterwards is stored all the same.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod common;

@@ -1,5 +1,5 @@
 //! The key-value store in bulk: small clusters under a mixed load of faults, joins and leaves, with
-//! every invariant watched. Once the network is mended and nobody writes any more, all replicas
+//! every invariant watched. Once the network is healed and nobody writes any more, all replicas
 //! hold the same data. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -140,7 +140,7 @@ fn a_wait_ends_when_its_time_is_up_and_only_that_one() {
     assert_eq!(json(&desk.answers[0].1), r#"{"refused":"timed_out"}"#);
     desk.propose(&LockOp::EndWait { client: 1, serial: 1 });
     assert_eq!(desk.answers.len(), 1, "it is over already");
-    // One that waits behind somebody whose wait ends may be next.
+    // When a wait ends, the next client in the queue may get the lock.
     assert_eq!(desk.response(0, RELEASE), r#"{"released":{"lock":"a","left":0}}"#);
     desk.answers.clear();
     desk.ask(2, RELEASE);

@@ -13,7 +13,7 @@ use synod::base::{Chance, Draws};
 use synod::scenario::{Verdict, describe};
 
 const SEEDS: u64 = 2_000;
-/// Faults come until then; then everything is mended.
+/// All faults end at this time.
 const CALM_MS: u64 = 2_500;
 const UNTIL_MS: u64 = 6_500;
 /// How much clocks may gain or lose at most, in parts per million.
@@ -25,7 +25,7 @@ fn drift(rng: &mut Draws) -> i64 {
     rng.between(0, 2 * DRIFT_PPM) as i64 - DRIFT_PPM as i64
 }
 
-/// What a hand asks for, right or wrong.
+/// A scripted request, valid or not.
 fn request(rng: &mut Draws, clients: u64) -> Value {
     let lock = rng.one(&["a", "b", "c"]);
     let token = rng.between(1, 30);
@@ -44,13 +44,13 @@ fn request(rng: &mut Draws, clients: u64) -> Value {
     json!({ "do": "request", "op": op, "client": clients + rng.between(0, 2) })
 }
 
-/// A fault, a mend or a request at some moment.
+/// A fault, a repair or a request at a random time.
 fn entry(rng: &mut Draws, nodes: u64, clients: u64) -> Value {
     let (node, other) = two_nodes(rng, nodes);
     let client = rng.between(0, clients - 1);
     let mut action = match rng.between(0, 19) {
         kind @ 0..=11 => trouble(kind, node, other, rng),
-        // Leases rest on clocks that drift within a bound, and do not jump.
+        // Leases need clocks with bounded drift that do not jump.
         12 => json!({ "do": "skew", "node": node, "drift_ppm": drift(rng) }),
         13 => json!({ "do": "skew_client", "client": client, "drift_ppm": drift(rng) }),
         14 => json!({ "do": "garbage", "node": node, "from": other }),
@@ -135,14 +135,14 @@ fn no_invariant_is_violated_under_faults() {
         let late = |ms: f64| ms > (CALM_MS + 2_500) as f64;
         let of_grant = |fact: &&synod::sim::MilestoneRecord| fact.kind == "granted";
         let mut grants = report.milestones.iter().filter(of_grant);
-        // One that holds on to its lock lets nobody else have it.
+        // A client that keeps its lock excludes all others.
         let workload = document["clients"]["workload"].as_str();
         let holds_on = matches!(workload, Some("idle_holder" | "impatient"));
         let serves = holds_on || grants.any(|fact| late(fact.at.as_ms()));
         recovered += u64::from(serves);
     }
     println!("{kinds:?}");
-    // The load must have teeth, and the clusters must live through it.
+    // The faults must have effects, and the clusters must still answer.
     for kind in [
         "queued",
         "granted",

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 use synod::scenario::{BUDGET, Scenario, run};
 
-/// Whether the scenario comes to what it stores of its mutant.
+/// Whether the scenario has the stored result of its mutant.
 fn shows(document: &Value, wanted: &Value) -> bool {
     let Ok(scenario) = Scenario::read(document.clone()) else {
         return false;

@@ -187,7 +187,7 @@ fn a_higher_term_deposes() {
     assert!(matches!(result(&answer), AppendResult::Refused { .. }));
 }
 
-/// Thesis, section 9.6: who asks with PreVote raises no term, and nobody helps it who hears a leader.
+/// Thesis, section 9.6: PreVote raises no term, and a node that hears from a leader refuses it.
 #[test]
 fn pre_vote_keeps_a_returner_quiet() {
     let mut desk = Desk::new(3, Options { pre_vote: true, ..Options::default() });

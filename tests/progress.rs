@@ -52,7 +52,7 @@ impl Draft {
         match kind {
             0..=11 => trouble(kind, node, other, random),
             12 => {
-                // A lease rests on clocks that drift within a bound, and do not jump.
+                // A lease needs clocks with bounded drift that do not jump.
                 let ahead = random.between(0, 300) * u64::from(self.reads != "lease");
                 let drift = random.between(0, 2 * DRIFT_PPM) as i64 - DRIFT_PPM as i64;
                 json!({ "do": "skew", "node": node, "ahead_ms": ahead, "drift_ppm": drift })

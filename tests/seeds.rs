@@ -26,7 +26,7 @@ fn no_invariant_is_violated_under_faults() {
         let returned = report.history.iter().map(|o| o.returned.map(|at| at.as_ms()));
         recovered += u64::from(returned.clone().any(late));
     }
-    // The load must have teeth, and the clusters must live through it.
+    // The faults must have effects, and the clusters must still answer.
     assert!(elected as u64 > 2 * SEEDS, "only {elected} elections");
     assert!(answered as u64 > 20 * SEEDS, "only {answered} answers");
     // Where members left for good, there may be nobody to answer; elsewhere there always is.

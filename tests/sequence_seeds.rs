@@ -1,5 +1,5 @@
 //! The replicated text in bulk: small groups of replicas under a mixed load of faults, with every
-//! invariant watched. Once the network is mended and nobody types any more, all replicas show the same
+//! invariant watched. Once the network is healed and nobody types any more, all replicas show the same
 //! text. A run that fails prints its scenario.
 #![cfg(not(target_arch = "wasm32"))]
 

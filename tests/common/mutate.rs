@@ -1,4 +1,4 @@
-//! Sound scenarios, and what becomes of them when somebody changes a place at random.
+//! Valid scenarios, and random mutations of them.
 
 use serde_json::{Value, json};
 use std::fs;
@@ -19,7 +19,7 @@ pub fn gallery(protocol: &str) -> Vec<Value> {
     paths.iter().map(|path| serde_json::from_str(&read(path)).expect("it is JSON")).collect()
 }
 
-/// A value such as nobody should write.
+/// An unexpected value.
 fn odd(rng: &mut Draws) -> Value {
     match rng.between(0, 15) {
         0 => Value::Null,

@@ -1,23 +1,23 @@
-//! Scenarios made up from a number: small Raft clusters under a mixed load of faults.
+//! Scenarios generated from a seed: small Raft clusters under a mixed load of faults.
 
 use crate::common::faults::{end_faults, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 
-/// Faults come until then; then everything is mended.
+/// All faults end at this time.
 pub const CALM_MS: u64 = 2_500;
 const UNTIL_MS: u64 = 5_000;
 /// How much clocks may gain or lose at most, in parts per million.
 const DRIFT_PPM: u64 = 100_000;
 
-/// A fault, a mend or a request at some moment.
+/// A fault, a repair or a request at a random time.
 fn entry(rng: &mut Draws, nodes: u64, fixed_members: bool, reads: &str) -> Value {
     let at = rng.between(100, CALM_MS - 1);
     let (node, other) = two_nodes(rng, nodes);
     let mut action = match rng.between(0, if fixed_members { 14 } else { 17 }) {
         kind @ 0..=11 => trouble(kind, node, other, rng),
         12 => {
-            // A lease rests on clocks that drift within a bound, and do not jump.
+            // A lease needs clocks with bounded drift that do not jump.
             let ahead = rng.between(0, 300) * u64::from(reads != "lease");
             let drift = rng.between(0, 2 * DRIFT_PPM) as i64 - DRIFT_PPM as i64;
             json!({ "do": "skew", "node": node, "ahead_ms": ahead, "drift_ppm": drift })

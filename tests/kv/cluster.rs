@@ -84,7 +84,7 @@ fn what_is_kept_for_others_is_kept_until_it_has_arrived() {
         }
         desk.deliver(|(_, _, message)| matches!(message, Message::Handoff(_)));
     }
-    assert_eq!(desk.values(3, &key), ["a"], "every letter with it was lost");
+    assert_eq!(desk.values(3, &key), ["a"], "every message with it was lost");
 }
 
 /// Strict quorums do not move: nobody stands in, and without W of the N there is no write.
@@ -154,7 +154,7 @@ fn comparing_costs_what_differs() {
         desk.in_flight.extend(answers);
     }
     assert!(items <= 2 * 4, "{items} keys were sent for 4 that differ");
-    assert!(letters <= 24, "{letters} letters");
+    assert!(envelopes <= 24, "{envelopes} messages");
     for key in differing.iter().map(String::as_str).chain(["key 44"]) {
         assert_eq!(desk.cores[0].item(key), desk.cores[1].item(key));
         assert_eq!(desk.values(0, key).len(), 2);
@@ -382,7 +382,7 @@ fn a_late_message_brings_nothing_back() {
 #[test]
 fn a_message_that_is_too_old_is_sent_again() {
     let mut desk = Desk::new(3, strict(3, 1, 2));
-    // Node 1 has beaten on while nobody heard of it.
+    // Node 1 has sent more heartbeats, and none has arrived.
     for _ in 0..40 {
         desk.clocks[1] += desk.options.gossip;
         desk.fire(1, Timer::Gossip);

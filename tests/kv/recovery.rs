@@ -1,6 +1,6 @@
 //! The store after all kinds of faults: crashes, lost disks, cut links, nodes that join, leave or
 //! die for good. Then the network is whole again and everybody is up but the dead. From then on
-//! every request must be answered, the replicas come to hold the same, no tombstone and no hint
+//! every request must be answered, the replicas converge, no tombstone and no hint
 //! stays, and the nodes come to rest.
 
 use super::seeds::seeds;
@@ -12,7 +12,7 @@ use synod::base::{Chance, Draws};
 use synod::scenario::Report;
 use synod::sim::Status;
 
-/// Faults come until then; then everything is mended.
+/// All faults end at this time.
 const CALM_MS: u64 = 2_500;
 /// The built-in clients ask nothing from then on.
 const QUIET_MS: u64 = 3_000;
@@ -22,7 +22,7 @@ const LAST_MS: u64 = 7_000;
 const ASKS_AGAIN_MS: u64 = 2_000;
 const END_MS: u64 = 12_000;
 
-/// A fault, or its mending.
+/// A fault, or its repair.
 fn fault(draws: &mut Draws, nodes: u64) -> Value {
     let (node, other) = two_nodes(draws, nodes);
     match draws.between(0, 16) {

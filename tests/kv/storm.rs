@@ -1,18 +1,18 @@
-//! Scenarios made up from a number: small clusters of the key-value store under a mixed load of
-//! faults, then a while in which everything is mended and clients go on, then a while in which
+//! Scenarios generated from a seed: small clusters of the key-value store under a mixed load of
+//! faults, then a while in which all faults have ended and clients go on, then a while in which
 //! clients are not heard any more.
 
 use crate::common::faults::{revive, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 
-/// Faults come until then; then everything is mended.
+/// All faults end at this time.
 pub const CALM_MS: u64 = 2_500;
 /// From then on no client is heard.
 pub const QUIET_MS: u64 = 3_000;
 const UNTIL_MS: u64 = 6_500;
 
-/// A fault, a mend or a request at some moment.
+/// A fault, a repair or a request at a random time.
 fn entry(rng: &mut Draws, nodes: u64, fixed_members: bool, sound_disks: bool) -> Value {
     let at = rng.between(100, CALM_MS - 1);
     let (node, other) = two_nodes(rng, nodes);
@@ -39,7 +39,7 @@ fn entry(rng: &mut Draws, nodes: u64, fixed_members: bool, sound_disks: bool) ->
 }
 
 /// Writes whose contexts somebody has made up: they may claim what nobody has read, or what is
-/// still to come. The store takes them at their word.
+/// still to come. The store trusts them.
 fn claims(seed: u64, nodes: u64) -> Vec<Value> {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x636c));
     // Few: what they forge is not judged.

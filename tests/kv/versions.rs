@@ -187,7 +187,7 @@ fn the_last_writer_wins_by_its_nodes_clock() {
     }
 }
 
-/// Replicas come to the same last writer in whatever order they hear of the writes.
+/// Replicas agree on the last writer in whatever order they hear of the writes.
 #[test]
 fn the_last_writer_is_the_same_everywhere() {
     let mut desk = Desk::new(3, Options { resolver: Resolver::Lww, ..strict(3, 1, 1) });

@@ -73,7 +73,7 @@ fn finds_a_circle_where_there_is_one_and_nowhere_else() {
             let client = act(&mut desk, &mut rng, clients, locks);
             let edges = edges(desk.table());
             let stuck: Vec<_> = edges.keys().filter(|one| is_stuck(&edges, **one)).collect();
-            // The search rests on there being no circle but through the one that it starts from.
+            // The search assumes that every cycle contains the client from which it starts.
             let cycle = desk.table().cycle_from(client);
             if is_stuck(&edges, client) {
                 let cycle = cycle.unwrap_or_else(|| panic!("seed {seed}: {edges:?}"));

@@ -21,7 +21,7 @@ impl DeskOf<KvRaft> {
     /// Delivers messages in order until `done` is true.
     pub fn deliver_until(&mut self, done: impl Fn(&Desk) -> bool) {
         while !done(self) {
-            let letter = self.in_flight.pop_front().expect("the condition holds before the end");
+            let envelope = self.in_flight.pop_front().expect("the condition holds before the end");
             self.receive(envelope);
         }
     }
@@ -31,7 +31,7 @@ impl DeskOf<KvRaft> {
         self.pass_time(self.options.election_timeout[1]);
     }
 
-    /// Makes a node the leader, with everybody's help.
+    /// Makes a node the leader, and delivers all messages.
     pub fn elect(&mut self, id: usize) {
         self.wait();
         self.fire(id, Timer::Election);

@@ -123,7 +123,7 @@ fn a_leader_that_is_heard_is_protected() {
     assert!(granted(&desk.hand(2, 1, ask_vote(7, last))), "an option");
 }
 
-/// Thesis, section 6.4.1: a lease may rest on what a voter has forgotten by a crash, so it waits as
+/// Thesis, section 6.4.1: a lease may depend on what a voter has forgotten by a crash, so it waits as
 /// if it had just heard from that leader.
 #[test]
 fn a_lease_that_was_forgotten_is_waited_out() {

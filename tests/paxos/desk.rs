@@ -76,7 +76,7 @@ impl DeskOf<Paxos> {
         held.into_iter().for_each(|envelope| self.receive(envelope));
     }
 
-    /// Makes a node the leader, with everybody's help.
+    /// Makes a node the leader, and delivers all messages.
     pub fn elect(&mut self, id: usize) {
         self.fire(id, Timer::Election);
         self.deliver_all();

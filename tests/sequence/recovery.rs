@@ -1,5 +1,5 @@
 //! The replicated text after all kinds of faults, lost disks included. Then the network is whole
-//! again and everybody is up. From then on every request must be answered, all copies come to show
+//! again and everybody is up. From then on every request must be answered, all copies must show
 //! the same text, and the nodes come to rest.
 
 #[path = "storm.rs"]
@@ -15,7 +15,7 @@ use synod::base::{Chance, Draws};
 const LAST_MS: u64 = 5_000;
 const END_MS: u64 = 7_000;
 
-/// A made-up scenario that ends with a long calm and some last requests.
+/// A generated scenario that ends with a long time without faults, and some last requests.
 fn recovery(seed: u64) -> Value {
     let mut draws = Draws::new(Chance::from_seed(seed).of(0x7478_7263));
     let mut document = storm(seed);

@@ -1,17 +1,17 @@
-//! Scenarios made up from a number: small groups of replicas of a text under a mixed load of faults.
+//! Scenarios generated from a seed: small groups of replicas of a text under a mixed load of faults.
 
 use crate::common::faults::{end_faults, trouble, two_nodes};
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws};
 use synod::scenario::Report;
 
-/// Faults come until then; then everything is mended.
+/// All faults end at this time.
 pub const CALM_MS: u64 = 2_000;
 /// Built-in clients are paused from then on, so that replicas can come to rest.
 pub const QUIET_MS: u64 = 2_400;
 const UNTIL_MS: u64 = 5_000;
 
-/// A fault, a mend or a request at some moment.
+/// A fault, a repair or a request at a random time.
 fn entry(rng: &mut Draws, nodes: u64) -> Value {
     let at = rng.between(50, CALM_MS - 1);
     let (node, other) = two_nodes(rng, nodes);
