@@ -3,6 +3,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod common;
+#[path = "common/seeds.rs"]
+mod seeds;
 
 use common::cluster::Cluster;
 use common::faults::{end_faults, trouble, two_nodes};
@@ -182,7 +184,9 @@ fn scenario(seed: u64) -> Value {
 #[test]
 fn all_decide_the_same_whatever_happens() {
     let (mut committed, mut aborted, mut doubts) = (0, 0, 0);
-    for seed in 0..SEEDS {
+    let seeds = seeds::seeds(SEEDS);
+    let runs = seeds.clone().count();
+    for seed in seeds {
         let document = scenario(seed);
         let report = report(&document);
         let first = report.violations.first().map(|violation| &violation.text);
@@ -220,9 +224,9 @@ fn all_decide_the_same_whatever_happens() {
     }
     // The faults must do something, and the clusters must get through them.
     println!("{committed} committed, {aborted} aborted, {doubts} questions");
-    assert!(committed as u64 > 5 * SEEDS, "only {committed} committed");
-    assert!(aborted as u64 > SEEDS, "only {aborted} aborted");
-    assert!(doubts as u64 > SEEDS, "only {doubts} questions");
+    assert!(committed > 5 * runs, "only {committed} committed");
+    assert!(aborted > runs, "only {aborted} aborted");
+    assert!(doubts > runs, "only {doubts} questions");
 }
 
 #[test]
