@@ -2,7 +2,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use serde_json::{Value, json};
-use synod::scenario::{BUDGET, Scenario, build, describe};
+use synod::base::{Chance, Draws, Pace};
+use synod::scenario::{BUDGET, Scenario, build, describe, test_setup};
 
 #[test]
 fn options_that_make_no_sense_are_refused_where_they_stand() {
@@ -34,4 +35,15 @@ fn options_that_make_no_sense_are_refused_where_they_stand() {
     let locks = describe("locks").expect("it is registered");
     assert_eq!(locks.options["machine"]["fencing"], true);
     assert_eq!(locks.options["mutant"], Value::Null);
+}
+
+#[test]
+fn a_hunt_changes_the_members_unless_it_tests_a_mutant() {
+    let changes_members = |mutant| {
+        let mut rng = Draws::new(Chance::from_seed(1));
+        let mut setup = || test_setup("locks", mutant, Pace::Natural, &mut rng).expect("a setup");
+        (0..50).any(|_| setup().hardships.membership)
+    };
+    assert!(changes_members(None));
+    assert!(!changes_members(Some("queued_twice")));
 }

@@ -20,7 +20,8 @@ pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws, setup: &m
     setup.workload = workload as usize;
     setup.nodes = if pace == Pace::ByHand { 3 } else { rng.one(&[3, 3, 5]) };
     setup.hardships.clients = true;
-    setup.hardships.membership = false;
+    // No rule that a mutant leaves out is about the members.
+    setup.hardships.membership &= mutant.is_none();
     // Leases need clocks that do not jump and whose drift is bounded.
     setup.hardships.jumps = false;
     // There is no limit on the response time, because a request may wait for a holder.
