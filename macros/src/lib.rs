@@ -74,8 +74,8 @@ pub fn describe_messages(input: TokenStream) -> TokenStream {
 /// },
 /// ```
 ///
-/// The word is the fact's class. `name` is its kind, if that differs from the variant's name. A field whose name says enough
-/// needs no comment.
+/// The word is the fact's class. `name` is its kind, if that differs from the variant's name. A field whose name says
+/// enough needs no comment.
 ///
 /// If the variants have sentences, the derive also implements `Milestone`. `#[sentence(…)]` takes the arguments of
 /// `format!`, which can name the fields and `node`, or an expression that gives the text. `#[predicate(…)]` is a

@@ -4,8 +4,8 @@
 //! replica asks all nodes, twice. A node agrees if it has nothing of the key but this tombstone. Once
 //! all have agreed in the first round, only messages that are in flight can still carry what was
 //! deleted. In the second round, a node that agrees *bars* the key: it refuses messages about the key
-//! that name one of its earlier heartbeats, which includes all that are in flight. Once all have agreed again, the tombstone is
-//! removed.
+//! that name one of its earlier heartbeats, which includes all that are in flight. Once all have
+//! agreed again, the tombstone is removed.
 
 use super::message::{Bits, Grave, LIST_MAX, Message};
 use super::state::{Kv, Out, Vote};

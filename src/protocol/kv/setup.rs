@@ -4,8 +4,8 @@ use super::client::{Memory, workload};
 use super::{Basis, Delete, Key, Mutant, Op, Put, Value};
 use crate::base::{ClientId, Draws, Hardships, Micros, Pace, TestSetup, named};
 
-/// A request that a hunt sends in addition to those of the built-in clients. Most are for a few keys that no client uses,
-/// so that nothing else writes, deletes or reads these keys.
+/// A request that a hunt sends in addition to those of the built-in clients. Most are for a few keys
+/// that no client uses, so that nothing else writes, deletes or reads these keys.
 pub(super) fn sample(kind: usize, client: ClientId, n: u64, rng: &mut Draws) -> Op {
     let key: Key = format!("t{}", rng.between(0, 1)).into();
     let basis = Basis::LastRead;
