@@ -55,10 +55,7 @@ test("a tab is in sync only if nobody lacks what it wrote", () => {
 
 test("a headline names no more people than it has room for", () => {
   const others = Array.from({ length: 60 }, (_, k) => `P${k}`);
-  assert.equal(
-    storyWords({ ...CALM, others })[0],
-    "You, P0, P1, P2, P3, P4 and 55 others are editing this text",
-  );
+  assert.equal(storyWords({ ...CALM, others })[0], "You, P0, P1, P2, P3, P4 and 55 others are editing");
 });
 
 test("a verdict cuts what is very long, and shows that it did", () => {

@@ -47,7 +47,7 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   const more = others.length - NAMED_MOST;
   const named = more > 1 ? [...others.slice(0, NAMED_MOST), `${more} others`] : others;
   return [
-    `${listed(["You", ...named])} are editing this text`,
+    `${listed(["You", ...named])} are editing`,
     "Take one tab offline, write at the same place in both, and go online again. Each person's words stay together.",
   ];
 }
