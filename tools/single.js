@@ -12,6 +12,8 @@ const ASIDE =
   /\.map$|\.LEGAL\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^panels\/new-build\.js$|^style\.css$|^icon\.svg$/;
 /** This worker is bundled already, and the page reads it as text. */
 const WHOLE = "nodes-worker.js";
+/** The page's own code. The scripts of the exercises are read as text and must not change. */
+const MODULE = /^(?!exercises\/).*\.js$/;
 
 /** `unsafe-eval` is for the frame of the exercises (www/nodes/sandbox.js), where this policy holds too. */
 const POLICY =
@@ -34,7 +36,7 @@ export async function makeSingle(folder, out) {
     const bytes = readFileSync(join(folder, path));
     if (path === WHOLE) files[path] = packed(bytes);
     else if (path.endsWith("-worker.js")) files[path] = packed(await bundleWorker(path));
-    else files[path] = packed(path.endsWith(".js") ? await placed(path, bytes.toString(), modules) : bytes);
+    else files[path] = packed(MODULE.test(path) ? await placed(path, bytes.toString(), modules) : bytes);
   }
   const read = (/** @type {string} */ path) => readFileSync(join(folder, path), "utf8");
   const loader = await transform(readFileSync("www/single/loader.js", "utf8"), { minify: true });

@@ -1,10 +1,11 @@
 // The page as one file, opened as by a double click.
 import { expect, test } from "@playwright/test";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeSingle } from "../../tools/single.js";
+import { textOf as textOfExercise } from "../../www/exercises/format.js";
 import { errors, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
@@ -44,6 +45,13 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
   await expect(promise).toContainText("There was no answer to");
   await promise.getByRole("button", { name: "Watch it fail" }).click();
   await expect(page.locator(".exercise-scene .scene-now")).toBeVisible();
+  const source = readFileSync("exercises/paxos/solution.py", "utf8");
+  const code = page.locator("#exercises .cm-content");
+  await code.press("ControlOrMeta+a");
+  await page.keyboard.insertText(textOfExercise(source, "solution"));
+  await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.", {
+    timeout: WORK_MS,
+  });
   await page.evaluate(() => (location.hash = "#/editor"));
   await page.waitForFunction(() => window.synod.editor?.view);
   await expect(page.locator("#editor-story")).toContainText("its tabs cannot sync");
