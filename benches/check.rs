@@ -1,8 +1,6 @@
-//! How fast histories are judged, natively, on one core, beside porcupine where it is to be had. Prints;
-//! decides nothing but whether the verdicts are right.
+//! How fast histories are judged, natively and on one core. The bench prints times, and fails only on a wrong verdict.
 //!
-//! `SYNOD_PORCUPINE` names a checkout of porcupine, to be built with `go`; without it the bench says so
-//! and measures Synod alone.
+//! If `SYNOD_PORCUPINE` names the compiled driver of benches/peers/porcupine, it also measures porcupine.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
 #[path = "check/jepsen.rs"]

@@ -1,4 +1,4 @@
-//! Porcupine, by a small program of ours that reads histories in lines of words.
+//! Runs porcupine through a small driver program, which reads one operation per line.
 
 use super::made::History;
 use std::fmt::Write;
@@ -6,41 +6,24 @@ use std::path::PathBuf;
 use std::process::Command;
 use synod::check::{Call, KvCall, KvResult, ListCall, TextCall};
 
-/// Porcupine's program, built.
+/// The compiled form of benches/peers/porcupine/main.go.
 pub struct Peer {
     program: PathBuf,
-    folder: PathBuf,
 }
 
 impl Peer {
-    /// Builds it, or says what is missing.
+    /// The program that `SYNOD_PORCUPINE` names, or why there is none.
     pub fn find() -> Result<Peer, String> {
-        let checkout = std::env::var("SYNOD_PORCUPINE")
-            .map_err(|_| "SYNOD_PORCUPINE names no checkout of it".to_owned())?;
-        let source = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("benches/peers/porcupine");
-        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("porcupine");
-        std::fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-        std::fs::copy(source.join("main.go"), folder.join("main.go"))
-            .map_err(|error| error.to_string())?;
-        let module = format!(
-            "module peer\n\ngo 1.16\n\nrequire github.com/anishathalye/porcupine v0.0.0\n\n\
-             replace github.com/anishathalye/porcupine => {checkout}\n"
-        );
-        std::fs::write(folder.join("go.mod"), module).map_err(|error| error.to_string())?;
-        let program = folder.join("peer");
-        let mut build = Command::new("go");
-        build.args(["build", "-o"]).arg(&program).arg(".");
-        let built = build.current_dir(&folder).output();
-        let built = built.map_err(|_| "there is no go to build it with".to_owned())?;
-        if !built.status.success() {
-            return Err(String::from_utf8_lossy(&built.stderr).trim().to_owned());
+        let program = PathBuf::from(std::env::var_os("SYNOD_PORCUPINE").unwrap_or_default());
+        if !program.is_file() {
+            return Err("SYNOD_PORCUPINE names no program".to_owned());
         }
-        Ok(Peer { program, folder })
+        Ok(Peer { program })
     }
 
     /// Its best time in seconds, and its verdict: none where it has none after a while.
     pub fn measure(&self, history: &History) -> Option<(f64, Option<bool>)> {
-        let file = self.folder.join("history.txt");
+        let file = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("porcupine-history.txt");
         std::fs::write(&file, lines(history)).ok()?;
         let output = Command::new(&self.program).arg(&file).output().ok()?;
         let said = String::from_utf8(output.stdout).ok()?;
