@@ -1,6 +1,6 @@
 // Checks one history in a worker, so that the page stays responsive. The page cancels by terminating the worker.
 
-import { judge, started } from "./wasm-check.js";
+import { historyFormats, judge, started } from "./wasm-check.js";
 import { listed } from "./lib/format.js";
 import { TITLES } from "./lib/titles.js";
 import { simulate, startRuns } from "./wasm.js";
@@ -27,7 +27,9 @@ addEventListener("message", async (/** @type {MessageEvent<Question>} */ { data 
   } catch (error) {
     const { message, path, found, expected } =
       /** @type {Partial<import("./histories/judge.js").CheckError>} */ (error ?? {});
-    postMessage({ error: { message: String(message ?? error), path, found, expected } });
+    postMessage({
+      error: { message: String(message ?? error), path, found, expected, formats: historyFormats() },
+    });
   }
 });
 

@@ -1,7 +1,9 @@
 // The only file that touches the compiled judge of histories.
 
 import { once } from "./lib/once.js";
-import start, { check, checkFile } from "./pkg/check.js";
+import start, { check, checkFile, historyFormats } from "./pkg/check.js";
+
+export { historyFormats };
 
 export const started = once(start);
 

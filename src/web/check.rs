@@ -3,7 +3,7 @@
 use super::to_js;
 use super::wrong::{Wrong, thrown};
 use crate::base::InvalidValue;
-use crate::check::{Budget, Kind, Limits, Terms, judge_file};
+use crate::check::{Budget, FORMS, Kind, Limits, Terms, judge_file};
 use js_sys::Date;
 use serde::Deserialize;
 use serde_json::Value;
@@ -73,6 +73,12 @@ pub fn check_file(
         go_on: &|_| until.is_none_or(|until| Date::now() < until),
     };
     to_js(&judge_file(bytes, &terms).map_err(|invalid| thrown(&invalid))?)
+}
+
+/// The formats that `check` reads, as a phrase for error messages.
+#[wasm_bindgen(js_name = historyFormats)]
+pub fn history_formats() -> String {
+    FORMS.to_owned()
 }
 
 impl Wrong for InvalidValue {

@@ -85,6 +85,7 @@ test("what is pasted is judged, and what is wrong with it said", async ({ page }
   await expect(page.locator("#histories .story p")).toHaveText(
     "operations[0].return: found 1, before its call, expected 5 or later.",
   );
+  await expect(page.locator(".history-formats")).toContainText("Supported formats: a history as JSON");
 });
 
 test("a read of what nobody wrote is reported beside any number of unanswered writes", async ({ page }) => {

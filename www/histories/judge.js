@@ -5,7 +5,7 @@
 
 /**
  * Why a history could not be checked.
- * @typedef {{ message: string, path?: string, found?: string, expected?: string, missing?: boolean }} CheckError `missing`: the
+ * @typedef {{ message: string, path?: string, found?: string, expected?: string, formats?: string, missing?: boolean }} CheckError `missing`: the
  *   checker itself could not be fetched
  */
 

@@ -264,6 +264,7 @@ export class HistoriesPage {
           <h1 class=${tone}>${headline}</h1>
           <p>${words}</p>
         </div>
+        ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
         ${this.drawBar()} ${wrong ? nothing : this.drawVerdicts()}
         <section
           class=${`history-view ${this.judge.busy ? "old" : ""}`}
