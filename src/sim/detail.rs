@@ -436,14 +436,14 @@ impl<C: Core> Run<C> {
             class: fact.map(Milestone::class),
             message,
             fact: fact.map_or(Value::Null, to_value),
-            data: self.asked(event.kind),
+            data: self.data_of(event.kind),
             text,
             line: self.line(id),
         }
     }
 
-    /// The operation that a client sends, or the response that it receives, in an event.
-    fn asked(&self, kind: EventKind<C::Timer>) -> Value {
+    /// The operation that a client sends in an event, the response that it receives, or the action.
+    fn data_of(&self, kind: EventKind<C::Timer>) -> Value {
         let op = |number: u32| to_value(&self.trace.requests[number as usize].op);
         match kind {
             EventKind::Request(number) | EventKind::Retry(number) | EventKind::GiveUp(number) => {
@@ -453,6 +453,7 @@ impl<C: Core> Run<C> {
                 let reply = &self.trace.replies[reply as usize];
                 json!({ "op": op(reply.request), "result": exact(C::result(&reply.reply)) })
             }
+            EventKind::Action(number, _) => to_value(&self.trace.actions[number as usize]),
             _ => Value::Null,
         }
     }

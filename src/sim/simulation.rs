@@ -249,7 +249,7 @@ pub struct TraceEvent {
     pub message: Option<u32>,
     /// What a milestone says, in the protocol's form; null for any other event.
     pub fact: Value,
-    /// A client's operation (`op`), and for a response or refusal also its `result`. Left out for
+    /// A client's operation (`op`), for a response or refusal also its `result`, or an action. Left out for
     /// any other event.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub data: Value,

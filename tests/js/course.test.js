@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { experimentOf } from "../../www/experiments/index.js";
-import { GoalWatch } from "../../www/learn/goal.js";
+import { GoalWatch, matches } from "../../www/learn/goal.js";
 import { noteDone, stepsLeft } from "../../www/learn/progress.js";
 import { SETTLED_MS, canFinish, lackOf } from "../../www/learn/stuck.js";
 import { beginningOf, nodesIn, runBefore, walkStep } from "../../www/learn/walk.js";
@@ -203,6 +203,14 @@ test("progress counts each step, and keeps what another tab has stored", () => {
   assert.deepEqual(JSON.parse(stored), { locks: [0, 1, 2], liars: [4] });
   assert.deepEqual(stepsLeft("locks", Array(5)), [3, 4]);
   assert.deepEqual(stepsLeft("liars", Array(5)), [0, 1, 2, 3], "a link to the last step skips the others");
+});
+
+test("a pattern matches the fields of an event, and not its sentence", () => {
+  /** @type {any} */
+  const event = { kind: "answer", text: "put x 1", data: { op: { put: ["x", 10] }, result: null } };
+  assert.ok(matches({ kind: "answer", data: { op: { put: ["x"] } } }, event));
+  assert.ok(!matches({ data: { op: { put: ["x", 1] } } }, event));
+  assert.ok(!matches({ data: { result: [] } }, event));
 });
 
 test("a goal asks for what happens since the step began, and for as long as it says", () => {

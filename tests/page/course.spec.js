@@ -1,12 +1,16 @@
 // The front door and the course, used as a new student would: every step is done, with the mouse and with the keyboard alone.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { matches } from "../../www/learn/goal.js";
 import { whoIs } from "../../www/learn/press.js";
 import { barriersIn } from "./barriers.js";
 import { keyboard, mouse } from "./gestures.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
+
+/** A step may depend on acting soon after an event. */
+const POLL = { intervals: [50], timeout: 0 };
 
 /** @typedef {import("../../www/learn/chapter.js").Chapter} Chapter */
 /** @typedef {import("@playwright/test").Page} Page */
@@ -29,7 +33,7 @@ async function doStep(page, hand, where, { task, way = [], then }) {
     const from = await page.evaluate((name) => window.synod[name].guide.scene.player.position, where);
     if (node === undefined) await hand.press(page, panel.getByRole("button", { name: press, exact: true }));
     else await hand.choose(page, scene, await numberOf(page, where, node), press);
-    if (until) await page.waitForFunction(hasHappened, { where, from, patterns: until.happens ?? [] });
+    if (until) await expect.poll(() => hasHappened(page, where, from, until.happens ?? []), POLL).toBe(true);
   }
   if (then !== undefined) await expect(panel.getByRole("status")).toContainText(then.slice(0, 40));
 }
@@ -43,17 +47,17 @@ async function numberOf(page, where, node) {
   return Number(whoIs(node, nodes)?.id);
 }
 
-/** Runs in the page. @param {{ where: string, from: number, patterns: any[] }} wanted */
-function hasHappened({ where, from, patterns }) {
-  const { simulation } = window.synod[where].guide.scene.player;
-  const events = simulation.trace(from, simulation.position);
-  return patterns.every((pattern) =>
-    events.some((/** @type {any} */ event) =>
-      Object.entries(pattern).every(([key, value]) =>
-        key === "says" ? event.text.includes(value) : event[key] === value,
-      ),
-    ),
+/** @param {Page} page @param {string} where @param {number} from @param {import("../../www/learn/goal.js").Pattern[]} patterns */
+async function hasHappened(page, where, from, patterns) {
+  /** @type {TraceEvent[]} */
+  const events = await page.evaluate(
+    ({ where, from }) => {
+      const { simulation } = window.synod[where].guide.scene.player;
+      return simulation.trace(from, simulation.position);
+    },
+    { where, from },
   );
+  return patterns.every((pattern) => events.some((event) => matches(pattern, event)));
 }
 
 for (const [name, hand] of Object.entries({ mouse, keyboard })) {

@@ -8,7 +8,8 @@
  * @property {string} [name]
  * @property {number} [node]
  * @property {number} [client]
- * @property {string} [says] words of its sentence
+ * @property {unknown} [data] a part of the operation, the result or the action
+ * @property {unknown} [fact] a part of a milestone's fields
  * @property {number} [times] how often; once by default
  */
 
@@ -89,11 +90,15 @@ export class GoalWatch {
 const isOpen = (left) => left.some((times) => times > 0);
 
 /** @param {Pattern} pattern @param {TraceEvent} event */
-function matches({ says = "", times: _, ...named }, event) {
-  return (
-    event.text.includes(says) &&
-    Object.entries(named).every(([key, value]) => Reflect.get(event, key) === value)
-  );
+export function matches({ times: _, ...wanted }, event) {
+  return contains(event, wanted);
+}
+
+/** Whether a JSON value has all fields and list items of `part`. @param {unknown} value @param {unknown} part @returns {boolean} */
+function contains(value, part) {
+  if (typeof part !== "object" || part === null) return value === part;
+  if (typeof value !== "object" || value === null) return false;
+  return Object.entries(part).every(([key, inner]) => contains(Reflect.get(value, key), inner));
 }
 
 /** @param {Count} count @param {NodeState[]} nodes */
