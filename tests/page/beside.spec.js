@@ -57,3 +57,9 @@ test("a rule that is an option stays out in a link, and is compared too", async 
   await page.getByRole("button", { name: "With and without the rule" }).click();
   await expect(page.locator("#compare h2").nth(1)).toContainText("Left out: A leader asks a majority");
 });
+
+test("the comparison lists every value that Paxos has chosen", async ({ page }) => {
+  await page.goto("./#/compare?protocol=paxos&mutant=keeps_own_value");
+  const row = page.locator("#compare").getByRole("row", { name: /^Chosen/ });
+  await expect(row.getByRole("cell")).toHaveText(["A", "A and B"]);
+});

@@ -3,7 +3,7 @@
 import { freeName } from "../lib/branches.js";
 import { html, nothing, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
-import { duration, nodesListed } from "../lib/format.js";
+import { duration, listed, nodesListed } from "../lib/format.js";
 import { keepLast } from "../lib/memo.js";
 import { firstDifference } from "../lib/search.js";
 import { table } from "../lib/table.js";
@@ -191,6 +191,7 @@ function protocolOutcome(details) {
       ["Leader in the end", who("leader")],
       ["Executed", `up to slot ${most("executed")}`],
     ];
-  const chosen = nodes.find((node) => node.view.decided != null)?.view.decided;
-  return view.mode === "single" ? [["Chosen", String(chosen ?? "nothing")]] : [];
+  // Without one of its rules, Paxos can choose several values.
+  const chosen = new Set(nodes.flatMap((node) => node.view.decided ?? []).map(String));
+  return view.mode === "single" ? [["Chosen", chosen.size > 0 ? listed([...chosen].sort()) : "nothing"]] : [];
 }
