@@ -13,6 +13,7 @@ use super::words::plain_words;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// How long timers take where a hunt decides when they expire.
@@ -261,7 +262,7 @@ impl<R: Serialize> fmt::Display for Asked<R> {
 }
 
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Answer {
     /// The result.
@@ -270,6 +271,18 @@ pub enum Answer {
     Ask(NodeId),
     /// The request has had no effect, and why.
     Refused(String),
+}
+
+/// Leaves out the reason of a refusal, so that its words can change without changing a trace hash.
+impl Hash for Answer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        std::mem::discriminant(self).hash(state);
+        match self {
+            Answer::Done(result) => result.hash(state),
+            Answer::Ask(node) => node.hash(state),
+            Answer::Refused(_) => {}
+        }
+    }
 }
 
 impl fmt::Display for Answer {

@@ -6,6 +6,7 @@ use crate::protocol::machine::{KvOp, KvOutput};
 use serde::de::{self, Unexpected};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// What a client asks.
@@ -73,7 +74,7 @@ impl<'de> Deserialize<'de> for Op {
 }
 
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
     /// Single-decree: the chosen value. In JSON its text.
     Chosen(Value),
@@ -84,6 +85,19 @@ pub enum Reply {
     NotLeader(Option<NodeId>),
     /// The operation is not possible. In JSON `{ "refused": "why" }`.
     Refused(&'static str),
+}
+
+/// Leaves out the reason of a refusal, so that its words can change without changing a trace hash.
+impl Hash for Reply {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        std::mem::discriminant(self).hash(state);
+        match self {
+            Reply::Chosen(value) => value.hash(state),
+            Reply::Done(output) => output.hash(state),
+            Reply::NotLeader(leader) => leader.hash(state),
+            Reply::Refused(_) => {}
+        }
+    }
 }
 
 impl fmt::Display for Reply {

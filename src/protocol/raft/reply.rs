@@ -3,6 +3,7 @@
 use crate::base::{InvalidValue, NodeId, Schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt::{self, Display};
+use std::hash::{Hash, Hasher};
 
 /// What a client asks: an operation of the state machine, or a change of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
@@ -62,7 +63,7 @@ impl<O: Display> Display for Op<O> {
 }
 
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply<T> {
     /// The machine's output. In JSON just that.
     Done(T),
@@ -72,6 +73,18 @@ pub enum Reply<T> {
     NotLeader(Option<NodeId>),
     /// It cannot be done. In JSON `{ "refused": "why" }`.
     Refused(&'static str),
+}
+
+/// Leaves out the reason of a refusal, so that its words can change without changing a trace hash.
+impl<T: Hash> Hash for Reply<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        std::mem::discriminant(self).hash(state);
+        match self {
+            Reply::Done(output) => output.hash(state),
+            Reply::NotLeader(leader) => leader.hash(state),
+            Reply::Changed | Reply::Refused(_) => {}
+        }
+    }
 }
 
 impl<T: Display> Display for Reply<T> {
@@ -120,6 +133,17 @@ mod tests {
         assert!(wrong.to_string().contains("putt"), "{wrong}");
         let text = serde_json::to_string(&op(r#"{ "transfer": 2 }"#).expect("a transfer"));
         assert_eq!(text.expect("JSON"), r#"{"transfer":2}"#);
+    }
+
+    #[test]
+    fn the_words_of_a_refusal_are_not_hashed() {
+        let hash = |reply: Reply<u8>| {
+            let mut hasher = std::hash::DefaultHasher::new();
+            reply.hash(&mut hasher);
+            hasher.finish()
+        };
+        assert_eq!(hash(Reply::Refused("no")), hash(Reply::Refused("never")));
+        assert_ne!(hash(Reply::Refused("no")), hash(Reply::Changed));
     }
 
     #[test]
