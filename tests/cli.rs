@@ -303,3 +303,14 @@ fn a_liveness_violation_can_be_replayed() {
     let (code, _, wrong) = synod(&["run", "--liveness", &out], "");
     assert_eq!((code, wrong.contains("liveness: ")), (1, true), "{wrong}");
 }
+
+#[test]
+fn liveness_is_undecided_without_a_last_request() {
+    let code = |script: &str| {
+        let scenario =
+            format!(r#"{{ "protocol": "raft", "until_ms": 4000, "script": [{script}] }}"#);
+        synod(&["run", "--liveness", "-"], &scenario).0
+    };
+    assert_eq!(code(""), 3);
+    assert_eq!(code(r#"{ "at_ms": 1000, "do": "request", "op": { "get": "x" } }"#), 0);
+}

@@ -78,7 +78,9 @@ const handlers = {
   },
 };
 
-const started = startHunt();
+const started = startHunt().catch((cause) => {
+  throw new Error("The hunt could not be loaded. Check the connection, then try again.", { cause });
+});
 onmessage = async (/** @type {MessageEvent<Task>} */ { data }) => {
   try {
     await started;

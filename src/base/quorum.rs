@@ -6,7 +6,7 @@ pub const fn majority(n: usize) -> usize {
 }
 
 /// The most Byzantine nodes that `n` replicas can tolerate: the largest f with n >= 3f + 1
-/// (Pease, Shostak and Lamport 1980).
+/// (Castro and Liskov 1999, section 3).
 pub const fn byzantine_faults(n: usize) -> usize {
     n.saturating_sub(1) / 3
 }

@@ -8,6 +8,11 @@ test("a page whose code cannot be fetched says so, and a reload brings it with t
 }) => {
   await page.goto("./#/raft?lesson=leader-crash");
   await page.waitForFunction(() => window.synod?.player?.sim);
+  const position = await page.evaluate(() => {
+    window.synod.player.pause();
+    window.synod.player.seek(900);
+    return window.synod.player.position;
+  });
   await page.route(/editor-[^/]*\.js$/, (route) => route.abort());
   await page.getByRole("link", { name: "Texts", exact: true }).click();
   const missing = page.locator("#editor .missing");
@@ -16,6 +21,10 @@ test("a page whose code cannot be fetched says so, and a reload brings it with t
   await missing.getByRole("button", { name: "Reload the page" }).click();
   await page.waitForFunction(() => window.synod?.editor?.view);
   await expect(missing).toHaveCount(0);
+  await page.evaluate(() => (location.hash = "#/raft"));
+  await expect
+    .poll(() => page.evaluate(() => window.synod.player?.sim && window.synod.player.position))
+    .toBe(position);
 });
 
 test("a protocol whose code could not be fetched comes at the next try, without a reload", async ({

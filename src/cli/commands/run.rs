@@ -9,6 +9,7 @@ use std::path::PathBuf;
 use synod::check::text_of;
 use synod::hunt::Breach;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
+use synod::sim::Action;
 
 pub fn command() -> Command {
     Command::new("run")
@@ -91,9 +92,24 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         eprint_line(&format!("the run ended early: it has more than {BUDGET} events and messages"));
         return Ok(if violated && !expects { Exit::Violated } else { Exit::Undecided });
     }
-    Ok(match violated && !expects || !unmet.is_empty() {
-        true => Exit::Violated,
-        false => Exit::Good,
+    if violated && !expects || !unmet.is_empty() {
+        return Ok(Exit::Violated);
+    }
+    if args.get_flag("liveness") && !ends_with_a_response(&scenario, &report) {
+        eprint_line(
+            "liveness is undecided. End the script with a request after the last fault has ended, \
+             and give the cluster time to respond.",
+        );
+        return Ok(Exit::Undecided);
+    }
+    Ok(Exit::Good)
+}
+
+/// Whether the last entry of the script is a request that got a response.
+fn ends_with_a_response(scenario: &Scenario, report: &Report) -> bool {
+    scenario.script.last().is_some_and(|entry| {
+        matches!(entry.0.action, Action::Request { .. })
+            && report.history.iter().any(|op| op.call == entry.0.at && op.returned.is_some())
     })
 }
 
