@@ -47,7 +47,7 @@ export function serveFolder(root, { first = () => false, head = "", signal } = {
       const etag = `"${size.toString(36)}-${mtimeMs.toString(36)}"`;
       const fresh = request.headers["if-none-match"] === etag;
       let body = fresh || request.method === "HEAD" ? undefined : await readFile(file);
-      if (body && head && file.endsWith(".html"))
+      if (body && head && file.endsWith("index.html"))
         body = Buffer.from(body.toString().replace("</head>", `${head}</head>`));
       response.writeHead(fresh ? 304 : 200, {
         "cache-control": "no-cache",

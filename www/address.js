@@ -1,6 +1,6 @@
 // Addresses of runs that several pages make: as short as can be, in a comparison, and in a frame of another page.
 
-import { parseRoute, routeHash, withFields } from "./route.js";
+import { pageAddress, parseRoute, routeHash, withFields } from "./route.js";
 import { packRun } from "./share.js";
 import { lookAt } from "./wasm.js";
 
@@ -20,7 +20,7 @@ export function lessonLink({ player, lesson, lessons, info, current }) {
   });
   if (position !== player.position) return "";
   const address = routeHash(info.name, { lesson: found.name, at: String(at) });
-  return `${location.origin}${location.pathname}${address}`;
+  return `${pageAddress()}${address}`;
 }
 
 /**

@@ -63,3 +63,6 @@ export function isAt(route, link) {
 export function onRoute(listener) {
   addEventListener("hashchange", () => listener(parseRoute(location.hash)));
 }
+
+/** The address of the page without its route. A file's `location.origin` can be "null", so this does not use it. */
+export const pageAddress = () => location.href.split(/[?#]/)[0];

@@ -1,12 +1,12 @@
-// The page's Content-Security-Policy: nothing foreign, and one inline script that is known by its hash.
+// The page's Content-Security-Policy: nothing foreign, and no inline script.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { hashOf } from "../../tools/offline.js";
-import { frameScript } from "../../www/lib/sandbox.js";
 
-const page = readFileSync("www/index.html", "utf8");
-const policy = /http-equiv="Content-Security-Policy"\s+content="([^"]*)"/.exec(page)?.[1] ?? "";
+const policyOf = (/** @type {string} */ page) =>
+  /http-equiv="Content-Security-Policy"\s+content="([^"]*)"/.exec(page)?.[1] ?? "";
+const policy = policyOf(readFileSync("www/index.html", "utf8"));
 const directives = new Map(
   policy
     .split(";")
@@ -19,13 +19,16 @@ test("the page may neither load from elsewhere nor send anything elsewhere", () 
   assert.deepEqual(directives.get("connect-src"), ["'self'"]);
   for (const [name, sources] of directives)
     for (const source of sources)
-      assert.match(source, /^('(self|none|wasm-unsafe-eval|unsafe-inline|sha256-.*)'|data:|blob:)$/, name);
+      assert.match(source, /^('(self|none|wasm-unsafe-eval|unsafe-inline)'|data:|blob:)$/, name);
 });
 
-test("the only inline script is that of the frame in which typed code runs", () => {
-  assert.deepEqual(directives.get("script-src"), [
-    "'self'",
-    "'wasm-unsafe-eval'",
-    `'${hashOf(frameScript)}'`,
-  ]);
+test("the page allows no inline script", () => {
+  assert.deepEqual(directives.get("script-src"), ["'self'", "'wasm-unsafe-eval'"]);
+});
+
+test("the frame for users' code allows no connection, and no inline script but its own", () => {
+  const frame = readFileSync("www/sandbox.html", "utf8");
+  const [, script] = /<script>(.*)<\/script>/s.exec(frame) ?? [];
+  const expected = `default-src 'none'; script-src '${hashOf(script)}' 'unsafe-eval' blob:; worker-src blob:`;
+  assert.equal(policyOf(frame), expected);
 });

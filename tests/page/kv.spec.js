@@ -121,7 +121,7 @@ test("a resolver reaches no network, no storage and no page", async ({ page }) =
   /** @type {string[]} */
   const asked = [];
   page.on("response", (response) => {
-    if (!/^(blob|data|about):/.test(response.url())) asked.push(response.url());
+    if (!/^(blob|data|about):|\/sandbox\.html$/.test(response.url())) asked.push(response.url());
   });
   const origin = new URL(page.url()).origin;
   for (const [code, words] of [

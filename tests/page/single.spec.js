@@ -32,6 +32,14 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
       protocol,
     );
   }
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.getByRole("dialog")).toContainText("this link works only on this computer");
+  expect(await page.getByLabel("Link", { exact: true }).inputValue()).toContain(`${address}#/kv`);
+  // A click on the dialog's padding leaves it open. A click on the backdrop closes it.
+  await page.getByRole("dialog").click({ position: { x: 8, y: 60 } });
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.mouse.click(2, 2);
+  await expect(page.getByRole("dialog")).toBeHidden();
   // These three pages compute in workers.
   await page.evaluate(() => (location.hash = "#/histories"));
   await expect(page.locator("#histories h1")).toHaveText("Not linearizable");

@@ -1,32 +1,9 @@
 // Runs code that somebody has typed where it can reach nothing: in a worker inside of a frame without
 // an origin, whose policy allows no connection. Code that takes too long is stopped.
 
-/** What a piece of code came to: its value, or why it has no value. @typedef {{ value: unknown } | { error: string }} Outcome */
+import { openWithoutOrigin } from "./sandbox-frame.js";
 
-/** What runs in the frame. The page's policy in index.html allows no other inline script: it names the hash of this one. */
-export const frameScript = `
-  onmessage = ({ data, ports: [port] }) => {
-    try {
-      const worker = new Worker(URL.createObjectURL(new Blob([data.source], { type: "text/javascript" })));
-      worker.onmessage = (event) => port.postMessage(event.data);
-      worker.onerror = (event) => {
-        event.preventDefault(); // it is reported where it belongs
-        port.postMessage({ error: event.message || "it could not be read" });
-      };
-      worker.postMessage(data.given);
-    } catch (error) {
-      port.postMessage({ error: String(error) });
-    }
-  };
-`;
-
-/**
- * The frame: it has scripts and no origin of its own, so that neither storage nor the page is in reach;
- * and the worker that it starts takes over its policy, so that nothing can be fetched or sent.
- */
-const FRAME = `<!doctype html>
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; worker-src blob:">
-<script>${frameScript}</script>`;
+/** The value that the code returned, or why there is none. @typedef {{ value: unknown } | { error: string }} Outcome */
 
 /**
  * @param {string} code defines a function of that name
@@ -60,9 +37,6 @@ const START_MS = 20_000;
  */
 export function callIsolated(code, name, given, { ms = 1000 } = {}) {
   const frame = document.createElement("iframe");
-  frame.setAttribute("sandbox", "allow-scripts");
-  frame.hidden = true;
-  frame.srcdoc = FRAME;
   return new Promise((settle) => {
     const { port1, port2 } = new MessageChannel();
     const end = (/** @type {Outcome} */ outcome) => {
@@ -84,16 +58,17 @@ export function callIsolated(code, name, given, { ms = 1000 } = {}) {
         begun = true;
         return;
       }
-      if (typeof data?.text !== "string") return end({ error: String(data?.error ?? "it said nothing") });
+      if (typeof data?.text !== "string")
+        return end({ error: String(data?.error ?? data?.trouble ?? "it sent no result") });
       try {
         end({ value: JSON.parse(data.text) });
       } catch {
         end({ error: "it returned nothing that could be read" });
       }
     };
-    frame.addEventListener("load", () => {
-      frame.contentWindow?.postMessage({ source: sourceOf(code, name), given }, "*", [port2]);
+    void openWithoutOrigin(frame).then(() => {
+      frame.contentWindow?.postMessage({ source: sourceOf(code, name) }, "*", [port2]);
+      port1.postMessage(given);
     });
-    document.body.append(frame);
   });
 }

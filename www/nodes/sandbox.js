@@ -1,6 +1,8 @@
 // Where somebody's code runs: a worker inside of a frame without an origin. Its policy allows no connection (www/sandbox.html),
 // and neither storage nor the page is in reach. A worker that sends no heartbeat is stopped within two seconds.
 
+import { openWithoutOrigin } from "../lib/sandbox-frame.js";
+
 /** @typedef {import("./tasks").Tasks} Tasks */
 /** @typedef {import("./tasks").Progress} Progress */
 
@@ -131,31 +133,6 @@ export class Sandbox {
     await this.ask("load", bytes);
     this.pythonSince = this.lives;
   }
-}
-
-/**
- * Loads the frame in which code runs. Browsers ask no service worker for a frame with the attribute `sandbox`, so that it would not
- * open offline. The service worker (www/sw/worker.js) answers with a header that sandboxes the frame as well.
- * @param {HTMLIFrameElement} frame
- */
-async function openWithoutOrigin(frame) {
-  const sandboxed = () => frame.setAttribute("sandbox", "allow-scripts");
-  const loaded = () => new Promise((done) => frame.addEventListener("load", done, { once: true }));
-  const isFile = location.protocol === "file:"; // www/single: there is no server to ask, and its policy allows this
-  frame.hidden = true;
-  frame.title = "Where code runs";
-  if (isFile) frame.srcdoc = await fetchText("sandbox.html");
-  else frame.src = new URL("sandbox.html", document.baseURI).href;
-  if (isFile || !navigator.serviceWorker?.controller) sandboxed();
-  const first = loaded();
-  document.body.append(frame);
-  await first;
-  sandboxed(); // for whatever it may load later
-  if (!frame.contentDocument) return;
-  // The page can look into the frame, so the header was missing, and code in there could look into the page.
-  const second = loaded();
-  frame.src = String(frame.src);
-  await second;
 }
 
 /** @param {string} path */

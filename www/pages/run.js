@@ -22,7 +22,7 @@ import { openSharing } from "../panels/sharing.js";
 import { drawSpacetimeBar, drawSpacetimeLegend } from "../panels/spacetime-bar.js";
 import { drawStageBar } from "../panels/stage-bar.js";
 import { drawVerdict } from "../panels/verdict.js";
-import { parseRoute, routeHash } from "../route.js";
+import { pageAddress, parseRoute, routeHash } from "../route.js";
 import { packRun, unpackRun } from "../share.js";
 import { Flashes } from "../stage/flashes.js";
 import { Stage } from "../stage/stage.js";
@@ -405,7 +405,7 @@ export class RunPage {
     // What to watch for was said of the run as it was before a hand acted.
     const { watch: _, open_ms: __, ...rest } = branch.scenario;
     const run = await packRun({ ...place, scenario: branch.touched ? rest : branch.scenario });
-    return `${location.origin}${location.pathname}${routeHash(this.info.name, { run })}`;
+    return `${pageAddress()}${routeHash(this.info.name, { run })}`;
   }
 
   /** Goes to where the clients' history is drawn, as far as the run is shown. */

@@ -20,6 +20,12 @@ function releaseFocus() {
   if (activeElement instanceof HTMLElement && dialogOf().contains(activeElement)) activeElement.blur();
 }
 
+/** Whether a pointer is on the backdrop. The dialog's padding has the same target. @param {MouseEvent} event */
+function isOutside({ target, clientX: x, clientY: y }) {
+  const { left, right, top, bottom } = dialogOf().getBoundingClientRect();
+  return target === dialogOf() && (x < left || x > right || y < top || y > bottom);
+}
+
 /** Closes it where there is a way back to the page. */
 export function closeDialog() {
   const dialog = dialogOf();
@@ -58,8 +64,11 @@ export function openDialog(label, content, { stays = false } = {}) {
   drawing = draw;
   draw();
   dialog.setAttribute("aria-label", label);
+  // A selection that is dragged out of the dialog also ends in a click, so the press must begin outside too.
+  let pressedOutside = false;
+  dialog.onpointerdown = (event) => (pressedOutside = isOutside(event));
   dialog.onclick = (event) => {
-    if (event.target === dialog && !stays) close();
+    if (pressedOutside && isOutside(event) && !stays) close();
   };
   // Browsers let a second Escape through whatever a page says.
   dialog.onclose = stays ? () => dialog.showModal() : null;

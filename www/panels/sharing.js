@@ -50,6 +50,7 @@ export async function openSharing(run) {
     const link = withFields(bare, { title, note });
     return html`<h1>Share this run</h1>
       <p class="soft">The link opens this run at this very event. The receiver reads your note first.</p>
+      ${location.protocol === "file:" ? html`<p class="note">Synod is open as a file, so this link works only on this computer. To share the run, save it as a file.</p>` : nothing}
       <section>
         <label for="share-link">Link</label>
         <input id="share-link" readonly .value=${link} @focus=${selectField} />
