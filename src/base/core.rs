@@ -228,6 +228,11 @@ pub trait Core: Clone + Sized + 'static {
         None
     }
 
+    /// What sentences call a timer, if that is not its name in scripts.
+    fn timer_label(_timer: Self::Timer) -> Option<&'static str> {
+        None
+    }
+
     /// The operation that removes a node that will not return, if the protocol can change its
     /// members. It differs from leaving where the other nodes wait for data that a leaving node
     /// hands over.

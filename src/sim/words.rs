@@ -33,7 +33,8 @@ impl<C: Core> Run<C> {
             }
             EventKind::Fire(timer) => {
                 let name = timer_name(&timer);
-                let text = format!("{who}: the {} timer runs out", name.replace('_', " "));
+                let label = C::timer_label(timer).unwrap_or(&name).replace('_', " ");
+                let text = format!("{who}: the {label} timer runs out");
                 ("fire", name, text)
             }
             EventKind::Request(_)

@@ -292,3 +292,14 @@ test("the ring shows each key once, in order", () => {
     kept.map(({ position }) => position).sort((a, b) => a - b),
   );
 });
+
+test("the timer of a request is called that, and keeps its released name", () => {
+  const script = [
+    { at_ms: 10, do: "isolate", node: 0 },
+    { at_ms: 20, do: "request", node: 0, op: { get: "x" } },
+  ];
+  const sim = new Simulation(/** @type {any} */ ({ protocol: "kv", script }));
+  sim.advance_ms(2000);
+  const fired = sim.trace(0, sim.position).find(({ kind, name }) => kind === "fire" && name === "patience");
+  assert.match(fired?.text ?? "", /the request timer runs out$/);
+});

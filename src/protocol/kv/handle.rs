@@ -111,6 +111,10 @@ impl Core for Kv {
         })
     }
 
+    fn timer_label(timer: Timer) -> Option<&'static str> {
+        (timer == Timer::Patience).then_some("request")
+    }
+
     fn removal(node: NodeId) -> Option<Op> {
         Some(Op::Remove(node))
     }
