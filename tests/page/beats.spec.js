@@ -304,3 +304,23 @@ test("a jump while playback waits shows the headline of the new moment", async (
   });
   await expect(page.locator("#headline")).toContainText("Node 2");
 });
+
+test("the clicker and the arrow keys work after a click in a diagram, a list or the timeline", async ({
+  page,
+}) => {
+  await openLesson(page, "raft", "leader-crash", 400);
+  const position = () => page.evaluate(() => window.synod.player.position);
+  await page.locator("#faces").getByRole("button", { name: "Space-time" }).click();
+  for (const place of ["#spacetime-diagram", "#timeline"]) {
+    await page.locator(place).click({ position: { x: 90, y: 12 } });
+    const headline = await page.locator("#headline").innerText();
+    const before = await position();
+    await page.keyboard.press("PageDown");
+    await expect.poll(position, place).toBeGreaterThan(before);
+    await expect(page.locator("#headline"), place).not.toHaveText(headline);
+  }
+  await page.locator("#clock input[type=range]").click();
+  const before = await position();
+  await page.keyboard.press("ArrowRight");
+  await expect.poll(position).toBeGreaterThan(before);
+});

@@ -150,7 +150,7 @@ export class CodeEditor {
         if (docChanged) onChange(this.code);
       }),
     ];
-    this.view = new EditorView({ parent: host });
+    this.view = new EditorView({ parent: host, extensions: this.extensions });
   }
 
   get code() {

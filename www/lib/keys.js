@@ -67,6 +67,6 @@ function keepsKey(target, name, tabbed) {
   if (name === "Enter" || (name === "Space" && tabbed))
     return target.closest("button, a, summary, [role=button], input") !== null;
   if (!name.includes("Arrow")) return false;
-  if (target.closest("[role=slider], [role=tablist], [role=menu], input, .rows")) return true;
-  return tabbed && target.closest("[role=group]") !== null;
+  if (target.closest("[role=slider], [role=tablist], [role=menu]")) return true;
+  return tabbed && target.closest("[role=group], input, .rows") !== null;
 }

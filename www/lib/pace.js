@@ -7,7 +7,7 @@ export const PACES = {
   none: { label: "Never stop to read", times: 0 },
   short: { label: "Stop briefly to read", times: 0.6 },
   normal: { label: "Stop to read", times: 1 },
-  long: { label: "Stop long to read", times: 2 },
+  long: { label: "Stop longer to read", times: 2 },
   key: { label: "Wait for a key", times: Infinity },
 };
 

@@ -198,7 +198,7 @@ function drawArrows(pen, scene, palette) {
     fill(pen, x1, y1, x1 - ux - 0.43 * uy, y1 - uy + 0.43 * ux, x1 - ux + 0.43 * uy, y1 - uy - 0.43 * ux);
     if (flags & MARK.reply) pen.stroke();
   }
-  setFont(pen, `11px ${scene.font}`, "center");
+  setFont(pen, `12.5px ${scene.font}`, "center");
   for (const { text, x, y, alpha } of placeLabels(labels, left, width)) {
     setPen(pen, palette.soft, { alpha });
     pen.fillText(text, x, y);

@@ -97,8 +97,6 @@ export function listenTo(diagram) {
     "Shift+ArrowLeft": () => diagram.pan(-0.2),
     "Shift+ArrowUp": () => walk.change(-1),
     "Shift+ArrowDown": () => walk.change(1),
-    PageUp: () => walk.change(-1),
-    PageDown: () => walk.change(1),
     Home: () => walk.edge(0),
     End: () => walk.edge(-1),
     Enter: () => callbacks.go(walk.begin()),

@@ -1,8 +1,8 @@
 // Names beside arrows, none over another: one that has no room is left out.
 
 /** About how wide a letter is, and how high a line, in pixels. */
-const LETTER = 5.7;
-const LINE = 11;
+const LETTER = 6.5;
+const LINE = 12.5;
 /** Where along its arrow a name is tried, as shares of what is seen of it: the middle is best. */
 const TRIED = [0.5, 0.35, 0.65, 0.22, 0.78];
 

@@ -201,8 +201,6 @@ export class Timeline {
         ArrowUp: now + 5,
         ArrowLeft: now - 5,
         ArrowDown: now - 5,
-        PageUp: now + 100,
-        PageDown: now - 100,
         Home: 0,
         End: end,
       };

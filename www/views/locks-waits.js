@@ -126,12 +126,11 @@ function arrow(edge, a, b, all) {
   const bend = all.some(({ from, to }) => from === edge.to && to === edge.from) ? 18 : 0;
   const [mx, my] = [(a.x + b.x) / 2 - dy * bend, (a.y + b.y) / 2 + dx * bend];
   const [sx, sy, ex, ey] = [a.x + dx * R, a.y + dy * R, b.x - dx * (R + 2), b.y - dy * (R + 2)];
-  const [tx, ty] = [(a.x + b.x) / 2 - dy * (bend * 0.55 + 1), (a.y + b.y) / 2 + dx * (bend * 0.55 + 1)];
   const kind = `${edge.lit ? "lit" : ""} ${edge.holds ? "" : "queued"} ${edge.ended ? "ended" : ""}`;
   const name =
     edge.lit || (edge.holds && all.length <= CLIENTS) ? `${edge.lock}${edge.ended ? ": refused" : ""}` : "";
   return svg`<g class=${`wait ${kind}`}>
     <path d=${`M${sx} ${sy}Q${mx} ${my} ${ex} ${ey}`} marker-end=${`url(#wait-${edge.lit ? "lit" : "plain"})`}></path>
-    <text x=${tx} y=${ty + 4}>${name}</text>
+    <text x=${mx} y=${my + 4}>${name}</text>
   </g>`;
 }

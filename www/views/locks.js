@@ -24,7 +24,6 @@ export const locks = {
     ],
   ],
   diagramTitle: "Locks",
-  face: "both",
   diagram: drawLocks,
   warn: {
     "machine.fencing": (options) =>

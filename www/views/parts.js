@@ -85,7 +85,8 @@ const followed = new WeakMap();
  */
 export function followEnd(host, end, show) {
   const scroller = host.querySelector("[role=region]");
-  if (!scroller || followed.get(host) === end) return;
-  followed.set(host, end);
+  const shown = `${end} ${host.clientWidth}`;
+  if (!scroller || followed.get(host) === shown) return;
+  followed.set(host, shown);
   show(scroller);
 }
