@@ -64,6 +64,21 @@ def on_timer(name):
   assert.match(errorOf("python", python), /too much memory/);
 });
 
+test("handlers that compute too long are stopped, before a closure can exhaust the memory", (t) => {
+  const [own] = all.filter(({ id }) => id === "own");
+  const code = `
+    const keep = ((all) => () => all.push(0))([]);
+    function on_start() { set_timer("again", 1); }
+    function on_timer() { keep(); on_start(); }`;
+  const errorIfHandlersTake = (/** @type {number} */ ms) => {
+    let now = 0;
+    t.mock.method(Date, "now", () => (now += ms));
+    return checkAll(own, "javascript", code)[0].failure?.text ?? "";
+  };
+  assert.match(errorIfHandlersTake(5), /computed for more than one second/);
+  assert.doesNotMatch(errorIfHandlersTake(0.01), /computed/);
+});
+
 test("a digest does not pass as a signature", () => {
   const [own] = all.filter(({ id }) => id === "own");
   const code = {

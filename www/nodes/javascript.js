@@ -88,6 +88,7 @@ export function startJavascript(start, traced) {
     },
     memory: () => handlers.$memory?.() ?? {},
     holdsMoreThan: (limit) => holdsMoreThan(handlers.$memory?.() ?? {}, limit),
+    sharesHeap: true,
     reached: () => [...reached],
   };
 }

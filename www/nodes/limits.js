@@ -16,6 +16,10 @@ const VALUES_MOST = 1_000_000;
 /** The shortest pause between two measurements of memory, in real milliseconds. */
 const PAUSE_MS = 50;
 
+/** How much real time the handlers of all nodes may take in one run, in milliseconds, and how much of each call is free. */
+const WORK_MS = 1000;
+const FREE_MS = 0.02;
+
 const inWords = (/** @type {number} */ count) => count.toLocaleString("en");
 const secondOf = (/** @type {Input} */ { now }) => Math.floor(now / 1000);
 
@@ -54,6 +58,21 @@ export class MemoryGuard {
       return null;
     }
     return `it uses too much memory: its variables hold more than ${inWords(VALUES_MOST)} values; does a list grow without end?`;
+  }
+}
+
+/**
+ * Limits the real time that JavaScript handlers take in one run. No API measures what a closure or a private field holds, and a
+ * browser ends the whole tab if a worker runs out of memory. Filling that much memory takes longer than this limit.
+ */
+export class WorkGuard {
+  spent_ms = 0;
+
+  /** Adds a handler's duration. Returns the error for too much work, or null. @param {number} took_ms */
+  error(took_ms) {
+    this.spent_ms += took_ms - FREE_MS;
+    if (this.spent_ms <= WORK_MS) return null;
+    return "the handlers computed for more than one second in this run, and were stopped; does a list grow without end?";
   }
 }
 

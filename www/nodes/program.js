@@ -3,7 +3,7 @@
 
 import { plain } from "./commands.js";
 import { startJavascript } from "./javascript.js";
-import { MemoryGuard, floodError, trafficAfter } from "./limits.js";
+import { MemoryGuard, WorkGuard, floodError, trafficAfter } from "./limits.js";
 import { Tree } from "./tree.js";
 
 /** @typedef {import("./commands.js").Start} Start */
@@ -16,6 +16,7 @@ import { Tree } from "./tree.js";
  * @property {(input: Input) => Outcome} handle
  * @property {() => object} memory
  * @property {(limit: number) => boolean} holdsMoreThan whether its variables hold more than this many values
+ * @property {boolean} [sharesHeap] whether it can exhaust the worker's own memory
  * @property {() => number[]} reached the lines that its last handler reached, in that order, if it is traced
  * @property {() => void} [end] gives back what it holds; from then on it takes no more input
  */
@@ -34,6 +35,7 @@ export class Program extends Tree {
   /** Nodes that run, by the state that they are in. @type {Map<number, NodeCode>} */
   running = new Map();
   memoryGuard = new MemoryGuard();
+  workGuard = new WorkGuard();
 
   /**
    * @param {object} [how]
@@ -49,6 +51,7 @@ export class Program extends Tree {
   /** Where nothing is to be shown, the states of earlier runs are not asked for again. */
   begin() {
     this.onBeat(); // many runs are too short to reach a beat of their own
+    this.workGuard = new WorkGuard();
     if (!this.traced) this.forget();
   }
 
@@ -71,8 +74,13 @@ export class Program extends Tree {
     const traffic = trafficAfter(this.states[before], input);
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
     const flood = floodError(traffic);
+    const start = Date.now();
     const { commands, failed: error } = flood ? { commands: "", failed: flood } : code.handle(input);
-    const tooLarge = error === null ? this.memoryGuard.error(code) : null;
+    const took = Date.now() - start;
+    const tooLarge =
+      error === null
+        ? (this.memoryGuard.error(code) ?? (code.sharesHeap ? this.workGuard.error(took) : null))
+        : null;
     const failed = error ?? tooLarge;
     const lines =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
