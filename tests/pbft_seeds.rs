@@ -15,6 +15,7 @@ mod seeds;
 use chaos::{Outcome, play, scenario};
 use seeds::seeds;
 use serde_json::json;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use synod::base::{Chance, Draws};
 use synod::scenario::{BUDGET, Scenario, Verdict, describe, run};
@@ -28,9 +29,12 @@ fn clusters_recover_from_up_to_f_faulty_replicas() {
     let seeds = seeds(RUNS);
     let runs = seeds.end - seeds.start;
     let lanes = thread::available_parallelism().map_or(1, usize::from);
-    let play_lane = |lane: usize| {
+    // Runs differ much in cost, so each thread takes the next seed when it is free.
+    let next = AtomicU64::new(seeds.start);
+    let take = || Some(next.fetch_add(1, Ordering::Relaxed)).filter(|seed| seeds.contains(seed));
+    let play_lane = || {
         let (mut total, mut failures) = (Outcome::default(), Vec::new());
-        for seed in seeds.clone().skip(lane).step_by(lanes) {
+        while let Some(seed) = take() {
             let document = scenario(seed, &ways);
             match play(&document) {
                 Ok(outcome) => total.add(&outcome),
@@ -44,8 +48,7 @@ fn clusters_recover_from_up_to_f_faulty_replicas() {
     };
     let (mut total, mut failures) = (Outcome::default(), Vec::new());
     thread::scope(|scope| {
-        let play_lane = &play_lane;
-        let played = (0..lanes).map(|lane| scope.spawn(move || play_lane(lane)));
+        let played = (0..lanes).map(|_| scope.spawn(play_lane));
         for lane in played.collect::<Vec<_>>() {
             let (outcome, failed) = lane.join().expect("no panic");
             total.add(&outcome);

@@ -5,6 +5,8 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const BEAT_MS = 8000;
+/** Cargo writes a status line in pieces. Its start can be this many characters before the latest output. */
+const SPLIT = 20;
 
 /** The commands that run. @type {Set<import("node:child_process").ChildProcess>} */
 const running = new Set();
@@ -130,7 +132,7 @@ export class Step {
  * @param {string} all the output so far
  */
 export function progressIn(latest, all) {
-  const suite = [...latest.matchAll(/Running (?:unittests )?(\S+\.rs)/g)].at(-1);
+  const suite = [...all.slice(-latest.length - SPLIT).matchAll(/Running (?:unittests )?(\S+\.rs)/g)].at(-1);
   if (suite) return suite[1];
   if (/[✓✘✔✖]/.test(latest)) {
     const total = /Running (\d+) tests/.exec(all);

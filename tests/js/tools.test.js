@@ -15,6 +15,7 @@ test("a step shows how far its command is", () => {
   const after = (/** @type {string[]} */ ...lines) => progressIn(lines.at(-1) ?? "", lines.join("\n"));
   assert.equal(after("Building [=>  ] 3/88: serde, syn"), "3 of 88 crates (serde)");
   assert.equal(after("Running tests/kv.rs (target/debug/deps/kv-1)"), "tests/kv.rs");
+  assert.equal(progressIn(" tests/kv.rs (kv-1)", "   Running tests/kv.rs (kv-1)"), "tests/kv.rs");
   const start = "Running 379 tests using 3 workers";
   assert.equal(after(start), undefined);
   assert.equal(after(start, "  ✓  2 first", "  ✘  1 second"), "2 of 379 done");
