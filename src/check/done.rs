@@ -100,6 +100,37 @@ impl Done {
     }
 }
 
+/// Sets of pending operations, of which none contains another. Most configurations have one, which needs no allocation.
+pub(super) enum Minimal {
+    One(SetId),
+    Several(Vec<SetId>),
+}
+
+impl Minimal {
+    pub(super) fn sets(&self) -> &[SetId] {
+        match self {
+            Minimal::One(set) => std::slice::from_ref(set),
+            Minimal::Several(sets) => sets,
+        }
+    }
+
+    /// Adds `new` and removes its supersets. Returns false, and changes nothing, if it contains a known set.
+    pub(super) fn add(&mut self, new: SetId, done: &Done) -> bool {
+        if self.sets().iter().any(|known| done.is_within(*known, new)) {
+            return false;
+        }
+        match self {
+            Minimal::One(known) if done.is_within(new, *known) => *known = new,
+            Minimal::One(known) => *self = Minimal::Several(vec![*known, new]),
+            Minimal::Several(sets) => {
+                sets.retain(|known| !done.is_within(new, *known));
+                sets.push(new);
+            }
+        }
+        true
+    }
+}
+
 /// Hash-consed sets of numbers: binary trees with 64 numbers in each leaf. The id of a set is the id of its root.
 /// Adding a number creates nodes along one path only.
 #[derive(Debug)]

@@ -16,9 +16,10 @@
 //!
 //! The search first tries the operations that enable the earliest return.
 
-use super::done::{Done, Key, SetId};
+use super::done::{Done, Key, Minimal, SetId};
 use super::model::Model;
 use super::timeline::{END, Span, Timeline};
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many earlier pending calls are scanned for an equal operation.
@@ -103,7 +104,7 @@ pub(super) struct Walk<'a, M: Model> {
     state: M::State,
     done: Done,
     /// The visited configurations, each with the minimal sets of pending operations that reached it.
-    seen: BTreeMap<Config<M::State>, Vec<SetId>>,
+    seen: BTreeMap<Config<M::State>, Minimal>,
     /// For each pending operation, the previous equal one.
     twin: Vec<Option<usize>>,
     /// The response that restricts the states most, if any: see [`Model::tells`].
@@ -377,22 +378,21 @@ impl<'a, M: Model> Walk<'a, M> {
     fn is_new(&mut self) -> bool {
         let config = (self.done.key(), self.reach(), self.unseen, self.state.clone());
         let (done, open) = (&self.done, self.done.open());
-        let size = size_of::<(Config<M::State>, Vec<SetId>)>() + size_of_val::<[u32]>(&config.0.1);
-        let met = match self.seen.entry(config) {
-            std::collections::btree_map::Entry::Occupied(known) => known.into_mut(),
-            std::collections::btree_map::Entry::Vacant(free) => {
-                self.bytes += size + self.model.weight(&self.state);
-                free.insert(Vec::new())
+        let size = size_of::<(Config<M::State>, Minimal)>() + size_of_val::<[u32]>(&config.0.1);
+        match self.seen.entry(config) {
+            Entry::Vacant(free) => {
+                self.bytes += size + self.model.weight(&self.state) + size_of::<SetId>();
+                free.insert(Minimal::One(open));
+                true
             }
-        };
-        if met.iter().any(|known| done.is_within(*known, open)) {
-            return false;
+            Entry::Occupied(known) => {
+                let minimal = known.into_mut();
+                let before = size_of_val(minimal.sets());
+                let is_new = minimal.add(open, done);
+                self.bytes = (self.bytes + size_of_val(minimal.sets())).saturating_sub(before);
+                is_new
+            }
         }
-        let before = met.len();
-        met.retain(|known| !done.is_within(open, *known));
-        met.push(open);
-        self.bytes = (self.bytes + 4 * met.len()).saturating_sub(4 * before);
-        true
     }
 
     /// `mark` in canonical form: the entry after the last open write before it.
