@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use synod::base::{Chance, Draws, Micros, NodeId, quorum::majority};
 use synod::scenario::{BUDGET, Scenario, build, read_action};
-use synod::sim::{Operation, Simulation, Status};
+use synod::sim::{NodeDetail, Operation, Simulation, Status};
 
 /// Until then there are faults.
 const CALM_MS: u64 = 2_000;
@@ -175,13 +175,36 @@ fn mend(run: &mut dyn Simulation, lost: &BTreeSet<u64>, switch_off: bool) {
     }
 }
 
-/// Whether a majority runs of the members in the newest log of those that run. No other
-/// configuration can decide anything.
-fn has_majority(run: &dyn Simulation) -> bool {
+fn running(run: &dyn Simulation) -> Vec<NodeDetail> {
     let nodes = NodeId::first(run.nodes()).filter_map(|id| run.node(id));
-    let up: Vec<_> = nodes.filter(|node| node.status == Status::Up).collect();
+    nodes.filter(|node| node.status == Status::Up).collect()
+}
+
+/// The node with the newest log. No other node's configuration can decide anything.
+fn newest(nodes: &[NodeDetail]) -> Option<&NodeDetail> {
     let end = |view: &Value| (view["log"]["last_term"].as_u64(), view["log"]["last"].as_u64());
-    let Some(newest) = up.iter().max_by_key(|node| end(&node.view)) else {
+    nodes.iter().max_by_key(|node| end(&node.view))
+}
+
+/// Switches off the nodes that take themselves for voters, although the newest log has removed
+/// them. No client may have seen that removal confirmed.
+fn switch_off_former_voters(run: &mut dyn Simulation) {
+    let up = running(run);
+    let votes = |id: NodeId, view: &Value| {
+        let sets = ["voters", "outgoing"].iter().filter_map(|set| view["config"][set].as_array());
+        sets.flatten().any(|voter| *voter == id.0)
+    };
+    let Some(newest) = newest(&up) else { return };
+    for node in up.iter().filter(|node| votes(node.id, &node.view) && !votes(node.id, &newest.view))
+    {
+        act(run, json!({ "do": "crash", "node": node.id.0 }));
+    }
+}
+
+/// Whether a majority of the members in the newest log is running.
+fn has_majority(run: &dyn Simulation) -> bool {
+    let up = running(run);
+    let Some(newest) = newest(&up) else {
         return false;
     };
     let runs = |voter: &&Value| {
@@ -230,8 +253,13 @@ fn play(
     seed: u64,
 ) -> Result<(), String> {
     advance(run, CALM_MS)?;
-    let switch_off = !is_protected(&run.options()) || seed.is_multiple_of(2);
-    mend(run, lost, switch_off);
+    let is_protected = is_protected(&run.options());
+    mend(run, lost, !is_protected || seed.is_multiple_of(2));
+    if !is_protected {
+        // Without the rule of thesis 4.2.3, a removed node deposes every leader.
+        advance(run, ASK_MS - 1_000)?;
+        switch_off_former_voters(run);
+    }
     let [sent, requests] = last_second(run)?;
     act(run, json!({ "do": "request", "client": LAST_CLIENT, "op": op }));
     advance(run, UNTIL_MS)?;
