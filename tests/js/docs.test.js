@@ -33,7 +33,7 @@ test("each link in the manual leads to a file and a heading that exist", () => {
 test("each source file that the manual names exists", () => {
   const path = /`((?:src|www|tests|tools|benches)\/[\w/-]+\.(?:rs|m?js|ts|css|json))`/g;
   // The reader of a tutorial creates these.
-  const example = /NAME|\/echo\//;
+  const example = /NAME|\/echo\b/;
   const missing = pages.flatMap((page) =>
     [...prose(page).matchAll(path)].flatMap(([, file]) =>
       existsSync(file) || example.test(file) ? [] : [`${page}: ${file}`],

@@ -70,9 +70,10 @@ test("handlers that compute too long are stopped, before a closure can exhaust t
     const keep = ((all) => () => all.push(0))([]);
     function on_start() { set_timer("again", 1); }
     function on_timer() { keep(); on_start(); }`;
+  let [now, step] = [Date.now(), 0];
+  t.mock.method(Date, "now", () => (now += step));
   const errorIfHandlersTake = (/** @type {number} */ ms) => {
-    let now = 0;
-    t.mock.method(Date, "now", () => (now += ms));
+    step = ms;
     return checkAll(own, "javascript", code)[0].failure?.text ?? "";
   };
   assert.match(errorIfHandlersTake(5), /computed for more than one second/);

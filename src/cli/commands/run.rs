@@ -5,7 +5,7 @@ use super::{
     Exit, flag, hunt, name_of, path, path_of, protect_input, protect_json, read, trace, write,
 };
 use clap::{Arg, ArgMatches, Command, value_parser};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use synod::check::text_of;
 use synod::hunt::Breach;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
@@ -35,15 +35,9 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         return Ok(Exit::Unreadable);
     };
     protect_json(args, "trace")?;
-    let bytes = read(file)?;
+    let scenario = read_scenario(file)?;
     let name = name_of(file);
     let at = |error: &dyn std::fmt::Display| format!("{name}: {error}");
-    let text = text_of(&bytes).map_err(|invalid| at(&invalid))?;
-    let scenario = Scenario::parse(text.trim_start_matches('\u{feff}'));
-    let scenario = scenario.map_err(|error| match text.contains("\"protocol\"") {
-        true => at(&error),
-        false => format!("{name}: this is not a scenario. For a history, use `synod check`."),
-    })?;
     if let Some(to) = path_of(args, "trace") {
         protect_input(to, file)?;
     }
@@ -103,6 +97,17 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         return Ok(Exit::Undecided);
     }
     Ok(Exit::Good)
+}
+
+fn read_scenario(file: &Path) -> Result<Scenario, String> {
+    let bytes = read(file)?;
+    let name = name_of(file);
+    let text = text_of(&bytes).map_err(|invalid| format!("{name}: {invalid}"))?;
+    let scenario = Scenario::parse(text.trim_start_matches('\u{feff}'));
+    scenario.map_err(|error| match text.contains("\"protocol\"") {
+        true => format!("{name}: {error}"),
+        false => format!("{name}: this is not a scenario. For a history, use `synod check`."),
+    })
 }
 
 /// Whether the last entry of the script is a request that got a response.
