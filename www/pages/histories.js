@@ -79,6 +79,11 @@ export class HistoriesPage {
 
   /** @param {import("../route.js").Route} route */
   async go(route) {
+    const draft = this.requests === 0 ? recall(DRAFT) : null;
+    if (draft && (route.query === "" || draft.address === location.hash)) {
+      this.pasted = String(draft.text);
+      return this.judgeInput();
+    }
     if (route.run !== null) {
       try {
         const { scenario, now_ms } = await unpackRun(route.run);
@@ -99,12 +104,7 @@ export class HistoriesPage {
       notice(`There is no example “${route.lesson}” here.`, { bad: true, stays: true });
       history.replaceState(null, "", routeHash("histories", this.example ? { lesson: this.example } : {}));
     }
-    if (example) return this.show(example);
-    if (this.judgement || this.wrong) return;
-    const draft = recall(DRAFT);
-    if (!draft) return this.show(EXAMPLES[1]);
-    this.pasted = String(draft);
-    await this.judgeInput();
+    if (example || (!this.judgement && !this.wrong)) await this.show(example ?? EXAMPLES[1]);
   }
 
   /** @param {typeof EXAMPLES[number]} example */
@@ -445,8 +445,7 @@ export class HistoriesPage {
         .value=${this.pasted}
         @input=${(/** @type {Event} */ event) => {
           this.pasted = valueOf(event);
-          remember(DRAFT, this.pasted);
-          if (location.hash.includes("?")) this.leaveExample();
+          remember(DRAFT, { text: this.pasted, address: location.hash });
           this.file = null;
           // The template must know the current value, or it would skip the next update.
           this.redraw();
