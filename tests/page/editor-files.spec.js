@@ -147,7 +147,7 @@ test("a file can be dropped anywhere on the page", async ({ context }) => {
     });
   await drop("#editor-docs");
   await expect.poll(() => textOf(page)).toBe("dropped");
-  await page.getByLabel("Version of the text").press("End");
+  await expect(page.getByLabel("Version of the text")).toBeEnabled();
   await page.getByLabel("Version of the text").press("Home");
   await drop("#editor-past .cm-content");
   await expect.poll(() => textOf(page)).toBe("droppeddropped");
