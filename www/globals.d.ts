@@ -22,6 +22,7 @@ type OptionInfo = import("./types").OptionInfo;
 type View = import("./types").View;
 /** What a protocol adds to what it says of itself. */
 type OwnView = import("./types").OwnView;
+type Headline = ReturnType<OwnView["headline"]>;
 type DiagramData<V = unknown> = import("./types").DiagramData<V>;
 type RequestKind = import("./types").RequestKind;
 type RequestField = import("./types").RequestField;

@@ -38,7 +38,7 @@ const NEWS_MS = 100;
 const { initSync, setProgram, Simulation } = simulator;
 const run = (/** @type {Scenario} */ scenario) => {
   onBeat();
-  return simulator.run(scenario);
+  return plain.withLine(simulator.run(scenario));
 };
 
 /** @type {Promise<void> | undefined} */

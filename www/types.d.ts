@@ -175,6 +175,10 @@ export interface OwnView {
   ): {
     headline: string;
     watch: string;
+    /** The node that the headline is about: the inspector goes there. For an event's own sentence, the default is its node. */
+    node?: number | null;
+    /** The node that the sentence below is about: the inspector goes there after a crash or a violation. */
+    watched?: number | null;
     /** Whether what happens is everyday work. */
     calm?: boolean;
     /** The kind of a step that comes again and again: playback waits at the first ones alone. */
@@ -238,6 +242,8 @@ export interface DiagramChoices {
   tab?: string;
   /** A key of the key-value store. */
   key?: string;
+  /** The event on the store's process lines that is pointed at; -1 for none. */
+  pointed?: number;
   /** Whether a text shows its deleted letters. */
   tombstones?: boolean;
   /** A sequence number of PBFT, and the run in which it was chosen. */
@@ -259,8 +265,6 @@ export interface DiagramCallbacks {
   openClient: (client: number, at: { x: number; y: number }) => void;
   /** Changes some choices, and draws the diagram again. */
   choose: (change: DiagramChoices) => void;
-  /** Draws the diagram again. */
-  redraw: () => void;
 }
 
 /** Something that a client can ask for. */

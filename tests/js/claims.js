@@ -226,7 +226,12 @@ export function play({ describe, Simulation }, run, hear) {
       options: scenario.options ?? {},
       still: new Set(),
     };
-    const { headline, watch } = view.headline(state);
+    const { headline, watch, node = null } = view.headline(state);
+    const named = numbersIn(/\bnodes? \d.*/i.exec(headline)?.[0] ?? "");
+    assert.ok(
+      named.length === 0 || (node !== null && named.includes(node)),
+      `“${headline}” is about ${node}`,
+    );
     const say = (/** @type {Moment["where"]} */ where, /** @type {string} */ text, id = -1) =>
       hear({ where, text, headline, id, state, run });
     say("headline", headline);

@@ -35,4 +35,6 @@ export const exerciseOf = (id) => readExercise(id, (path) => readFile(`exercises
 
 /** Runs all checks. @param {Exercise} exercise @param {Language} language @param {string} code */
 export const checkAll = (exercise, language, code) =>
-  exercise.checks.map((check) => runCheck(run, exercise, check, language, code));
+  exercise.checks.map((check) =>
+    runCheck((scenario) => program.withLine(run(scenario)), exercise, check, language, code),
+  );

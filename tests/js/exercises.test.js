@@ -196,6 +196,13 @@ test("code that does nothing passes no check", () => {
     assert.equal(failed(checkAll(exercise, "javascript", "")).length, exercise.checks.length, exercise.id);
 });
 
+test("the line of an error is where the code failed, whatever the message says", async () => {
+  const exercise = await exerciseOf("paxos");
+  const lineOf = (/** @type {string} */ code) => checkAll(exercise, "javascript", code)[0].failure?.line;
+  assert.equal(lineOf("\n\nmissing();"), 3);
+  assert.equal(lineOf('throw "line 1: a text has no stack";'), null);
+});
+
 test("marking the lines that ran does not change a run", () => {
   for (const exercise of all)
     for (const language of /** @type {const} */ (["javascript", "python"])) {

@@ -57,6 +57,15 @@ test("scenarios that could not be fetched come at the next try", async ({ page }
   await expect(page.locator("#gallery .rules")).toBeVisible();
 });
 
+test("a file of the scenarios that is missing or damaged is named", async ({ page }) => {
+  await page.route("**/points/paxos.json", (route) => route.fulfill({ status: 404 }));
+  await page.route("**/points/raft.json", (route) => route.fulfill({ body: "{" }));
+  await page.goto("./#/paxos");
+  await expect(page.locator("#notices")).toContainText("The file points/paxos.json is missing.");
+  await page.goto("./#/raft");
+  await expect(page.locator("#notices")).toContainText("The file points/raft.json is not valid JSON.");
+});
+
 test("a scenario whose protocol arrives late does not replace the one that was chosen since", async ({
   page,
 }) => {

@@ -9,7 +9,10 @@ import { failureOf, lockFigures } from "./judge.js";
 /** @typedef {import("./format.js").Language} Language */
 /** @typedef {import("./judge.js").Failure} Failure */
 /** @typedef {import("./format.js").CodeScenario} CodeScenario */
-/** @typedef {(scenario: Scenario) => RunReport} Run runs a scenario, and gives its report */
+/**
+ * Runs a scenario, and gives its report. `line`: where the code failed first.
+ * @typedef {(scenario: Scenario) => RunReport & { line?: number | null }} Run
+ */
 
 /**
  * What became of a check.

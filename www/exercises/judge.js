@@ -16,14 +16,10 @@ import { capital } from "../lib/format.js";
 /** For how long a request without an answer is shown, in virtual milliseconds. */
 const SILENCE_MS = 300;
 
-/** @param {Expect} expect @param {RunReport} report @returns {Failure | null} */
+/** @param {Expect} expect @param {ReturnType<import("./checks.js").Run>} report @returns {Failure | null} */
 export function failureOf(expect, report) {
   const [violation] = report.violations;
-  if (violation) {
-    const { text, at_ms } = violation;
-    const place = /\bline (\d+): /.exec(text);
-    return { text: capital(text), at_ms, line: place && Number(place[1]) };
-  }
+  if (violation) return { text: capital(violation.text), at_ms: violation.at_ms, line: report.line ?? null };
   const { history, end_ms } = report;
   const wrong = (
     /** @type {string} */ text,

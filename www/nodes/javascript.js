@@ -72,9 +72,9 @@ export function startJavascript(start, traced) {
       act();
       commands.deliverOwn((text) => call("on_message", start.node, JSON.parse(text)));
     } catch (error) {
-      return { commands: commands.take(), failed: inWords(error, start.code) };
+      return { commands: commands.take(), error: inWords(error, start.code) };
     }
-    return { commands: commands.take(), failed: null };
+    return { commands: commands.take(), error: null };
   };
   return {
     handle: ({ now, kind, who, text }) => {
@@ -140,7 +140,7 @@ class Endless extends Error {
   }
 }
 
-/** What went wrong, with the line first where it is known. @param {unknown} error @param {string} code */
+/** What went wrong, with its line where it is known. @param {unknown} error @param {string} code */
 function inWords(error, code) {
   const { name = "Error", message = String(error), stack = "" } = /** @type {Partial<Error>} */ (error ?? {});
   const found = new RegExp(`${FILE.replace(".", "\\.")}:(\\d+)`).exec(stack);
@@ -156,5 +156,5 @@ function inWords(error, code) {
   const text = tooDeep
     ? "functions call each other too deeply; does one of them call itself without end?"
     : message;
-  return `${line ? `line ${line}: ` : ""}${name}: ${text}`;
+  return { text: `${name}: ${text}`, line };
 }

@@ -20,7 +20,8 @@ import { Tree } from "./tree.js";
  * @property {() => number[]} reached the lines that its last handler reached, in that order, if it is traced
  * @property {() => void} [end] gives back what it holds; from then on it takes no more input
  */
-/** @typedef {{ commands: string, failed: string | null }} Outcome */
+/** An error of the code, with its line where that is known. @typedef {{ text: string, line: number | null }} CodeError */
+/** @typedef {{ commands: string, error: CodeError | null }} Outcome */
 
 /** Memory longer than this is not shown. */
 const MEMORY_MOST = 50_000;
@@ -36,6 +37,8 @@ export class Program extends Tree {
   running = new Map();
   memoryGuard = new MemoryGuard();
   workGuard = new WorkGuard();
+  /** The first error in the latest run. @type {CodeError | null} */
+  firstError = null;
 
   /**
    * @param {object} [how]
@@ -52,6 +55,7 @@ export class Program extends Tree {
   begin() {
     this.onBeat(); // many runs are too short to reach a beat of their own
     this.workGuard = new WorkGuard();
+    this.firstError = null;
     if (!this.traced) this.forget();
   }
 
@@ -60,6 +64,11 @@ export class Program extends Tree {
     // The first call comes before there are any.
     for (const code of this.running?.values() ?? []) code.end?.();
     this.running = new Map();
+  }
+
+  /** The report of the latest run, with the line at which the code failed first. @param {RunReport} report */
+  withLine(report) {
+    return { ...report, line: this.firstError?.line };
   }
 
   /** @param {number} place */
@@ -75,13 +84,16 @@ export class Program extends Tree {
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
     const flood = floodError(traffic);
     const start = Date.now();
-    const { commands, failed: error } = flood ? { commands: "", failed: flood } : code.handle(input);
+    const { commands, error } = flood
+      ? { commands: "", error: { text: flood, line: null } }
+      : code.handle(input);
     const took = Date.now() - start;
     const tooLarge =
       error === null
         ? (this.memoryGuard.error(code) ?? (code.sharesHeap ? this.workGuard.error(took) : null))
         : null;
-    const failed = error ?? tooLarge;
+    const failed = error ? `${error.line ? `line ${error.line}: ` : ""}${error.text}` : tooLarge;
+    if (failed !== null) this.firstError ??= error ?? { text: failed, line: null };
     const lines =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */

@@ -34,7 +34,7 @@ function syntaxAdvice(lines) {
   return null;
 }
 
-/** The error, with its line first. @param {string} traceback @param {string} code */
+/** The error, with its line. @param {string} traceback @param {string} code */
 export function describeTraceback(traceback, code) {
   const lines = code.split("\n");
   const error = traceback
@@ -49,5 +49,8 @@ export function describeTraceback(traceback, code) {
   const advice =
     ADVICE.find(([kind, source]) => kind.test(error) && source.test(lines[line - 1] ?? ""))?.[2] ??
     (error.startsWith("SyntaxError") ? syntaxAdvice(lines.slice(0, line)) : null);
-  return `${line ? `line ${line}: ` : ""}${withoutAddresses(error).slice(0, 500)}${advice ? `. ${advice}` : ""}`;
+  return {
+    text: `${withoutAddresses(error).slice(0, 500)}${advice ? `. ${advice}` : ""}`,
+    line: line || null,
+  };
 }

@@ -37,7 +37,7 @@ export async function loadPython(url) {
             : "Error: a node goes on sending messages to itself without end";
       return {
         commands: commands.take(),
-        failed: traceback ? describeTraceback(traceback, given.code) : null,
+        error: traceback ? describeTraceback(traceback, given.code) : null,
       };
     };
     return {

@@ -182,13 +182,13 @@ export class Guide {
     const [first] = this.step.way ?? [];
     const isNew = this.scene.player?.scenario.script?.length === this.start?.scenario.script?.length;
     const node = isNew && first?.node !== undefined ? whoIs(first.node, nodes) : undefined;
-    this.scene.marked = node?.id ?? -1;
+    this.scene.state.set({ marked: node?.id ?? -1 });
   }
 
   finish() {
     this.done = true;
     this.stuck = "";
-    this.scene.marked = -1;
+    this.scene.state.set({ marked: -1 });
     this.stopShowing();
     this.finished(this.number);
     if (this.step.then === undefined && !this.isLast) return void this.next();

@@ -42,11 +42,15 @@ export function tellStory(run) {
   player.hold(PACES[paceNow()].times * Math.min(READ_MS_MOST, LOOK_MS + letters * LETTER_MS));
 }
 
-/** The inspector goes to the node that the headline names, or the sentence below it after a violation or a crash. @param {RunPage} run */
+/** The inspector goes to the node that the story is about, unless the user has chosen something else. @param {RunPage} run */
 function followStory(run) {
-  const isNamed = /\bnodes? \d/i.test(headline());
+  const { node, watched } = run.current.about;
   const isDown = run.isDown(run.shown.node);
-  run.follow(isNamed || !(run.player.violationNow || isDown) ? headline() : watch());
+  if (isDown && run.shown.pinned === "while up") run.state.set({ pinned: "no" });
+  const next = node ?? (run.player.violationNow || isDown ? watched : null);
+  const { pinned, message, event } = run.shown;
+  if (pinned === "no" && next != null && message < 0 && event < 0)
+    run.state.set({ node: next, marked: next });
 }
 
 /**

@@ -40,7 +40,13 @@ export function headlineOf(player, view) {
     options: scenario.options ?? {},
   });
   if (!violationNow || frame.now - violationNow.at_ms >= BROKEN_MS) return story;
-  return { headline: brokenWords(violationNow.invariant), watch: violationWords(violationNow), broken: true };
+  const { invariant, nodes } = violationNow;
+  return {
+    headline: brokenWords(invariant),
+    watch: violationWords(violationNow),
+    watched: nodes[0],
+    broken: true,
+  };
 }
 
 /**
@@ -76,7 +82,7 @@ function recentOf({ simulation, position, histories: of }) {
  * What a protocol's diagram is drawn from.
  * @param {Player} player
  * @param {import("../lib/store.js").Store<{ diagram: DiagramData["choices"] }>} state
- * @param {Pick<DiagramData["callbacks"], "act" | "go" | "openClient" | "redraw">} callbacks
+ * @param {Pick<DiagramData["callbacks"], "act" | "go" | "openClient">} callbacks
  * @param {(node: NodeSummary) => boolean} [isSeen] whether a node is drawn
  * @returns {DiagramData}
  */

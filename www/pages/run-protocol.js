@@ -15,6 +15,8 @@ import { protocolInfo } from "../wasm.js";
  * @property {import("./run-rules.js").Rule[]} rules
  */
 
+const NO_CONNECTION = "Check the connection, then try again.";
+
 export class ProtocolState {
   /** @param {string} protocol @param {import("../player.js").Listener} listener */
   constructor(protocol, listener) {
@@ -22,8 +24,6 @@ export class ProtocolState {
     this.view = viewOf(this.info);
     this.player = new Player(this.info, listener);
     this.player.tells = true;
-    /** @type {import("./run.js").Face} */
-    this.face = this.view.face ?? "own";
     /** The ready scenarios, once they are read. @type {Lesson[]} */
     this.lessons = [];
     /** Fetches them once; after a failure it tries again. */
@@ -38,6 +38,8 @@ export class ProtocolState {
     this.newsAt = 0;
     /** When the headline was written last while time went on, in real milliseconds. */
     this.writtenAt = 0;
+    /** The nodes that it and the sentence below it are about. @type {Pick<Headline, "node" | "watched">} */
+    this.about = {};
     /** Whether it was just opened, and its first headline is still to be drawn. */
     this.opens = false;
     /** The headline with which it opened. */
@@ -54,14 +56,18 @@ export class ProtocolState {
   }
 
   async readLessons() {
-    const read = async (/** @type {string} */ path) => {
+    const failure = (/** @type {string} */ why) => (/** @type {unknown} */ cause) =>
+      Promise.reject(new Error(`The scenarios of ${this.view.title} could not be loaded. ${why}`, { cause }));
+    const read = async (/** @type {string} */ name) => {
+      const path = `${name}.json`;
+      const answer = await fetch(new URL(path, document.baseURI)).catch(failure(NO_CONNECTION));
+      const fault = answer.status === 404 ? "is missing" : `was refused with status ${answer.status}`;
+      if (!answer.ok) return failure(`The file ${path} ${fault}.`)(answer);
+      const text = await answer.text().catch(failure(NO_CONNECTION));
       try {
-        return await (await fetch(new URL(`${path}.json`, document.baseURI))).json();
+        return JSON.parse(text);
       } catch (cause) {
-        throw new Error(
-          `The scenarios of ${this.view.title} could not be loaded. Check the connection, then try again.`,
-          { cause },
-        );
+        return failure(`The file ${path} is not valid JSON.`)(cause);
       }
     };
     const { name: protocol } = this.info;

@@ -7,8 +7,6 @@ export class SpacetimeFace {
   /** @param {RunPage} run */
   constructor(run) {
     this.run = run;
-    /** The picture that it took the place of. @type {import("./run.js").Face} */
-    this.before = "both";
     this.diagram = new Spacetime(byId("spacetime-diagram"), run.state, {
       go: (id) => run.openEvent(id),
       seek: (ms) => {
@@ -25,14 +23,8 @@ export class SpacetimeFace {
 
   /** Turns to it, or back. */
   turn() {
-    if (this.isShown) return this.run.show(this.before);
-    this.before = this.run.shown.face;
-    this.run.show("time");
-  }
-
-  settle() {
-    this.diagram.reset();
-    if (!this.run.view.heartbeats) this.diagram.quiet = false;
+    const { face, faceBefore } = this.run.shown;
+    this.run.state.set(this.isShown ? { face: faceBefore } : { face: "time", faceBefore: face });
   }
 
   draw() {

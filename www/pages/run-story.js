@@ -14,7 +14,7 @@ export function drawStory({ player, view, current }) {
   const { now, violationNow } = player;
   // Inside another page there is no bar of properties that could name an earlier violation.
   const describe = document.body.dataset.within ? storyOf : headlineOf;
-  let { headline, watch, calm = false, broken = false, step } = describe(player, view);
+  let { headline, watch, node, watched, calm = false, broken = false, step } = describe(player, view);
   current.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
   calm ||= current.steps.isKnown(step, headline, now);
   if (!violationNow) {
@@ -38,6 +38,7 @@ export function drawStory({ player, view, current }) {
     performance.now() - current.writtenAt < SEEN_MS;
   if (isShort) return calm;
   current.writtenAt = performance.now();
+  current.about = { node, watched };
   setWords(byId("headline"), headline, view.terms);
   setWords(byId("watch"), watch, view.terms);
   byId("watch").classList.toggle("broken", broken);

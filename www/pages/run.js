@@ -12,7 +12,7 @@ import { drawClock } from "../panels/clock.js";
 import { drawDialog } from "../panels/dialog.js";
 import { EventList } from "../panels/events.js";
 import { drawFaces, drawPanelTabs, layOut } from "../panels/faces.js";
-import { drawFold, foldedNow } from "../panels/folds.js";
+import { foldedNow, listenForFolds, markFolds } from "../panels/folds.js";
 import { drawGallery, showLesson } from "../panels/gallery.js";
 import { openHelp } from "../panels/help.js";
 import { drawInspector } from "../panels/inspector.js";
@@ -63,13 +63,20 @@ const AT_FIRST = {
   ...NOTHING,
   node: 0, // the one that is looked at where nothing else is
   marked: 0, // that one, or the one at which the event happened
+  pinned: /** @type {"no" | "while up" | "always"} */ ("no"), // whether the inspector stays there, whatever the story does
+  why: { event: -1, steps: 0 }, // the event of which more causes were asked for, and how many
   verb: "", // of the next request; empty for the first kind
   whom: "", // the next request is for: a node's number, or "" for any
   face: /** @type {Face} */ ("own"),
+  faces: /** @type {Record<string, Face>} */ ({}), // of the protocols that were left
+  faceBefore: /** @type {Face} */ ("both"), // the one that the space-time diagram has replaced
+  follows: true, // whether the space-time diagram moves with time
+  quiet: false, // whether it leaves out heartbeats
   diagram: /** @type {DiagramData["choices"]} */ ({}),
   tab: "inspect", // the panel that is seen where there is room for one
   events: false, // whether the list of events is open
-  legend: false, // whether that of the space-time diagram is
+  filter: { kind: "milestone", node: "", text: "" }, // which events it lists
+  legend: false, // whether the legend of the space-time diagram is open
   folded: foldedNow(), // the panels that are folded away, with spaces between
   presents: false, // whether nothing is seen but the headline, the picture and what goes from one headline to the next
 };
@@ -115,15 +122,12 @@ export class RunPage {
     this.workedOn = touched;
     this.state = new Store(AT_FIRST, () => {
       layOut(this.shown);
+      markFolds(this.shown);
       this.hurry();
     });
     /** When the headline and the panels were drawn, and what they showed. */
     this.storyAt = this.panelsAt = 0;
     this.storyVersion = this.seen = -1;
-    /** Whether the inspector goes with the story: until somebody chooses a node. */
-    this.follows = true;
-    /** Whether the chosen node was up when it was chosen. */
-    this.pinnedUp = false;
     /** @type {Map<string, ProtocolState>} */
     this.protocolStates = new Map();
     this.current = this.seatOf(protocol);
@@ -144,7 +148,7 @@ export class RunPage {
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
     byId("diagram").addEventListener("click", dropClickFocus, true);
     listenForKeys(() => (this.isShown && this.player.sim ? this.commands : []));
-    for (const fold of document.querySelectorAll("[data-fold]")) drawFold(fold, this);
+    listenForFolds(this.state);
     render(
       html`<button @click=${() => openHelp(this)}>Help</button
         ><button @click=${() => openOptions(this)}>Options</button
@@ -223,15 +227,18 @@ export class RunPage {
   turn(protocol) {
     if (protocol === this.info.name) return;
     this.current.rest();
+    this.state.set({ faces: { ...this.shown.faces, [this.info.name]: this.shown.face } });
     this.current = this.seatOf(protocol);
     this.settle();
   }
 
   /** Another protocol is shown from now on. */
   settle() {
-    this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face: this.current.face });
+    const face = this.shown.faces[this.info.name] ?? this.view.face ?? "own";
+    const quiet = this.shown.quiet && this.view.heartbeats !== "";
+    this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face, quiet });
     this.stage.turn(this.view, this.info.kinds);
-    this.face.settle();
+    this.face.diagram.reset();
     this.onTurn(this.info.name);
     this.onJump();
     this.player.changed();
@@ -340,7 +347,7 @@ export class RunPage {
       newsAt: 0,
       writtenAt: 0,
     });
-    this.follows = true;
+    this.state.set({ pinned: "no" });
     this.inspectNode(this.shown.node);
     // A link to this scenario may say more.
     const shown = parseRoute(location.hash);
@@ -482,7 +489,7 @@ export class RunPage {
   }
 
   /** Draws the protocol's own diagram alone. */
-  drawDiagram = () => {
+  drawDiagram() {
     const { player, view, callbacks, shown } = this;
     if (player.dead) return;
     // Of a large cluster the first nodes, with those that stand out and the one that is looked at.
@@ -494,18 +501,16 @@ export class RunPage {
         act: (action) => callbacks.act(action),
         go: (id) => this.openEvent(id),
         openClient: (client, at) => callbacks.openClient(client, at),
-        redraw: () => drawSoon(this.drawDiagram),
       },
       (node) => node.id < most || node.id === shown.marked || view.node(node).ring === "double",
     );
     view.diagram(byId("diagram"), data);
-  };
+  }
 
   // What is looked at.
 
   /** Shows another picture, as long as this protocol is looked at. @param {Face} face */
   show(face) {
-    this.current.face = face;
     this.state.set({ face });
   }
 
@@ -521,17 +526,7 @@ export class RunPage {
 
   /** Keeps the inspector on the node that the user has chosen, until that node crashes. @param {number} id */
   pin(id) {
-    this.follows = false;
-    this.pinnedUp = !this.isDown(id);
-  }
-
-  /** Looks at the node that a headline is about. @param {string} headline */
-  follow(headline) {
-    const [, id] = /\bnodes? (\d+)/i.exec(headline) ?? [];
-    const { node, message, event } = this.shown;
-    this.follows ||= this.pinnedUp && this.isDown(node);
-    if (!this.follows || id === undefined || Number(id) === node || message >= 0 || event >= 0) return;
-    this.state.set({ node: Number(id), marked: Number(id) });
+    this.state.set({ pinned: this.isDown(id) ? "always" : "while up" });
   }
 
   /** @param {number} node */

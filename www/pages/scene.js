@@ -58,10 +58,9 @@ export class Scene {
     this.player = null;
     /** @type {View | null} */
     this.view = null;
-    this.state = new Store({ diagram: {} }, () => this.player?.changed());
+    /** `marked`: the node that has corners, since it is the one to click; -1 for none. */
+    this.state = new Store({ diagram: {}, marked: -1, message: -1 }, () => this.player?.changed());
     this.speed = 1 / 30;
-    /** The node that has corners, since it is the one to click; -1 for none. */
-    this.marked = -1;
     /** When the words were written, and of which version of the run. */
     this.writtenAt = 0;
     this.writtenVersion = -1;
@@ -134,7 +133,7 @@ export class Scene {
     const frame = player.tick(realNow);
     if (player.dead) return;
     if (this.callbacks.endless && played && !player.playing) player.play();
-    this.stage.draw(frame, realNow, { marked: this.marked, message: -1 }, (id) => player.simulation.node(id));
+    this.stage.draw(frame, realNow, this.state.now, (id) => player.simulation.node(id));
     player.judge(realNow);
     this.callbacks.followed?.();
     if (player.playing || this.stage.isMoving) this.redraw();
@@ -243,7 +242,6 @@ export class Scene {
       act: (action) => this.act(action),
       go: (id) => player.seekEvent(id),
       openClient: (client, at) => this.openClient(client, at),
-      redraw: () => player.changed(),
     });
   }
 }

@@ -28,11 +28,9 @@ export class EventList {
   constructor(host, run) {
     this.host = host;
     this.run = run;
-    /** What is looked for: events of a kind, of a node, with some words. */
-    this.wanted = { kind: "milestone", node: "", text: "" };
     /** @type {TraceEvent[]} */
     this.rows = [];
-    /** How many events were looked through, and of which run. */
+    /** How many events were looked through, and of which run under which filter. */
     this.read = 0;
     this.history = "";
     this.seen = "";
@@ -42,19 +40,17 @@ export class EventList {
     this.host.querySelector("select")?.focus();
   }
 
-  /** @param {Partial<EventList["wanted"]>} change */
+  /** @param {Partial<RunPage["shown"]["filter"]>} change */
   look(change) {
-    Object.assign(this.wanted, change);
-    this.history = "";
-    drawSoon(this.draw);
+    this.run.state.set({ filter: { ...this.run.shown.filter, ...change } });
   }
 
   /** Reads on in the trace, a bounded part at a time. */
   more() {
-    const { player, info } = this.run;
-    const history = `${info.name} ${player.histories}`;
+    const { player, shown } = this.run;
+    const { kind, node, text } = shown.filter;
+    const history = JSON.stringify([player.histories, kind, node, text]);
     if (history !== this.history) Object.assign(this, { history, rows: [], read: 0 });
-    const { kind, node, text } = this.wanted;
     const kinds = kind.split(" ");
     const words = text.toLowerCase();
     const isWanted = (/** @type {TraceEvent} */ event) =>
@@ -69,7 +65,8 @@ export class EventList {
   /** Draws the list, and of its rows those that are in sight. */
   draw = () => {
     this.more();
-    const { rows, read, wanted } = this;
+    const { rows, read } = this;
+    const wanted = this.run.shown.filter;
     const { position, length, frameReader } = this.run.player;
     const box = this.host.querySelector(".rows");
     const height = box?.clientHeight || 400;

@@ -5,21 +5,24 @@ import { preference, prefer } from "../lib/preferences.js";
 /** What is folded away, as the page's state has it. */
 export const foldedNow = () => preference("folded");
 
-/**
- * Lets a button fold its panel away, and back.
- * @param {Element} button whose `data-fold` names the panel
- * @param {RunPage} run
- */
-export function drawFold(button, run) {
-  const { fold = "" } = /** @type {HTMLElement} */ (button).dataset;
-  const draw = () => button.setAttribute("aria-expanded", String(!folds().includes(fold)));
-  const folds = () => run.shown.folded.split(" ").filter(Boolean);
-  button.addEventListener("click", () => {
-    const others = folds().filter((each) => each !== fold);
-    const folded = (others.length < folds().length ? others : [...others, fold]).join(" ");
-    prefer("folded", folded);
-    run.state.set({ folded });
-    draw();
-  });
-  draw();
+/** The buttons. The `data-fold` of each names its panel. */
+const buttons = () => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-fold]"));
+
+/** @param {{ folded: string }} shown */
+export function markFolds({ folded }) {
+  for (const button of buttons())
+    button.setAttribute("aria-expanded", String(!folded.split(" ").includes(button.dataset.fold ?? "")));
+}
+
+/** @param {RunPage["state"]} state */
+export function listenForFolds(state) {
+  for (const button of buttons())
+    button.addEventListener("click", () => {
+      const folds = new Set(state.now.folded.split(" ").filter(Boolean));
+      const { fold = "" } = button.dataset;
+      if (!folds.delete(fold)) folds.add(fold);
+      state.set({ folded: [...folds].join(" ") });
+      prefer("folded", state.now.folded);
+    });
+  markFolds(state.now);
 }

@@ -15,10 +15,10 @@ export function drawSpacetimeBar(run) {
     <button aria-label="Zoom in" title="Zoom in (+)" @click=${() => diagram.zoom(1 / 1.5)}>+</button>
     <button aria-label="Zoom out" title="Zoom out (−)" @click=${() => diagram.zoom(1.5)}>−</button>
     <button title="The whole run (0)" @click=${() => diagram.whole()}>Whole</button>
-    ${toggle("Now", diagram.follows, () => diagram.toNow(), { title: "Go to the current moment, and follow it (.)" })}
+    ${toggle("Now", shown.follows, () => diagram.toNow(), { title: "Go to the current moment, and follow it (.)" })}
     ${
       view.heartbeats
-        ? toggle("No heartbeats", diagram.quiet, () => diagram.setQuiet(!diagram.quiet), {
+        ? toggle("No heartbeats", shown.quiet, () => state.set({ quiet: !shown.quiet }), {
             title: `Hides ${view.heartbeats}, unless they had an effect`,
           })
         : nothing

@@ -11,23 +11,18 @@ const MADE = ["leader", "primary", "changing view"];
 
 /** What led to the event that is explained: it takes long to find out. @type {ReturnType<typeof keepLast<ReturnType<typeof reasonsOf>>>} */
 const known = keepLast();
-/** Of which event more is shown than at first, and how many steps. */
-let further = { root: -1, most: STEPS };
 
 /** @param {RunPage} run @param {string} question @param {number} [root] the event that is explained */
 export function whyPart(run, question, root) {
   if (root === undefined || root < 0) return nothing;
-  const { player } = run;
+  const { player, shown, state } = run;
   const { simulation, histories, violations, info } = player;
-  const most = further.root === root ? further.most : STEPS;
+  const most = shown.why.event === root ? shown.why.steps : STEPS;
   const { steps, more, sides } = known(`${info.name} ${histories} ${root} ${most} ${violations.length}`, () =>
     reasonsOf(player, root, most),
   );
   if (steps.length === 0) return nothing;
-  const tellMore = () => {
-    further = { root, most: most + STEPS };
-    player.changed();
-  };
+  const tellMore = () => state.set({ why: { event: root, steps: most + STEPS } });
   return html`<section class="causes">
     <h2>${question}</h2>
     <ol class="chain">

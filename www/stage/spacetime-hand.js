@@ -52,7 +52,7 @@ export function listenTo(diagram) {
     const { left, width } = diagram.scene;
     const span = start.span * (start.apart > 10 && apart > 10 ? start.apart / apart : 1);
     const held = start.from + ((start.x - left) / (width - left)) * start.span;
-    diagram.follows = false;
+    diagram.store.set({ follows: false });
     diagram.pointer = null;
     diagram.scroll = start.scroll + start.y - y;
     diagram.show(held - ((x - left) / (width - left)) * span, span);

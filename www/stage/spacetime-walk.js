@@ -85,9 +85,9 @@ export class Walk {
 
   /** @param {TraceEvent} event */
   isShown = ({ id, kind, at_ms }) => {
-    const { stretch, quiet } = this.diagram;
+    const { stretch, store } = this.diagram;
     if (kind === "lose") return false;
-    if (!quiet) return true;
+    if (!store.now.quiet) return true;
     const event = stretch.event(id) ?? new Stretch(this.sim.window(at_ms, at_ms, LOOK)).event(id);
     return !event?.isQuiet;
   };

@@ -53,12 +53,12 @@ const BETWEEN_CLIENTS = { [-1]: "request", [-2]: "answer" };
 export class Spacetime {
   /**
    * @param {HTMLElement} host
-   * @param {import("../lib/store.js").Store<{ marked: number, message: number, cursor: number }>} selection
+   * @param {import("../lib/store.js").Store<{ marked: number, message: number, cursor: number, follows: boolean, quiet: boolean }>} store
    * @param {SpacetimeCallbacks} callbacks
    */
-  constructor(host, selection, callbacks) {
+  constructor(host, store, callbacks) {
     this.host = host;
-    this.selection = selection;
+    this.store = store;
     this.callbacks = callbacks;
     render(
       html`<div
@@ -88,11 +88,8 @@ export class Spacetime {
     this.from = this.to = 0;
     /** How far the lines are moved up, where they do not all fit. */
     this.scroll = 0;
-    this.follows = true;
     /** Whether the window widens with a run that has just begun. */
     this.grows = false;
-    /** Whether heartbeats are left out. */
-    this.quiet = false;
     /** The event and the message that the pointer is over. */
     this.hover = this.arrow = -1;
     /** Where the pointer is; null when it is elsewhere, or when keys were used since. @type {{ x: number, y: number } | null} */
@@ -109,11 +106,11 @@ export class Spacetime {
 
   /** The event that the keys stand on, or that is explained beside the diagram. */
   get focus() {
-    return this.selection.now.cursor;
+    return this.store.now.cursor;
   }
 
   set focus(cursor) {
-    this.selection.set({ cursor });
+    this.store.set({ cursor });
   }
 
   get sim() {
@@ -167,7 +164,7 @@ export class Spacetime {
     const span = Math.max(20, Math.min(2000, 1.25 * (now - (early?.at_ms ?? 0))));
     this.from = Math.max(0, now - NOW_AT * span);
     this.to = this.from + span;
-    this.follows = true;
+    this.store.set({ follows: true });
     // Where little has happened yet, there will be more to see.
     this.grows = position < nodes + AT_FIRST;
   }
@@ -181,7 +178,7 @@ export class Spacetime {
   keepNow(now, playing) {
     if (now === this.seenNow) return;
     const span = this.to - this.from;
-    const isLed = playing ? this.follows : this.seenNow >= 0;
+    const isLed = playing ? this.store.now.follows : this.seenNow >= 0;
     this.seenNow = now;
     if (this.grows) this.open();
     else if (isLed && playing && now > this.from + NOW_AT * span) this.show(now - NOW_AT * span, span);
@@ -220,7 +217,7 @@ export class Spacetime {
   pan(share) {
     const span = this.to - this.from;
     this.show(this.from + share * span, span);
-    this.follows = false;
+    this.store.set({ follows: false });
     this.redraw();
   }
 
@@ -232,20 +229,15 @@ export class Spacetime {
 
   /** Back to now, and on with it. */
   toNow() {
-    this.follows = true;
+    this.store.set({ follows: true });
     this.to = this.from = 0;
-    this.redraw();
-  }
-
-  /** @param {boolean} quiet whether heartbeats are left out */
-  setQuiet(quiet) {
-    this.quiet = quiet;
     this.redraw();
   }
 
   /** Reads what is in sight. @param {number} width @param {number} height @returns {Scene} */
   sceneOf(width, height) {
     const { sim, nodes, clients, kinds, look } = this.state;
+    const { quiet } = this.store.now;
     const short = width < 500;
     const left = short ? 46 : 72;
     const most = Math.min(EVENTS_MOST, Math.round(width * EVENTS_PER_PIXEL));
@@ -256,14 +248,14 @@ export class Spacetime {
       // Time is counted in microseconds: a part is as many whole ones, and the last may reach further.
       const part = Math.max(0.001, Math.ceil((1000 * (this.to - this.from)) / partCount - 1e-6) / 1000);
       this.to = this.from + part * partCount;
-      this.parts = new Parts(sim.bins(this.from, part, partCount, this.quiet, this.parts.data));
+      this.parts = new Parts(sim.bins(this.from, part, partCount, quiet, this.parts.data));
     }
     const room = height - TOP;
     const { lanes, laneHeight, tall } = lanesOf({ nodes, clients, height: room, short });
     this.scroll = Math.max(0, Math.min(this.scroll, tall - room));
     this.surface.classList.toggle("tall", tall > room + 1);
     for (const lane of lanes) lane.y += TOP - this.scroll;
-    const { from, to, stretch, lives, quiet } = this;
+    const { from, to, stretch, lives } = this;
     return {
       ...{ width, height, left, top: TOP, lanes, laneHeight },
       ...{ from, to, now: sim.now_ms, end: sim.end_ms },
@@ -279,7 +271,7 @@ export class Spacetime {
   /** What is looked at: what the pointer is over or the keys stand on, with its cones. */
   looked() {
     const { hover, focus, arrow, state, stretch } = this;
-    const { marked: node, message } = this.selection.now;
+    const { marked: node, message } = this.store.now;
     // While time goes on, what was looked at before is no reason to have all else faint.
     const id = hover >= 0 || state.playing ? hover : focus;
     const [event] = id < 0 || !stretch.isWhole ? [] : state.sim.trace(id, id + 1);
@@ -295,7 +287,7 @@ export class Spacetime {
       words.push(
         `${parts.total.toLocaleString("en")} events in view. The bars show how much happened where. Zoom in to see messages.`,
       );
-    else if (this.quiet) {
+    else if (this.scene.quiet) {
       const hidden = this.stretch.flights.filter(({ flags }) => flags & MARK.quiet).length;
       if (hidden > 0) words.push(`${hidden} heartbeats in view are hidden.`);
     }

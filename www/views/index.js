@@ -53,7 +53,10 @@ export function viewOf(info) {
     protocol: info.name,
     title: TITLES[info.name],
     question: (node) => (node.status === "crashed" ? "Why is it down?" : view.question(node)),
-    headline: (state) => view.headline(state, details),
+    headline: (state) => {
+      const story = view.headline(state, details);
+      return { node: state.recent.findLast(({ text }) => text === story.headline)?.node, ...story };
+    },
     explain: (detail, now, options) => view.explain(detail, now, options, details),
     facts: (detail) => view.facts(detail, details),
     diagram: (host, data) => view.diagram(host, data, details),

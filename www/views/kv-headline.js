@@ -29,7 +29,7 @@ export function kvHeadline(stage) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
     const result = event && tell(/** @type {never} */ (event.fact[name]), Number(event.node), state);
-    if (result) return { ...result, step: name, calm: isKnown(event, recent) };
+    if (result) return { node: event.node, ...result, step: name, calm: isKnown(event, recent) };
   }
   return atRest(state, up);
 }
@@ -186,6 +186,7 @@ const news = {
     if (missed.length === 0) return undefined;
     const [seems, it, its] = missed.length === 1 ? ["seems", "it is", "its"] : ["seem", "they are", "their"];
     return {
+      node: some ? node : missed[0],
       headline: some
         ? `Node ${node} hears nothing from ${nodesListed(missed)}`
         : `${capital(nodesListed(missed))} ${seems} to be down`,
@@ -199,6 +200,7 @@ const news = {
     watch: "They compared hash trees, and sent only the keys that differed.",
   }),
   repaired: ({ key, to }) => ({
+    node: to,
     headline: `A read repairs ${key} at node ${to}`,
     watch: `Node ${to} did not have all versions. Now it gets the missing ones.`,
   }),
@@ -212,11 +214,14 @@ const news = {
         : found;
     const conflict = made ? ` They hold ${found}, and a read returns ${made}.` : " The client has to choose.";
     return {
+      node: null,
+      watched: node,
       headline: `Client ${request.client} reads ${key}: ${read}`,
       watch: `Node ${node} answers with the data of ${counted(copies, "node")}.${item?.conflict ? conflict : ""}`,
     };
   },
   acknowledged: ({ key, copies, request }, _, { options }) => ({
+    node: null,
     headline: `The store confirms client ${request.client}'s write to ${key}`,
     watch:
       options.mutant === "acks_not_ackers"
@@ -288,6 +293,7 @@ function apart({ cuts, options }, { key, held }) {
     ? `${cuts.length ? "Nodes that reach each other" : "The nodes"} find the difference ${listed(ways, "or")}.`
     : "Read repair and comparison are off, so a copy that is lost is not replaced.";
   return {
+    node: first.id,
     headline: `The nodes differ on “${key}”: ${has(first)}, ${has(other)}`,
     watch: `${cuts.length ? "Links are cut." : "Copies may still be on their way."} ${mends}`,
     step: "apart",
@@ -318,6 +324,7 @@ function atRest(state, up) {
   const owing = up.filter((node) => node.glance.owed > 0);
   if (owing.length > 0)
     return {
+      node: owing[0].id,
       headline: `${subject(owing, "stores", "store")} keys for other nodes`,
       watch: `The other nodes get them as soon as they can be reached.${options.mutant === "early_hint_drop" ? "" : " Until a key has arrived, its copy stays."}`,
       calm: true,

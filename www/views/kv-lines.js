@@ -19,9 +19,6 @@ const ROW = { least: 20, most: 64 };
 /** What is said below takes so much. */
 const CAPTION = 42;
 
-/** The event that is pointed at; -1 for none. */
-let pointed = -1;
-
 /**
  * The lines that are drawn: every node where they are few, and those where something happened where
  * they are many; then clients, as far as there is room.
@@ -54,14 +51,13 @@ export function drawLines({ story, key, width, height, data }) {
   const row = Math.min(ROW.most, (height - CAPTION - 4) / places.length);
   const yOf = (/** @type {string} */ place) => (places.indexOf(place) + 0.5) * row;
   const xOf = (/** @type {number} */ k) => LEFT + 14 + k * step;
+  const { pointed = -1 } = data.choices;
   const at = points.findIndex(({ id }) => id === pointed);
   // What one knows of this key may have come by way of another, or of a line that is not drawn.
   const cone = at >= 0 ? story.cone(story.of(null, data.position), points[at]) : null;
   const point = (/** @type {number} */ place) => {
     const id = place < 0 ? -1 : points[place].id;
-    if (pointed === id) return;
-    pointed = id;
-    data.callbacks.redraw();
+    data.callbacks.choose({ pointed: id });
   };
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const turn = { ArrowLeft: -1, ArrowRight: 1 }[event.key];

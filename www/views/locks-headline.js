@@ -41,7 +41,7 @@ export function locksHeadline(state) {
     if (!reported) continue;
     const words = news[/** @type {keyof typeof news} */ (reported.name)];
     const story = words(/** @type {never} */ (reported.fact), view.machine, options);
-    if (story) return { ...story, step: reported.name };
+    if (story) return { ...story, node: null, step: reported.name };
   }
   return standing(view.machine, beneath, still);
 }

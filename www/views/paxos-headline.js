@@ -92,9 +92,10 @@ function single(state, up) {
   if (value) {
     const headline = `${subject(learnt, "has", "have")} learnt ${value}`;
     if (vote && vote.value !== value)
-      return { headline: `${headline}, and a quorum has accepted ${vote.value}`, watch };
+      return { node: learnt[0].id, headline: `${headline}, and a quorum has accepted ${vote.value}`, watch };
     if (vote || !state.options?.mutant) return decided(state, up, learnt, value);
     return {
+      node: learnt[0].id,
       headline,
       watch: `Here a rule is left out: no quorum of acceptors remembers that it accepted ${value} in one ballot.`,
     };
@@ -107,6 +108,7 @@ function single(state, up) {
   if (vote && !isRecovering) {
     const voters = state.nodes.filter(({ id }) => vote.nodes.includes(id));
     return {
+      watched: voters[0].id,
       headline: `${vote.value} is chosen, and nobody knows it yet`,
       watch: `${subject(voters, "has", "have")} accepted it in ballot ${vote.ballot}. ${later(state, vote.value)} ${whoFindsOut(state, vote.ballot)}`,
     };
@@ -136,7 +138,11 @@ function decided(state, up, learnt, value) {
     const { voters, ballot } = /** @type {import("./facts.js").PaxosFacts} */ (event.fact).value_chosen;
     watch = `Node ${event.node} has the votes of ${nodesListed(voters)} in ballot ${ballot}. ${later(state, value)}`;
   }
-  return { headline: `${value} is chosen`, watch };
+  return {
+    headline: `${value} is chosen`,
+    watch,
+    watched: event?.node ?? (others.length > 0 ? learnt[0].id : null),
+  };
 }
 
 /** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
@@ -170,6 +176,7 @@ function alone(state, node) {
     if (mutant === "keeps_own_value") bound = "It will propose its own value, whatever the acceptors report.";
     if (must && !mutant) bound += ` It must propose ${must.value} too.`;
     return {
+      node: node.id,
       headline: `Node ${node.id} prepares ballot ${ballot}`,
       watch: stuck || `It has ${promised.length} of the ${needed} promises it needs. ${bound}`,
     };
@@ -177,6 +184,7 @@ function alone(state, node) {
   const votes = stuck || `It has ${accepted.length} of the ${needed} votes it needs.`;
   // Where a rule is left out, it may propose another value than it must.
   return {
+    node: node.id,
     headline: `Node ${node.id} ${must && !mutant ? "must propose" : "proposes"} ${value} in ballot ${ballot}`,
     watch: `${whyProposed(must, mutant)} ${votes}`,
   };
@@ -197,9 +205,11 @@ function rivals(state, working) {
   const [latest, other] = working;
   const ballot = ballotOf(latest);
   const both = working.length === 2 ? "both " : "";
-  const who = capital(nodesListed(working.map(({ id }) => id).sort((a, b) => a - b)));
+  const ids = working.map(({ id }) => id).sort((a, b) => a - b);
+  const who = capital(nodesListed(ids));
   if (ballot === ballotOf(other))
     return {
+      node: ids[0],
       headline: `${who} share ballot ${ballot}`,
       watch: "A ballot must belong to one proposer. These two can get two values accepted in it.",
     };
@@ -207,11 +217,13 @@ function rivals(state, working) {
   const cutOff = working.find((node) => outOfReach(state, node));
   if (cutOff)
     return {
+      node: ids[0],
       headline: `${who} ${both}propose`,
       watch: `Node ${cutOff.id} has ballot ${ballotOf(cutOff)}. ${outOfReach(state, cutOff)}`,
     };
   if (working.some((node) => node.glance.round > 4))
     return {
+      node: ids[0],
       headline: `${who} duel, now with ballot ${ballot}`,
       watch: both
         ? "Each prepares a higher ballot before the other has its votes, so no value is chosen. If one waited a little, the other could finish."
@@ -225,6 +237,7 @@ function rivals(state, working) {
   };
   const refused = " Acceptors that have promised the later ballot refuse the earlier one.";
   return {
+    node: ids[0],
     headline: `${who} ${both}propose`,
     watch: `${capital(progress(latest))}; ${progress(other)}.${state.options?.mutant ? "" : refused}`,
   };
@@ -234,6 +247,7 @@ function rivals(state, working) {
 function giveWay(state, active) {
   const next = nextTimer(state, active);
   return {
+    node: active[0].id,
     headline: `${subject(active, "waits", "wait")} before trying again`,
     watch: next
       ? `Node ${next.id} tries a higher ballot in ${next.left}, unless a value is chosen first. The waits are random, so one proposer usually has time to finish.`
@@ -292,11 +306,13 @@ function twoLeaders(state, newer, older) {
   const [ballot, before] = [ballotOf(newer), ballotOf(older)];
   if (ballot === before)
     return {
+      node: Math.min(older.id, newer.id),
       headline: `${capital(nodesListed([older.id, newer.id].sort((a, b) => a - b)))} both lead with ballot ${ballot}`,
       watch: "A ballot must belong to one proposer. These two can get two values accepted in one slot.",
     };
   const stuck = lacksQuorum(state, older);
   return {
+    node: newer.id,
     headline: `Node ${newer.id} leads with ballot ${ballot}; node ${older.id} still thinks it leads with ballot ${before}`,
     watch: stuck
       ? `Node ${older.id} ${stuck}, so none of its commands can be chosen.`
@@ -317,6 +333,7 @@ function takingOver(state, preparing, leader) {
   const stuck = outOfReach(state, candidate);
   const rivals = others === 1 ? "Another node also prepares" : `${others} other nodes also prepare`;
   return {
+    node: candidate.id,
     headline: `Node ${candidate.id} prepares ballot ${ballotOf(candidate)} for all slots${executed > 0 ? ` after ${executed}` : ""}`,
     watch: said(
       stuck ||
@@ -335,6 +352,7 @@ function leading(state, leader) {
   const stuck = lacksQuorum(state, leader);
   if (stuck)
     return {
+      node: id,
       headline: `Node ${id} leads with ballot ${ballot} but reaches no quorum`,
       watch: `It ${stuck}, so no new command can be chosen.`,
     };
@@ -347,6 +365,7 @@ function leading(state, leader) {
     const [{ slot, voters, value }] = open;
     const slots = stretch(["slot", "slots"], slot, open[open.length - 1].slot);
     return {
+      node: id,
       headline: elected ?? `Node ${id} gathers votes for ${slots}`,
       watch: `Slot ${slot} has ${voters.length} of the ${glance.needed} votes it needs for ${value}. Phase 1 was done once for all slots, so each command needs only phase 2.`,
       step: elected ? "elected" : "votes",
@@ -357,6 +376,7 @@ function leading(state, leader) {
       ? "It has executed no command yet."
       : `It has executed ${state.options?.mutant === "skips_holes" ? "slot" : "every slot up to"} ${glance.executed}.`;
   return {
+    node: id,
     headline: elected ?? `Node ${id} leads with ballot ${ballot}`,
     watch: `${done} Nodes that hear its heartbeats do not try to take over.`,
     ...(elected ? { step: "elected" } : { calm: true }),

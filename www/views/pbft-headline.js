@@ -36,6 +36,7 @@ function justHappened(state, details) {
   const refused = news(state, "new_view_refused", FRESH_MS);
   if (refused)
     return {
+      node: refused.node,
       headline: `Node ${refused.node} refuses to enter view ${factOf(refused).new_view_refused.view}`,
       watch:
         "The new view does not match the view changes. After a timeout, the replicas ask for another primary.",
@@ -54,6 +55,7 @@ function justHappened(state, details) {
   const liar = nodes.find((node) => node.id === conduct?.node && node.conduct.length > 0);
   if (liar)
     return {
+      node: liar.id,
       headline: `Node ${liar.id} misbehaves: it ${actionsOf(liar.conduct, details)}`,
       watch: tolerated(state),
     };
@@ -64,6 +66,7 @@ function justHappened(state, details) {
     ? "Any two certificates share an honest replica. It votes only once, so only one of the requests can get a certificate."
     : `${faulty > most ? "With this many liars" : "With one rule left out"}, both requests can get a certificate.`;
   return {
+    watched: conflicts.at(-1)?.node,
     headline: `Replicas disagree about request ${conflicts.length === 1 ? "number" : "numbers"} ${listed(conflicts.map(seqOf))}`,
     watch: `${conflicts[conflicts.length - 1].text}. ${outcome}`,
     step: "conflict",
@@ -123,6 +126,7 @@ function viewChange(state, up) {
   const begun = news(state, "view_entered", 2 * FRESH_MS, isPrimary);
   if (begun && !state.recent.some((event) => event.id > begun.id && event.name === "prepared"))
     return {
+      node: begun.node,
       headline: `Node ${begun.node} begins view ${factOf(begun).view_entered.view} as its primary`,
       watch: takenOver(factOf(begun).view_entered, state),
       step: "begun",
@@ -132,6 +136,7 @@ function viewChange(state, up) {
   const wanted = Math.max(...left.map((node) => node.glance.view));
   const there = left.filter((node) => node.glance.view === wanted);
   return {
+    node: there[0].id,
     headline: `${subject(there, "wants", "want")} view ${wanted}`,
     watch: awaited(state, wanted, there),
     step: "wanted",
@@ -254,6 +259,7 @@ function unordered(state, up, some) {
       ? `${waits.length === 1 ? "It has" : "They have"} received no number for it from node ${primary}, the primary`
       : `Node ${primary}, the primary, is ${status}`;
   return {
+    node: waits[0].id,
     headline: `${subject(waits, "waits", "wait")} for a request to be ordered`,
     watch: `${why}.${nextTimeout(state, waits)}${alone(state, up)}`,
   };
@@ -273,6 +279,7 @@ function refusing({ recent, now }, up, details) {
   const waits = up.some((node) => node.glance.waiting > 0);
   if (!dropped || !waits || now - dropped.at_ms > REFUSED_MS) return null;
   return {
+    node: dropped.node,
     headline: `Node ${dropped.node} drops a message`,
     watch: `The reason: ${dropped.name}. The client's request still waits.`,
     step: "refused",
@@ -337,12 +344,18 @@ function resting(state, up, details) {
   const lone = alone(state, up);
   if (liars.length === 0 && behind.length > 0)
     return {
+      node: behind[0].id,
       headline: `${subject(behind, "is", "are")} behind`,
       watch: `${log} A replica that is behind asks the others for the missing messages, or for their whole state.${lone}`,
       step: "behind",
     };
   const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${tolerated(state)}` : "";
-  return { headline: `View ${view}: ${who}`, watch: log + lies + lone, calm: true };
+  return {
+    node: primary?.id ?? primaryOf(view, nodes),
+    headline: `View ${view}: ${who}`,
+    watch: log + lies + lone,
+    calm: true,
+  };
 }
 
 /** @param {TraceEvent} event */

@@ -58,6 +58,7 @@ function whatIsRemoved({ options, violation }) {
  * @param {NodeSummary} node
  */
 const staysInOffice = ({ id, epoch }) => ({
+  node: id,
   headline: `Node ${id} does not step down in term ${epoch}`,
   watch:
     "It was not elected in this term. If it writes an entry and another node wins the election, the term has two leaders.",
@@ -100,6 +101,7 @@ function twoLeaders(state, leaders) {
   const ids = leaders.filter(({ epoch }) => epoch === newer.epoch).map(({ id }) => id);
   if (ids.length > 1)
     return {
+      node: ids[0],
       headline: `Nodes ${listed(ids)} ${ids.length === 2 ? "both" : "all"} lead term ${newer.epoch}`,
       watch: "A term must never have two leaders: they can commit different entries.",
     };
@@ -108,6 +110,7 @@ function twoLeaders(state, leaders) {
       ? `Node ${older.id} should step down when it hears of term ${newer.epoch}. Here this rule is left out.`
       : `Node ${older.id} steps down when it hears of term ${newer.epoch}.`;
   return {
+    node: newer.id,
     headline: `Node ${newer.id} leads term ${newer.epoch}; node ${older.id} still thinks it leads term ${older.epoch}`,
     watch: lacksMajority(state, older, `Node ${older.id}`) || stepsDown,
   };
@@ -148,6 +151,7 @@ function election(state, { id, role, epoch, glance: { votes, needed } }, leader)
   const tally = electionNeeds(viewOf(state, id), `It has ${votes} of the ${needed} ${what}.`, state.options);
   const lost = leader ? "" : lostLeader(state, id);
   return {
+    node: id,
     headline: candidacy(id, role, epoch),
     watch: isReal ? `${tally}${lost}` : `Its term has not changed yet. ${tally}`,
     step: role,
@@ -163,6 +167,7 @@ function rivals({ options }, candidates) {
   const tally =
     candidates.length <= 4 ? capital(listed(votes)) : `No node has more than ${counted(best, "vote")}`;
   return {
+    node: candidates[0].id,
     headline: `${subject(candidates, both, both)} ask for votes in term ${epoch}`,
     watch: `${options?.mutant ? "" : "Each node has one vote per term. "}${tally}. If no node gets ${glance.needed}, they try again in a later term.`,
     step: "rivals",
@@ -174,10 +179,11 @@ function leading(state, leader) {
   const { id, epoch } = leader;
   const { commit, last } = leader.glance;
   const stuck = lacksMajority(state, leader, "It");
-  if (stuck) return { headline: `Node ${id} leads term ${epoch} without a majority`, watch: stuck };
+  if (stuck) return { node: id, headline: `Node ${id} leads term ${epoch} without a majority`, watch: stuck };
   const heir = viewOf(state, id).transfer_to;
   if (heir != null)
     return {
+      node: id,
       headline: `Node ${id} hands its leadership over to node ${heir}`,
       watch: `It takes no new writes. When node ${heir} has the whole log, it will start an election at once.`,
     };
@@ -196,6 +202,7 @@ function leading(state, leader) {
       : "Followers that hear its heartbeats start no election.";
   const isNew = elected !== undefined && state.now - elected.at_ms < FRESH_MS;
   return {
+    node: id,
     headline: isNew ? `Node ${id} is elected leader of term ${epoch}` : everyday,
     watch: last > commit ? copying(state, leader) : `${done} ${rest}`,
     ...(isNew ? { step: "elected" } : { calm: true }),
@@ -273,6 +280,7 @@ function leaderless(state, up, term) {
   const fallen = fallenLeader(state);
   if (fallen && fallen.epoch >= term)
     return {
+      node: fallen.id,
       headline: `The leader, node ${fallen.id}, ${fallen.status === "paused" ? "is paused" : "has crashed"}`,
       watch: `The others notice when no more heartbeats arrive. ${first}`,
     };

@@ -37,7 +37,8 @@ export function sequenceHeadline(state) {
   for (const [name, ms] of Object.entries(FRESH_MS)) {
     const event = news(state, name, ms, ({ kind }) => kind === "milestone");
     const words = tell[/** @type {keyof Facts} */ (name)];
-    if (event) return { ...words(/** @type {never} */ (event.fact[name]), event, up), step: name };
+    if (event)
+      return { node: event.node, ...words(/** @type {never} */ (event.fact[name]), event, up), step: name };
   }
   return atRest(up, state.nodes.length);
 }
@@ -78,6 +79,7 @@ const tell = {
       : "It has used that name before. The others may mistake its next edit for an old one, and ignore it.",
   }),
   waits: ({ from, waiting }, { node }) => ({
+    node: from,
     headline: `An edit from node ${from} has to wait at node ${node}`,
     watch: `It builds on an edit that has not arrived yet. ${counted(waiting, "edit waits", "edits wait")} there.`,
   }),
@@ -115,6 +117,7 @@ function atRest(up, count) {
         ? `${subject(behind, "knows", "know")} that an edit is missing.`
         : "Some nodes have edits that others have not received yet.";
     return {
+      watched: isEven ? null : behind[0]?.id,
       headline: `The replicas show ${texts} different texts`,
       watch: isEven
         ? "Yet all nodes have the same number of edits. If they are the same edits, one rule is left out."
@@ -124,6 +127,7 @@ function atRest(up, count) {
   }
   const all = `${up.length === 2 ? "Both" : `All ${up.length}`} replicas${up.length === count ? "" : " that are up"}`;
   return {
+    node: up.length === 1 ? up[0].id : null,
     headline: up.length === 1 ? `Only node ${up[0].id} is up` : `${all} show the same text`,
     watch: isEven
       ? `The text has ${counted(up[0].glance.length, "letter")}, from ${counted(most, "edit")}. Edit at two nodes at once, or cut one off.`
