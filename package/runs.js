@@ -1,17 +1,21 @@
-// Runs of scenarios: each protocol is a module of its own, fetched when first asked for.
+// Runs of scenarios. A protocol's module is fetched when it is first asked for.
 
 /** @typedef {typeof import("../www/pkg/raft.js")} Runs */
 
-/** @type {Record<string, () => Promise<unknown>>} */
-const PROTOCOLS = {
+/**
+ * Bundlers follow only imports that are written out. A protocol that is not listed runs in `hunt`, which holds all
+ * protocols and is larger.
+ * @type {Record<string, () => Promise<unknown>>}
+ */
+const MODULES = {
   raft: () => import("../www/pkg/raft.js"),
   paxos: () => import("../www/pkg/paxos.js"),
   pbft: () => import("../www/pkg/pbft.js"),
   kv: () => import("../www/pkg/kv.js"),
   locks: () => import("../www/pkg/locks.js"),
   sequence: () => import("../www/pkg/sequence.js"),
-  commit: () => import("../www/pkg/commit.js"),
   crdt: () => import("../www/pkg/crdt.js"),
+  hunt: () => import("../www/pkg/hunt.js"),
 };
 
 /**
@@ -22,7 +26,7 @@ export function runner(begin) {
   /** @type {Map<string, Promise<Runs>>} */
   const begun = new Map();
   const start = async (/** @type {string} */ name) => {
-    const module = /** @type {Runs} */ (await PROTOCOLS[name]());
+    const module = /** @type {Runs} */ (await MODULES[name]());
     await begin(module, name);
     return module;
   };
@@ -32,9 +36,8 @@ export function runner(begin) {
    * @returns {Promise<import("../www/pkg/types").Report>}
    */
   return async function run(scenario) {
-    const name = scenario.protocol ?? "";
-    if (!Object.hasOwn(PROTOCOLS, name))
-      throw new Error(`protocol: found ${name || "nothing"}, expected ${Object.keys(PROTOCOLS).join(", ")}`);
+    const { protocol = "" } = scenario;
+    const name = Object.hasOwn(MODULES, protocol) ? protocol : "hunt";
     const runs = begun.get(name) ?? start(name);
     begun.set(name, runs);
     return (await runs).run(scenario);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { hasWords } from "../../www/lib/broken.js";
+import { brokenWords } from "../../www/lib/broken.js";
 import { TITLES } from "../../www/lib/titles.js";
 import { describe, initSync } from "../../www/pkg/raft.js";
 import { leftOut, loadView, rulesOf, viewOf } from "../../www/views/index.js";
@@ -37,7 +37,7 @@ for (const name of Object.keys(TITLES))
     const view = viewOf(info);
     for (const kind of info.kinds) assert.notEqual(view.message(kind).help, "", kind);
     for (const property of info.invariants)
-      assert.ok(hasWords(property), `${property} is violated: what does that mean?`);
+      assert.doesNotMatch(brokenWords(property), /is violated$/, "say what that means");
     // Each role has its line, and so has what any node can be.
     assert.ok(view.legend.length >= info.roles.length + 3);
     assert.deepEqual(

@@ -1,9 +1,11 @@
 // What has gone wrong where a property is violated, in words that need no knowledge of its name.
 
 import { capital } from "./format.js";
+import { PROTOCOLS } from "./titles.js";
 
 /** By the name that the property has in reports and scenarios. @type {Record<string, string>} */
 const BROKEN = {
+  ...Object.fromEntries(Object.values(PROTOCOLS).flatMap(({ broken = {} }) => Object.entries(broken))),
   linearizability: "The responses fit no single order",
   // Raft
   "election safety": "One term has two leaders",
@@ -21,14 +23,13 @@ const BROKEN = {
   "learners agree": "Nodes have learnt different values",
   "one value to a ballot": "One ballot has two values",
   "the same commands in the same order": "Nodes have executed different commands",
-  // PBFT, and two-phase commit
+  // PBFT
   agreement: "Nodes that should agree have decided differently",
   "state agreement": "Correct replicas have different states",
   "request authenticity": "A replica executes a request that no client sent",
   "at-most-once execution": "A request is executed twice",
   "certificate validity": "A certificate is not valid",
   "reply correctness": "A client believes a false result",
-  unanimity: "A transaction is committed against a No",
   // The key-value store
   "exactness of siblings": "A node keeps the wrong versions",
   "strong convergence": "Nodes know the same writes but have different versions",
@@ -66,6 +67,3 @@ export const brokenWords = (property) => BROKEN[property] ?? `“${property}” 
 /** What happened, and which property that breaks. @param {Violation} violation */
 export const violationWords = ({ invariant, text }) =>
   `✕ ${capital(text)}. This breaks the property “${invariant}”.`;
-
-/** Whether there are words for it. @param {string} property */
-export const hasWords = (property) => property in BROKEN;

@@ -1,15 +1,8 @@
-// The protocols in the order in which the page lists them, with their titles. One that has no view of its own in
-// index.js is shown by the default view.
+// The protocols in the order in which the page lists them. docs/PROTOCOL.md describes the fields.
 
-/** @type {Record<string, string>} */
-export const TITLES = {
-  paxos: "Paxos",
-  raft: "Raft",
-  pbft: "PBFT",
-  kv: "Key-value",
-  locks: "Lock manager",
-  sequence: "Replicated text",
-  commit: "Two-phase commit",
-  crdt: "Counters and sets",
-  custom: "Own code",
-};
+import listed from "./protocols.json" with { type: "json" };
+
+/** @type {Record<string, { title: string, source?: string, terms?: Record<string, string>, broken?: Record<string, string> }>} */
+export const PROTOCOLS = listed;
+
+export const TITLES = Object.fromEntries(Object.entries(PROTOCOLS).map(([name, { title }]) => [name, title]));

@@ -1,5 +1,7 @@
 // What the terms of each protocol mean, in the words of its literature.
 
+import { PROTOCOLS } from "../lib/titles.js";
+
 /** @typedef {import("../lib/terms.js").Term} Term */
 
 /**
@@ -47,8 +49,8 @@ const raft = {
   snapshot: "The state after a certain entry. It replaces all entries up to there.",
 };
 
-/** @type {Record<string, Meanings>} */
-const protocols = {
+/** Of the protocols that have a view of their own. @type {Record<string, Meanings>} */
+const own = {
   paxos: {
     [BARE_SOURCE]: "Leslie Lamport, Paxos Made Simple, 2001.",
     "ballot (\\d+)\\.(\\d+)": (round, node) =>
@@ -137,31 +139,15 @@ const protocols = {
     "anti-entropy": "Nodes compare what they have, and send each other what is missing.",
     "replicas?": "A copy of the text. Each can be edited at once, without asking the others.",
   },
-  commit: {
-    [BARE_SOURCE]:
-      "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987.",
-    "participants?": "A node that does one part of the transaction, and votes on it.",
-    "in doubt":
-      "The node has voted Yes and does not know the decision. It must not commit or abort on its own.",
-    "coordinat(?:or|es)": "The node that asks for the votes and decides.",
-    "aborts?": "No part of the trip is booked, and the reserved places are free again.",
-  },
-  crdt: {
-    CRDT: "A conflict-free replicated data type. Replicas that know the same changes have the same state.",
-    "merges?": "The replica adds all changes that the other copy knows. Their order makes no difference.",
-    "replicas?": "A node with a copy of all counters and sets. It answers without asking the others.",
-  },
 };
 
 /** By protocol. @type {Record<string, Term[]>} */
 export const TERMS = Object.fromEntries(
-  Object.entries(protocols).map(([protocol, meanings]) => [
-    protocol,
-    Object.entries({ ...meanings, ...everywhere }).map(([words, means]) => [
-      new RegExp(`\\b(?:${words})\\b`, "i"),
-      means,
-    ]),
-  ]),
+  Object.entries(PROTOCOLS).flatMap(([protocol, { source, terms = own[protocol] }]) => {
+    if (!terms && !source) return [];
+    const meanings = Object.entries({ ...(source && { [BARE_SOURCE]: source }), ...terms, ...everywhere });
+    return [[protocol, meanings.map(([words, means]) => [new RegExp(`\\b(?:${words})\\b`, "i"), means])]];
+  }),
 );
 
 /** @param {string} number */
