@@ -23,6 +23,12 @@ export function lessonLink({ player, lesson, lessons, info, current }) {
   return `${pageAddress()}${address}`;
 }
 
+/** Pauses a run, and returns the address of that moment. @param {Player} player */
+export async function momentAddress(player, page = player.info.name) {
+  player.pause();
+  return routeHash(page, { run: await packRun(player.moment) });
+}
+
 /**
  * Where two runs are shown side by side.
  * @param {Scenario} left

@@ -19,6 +19,7 @@ type NodeLook = import("./types").NodeLook;
 type MessageLook = import("./types").MessageLook;
 type StageState<V = unknown> = import("./types").StageState<V>;
 type OptionInfo = import("./types").OptionInfo;
+type Details = import("./types").Details;
 type View = import("./types").View;
 /** What a protocol adds to what it says of itself. */
 type OwnView = import("./types").OwnView;
@@ -37,6 +38,26 @@ type RunPage = import("./pages/run.js").RunPage;
 type Panel = import("./pages/run.js").Panel;
 type Player = import("./player.js").Player;
 type Branch = import("./player.js").Branch;
+type Route = import("./route.js").Route;
+type Pen = import("./lib/svg-pen.js").Pen;
+type Palette = import("./lib/color.js").Palette;
+type Judgement = import("./types").Judgement;
+type Chapter = import("./learn/chapter.js").Chapter;
+
+// The exercises.
+type Exercise = import("./exercises/format.js").Exercise;
+type Language = import("./exercises/format.js").Language;
+type Check = import("./exercises/format.js").Check;
+type CodeScenario = import("./exercises/format.js").CodeScenario;
+type Verdict = import("./exercises/checks.js").Verdict;
+type Failure = import("./exercises/judge.js").Failure;
+
+// The editor.
+type EditorPage = import("./pages/editor.js").EditorPage;
+type SharedText = import("./editor/shared-text.js").SharedText;
+type Person = import("./editor/message.js").Person;
+type TextReplica = import("./types").TextReplica;
+type TextPatch = import("./types").TextPatch;
 
 interface Window {
   /** What the page offers to those who embed, test or teach with it. */

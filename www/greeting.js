@@ -8,8 +8,6 @@ export const NOTE_MOST = 1000;
 /** The latest moment that a link can name, in virtual milliseconds. */
 const AT_MOST = 1_000_000;
 
-/** @typedef {import("./route.js").Route} Route */
-
 /** What stands in the place of letters that cannot be decoded. */
 const UNREAD = "\uFFFD";
 

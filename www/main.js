@@ -102,8 +102,8 @@ class Shell {
   /**
    * Shows what the address says, with what its sender says of it first. Where that cannot be done, it says why and shows the
    * front door.
-   * @param {import("./route.js").Route} route
-   * @param {import("./route.js").Route} [asked] the one instead of which it is shown
+   * @param {Route} route
+   * @param {Route} [asked] the one instead of which it is shown
    * @returns {Promise<void>}
    */
   async show(route, asked = route) {
@@ -130,7 +130,7 @@ class Shell {
     if (said && this.shown !== "embed") this.greet(said);
   }
 
-  /** Moments of a playlist are shown in the presentation view. @param {import("./route.js").Route} route */
+  /** Moments of a playlist are shown in the presentation view. @param {Route} route */
   lecture(route) {
     const presents = drawLecture(route) && this.shown === "run";
     if (presents !== this.presents) this.run?.state.set({ presents });
@@ -148,7 +148,7 @@ class Shell {
 
   /**
    * Opens what the address says. Answers what is wrong with it, or nothing.
-   * @param {import("./route.js").Route} route
+   * @param {Route} route
    * @returns {Promise<string | void>}
    */
   async open(route) {
@@ -212,9 +212,9 @@ class Shell {
     for (const other of Object.keys(OTHERS)) byId(other).hidden = other !== kind;
   }
 
-  /** @param {import("./route.js").Route} route @returns {Promise<string | void>} */
+  /** @param {Route} route @returns {Promise<string | void>} */
   async showRun(route) {
-    const left = recall(LEFT_RUN);
+    const left = String(recall(LEFT_RUN) ?? "");
     if (left && route.query === "" && parseRoute(left).page === route.page) {
       remember(LEFT_RUN, null);
       history.replaceState(null, "", left);
@@ -262,7 +262,7 @@ function wordsOf(error) {
   return errorWords(error);
 }
 
-/** @param {import("./route.js").Route} route whether the address still says so */
+/** @param {Route} route whether the address still says so */
 function routeIs(route) {
   return JSON.stringify(parseRoute(location.hash)) === JSON.stringify(route);
 }

@@ -142,9 +142,9 @@ export function itemsOf(text) {
 
 /** What this tab presents; null for nothing. @returns {Presented | null} */
 export function presented() {
-  const found = recall(PRESENTED);
+  const { playlist, at } = fieldsOf(recall(PRESENTED));
   try {
-    return found && { playlist: readPlaylist(found.playlist), at: Number(found.at) || 0 };
+    return { playlist: readPlaylist(playlist), at: Number(at) || 0 };
   } catch {
     return null;
   }

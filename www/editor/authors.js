@@ -14,7 +14,7 @@ export const authorMarks = marksSet((/** @type {Written[]} */ written) =>
 /**
  * The ranges that each author wrote.
  * @param {{ replica: string, len: number }[]} authors in the order of the text
- * @param {(replica: string) => import("./message.js").Person} personOf
+ * @param {(replica: string) => Person} personOf
  * @returns {Written[]}
  */
 export function writtenBy(authors, personOf) {

@@ -7,8 +7,6 @@ import { cleanPerson } from "./people.js";
 import { fromBase64, toBase64 } from "./synod-file.js";
 import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
-/** @typedef {import("./shared-text.js").SharedText} SharedText */
-
 /**
  * @typedef {object} Comment
  * @property {string} id
@@ -62,7 +60,7 @@ export function commentsOf({ replica, annotations }) {
 
 /**
  * The position of an anchor; undefined if it is invalid or its letter has not arrived yet.
- * @param {import("../types.js").TextReplica} replica
+ * @param {TextReplica} replica
  * @param {unknown} anchor as bytes, or in base64
  */
 export function placeOf(replica, anchor) {

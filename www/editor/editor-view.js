@@ -17,8 +17,6 @@ import { changesOf, editsOf, wholePairs } from "./patches.js";
 import { readingPlace } from "./reading.js";
 import { specialCharacters } from "./specials.js";
 
-/** @typedef {import("../types.js").TextPatch} TextPatch */
-
 /** How long CodeMirror needs after a composition to read its letters from the page. */
 const COMPOSED_MS = 80;
 /** A tab sends at most this many cursors. */
@@ -37,7 +35,7 @@ const common = [
 
 /**
  * @param {HTMLElement} parent
- * @param {import("./shared-text.js").SharedText} text
+ * @param {SharedText} text
  * @param {{ onRefused: (error: unknown) => void, onFiles: (files: FileList, at: number) => void }} on called
  *   when the replica refuses an edit, and when files are dropped at position `at`
  */
@@ -142,7 +140,7 @@ function isTyping(transaction) {
 /**
  * Lets others' changes in again, once the editor has read what was composed.
  * @param {EditorView} view
- * @param {import("./shared-text.js").SharedText} text
+ * @param {SharedText} text
  */
 function releaseSoon(view, text) {
   setTimeout(() => {
@@ -187,7 +185,7 @@ export function patchIn(view, patches, undoes = false) {
 /**
  * Sends our cursors to the other tabs.
  * @param {EditorView} view
- * @param {import("./shared-text.js").SharedText} text
+ * @param {SharedText} text
  */
 function pointIn(view, text) {
   const { main, ranges } = view.state.selection;
@@ -204,7 +202,7 @@ function pointIn(view, text) {
 /**
  * Shows the others' cursors, except those on letters that have not arrived yet.
  * @param {EditorView} view
- * @param {import("./shared-text.js").SharedText} text
+ * @param {SharedText} text
  */
 export function placeIn(view, text) {
   const places = [...text.room.peers.values()].flatMap(({ person, cursors }) =>

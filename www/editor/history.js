@@ -42,7 +42,7 @@ export class History {
   page = byId("editor-past");
 
   /**
-   * @param {import("./shared-text.js").SharedText} text
+   * @param {SharedText} text
    * @param {object} hooks
    * @param {() => void} hooks.onShown another version is shown, or the current text again
    * @param {(version: Uint8Array, seen: Uint8Array) => void} hooks.revert restores a version, and keeps

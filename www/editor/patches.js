@@ -3,8 +3,6 @@
 import { ChangeSet } from "@codemirror/state";
 import { isHigh, isLow } from "../lib/text.js";
 
-/** @typedef {import("../types.js").TextPatch} TextPatch */
-
 /**
  * Patches that follow one another, as one set of changes of a text of `length`. Sets are joined two
  * by two, so that many patches cost n log n.

@@ -33,7 +33,7 @@ export const cleanPerson = ({ name, tone }) => ({
 /**
  * The default name and tone of a replica, derived from its ID.
  * @param {string} replica
- * @returns {import("./message.js").Person}
+ * @returns {Person}
  */
 export function personOf(replica) {
   const number = Number.parseInt(replica.slice(-8), 16);
@@ -42,10 +42,10 @@ export function personOf(replica) {
 
 /**
  * A name and a tone that nobody else uses, while there are enough of them.
- * @param {import("./message.js").Person} wish
- * @param {import("./message.js").Person[]} others
+ * @param {Person} wish
+ * @param {Person[]} others
  * @param {string} [typed] a name that the user typed always stays
- * @returns {import("./message.js").Person}
+ * @returns {Person}
  */
 export function freePerson({ name, tone }, others, typed) {
   const [names, tones] = [others.map((other) => other.name), others.map((other) => other.tone)];

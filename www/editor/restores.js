@@ -3,8 +3,6 @@
 import { VALUE_MOST } from "./annotations.js";
 import { countOf, isCounts, readVersion, writeVersion } from "./version.js";
 
-/** @typedef {import("../types.js").TextReplica} TextReplica */
-
 const KEY = "restore/";
 
 /**

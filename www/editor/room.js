@@ -7,7 +7,6 @@ import { countOf, missingFrom } from "./version.js";
 
 /** @typedef {import("./annotations.js").Entry} Entry */
 /** @typedef {import("./message.js").Message} Message */
-/** @typedef {import("./message.js").Person} Person */
 /** @typedef {import("./message.js").Cursors} Cursors */
 /** @typedef {import("./wire.js").Wire} Wire */
 
@@ -85,7 +84,7 @@ export class Room {
   /**
    * @param {object} parts
    * @param {string} parts.name the replica's
-   * @param {import("../types.js").TextReplica} parts.text
+   * @param {TextReplica} parts.text
    * @param {Person} parts.person
    * @param {(changes: Uint8Array, from: string) => void} parts.apply throws where the bytes are bad
    * @param {() => void} parts.onChange the peers or their versions have changed

@@ -13,11 +13,8 @@ import { Restores } from "./restores.js";
 import { Room } from "./room.js";
 import { Shelf, failureWords, inTime } from "./shelf.js";
 import { forgetRescued, rescue, rescued } from "./unstored.js";
-import { countOf, readVersion } from "./version.js";
+import { countOf, isCounts, readVersion } from "./version.js";
 import { IS_FILE, Wire } from "./wire.js";
-
-/** @typedef {import("../types.js").TextPatch} TextPatch */
-/** @typedef {import("./message.js").Person} Person */
 
 /** A pause in typing that ends a step of undo. */
 const STEP_MS = 700;
@@ -120,8 +117,7 @@ export class SharedText {
     this.remembered = remembered;
     const fresh = personOf(this.name);
     const name = preference(TYPED_NAME) || preference(DEFAULT_NAME) || fresh.name;
-    /** @type {Person} */
-    this.person = remembered ? (recall(PERSON) ?? { ...fresh, name }) : fresh;
+    this.person = /** @type {Person} */ (remembered ? (recall(PERSON) ?? { ...fresh, name }) : fresh);
     this.shelf = new Shelf(doc, (keeping) => {
       this.shelfState = keeping;
       this.hooks.onStatus();
@@ -144,11 +140,9 @@ export class SharedText {
       onRevert: (person) => this.hooks.onRevert(person),
       annotations: this.annotations,
     });
-    /**
-     * Of the replicas that wrote here while offline, how many operations the others may know; null when it is online.
-     * @type {Record<string, number> | null}
-     */
-    this.away = remembered ? recall(OFFLINE + doc) : null;
+    const away = remembered && recall(OFFLINE + doc);
+    /** Of the replicas that wrote here while offline, how many operations the others may know; null when it is online. */
+    this.away = isCounts(away) ? away : null;
     if (this.away) this.away[this.name] = 0;
     this.online = this.away === null;
     this.comeTogether = this.online ? () => {} : standApart(doc);

@@ -14,7 +14,6 @@ const STORES = ["documents", "pieces", "covered"];
 
 /** @typedef {import("idb").IDBPDatabase} Database */
 /** @template {IDBTransactionMode} Mode @typedef {import("idb").IDBPTransaction<unknown, string[], Mode>} Transaction */
-/** @typedef {import("../types.js").TextReplica} TextReplica */
 /** @typedef {{ replica: string, name: string, tone: number }} Author */
 
 /**

@@ -5,8 +5,6 @@ import { tick } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { momentWords } from "./timeline.js";
 
-/** @typedef {import("./shared-text.js").SharedText} SharedText */
-
 /** The switches of the channel. @param {SharedText} text */
 export const switchesOf = (text) => [
   tick("Offline", !text.online, (offline) => text.setOnline(!offline), { kind: "switch" }),

@@ -8,7 +8,7 @@ const NAMED_MOST = 5;
 
 /**
  * The state that the headline and the status line describe.
- * @typedef {Pick<import("./shared-text.js").SharedText, "others" | "online" | "hostile" | "channelWorks" | "waiting"
+ * @typedef {Pick<SharedText, "others" | "online" | "hostile" | "channelWorks" | "waiting"
  *   | "keeping" | "persistent" | "damaged"> & { replica: { heldBack: number }, room: { behind: number, lagging: number } }} State
  */
 

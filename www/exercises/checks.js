@@ -4,11 +4,6 @@ import { programsOf } from "../nodes/options.js";
 import { scenarioOf } from "./format.js";
 import { failureOf, lockFigures } from "./judge.js";
 
-/** @typedef {import("./format.js").Exercise} Exercise */
-/** @typedef {import("./format.js").Check} Check */
-/** @typedef {import("./format.js").Language} Language */
-/** @typedef {import("./judge.js").Failure} Failure */
-/** @typedef {import("./format.js").CodeScenario} CodeScenario */
 /**
  * Runs a scenario, and gives its report. `line`: where the code failed first.
  * @typedef {(scenario: Scenario) => RunReport & { line?: number | null }} Run

@@ -32,8 +32,6 @@ import {
 import { tags } from "@lezer/highlight";
 import { CALLS, HANDLERS } from "./api.js";
 
-/** @typedef {import("./format.js").Language} Language */
-
 const LANGUAGES = { javascript, python };
 /** How long parsing may delay showing code, in milliseconds. */
 const PARSE_MS = 500;
@@ -168,7 +166,7 @@ export class CodeEditor {
     forceParsing(this.view, code.length, PARSE_MS);
   }
 
-  /** Shows what is wrong on its line. @param {import("./judge.js").Failure} [failure] */
+  /** Shows what is wrong on its line. @param {Failure} [failure] */
   mark(failure) {
     const { state } = this.view;
     const line = failure?.line ?? 0;

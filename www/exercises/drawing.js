@@ -7,7 +7,6 @@ import { CALLS, HANDLERS } from "./api.js";
 import { textOf } from "./format.js";
 import { solutionView } from "./solution.js";
 
-/** @typedef {import("./format.js").Exercise} Exercise */
 /** @typedef {import("./grader.js").Grader} Grader */
 /** @typedef {import("./work.js").Work} Work */
 
@@ -46,7 +45,7 @@ function progressWords({ checks }, grader) {
 /**
  * @param {Exercise} exercise
  * @param {Grader} grader
- * @param {import("./format.js").Language} language
+ * @param {Language} language
  * @param {string} code
  * @param {(line: number) => void} goTo
  */
@@ -138,7 +137,7 @@ export function drawChecks(exercise, grader, playing, { watch, goTo }) {
  * The caption of a run: its check, what goes wrong in it, and which nodes do not run the learner's code.
  * @param {string} name
  * @param {Scenario} run
- * @param {import("./judge.js").Failure} [failure]
+ * @param {Failure} [failure]
  */
 export function drawCaption(name, run, failure) {
   const others = programsOf(run).flatMap(({ node }) => node ?? []);
@@ -201,7 +200,7 @@ export function drawHunt(hunt, { isBusy, state, runs, verdict, trouble }, { star
 
 /**
  * @param {Exercise} exercise
- * @param {import("./format.js").Language} language
+ * @param {Language} language
  * @param {Work} work
  * @param {Grader} grader
  * @param {(change: Partial<Work>) => void} help

@@ -4,11 +4,6 @@ import { Sandbox, Stopped } from "../nodes/sandbox.js";
 import { seedsOf } from "./checks.js";
 import { inLanguage } from "./values.js";
 
-/** @typedef {import("./checks.js").Verdict} Verdict */
-/** @typedef {import("./format.js").Check} Check */
-/** @typedef {import("./format.js").Exercise} Exercise */
-/** @typedef {import("./format.js").Language} Language */
-
 export class Grader {
   /** @param {() => void} onVerdict called after each check, and when the work begins */
   constructor(onVerdict) {

@@ -4,11 +4,8 @@ import { tryOut } from "./checks.js";
 import { huntWithRequests } from "./request-hunt.js";
 
 /** @typedef {import("./checks.js").Run} Run */
-/** @typedef {import("./checks.js").Verdict} Verdict */
-/** @typedef {import("./format.js").CodeScenario} CodeScenario */
-/** @typedef {import("./judge.js").Failure} Failure */
 /** @typedef {typeof import("../wasm-nodes.js")} Simulator */
-/** @typedef {{ exercise: import("./format.js").Exercise, language: import("./format.js").Language, code: string, seed: number }} Target */
+/** @typedef {{ exercise: Exercise, language: Language, code: string, seed: number }} Target */
 /** @typedef {(runs: number, shrinking: boolean) => boolean} GoOn receives the progress, and returns whether to continue */
 /** @typedef {{ runs: number, found?: { scenario: CodeScenario, failure: Failure } }} Finding */
 

@@ -3,9 +3,6 @@
 import { Sandbox, Stopped } from "../nodes/sandbox.js";
 import { inLanguage } from "./values.js";
 
-/** @typedef {import("./format.js").Exercise} Exercise */
-/** @typedef {import("./format.js").Language} Language */
-
 export class Hunter {
   /** @param {() => void} onNews */
   constructor(onNews) {
@@ -20,7 +17,7 @@ export class Hunter {
     /** @type {"idle" | "hunting" | "shrinking" | "over"} */
     this.state = "idle";
     this.runs = 0;
-    /** What it has found. @type {import("./checks.js").Verdict | null} */
+    /** What it has found. @type {Verdict | null} */
     this.verdict = null;
     this.trouble = "";
   }

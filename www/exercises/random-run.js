@@ -19,7 +19,7 @@ export function randomIntegers(seed) {
 /**
  * @param {RequestHunt} hunt
  * @param {ReturnType<typeof randomIntegers>} below
- * @returns {import("./format.js").CodeScenario} without the code
+ * @returns {CodeScenario} without the code
  */
 export function randomRun({ nodes, requests, restarts = true, until_ms }, below) {
   const timeAfter = (/** @type {number} */ from) => from + below(ACTIVE.to - from);
@@ -64,7 +64,7 @@ export const READ_MS = 200;
 
 /**
  * Adds an ending to a run: all faults end, and after a quiet period a client reads from each node.
- * @param {import("./format.js").CodeScenario} scenario
+ * @param {CodeScenario} scenario
  * @param {RequestHunt} hunt
  */
 export function withFinalReads(scenario, { nodes, read = {}, until_ms }) {

@@ -5,7 +5,6 @@ import { textOf } from "./format.js";
 import { randomIntegers, randomRun, withFinalReads } from "./random-run.js";
 import { smallest } from "./shrink.js";
 
-/** @typedef {import("./format.js").CodeScenario} CodeScenario */
 /** @typedef {import("./format.js").RequestHunt} RequestHunt */
 
 /**

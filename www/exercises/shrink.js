@@ -5,11 +5,8 @@
 import { tryOut } from "./checks.js";
 import { textOf } from "./format.js";
 
-/** @typedef {import("./format.js").Check} Check */
 /** @typedef {import("./format.js").Expect} Expect */
-/** @typedef {import("./format.js").Exercise} Exercise */
 /** @typedef {import("./checks.js").Run} Run */
-/** @typedef {import("./checks.js").Verdict} Verdict */
 
 /**
  * @param {Run} run
@@ -40,7 +37,7 @@ export function shrinkFailure(run, exercise, check, verdict, goOn) {
 
 /**
  * Less of a scenario, with the places that its entries have in the whole script.
- * @typedef {{ scenario: import("./format.js").CodeScenario, places: number[] }} Part
+ * @typedef {{ scenario: CodeScenario, places: number[] }} Part
  */
 
 /** Longer than this nothing waits, in milliseconds, unless it has to. */

@@ -8,8 +8,8 @@ import { textOf } from "./format.js";
 const AROUND = 2;
 
 /**
- * @param {import("./format.js").Exercise} exercise
- * @param {import("./format.js").Language} language
+ * @param {Exercise} exercise
+ * @param {Language} language
  * @param {string} code
  */
 export function solutionView(exercise, language, code) {

@@ -51,7 +51,7 @@ export class Stage {
 
   /**
    * Plays a run. One that fails is shown from its first request or fault up to the failure.
-   * @param {import("./format.js").CodeScenario} scenario
+   * @param {CodeScenario} scenario
    * @param {number} [at_ms] when it fails
    */
   async play(scenario, at_ms = Infinity) {

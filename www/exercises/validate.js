@@ -3,8 +3,7 @@
 import { isRecord } from "../lib/unchecked.js";
 import { ACTIVE, READ_MS } from "./random-run.js";
 
-/** @typedef {import("./format.js").Check} Check */
-/** @typedef {Omit<import("./format.js").Exercise, "id" | "source" | "library" | "parts">} ExerciseFile */
+/** @typedef {Omit<Exercise, "id" | "source" | "library" | "parts">} ExerciseFile */
 /** @typedef {[description: string, test: (value: unknown) => boolean]} Kind */
 
 /** @type {Kind} */

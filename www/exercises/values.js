@@ -1,8 +1,5 @@
 // Checks write values as JavaScript does. A learner who writes Python reads them as Python does.
 
-/** @typedef {import("./checks.js").Verdict} Verdict */
-/** @typedef {import("./format.js").Language} Language */
-
 /** What Python calls a value. @type {Record<string, string>} */
 const IN_PYTHON = { null: "None", true: "True", false: "False" };
 /** A text in quotes, a bracket, the name of a field, or a word. */

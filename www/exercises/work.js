@@ -1,9 +1,7 @@
 // What a learner has written: kept in the browser's storage, and in a file that can be taken elsewhere.
 
-import { isRecord } from "../lib/unchecked.js";
+import { fieldsOf, isRecord } from "../lib/unchecked.js";
 import { recall, remember } from "../lib/session.js";
-
-/** @typedef {import("./format.js").Language} Language */
 
 /**
  * The work on one exercise in one language.
@@ -83,10 +81,11 @@ export class Shelf {
 function storedWorks() {
   /** @type {Works} */
   const works = {};
-  for (const [exercise, languages] of Object.entries(recall(KEY, "localStorage") ?? {}))
-    for (const language of LANGUAGES)
-      if (typeof languages?.[language]?.code === "string")
-        works[exercise] = { ...works[exercise], [language]: workIn(languages[language]) };
+  for (const [exercise, languages] of Object.entries(fieldsOf(recall(KEY, "localStorage"))))
+    for (const language of LANGUAGES) {
+      const work = fieldsOf(fieldsOf(languages)[language]);
+      if (typeof work.code === "string") works[exercise] = { ...works[exercise], [language]: workIn(work) };
+    }
   return works;
 }
 

@@ -7,8 +7,6 @@ import { drawMargins, drawTimes } from "../lib/process-lines.js";
 import { pointsOf, withRoom } from "./points.js";
 import { moment } from "./words.js";
 
-/** @typedef {import("../types.js").Judgement} Judgement */
-
 /**
  * What is drawn.
  * @typedef {object} Picture

@@ -1,6 +1,5 @@
 // Runs the checker in a worker that can be cancelled.
 
-/** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {import("../check-worker.js").Question} Question */
 
 /**

@@ -2,7 +2,6 @@
 
 import { counted } from "../lib/format.js";
 
-/** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {Judgement["keys"][number]} KeyJudgement */
 
 /** The model name of a run that has no guarantee to check. */

@@ -22,12 +22,15 @@ const KINDS = [
 ];
 
 /** @param {Bounds} bounds */
-export function boundsWords(bounds) {
+export function limitWords(bounds) {
   const some = KINDS.filter(([key]) => bounds[key] > 0);
   const none = KINDS.filter(([key]) => bounds[key] === 0).map(([, , many]) => many);
   const most = listed(some.map(([key, one, many]) => counted(bounds[key], one, many)));
-  return `up to ${most}${none.length ? `, without ${listed(none, "or")}` : ""}`;
+  return `${most}${none.length ? `, without ${listed(none, "or")}` : ""}`;
 }
+
+/** @param {Bounds} bounds */
+export const boundsWords = (bounds) => `up to ${limitWords(bounds)}`;
 
 /** The combined progress of all workers, for each set of bounds. @param {({ reaches: HuntReach[] } | null)[]} workers */
 export function ordersOf(workers) {
@@ -97,13 +100,15 @@ export function proven(end, orders) {
       ? `it looks at ${BOUNDS.states.toLocaleString("en")} states within each of its bounds at the most`
       : "it was stopped";
   if (seen.length > 0) {
-    const each = seen.map(({ bounds }) => boundsWords(bounds));
+    const each = seen.map(
+      ({ bounds }, k) => `${k > 0 && k === seen.length - 1 ? "and " : ""}of ${boundsWords(bounds)}`,
+    );
     // The items contain commas, so semicolons separate them.
-    const within = each.join("; of ").replace(/; of (?!.*; of )/, "; and of ");
-    const where = `on the ${onClusters(seen[0].clusters)} drawn`.replace("the one cluster", "the cluster");
+    const within = each.join("; ");
+    const where = `on the ${seen[0].clusters === 1 ? "cluster" : onClusters(seen[0].clusters)} drawn`;
     if (end === "exhausted")
-      return `That is every order of ${within}, ${where}, and no invariant was violated; it proves nothing beyond.`;
-    return `Every order of ${within} was checked for invariants, ${where}. Within wider bounds there may be more: ${rest}.`;
+      return `That is every order ${within}, ${where}, and no invariant was violated; it proves nothing beyond.`;
+    return `Every order ${within} was checked for invariants, ${where}. Within wider bounds there may be more: ${rest}.`;
   }
   if (end === "ended")
     return `The search has ended, but ${rest}, so that it may not have come to every order within them.`;

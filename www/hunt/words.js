@@ -2,7 +2,7 @@
 
 import { brokenWords } from "../lib/broken.js";
 import { capital, counted, duration, listed } from "../lib/format.js";
-import { BOUNDS, boundsWords } from "./exhaustive.js";
+import { BOUNDS, limitWords } from "./exhaustive.js";
 
 /** @typedef {import("../pkg/hunt").Breach} Breach */
 /** @typedef {import("../pkg/hunt").Strategy} Strategy */
@@ -31,7 +31,7 @@ export const STRATEGIES = {
   },
   exhaustive: {
     name: "Every order",
-    help: `Tries every order of a few requests and message deliveries, and of the crashes, early timers and copied messages that are ticked below. The shortest orders come first, so the first violation it finds is the shortest within its limits. The limits grow in at most ${BOUNDS.steps} steps to ${boundsWords(BOUNDS).replace("up to ", "")}, with at most ${BOUNDS.states.toLocaleString("en")} states in each step. The first request goes to the first node. This strategy checks only invariants. It does not check whether the clients' responses are linearizable, or whether they arrive.`,
+    help: `Tries every order of a few requests and message deliveries, and of the crashes, early timers and copied messages that are ticked below. The shortest orders come first, so the first violation it finds is the shortest within its limits. The limits grow in at most ${BOUNDS.steps} steps to ${limitWords(BOUNDS)}, with at most ${BOUNDS.states.toLocaleString("en")} states in each step. The first request goes to the first node. This strategy checks only invariants. It does not check whether the clients' responses are linearizable, or whether they arrive.`,
   },
 };
 

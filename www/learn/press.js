@@ -1,7 +1,6 @@
 // What can be pressed in a step: the buttons under the stage and the menu of a node. The page, its "Show me" and the tests
 // take them from here.
 
-/** @typedef {import("./chapter.js").Chapter} Chapter */
 /** @typedef {import("./chapter.js").Step} Step */
 /** @typedef {import("./chapter.js").Press} Press */
 /** @typedef {import("./chapter.js").Entry} Entry */

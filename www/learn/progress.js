@@ -1,14 +1,15 @@
 // Which steps of each chapter the reader has done, kept in the browser.
 
 import { recall, remember } from "../lib/session.js";
+import { fieldsOf } from "../lib/unchecked.js";
 
 const STORED = "synod-course";
 
 /** The progress in this tab, for browsers that store nothing. @type {Map<string, number[]>} */
 const inTab = new Map();
 
-/** Read each time, because other tabs write it too. @returns {Record<string, unknown>} */
-const stored = () => ({ ...recall(STORED, "localStorage") });
+/** Read each time, because other tabs write it too. */
+const stored = () => fieldsOf(recall(STORED, "localStorage"));
 
 /** The numbers of the steps that are done, counted from 0. @param {string} chapter @returns {Set<number>} */
 export function stepsDone(chapter) {

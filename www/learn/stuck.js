@@ -5,8 +5,6 @@ import { GoalWatch } from "./goal.js";
 import { nodesIn } from "./walk.js";
 import { pressed } from "./press.js";
 
-/** @typedef {import("./chapter.js").Chapter} Chapter */
-
 /** It looks so often whether the goal is reached, in virtual milliseconds. */
 const LOOK_MS = 10;
 /** So long it waits for the goal, and for something that can be pressed. */

@@ -4,8 +4,6 @@ import { Frame } from "../stage/frame.js";
 import { GoalWatch } from "./goal.js";
 import { pressed } from "./press.js";
 
-/** @typedef {import("./chapter.js").Chapter} Chapter */
-
 /** It looks so often whether a goal is reached, in virtual milliseconds. */
 const LOOK_MS = 2;
 /** A goal that is not reached after so long is not reached at all. */

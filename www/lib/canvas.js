@@ -2,8 +2,6 @@
 
 import { onThemeChange } from "./color.js";
 
-/** @typedef {import("./svg-pen.js").Pen} Pen */
-
 export class Canvas {
   /**
    * @param {HTMLElement} host

@@ -3,9 +3,6 @@
 
 import { setFont, setPen, stroke } from "./canvas.js";
 
-/** @typedef {import("./svg-pen.js").Pen} Pen */
-/** @typedef {import("./color.js").Palette} Palette */
-
 /**
  * The place of a drawing, and the time that it shows.
  * @typedef {object} Plot

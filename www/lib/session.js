@@ -3,7 +3,7 @@
 
 /** @typedef {"sessionStorage" | "localStorage"} Place */
 
-/** @param {string} key @param {Place} [place] @returns {any} what was remembered; null for nothing */
+/** @param {string} key @param {Place} [place] @returns {unknown} what was remembered; null for nothing */
 export function recall(key, place = "sessionStorage") {
   try {
     return JSON.parse(globalThis[place].getItem(key) ?? "null");

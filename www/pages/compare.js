@@ -6,10 +6,9 @@ import { listenForKeys } from "../lib/keys.js";
 import { firstDifference } from "../lib/search.js";
 import { table } from "../lib/table.js";
 import { readStored } from "../hunt/stored.js";
-import { outcomeOf } from "../panels/branches.js";
-import { withAndWithout } from "../address.js";
-import { routeHash } from "../route.js";
-import { packRun, unpackRun } from "../share.js";
+import { outcomeOf, outcomeRows } from "../panels/branches.js";
+import { momentAddress, withAndWithout } from "../address.js";
+import { unpackRun } from "../share.js";
 import { leftOut } from "../views/index.js";
 import { Scene, timeKeys } from "./scene.js";
 
@@ -67,7 +66,7 @@ export class ComparePage {
     ];
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go(route) {
     if (route.query === this.key) return this.clock.changed();
     this.key = null; // A link that fails half-way replaces one of the runs.
@@ -83,7 +82,7 @@ export class ComparePage {
     this.key = route.query;
   }
 
-  /** The stored run that shows what a rule is for, with the rule and without it. @param {import("../route.js").Route} route */
+  /** The stored run that shows what a rule is for, with the rule and without it. @param {Route} route */
   async openRule({ protocol, mutant }) {
     if (!protocol || !mutant) throw new Error("The link is damaged: it does not name two runs to compare.");
     const isName = (/** @type {string} */ name) => /^[a-z_]+$/.test(name);
@@ -205,8 +204,7 @@ export class ComparePage {
   /** @param {string[][]} differing the nodes that differ now */
   drawWords(differing) {
     const { parting, sides, clock } = this;
-    const [left, right] = sides.map(({ outcome }) => new Map(outcome));
-    const names = [...new Set([...left.keys(), ...right.keys()])];
+    const outcomes = outcomeRows(sides.map(({ outcome }) => outcome));
     const heads = (/** @type {string} */ first) => [
       html`<span class="hidden">${first}</span>`,
       ...sides.map(({ title }) => title),
@@ -222,10 +220,7 @@ export class ComparePage {
       </div>
       <div>
         <h2>In the end</h2>
-        ${table(
-          names.map((name) => [name, left.get(name), right.get(name)]),
-          { kind: "compare-nodes", head: heads("What") },
-        )}
+        ${table(outcomes, { kind: "compare-nodes", head: heads("What") })}
         <p class="note">
           ${sides.map(
             ({ title, scene }) =>
@@ -239,7 +234,7 @@ export class ComparePage {
   async openRun({ player }) {
     if (!player) return;
     this.clock.pause();
-    location.hash = routeHash(player.info.name, { run: await packRun(player.moment) });
+    location.hash = await momentAddress(player);
   }
 }
 

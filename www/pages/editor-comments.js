@@ -8,7 +8,7 @@ import { notice } from "../panels/notices.js";
 /** An unfinished comment. A tap beside the dialog closes it, and must not lose the words. */
 let draft = { quote: "", words: "" };
 
-/** @param {import("./editor.js").EditorPage} page */
+/** @param {EditorPage} page */
 export function askForComment(page) {
   const { text, view } = page;
   if (!text || !view) return;
@@ -50,7 +50,7 @@ export function askForComment(page) {
   });
 }
 
-/** @param {import("./editor.js").EditorPage} page @param {import("../editor/comments.js").Comment} comment */
+/** @param {EditorPage} page @param {import("../editor/comments.js").Comment} comment */
 export function askToRemoveComment(page, { id, name, text: words }) {
   const { text } = page;
   openDialog("Delete this comment", (close) => {

@@ -13,7 +13,6 @@ import { errorWords, notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { textReplica } from "../wasm-text.js";
 
-/** @typedef {import("./editor.js").EditorPage} EditorPage */
 /** @typedef {import("../editor/synod-file.js").TextFile} TextFile */
 
 /** How a line ends in the file that a text came from. */

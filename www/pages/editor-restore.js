@@ -9,8 +9,6 @@ import { openDialog } from "../panels/dialog.js";
 import { notice } from "../panels/notices.js";
 import { textReplica } from "../wasm-text.js";
 
-/** @typedef {import("./editor.js").EditorPage} EditorPage */
-
 /**
  * @param {EditorPage} page
  * @param {Uint8Array} version

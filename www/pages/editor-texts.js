@@ -9,8 +9,6 @@ import { errorWords, notice } from "../panels/notices.js";
 import { parseRoute, routeHash } from "../route.js";
 import { fileOf, openAs } from "./editor-files.js";
 
-/** @typedef {import("./editor.js").EditorPage} EditorPage */
-
 /**
  * Opens the text with that name, or creates it. If a renamed text still has the name as its address, the new text gets another address.
  * @param {EditorPage} page

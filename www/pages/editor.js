@@ -96,7 +96,7 @@ export class EditorPage {
     return doc === this.doc ? this.title : (this.texts.find((each) => each.doc === doc)?.title ?? doc);
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go(route) {
     try {
       await this.open(route);
@@ -105,7 +105,7 @@ export class EditorPage {
     }
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async open({ doc, beside }) {
     const name = cleanDoc(doc ?? FIRST_DOC) || FIRST_DOC;
     if (this.text && name === this.doc) return this.stir();
@@ -203,7 +203,7 @@ export class EditorPage {
 
   // Events.
 
-  /** @param {import("../types.js").TextPatch[]} patches */
+  /** @param {TextPatch[]} patches */
   onPatches(patches) {
     if (!this.view || !this.text) return;
     try {

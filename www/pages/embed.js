@@ -4,8 +4,8 @@ import { html, nothing, render } from "../lib/dom.js";
 import { listenForKeys } from "../lib/keys.js";
 import { entriesOf } from "../learn/press.js";
 import { greetingOf } from "../greeting.js";
-import { routeHash } from "../route.js";
-import { packRun, unpackRun } from "../share.js";
+import { momentAddress } from "../address.js";
+import { unpackRun } from "../share.js";
 import { Scene, timeKeys } from "./scene.js";
 
 /** What a reader can do to a node. */
@@ -33,7 +33,7 @@ export class EmbedPage {
     listenForKeys(() => (host.hidden ? [] : timeKeys(this.scene)));
   }
 
-  /** Answers what is wrong with the link, or nothing. @param {import("../route.js").Route} route */
+  /** Answers what is wrong with the link, or nothing. @param {Route} route */
   async go(route) {
     const said = greetingOf(route);
     render(
@@ -55,16 +55,13 @@ export class EmbedPage {
   /** The run as it stands, in a tab of its own. */
   async openWhole() {
     const { player } = this.scene;
-    if (!player) return;
-    player.pause();
-    const run = await packRun(player.moment);
-    open(routeHash(player.info.name, { run }), "_blank", "noopener");
+    if (player) open(await momentAddress(player), "_blank", "noopener");
   }
 }
 
 /**
  * Reads a packed run, or a ready scenario at a moment. Throws where there is none.
- * @param {Pick<import("../route.js").Route, "run" | "lesson" | "protocol" | "at">} route
+ * @param {Pick<Route, "run" | "lesson" | "protocol" | "at">} route
  * @returns {Promise<{ scenario: Scenario, at_ms: number, position?: number, ahead_ms?: number }>}
  */
 async function readRun({ run, lesson, protocol, at }) {

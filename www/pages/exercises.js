@@ -25,8 +25,6 @@ import { openSharing } from "../panels/sharing.js";
 import { onRoute, routeHash } from "../route.js";
 import { Scene } from "./scene.js";
 
-/** @typedef {import("../exercises/format.js").Exercise} Exercise */
-/** @typedef {import("../exercises/format.js").Language} Language */
 /** @typedef {import("../exercises/work.js").Work} Work */
 
 const LANGUAGES = { python: "Python", javascript: "JavaScript" };
@@ -62,7 +60,7 @@ export class ExercisesPage {
     this.playing = "";
     /** The run itself, once the stage shows it. @type {Scenario | null} */
     this.shownRun = null;
-    /** What goes wrong in that run. @type {import("../exercises/judge.js").Failure | undefined} */
+    /** What goes wrong in that run. @type {Failure | undefined} */
     this.shownFailure = undefined;
     this.draw();
     const [frame, place] = ["iframe", ".exercise-scene"].map((it) => host.querySelector(it));
@@ -79,7 +77,7 @@ export class ExercisesPage {
     });
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go(route) {
     document.title = "Exercises · Synod";
     try {
@@ -188,7 +186,7 @@ export class ExercisesPage {
   /**
    * Plays a run on the stage, once it is known.
    * @param {string} name of the check that it belongs to
-   * @param {() => Promise<Partial<import("../exercises/checks.js").Verdict>>} find
+   * @param {() => Promise<Partial<Verdict>>} find
    */
   async play(name, find) {
     const request = ++this.requests;

@@ -9,8 +9,6 @@ import { reach } from "../lib/places.js";
 import { protocolInfo, simulate, startRuns } from "../wasm.js";
 import { Scene } from "./scene.js";
 
-/** @typedef {import("../learn/chapter.js").Chapter} Chapter */
-
 const OFF_COURSE = "The step cannot reach its goal from here. The order of your actions may matter.";
 
 export class Guide {

@@ -5,6 +5,7 @@ import { choice } from "../lib/fields.js";
 import { counted } from "../lib/format.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
 import { recall, remember } from "../lib/session.js";
+import { fieldsOf } from "../lib/unchecked.js";
 import { customHistory, customScenarioIn } from "../histories/custom.js";
 import { Drawing } from "../histories/drawing.js";
 import { EXAMPLES } from "../histories/examples.js";
@@ -15,7 +16,6 @@ import { notice } from "../panels/notices.js";
 import { routeHash } from "../route.js";
 import { unpackRun } from "../share.js";
 
-/** @typedef {import("../types.js").Judgement} Judgement */
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
 
 /** The value of `key` that selects all keys. */
@@ -77,10 +77,10 @@ export class HistoriesPage {
     });
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go(route) {
-    const draft = this.requests === 0 ? recall(DRAFT) : null;
-    if (draft && (route.query === "" || draft.address === location.hash)) {
+    const draft = fieldsOf(this.requests === 0 && recall(DRAFT));
+    if ("text" in draft && (route.query === "" || draft.address === location.hash)) {
       this.pasted = String(draft.text);
       return this.judgeInput();
     }

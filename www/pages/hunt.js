@@ -78,7 +78,7 @@ export class HuntPage {
 
   redraw = () => drawSoon(this.draw);
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go(route) {
     const { protocol, mutant, without } = route;
     const isKnown = protocol !== null && Object.hasOwn(TITLES, protocol);

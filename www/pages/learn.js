@@ -5,13 +5,11 @@ import { listenForKeys } from "../lib/keys.js";
 import { readChapter, readOrder } from "../learn/chapter.js";
 import { noteDone, stepsDone, stepsLeft } from "../learn/progress.js";
 import { errorWords, notice } from "../panels/notices.js";
+import { momentAddress } from "../address.js";
 import { routeHash } from "../route.js";
-import { packRun } from "../share.js";
 import { drawStep, settleFocus } from "./guide-step.js";
 import { Guide } from "./guide.js";
 import { timeKeys } from "./scene.js";
-
-/** @typedef {import("../learn/chapter.js").Chapter} Chapter */
 
 const PAGE = "learn";
 /** How often the diagram is drawn anew while time goes on, in real milliseconds. */
@@ -44,7 +42,7 @@ export class LearnPage {
     listenForKeys(() => (host.hidden || !this.name ? [] : timeKeys(this.guide.scene)));
   }
 
-  /** @param {import("../route.js").Route} route */
+  /** @param {Route} route */
   async go({ query }) {
     const fields = new URLSearchParams(query);
     const wanted = fields.get("chapter") ?? "";
@@ -202,9 +200,7 @@ export class LearnPage {
   /** The run on its own page, with everything that has been done to it. */
   async openRun() {
     const { player } = this.guide.scene;
-    if (!player) return;
-    player.pause();
-    location.hash = routeHash(player.info.name, { run: await packRun(player.moment) });
+    if (player) location.hash = await momentAddress(player);
   }
 }
 

@@ -54,7 +54,7 @@ export class PlaylistPage {
     });
   }
 
-  /** Throws where the link is damaged. @param {import("../route.js").Route} route */
+  /** Throws where the link is damaged. @param {Route} route */
   async go({ query }) {
     const fields = new URLSearchParams(query);
     const [list, mine] = [fields.get("list") ?? "", fields.get("mine")];

@@ -18,7 +18,7 @@ const KEPT = "synod-kept-runs";
  * @returns {{ branches: Branch[], touched: boolean }} what was handed over, once
  */
 export function takeOver() {
-  const kept = recall(KEPT);
+  const kept = /** @type {ReturnType<typeof takeOver> | null} */ (recall(KEPT));
   remember(KEPT, null);
   return kept ?? { branches: [], touched: false };
 }

@@ -1,6 +1,6 @@
 // The page of a run: one state, the panels that are drawn from it, and the frame in which they are drawn.
 
-import { withAndWithout } from "../address.js";
+import { momentAddress, withAndWithout } from "../address.js";
 import { byId, html, render } from "../lib/dom.js";
 import { drawNow, drawSoon } from "../lib/frames.js";
 import { listenForKeys } from "../lib/keys.js";
@@ -360,7 +360,7 @@ export class RunPage {
   /**
    * Opens what the address says, whose protocol has been fetched. Answers what is wrong with the run that it holds, and leaves
    * what was shown as it was; or nothing.
-   * @param {import("../route.js").Route} route
+   * @param {Route} route
    */
   async go(route) {
     const { page, run, lesson, counterexample, at } = route;
@@ -417,11 +417,10 @@ export class RunPage {
 
   /** Goes to where the clients' history is drawn, as far as the run is shown. */
   async openHistory() {
-    this.player.pause();
-    const run = await packRun(this.player.moment);
+    const address = await momentAddress(this.player, "histories");
     // The way back is to the run as it stands, not to the opening of a ready scenario.
     history.replaceState(null, "", routeHash(this.info.name));
-    location.hash = routeHash("histories", { run });
+    location.hash = address;
   }
 
   /** @param {number} id whether it can be shown */

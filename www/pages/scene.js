@@ -1,15 +1,16 @@
 // A run in any place of a page: what happens in words, the stage, and the buttons of time. The page of a run has more around it;
 // the front door, the course, comparisons and embedded runs have this.
 
-import { html, render, valueOf } from "../lib/dom.js";
+import { html, render } from "../lib/dom.js";
 import { drawSoon } from "../lib/frames.js";
 import { speedWords } from "../lib/format.js";
 import { stillClients } from "../lib/clients.js";
 import { openMenu } from "../lib/menu.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
+import { icon, speedSlider } from "../panels/clock.js";
 import { errorWords, notice } from "../panels/notices.js";
-import { Player, SPEED_LEAST } from "../player.js";
+import { Player } from "../player.js";
 import { Stage } from "../stage/stage.js";
 import { TITLES } from "../lib/titles.js";
 import { viewOf } from "../views/index.js";
@@ -20,9 +21,7 @@ import { diagramData, messageMenu, nodeMenu, storyOf } from "./run-data.js";
 /** How often the words are written anew while time goes on, in real milliseconds. */
 const STORY_MS = 120;
 /** Faster than real time nobody sees anything. */
-const SPEED = { least: SPEED_LEAST, most: 1 };
-
-const ICONS = { play: "M4 2v12l9-6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
+const SPEED_MOST = 1;
 
 /**
  * What somebody can do in a scene, and who follows it.
@@ -156,27 +155,14 @@ export class Scene {
   /** @param {Player} player */
   drawBar(player) {
     const { playing, speed, now } = player;
-    const change = (/** @type {Event} */ event) => {
-      this.speed = 10 ** Number(valueOf(event));
-      player.setSpeed(this.speed);
-    };
+    const change = (/** @type {number} */ next) => player.setSpeed((this.speed = next));
     return html`<button class="scene-play" @click=${() => player.toggle()}>
-        <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playing ? ICONS.pause : ICONS.play} /></svg>
-        ${playing ? "Pause" : "Play"}
+        ${icon(playing ? "pause" : "play")} ${playing ? "Pause" : "Play"}
       </button>
       <span class="scene-now">${now.toFixed(0)} ms</span>
       <label class="scene-speed"
-        ><span>${speedWords(speed)}</span>
-        <input
-          type="range"
-          aria-label="Speed"
-          aria-valuetext=${speedWords(speed)}
-          min=${Math.log10(SPEED.least)}
-          max=${Math.log10(SPEED.most)}
-          step="0.01"
-          .value=${String(Math.log10(speed))}
-          @input=${change}
-      /></label>
+        ><span>${speedWords(speed)}</span> ${speedSlider(speed, SPEED_MOST, change)}</label
+      >
       ${this.callbacks.more?.()}`;
   }
 

@@ -132,9 +132,7 @@ function origin(branch, branches) {
 function compare(player, [left, right]) {
   return player.atEnd(left, (a) =>
     player.atEnd(right, (b) => {
-      const outcomes = [outcomeOf(a.report()), outcomeOf(b.report())].map((outcome) => new Map(outcome));
-      const names = new Set(outcomes.flatMap((outcome) => [...outcome.keys()]));
-      const rows = [...names].map((name) => [name, ...outcomes.map((outcome) => outcome.get(name))]);
+      const rows = outcomeRows([outcomeOf(a.report()), outcomeOf(b.report())]);
       const same = firstDifference(a, b);
       const [first, second] = [a, b].map((sim) => {
         const [event] = sim.trace(same, same + 1);
@@ -150,6 +148,12 @@ function compare(player, [left, right]) {
 }
 
 /** What a branch came to, in words: only what its protocol has. @typedef {[name: string, words: string][]} Outcome */
+
+/** The rows of a table with a column for each outcome. @param {Outcome[]} outcomes */
+export function outcomeRows(outcomes) {
+  const names = new Set(outcomes.flat().map(([name]) => name));
+  return [...names].map((name) => [name, ...outcomes.map((outcome) => new Map(outcome).get(name))]);
+}
 
 /** @param {RunReport} report @returns {Outcome} */
 export function outcomeOf({ final, availability, violations, end_ms }) {

@@ -1,6 +1,6 @@
 // Time: how fast it goes, and the buttons that move it. The figure itself is written every frame.
 
-import { html, nothing, svg, valueOf } from "../lib/dom.js";
+import { html, nothing, valueOf } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
 import { speedWords } from "../lib/format.js";
 import { keyCap } from "../lib/keys.js";
@@ -9,7 +9,7 @@ import { prefer } from "../lib/preferences.js";
 import { SPEED_LEAST, SPEED_MOST } from "../player.js";
 
 /** @type {Record<string, string>} */
-const icons = {
+const ICONS = {
   start: "M2 2h2v12H2zM14 2v12L5 8z",
   back: "M12 2v12L3 8z",
   play: "M4 2v12l9-6z",
@@ -22,6 +22,23 @@ const icons = {
 /** The controls that the presentation view keeps. */
 const BEATS = ["previous", "play", "next", "present"];
 
+/** @param {string} name */
+export const icon = (name) =>
+  html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d=${ICONS[name]} /></svg>`;
+
+/** @param {number} speed @param {number} most @param {(speed: number) => void} change */
+export const speedSlider = (speed, most, change) =>
+  html`<input
+    type="range"
+    aria-label="Speed"
+    aria-valuetext=${speedWords(speed)}
+    min=${Math.log10(SPEED_LEAST)}
+    max=${Math.log10(most)}
+    step="0.01"
+    .value=${String(Math.log10(speed))}
+    @input=${(/** @type {Event} */ event) => change(10 ** Number(valueOf(event)))}
+  />`;
+
 /** @type {Panel} */
 export function drawClock({ player, commands, shown }) {
   const { speed, held, haste } = player;
@@ -32,7 +49,6 @@ export function drawClock({ player, commands, shown }) {
     const turn = playing ? "Pause" : "Play";
     const label = id === "play" ? turn : command.label;
     const kind = `${id === "play" ? "primary" : ""} ${BEATS.includes(id) ? "beat" : ""}`;
-    const picture = icons[id === "play" && playing ? "pause" : id];
     return html`<button
       class=${kind}
       aria-label=${label}
@@ -41,8 +57,7 @@ export function drawClock({ player, commands, shown }) {
       ?disabled=${command.when ? !command.when() : false}
       @click=${() => command.run()}
     >
-      <svg viewBox="0 0 16 16" aria-hidden="true">${svg`<path d=${picture} />`}</svg>
-      ${id === "play" ? turn : ""}
+      ${icon(id === "play" && playing ? "pause" : id)} ${id === "play" ? turn : ""}
     </button>`;
   };
   return html`<div class="buttons">
@@ -52,16 +67,8 @@ export function drawClock({ player, commands, shown }) {
     <div class="pacing">
       <label
         ><span>${held > 0 ? waits : speedWords(playing ? speed * haste : speed)}</span>
-        <input
-          type="range"
-          aria-label="Speed"
-          aria-valuetext=${speedWords(speed)}
-          min=${Math.log10(SPEED_LEAST)}
-          max=${Math.log10(SPEED_MOST)}
-          step="0.01"
-          .value=${String(Math.log10(speed))}
-          @input=${(/** @type {Event} */ event) => player.setSpeed(10 ** Number(valueOf(event)))}
-      /></label>
+        ${speedSlider(speed, SPEED_MOST, (next) => player.setSpeed(next))}</label
+      >
       ${choice(
         "At each new headline",
         paceNow(),

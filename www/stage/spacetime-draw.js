@@ -8,8 +8,6 @@ import { KIND, MARK, SEEN, WORLD } from "./spacetime-data.js";
 import { placeLabels } from "./spacetime-labels.js";
 import { drawMark } from "./spacetime-marks.js";
 
-/** @typedef {import("../lib/svg-pen.js").Pen} Pen */
-/** @typedef {import("../lib/color.js").Palette} Palette */
 /** @typedef {import("./spacetime-data.js").Flight} Flight */
 
 /**

@@ -6,9 +6,6 @@ import { html } from "../lib/dom.js";
 import { SvgPen } from "../lib/svg-pen.js";
 import { CODE, KIND } from "./spacetime-data.js";
 
-/** @typedef {import("../lib/svg-pen.js").Pen} Pen */
-/** @typedef {import("../lib/color.js").Palette} Palette */
-
 /** What the legend tells, by a kind of event that has the mark. @type {[kind: number, words: string][]} */
 export const LEGEND = [
   [KIND.deliver, "a message arrives"],

@@ -6,7 +6,6 @@ import { drawSpacetime } from "./spacetime-draw.js";
 import { drawLegendMark, LEGEND } from "./spacetime-marks.js";
 
 /** @typedef {import("./spacetime-draw.js").Scene} Scene */
-/** @typedef {import("../lib/color.js").Palette} Palette */
 /** @typedef {{ title: string, width: number }} PictureHow */
 
 const HEAD = 58;
@@ -15,7 +14,7 @@ const COLUMN = 230;
 
 /**
  * The title above, the diagram, and the legend below.
- * @param {import("../lib/svg-pen.js").Pen} pen
+ * @param {Pen} pen
  * @param {Scene} scene
  * @param {Palette} palette
  * @param {PictureHow} how

@@ -8,7 +8,6 @@ import { said, subject } from "./words.js";
 const FRESH_MS = 45;
 const REFUSED_MS = 120;
 
-/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("./facts.js").KvFacts} Facts */
 /** @typedef {import("./kv-events.js").Item} Item */
 /** @typedef {Pick<Item["versions"][number], "id" | "value" | "read">} Version */

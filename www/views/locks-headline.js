@@ -6,7 +6,6 @@ import { lockFact } from "./locks-story.js";
 import { raftHeadline } from "./raft-headline.js";
 import { said } from "./words.js";
 
-/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types.js").LockTableView} Table */
 /** @typedef {import("../pkg/types.js").LockView} Lock */
 

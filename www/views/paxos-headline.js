@@ -7,8 +7,6 @@ import { fallenLeader, latestFirst, news, nextElection, nextTimer, reachable } f
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 30;
 
-/** @typedef {import("./telling.js").Headline} Headline */
-
 /** @param {StageState} state @returns {Headline} */
 export function paxosHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");

@@ -5,9 +5,6 @@ import { ENDLESS_MS, actionsOf, goesOn, neededOf, replicasOf } from "./pbft-word
 import { news } from "./telling.js";
 import { said, subject } from "./words.js";
 
-/** @typedef {import("../types.js").Details} Details */
-/** @typedef {import("./telling.js").Headline} Headline */
-
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
 /** For how long a refusal that a request waits behind is shown. */

@@ -5,8 +5,6 @@ import { listed, spaced } from "../lib/format.js";
 /** A replica that waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
 export const ENDLESS_MS = 60_000;
 
-/** @typedef {import("../types.js").Details} Details */
-
 /** What some ways to misbehave are called beside a node, where there is little room. @type {Record<string, string>} */
 const names = { lie_view_change: "hides", equivocate: "two versions" };
 

@@ -6,8 +6,6 @@ import { drawPhases } from "./pbft-phases.js";
 import { ENDLESS_MS, actionsOf, liarWords, neededOf } from "./pbft-words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "./words.js";
 
-/** @typedef {import("../types.js").Details} Details */
-
 /** @type {NonNullable<OwnView["rings"]>} */
 const rings = { primary: "double", "changing view": "halo" };
 

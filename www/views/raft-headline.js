@@ -4,8 +4,6 @@ import { capital, counted, duration, listed } from "../lib/format.js";
 import { stretch, subject } from "./words.js";
 import { fallenLeader, latestFirst, news, nextElection, reachable } from "./telling.js";
 
-/** @typedef {import("./telling.js").Headline} Headline */
-
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
 /** How long the headline says what a new leader saved. */

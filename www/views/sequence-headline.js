@@ -6,7 +6,6 @@ import { quoted } from "./sequence-words.js";
 import { news } from "./telling.js";
 import { subject } from "./words.js";
 
-/** @typedef {import("./telling.js").Headline} Headline */
 /** @typedef {import("../pkg/types.js").SequenceChange} Change */
 /** @typedef {import("./facts.js").SequenceFacts} Facts */
 /** @typedef {{ refused: OneOf<import("../pkg/types.js").SequenceRefusal> }} Refused */

@@ -2,8 +2,6 @@
 
 import { duration } from "../lib/format.js";
 
-/** @typedef {ReturnType<OwnView["headline"]>} Headline */
-
 /** Nodes by their epochs, the latest first. @param {NodeSummary[]} nodes */
 export const latestFirst = (nodes) => nodes.toSorted((a, b) => b.epoch - a.epoch);
 
