@@ -2,8 +2,8 @@
 
 import { Hunt, noReturn, shrink, startHunt } from "./wasm-hunt.js";
 
-/** @typedef {import("./hunt/workers.js").Task} Task */
-/** @typedef {import("./hunt/workers.js").WorkerMessage} WorkerMessage */
+/** @typedef {import("./hunt/worker.js").Task} Task */
+/** @typedef {import("./hunt/worker.js").WorkerMessage} WorkerMessage */
 
 /** How long a slice lasts, in milliseconds. */
 const SLICE_MS = 120;

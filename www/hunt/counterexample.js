@@ -14,7 +14,7 @@ export class Counterexample {
   state = "waiting";
   /** The smallest scenario so far. @type {Scenario | null} */
   reached = null;
-  /** @type {import("./workers.js").Shrunk | null} */
+  /** @type {import("./worker.js").Shrunk | null} */
   shrunk = null;
   /** @type {import("./explanation.js").Explanation | null} */
   explanation = null;
@@ -24,7 +24,7 @@ export class Counterexample {
   pointLink = "";
   errorText = "";
 
-  /** @param {import("./workers.js").Catch} found */
+  /** @param {import("./worker.js").Catch} found */
   constructor(found) {
     this.found = found;
     this.progress = { entries: found.scenario.script?.length ?? 0, tried: 0, again: false };

@@ -11,8 +11,8 @@ import { breachName, healedWords } from "./words.js";
 
 /**
  * Describes a run. The protocol's wasm module must be loaded.
- * @param {import("./workers.js").Catch} found
- * @param {import("./workers.js").Shrunk} shrunk
+ * @param {import("./worker.js").Catch} found
+ * @param {import("./worker.js").Shrunk} shrunk
  * @param {string | null} left the rule that is broken
  * @param {Pick<View, "options" | "settings">} view the protocol's options, with their words
  */

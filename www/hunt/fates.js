@@ -1,6 +1,6 @@
 // Finds the point of no return: the event after which every random continuation ends in the violation.
 
-import { makeWorker } from "./workers.js";
+import { makeWorker } from "./worker.js";
 
 /** @typedef {import("../pkg/hunt").Fate} Fate */
 /** @typedef {import("../pkg/hunt").Breach} Breach */

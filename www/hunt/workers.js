@@ -1,27 +1,9 @@
 // The workers of a hunt: one for each core but one, each with its own seed and its own wasm module.
 
 import { endOfOrders, ordersOf } from "./exhaustive.js";
+import { makeWorker } from "./worker.js";
 
-/** @typedef {import("../pkg/hunt").Catch} Catch */
-/** @typedef {import("../pkg/hunt").Fate} Fate */
-/** @typedef {import("../pkg/hunt").Breach} Breach */
 /** @typedef {import("../pkg/hunt").HuntFigures} HuntFigures */
-/** @typedef {import("../pkg/hunt").HuntOrder} HuntOrder */
-/** @typedef {import("../pkg/hunt").Shrunk} Shrunk */
-
-/**
- * A message to a worker.
- * @typedef {{ task: "hunt", order: HuntOrder } | { task: "pause" } | { task: "resume" }
- *   | { task: "shrink", found: Pick<Catch, "scenario" | "breach" | "patience_ms">, order: HuntOrder, most: number }
- *   | { task: "fates", scenario: Scenario, breach: Breach, events: number[], tries: number, seed: number }} Task
- */
-/**
- * A message from a worker.
- * @typedef {{ kind: "figures", figures: HuntFigures, spent_ms: number } | { kind: "catch", found: Catch }
- *   | { kind: "over" } | { kind: "shrinking", entries: number, tried: number, again: boolean, best?: Scenario }
- *   | { kind: "shrunk", shrunk: Shrunk } | { kind: "fate", fate: Fate } | { kind: "fates" }
- *   | { kind: "failed", words: string }} WorkerMessage
- */
 
 /** The maximum number of workers. Each needs its own memory. */
 const WORKERS_MAX = 16;
@@ -32,21 +14,8 @@ export function poolSize() {
   return Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
 }
 
-/** @param {(message: WorkerMessage) => void} onMessage */
-export function makeWorker(onMessage) {
-  const worker = new Worker(new URL("./hunt-worker.js", import.meta.url), { type: "module" });
-  worker.onmessage = ({ data }) => onMessage(data);
-  worker.onerror = (event) =>
-    onMessage({ kind: "failed", words: event.message || "the worker could not be started" });
-  return {
-    /** @param {Task} task */
-    send: (task) => worker.postMessage(task),
-    end: () => worker.terminate(),
-  };
-}
-
 export class WorkerPool {
-  /** @param {HuntOrder} order @param {number} size @param {(message: WorkerMessage, worker: number) => void} onMessage */
+  /** @param {import("./worker.js").HuntOrder} order @param {number} size @param {(message: import("./worker.js").WorkerMessage, worker: number) => void} onMessage */
   constructor(order, size, onMessage) {
     /** The statistics of each worker. @type {(HuntFigures | null)[]} */
     this.figures = Array(size).fill(null);

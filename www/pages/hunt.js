@@ -7,7 +7,8 @@ import { drawSoon, drawWithin } from "../lib/frames.js";
 import { TITLES } from "../lib/titles.js";
 import { drawAllowedFaults, kindsWithout, leftOutOf } from "../hunt/allowed-faults.js";
 import { drawFigures, drawFirst, huntHash } from "../hunt/figures.js";
-import { WorkerPool, poolSize, makeWorker } from "../hunt/workers.js";
+import { makeWorker } from "../hunt/worker.js";
+import { WorkerPool, poolSize } from "../hunt/workers.js";
 import { findNoReturn } from "../hunt/fates.js";
 import { proven } from "../hunt/exhaustive.js";
 import { Counterexample, drawCounterexample } from "../hunt/counterexample.js";
@@ -20,7 +21,7 @@ import { leftOut, rulesOf, viewOf } from "../views/index.js";
 import { protocolInfo } from "../wasm.js";
 import { loadProtocol } from "./protocols.js";
 
-/** @typedef {import("../hunt/workers.js").Catch} Catch */
+/** @typedef {import("../hunt/worker.js").Catch} Catch */
 
 /** The maximum number of attempts when shrinking. */
 const SHRINK_MAX = 30_000;
@@ -56,7 +57,7 @@ export class HuntPage {
     protocol: this.protocol,
     title: "",
     left: /** @type {string | null} */ (null),
-    order: /** @type {import("../hunt/workers.js").HuntOrder} */ ({ protocol: this.protocol }),
+    order: /** @type {import("../hunt/worker.js").HuntOrder} */ ({ protocol: this.protocol }),
   };
   /** @type {WorkerPool | null} */
   pool = null;
@@ -218,7 +219,7 @@ export class HuntPage {
 
   // Messages from the workers.
 
-  /** @param {import("../hunt/workers.js").WorkerMessage} message @param {number} place the worker's */
+  /** @param {import("../hunt/worker.js").WorkerMessage} message @param {number} place the worker's */
   onMessage(message, place) {
     // Each worker sends its statistics many times a second.
     if (message.kind === "figures") return drawWithin(this.draw, FIGURES_MS);

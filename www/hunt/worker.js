@@ -1,0 +1,35 @@
+// One worker of the hunt, and the messages to and from it.
+
+/** @typedef {import("../pkg/hunt").Catch} Catch */
+/** @typedef {import("../pkg/hunt").Fate} Fate */
+/** @typedef {import("../pkg/hunt").Breach} Breach */
+/** @typedef {import("../pkg/hunt").HuntFigures} HuntFigures */
+/** @typedef {import("../pkg/hunt").HuntOrder} HuntOrder */
+/** @typedef {import("../pkg/hunt").Shrunk} Shrunk */
+
+/**
+ * A message to a worker.
+ * @typedef {{ task: "hunt", order: HuntOrder } | { task: "pause" } | { task: "resume" }
+ *   | { task: "shrink", found: Pick<Catch, "scenario" | "breach" | "patience_ms">, order: HuntOrder, most: number }
+ *   | { task: "fates", scenario: Scenario, breach: Breach, events: number[], tries: number, seed: number }} Task
+ */
+/**
+ * A message from a worker.
+ * @typedef {{ kind: "figures", figures: HuntFigures, spent_ms: number } | { kind: "catch", found: Catch }
+ *   | { kind: "over" } | { kind: "shrinking", entries: number, tried: number, again: boolean, best?: Scenario }
+ *   | { kind: "shrunk", shrunk: Shrunk } | { kind: "fate", fate: Fate } | { kind: "fates" }
+ *   | { kind: "failed", words: string }} WorkerMessage
+ */
+
+/** @param {(message: WorkerMessage) => void} onMessage */
+export function makeWorker(onMessage) {
+  const worker = new Worker(new URL("./hunt-worker.js", import.meta.url), { type: "module" });
+  worker.onmessage = ({ data }) => onMessage(data);
+  worker.onerror = (event) =>
+    onMessage({ kind: "failed", words: event.message || "the worker could not be started" });
+  return {
+    /** @param {Task} task */
+    send: (task) => worker.postMessage(task),
+    end: () => worker.terminate(),
+  };
+}
