@@ -4,14 +4,14 @@ import { decisionCosts, latencies, percentile } from "../reading.js";
 import { figure, placeWords } from "../words.js";
 
 const [CLIENTS, END_MS] = [3, 2000];
-/** PBFT signs its messages, so more nodes or clients take too long for a live chart. @type {Record<string, number[]>} */
+/** PBFT authenticates each message, so more nodes or clients take too long for a live chart. @type {Record<string, number[]>} */
 const PBFT_XS = { nodes: [4, 7, 10, 13], clients: [1, 2, 4, 8] };
 
 /** @type {Record<string, string>} */
 const PROTOCOLS = {
   raft: "Raft",
   paxos: "Multi-Paxos",
-  pbft: "PBFT",
+  pbft: "PBFT with MACs",
   kv: "Key-value store",
   locks: "Lock manager",
 };
@@ -114,6 +114,8 @@ export const free = {
       seed,
       nodes: protocol === "pbft" ? 4 : 5,
       ...varied,
+      // Signatures take ten times as long to compute as MACs, and the first chart would be late.
+      options: { ...(protocol === "pbft" && { auth: "macs" }), ...varied.options },
       clients: { count: CLIENTS, ...varied.clients },
       script: fault === "crash" ? [{ at_ms: END_MS / 4, do: "crash", node: 0 }] : [],
       until_ms: END_MS,
