@@ -8,7 +8,7 @@ use super::cache::SignatureCache;
 use super::{Authentication, Digest, Party, Proof};
 use crate::base::{ClientId, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
