@@ -20,13 +20,15 @@ impl Kv {
         self.next_call += 1;
         let (timeout, sloppy) = (self.options.patience, self.options.sloppy);
         let first_timeout = if sloppy { Micros(timeout.0 / 2) } else { timeout };
+        let mut responded = Vec::with_capacity(asked.len());
+        responded.push(self.id);
         let call = Call {
             number: self.next_call,
             id,
             key: Arc::clone(key),
             kind,
             asked,
-            responded: vec![self.id],
+            responded,
             done: false,
             asked_stand_ins: !sloppy,
             due: self.now + first_timeout,
@@ -105,8 +107,9 @@ impl Kv {
                 out.reply(request, Reply::Stored(Arc::clone(context)));
             }
             CallKind::Read { merged, .. } => {
-                let nothing = Item::new(Arc::clone(&key), Siblings::none(self.options.clocks));
-                let found = found(self.options.resolver, merged.as_deref().unwrap_or(&nothing));
+                let nothing = || Item::new(Arc::clone(&key), Siblings::none(self.options.clocks));
+                let read = merged.clone().unwrap_or_else(|| Arc::new(nothing()));
+                let found = found(self.options.resolver, &read);
                 let (item, values) = (merged.clone(), Arc::clone(&found.values));
                 out.milestone(Milestone::Answered { request, key, item, values, copies });
                 out.reply(request, Reply::Found(Arc::new(found)));

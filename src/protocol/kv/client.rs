@@ -27,10 +27,13 @@ impl Memory {
     }
 
     fn learn(&mut self, context: &Arc<Context>, values: Option<&Arc<[Value]>>) {
-        let before = self.keys.get(&context.key).map(|known| &known.values);
-        let values = values.or(before).map_or_else(Arc::default, Arc::clone);
-        let known = Known { context: Arc::clone(context), values };
-        Arc::make_mut(&mut self.keys).insert(Arc::clone(&context.key), known);
+        let new = || Known { context: Arc::clone(context), values: Arc::default() };
+        let known =
+            Arc::make_mut(&mut self.keys).entry(Arc::clone(&context.key)).or_insert_with(new);
+        known.context = Arc::clone(context);
+        if let Some(values) = values {
+            known.values = Arc::clone(values);
+        }
     }
 
     /// The context that the client sends along with an operation: that of its last read, unless the
@@ -70,7 +73,7 @@ pub(super) fn found(resolver: Resolver, item: &Item) -> Found {
             greatest.map(|value| (*value).clone()).into_iter().collect()
         }
         Resolver::Siblings | Resolver::Lww | Resolver::Union => {
-            values.into_iter().cloned().collect()
+            values.iter().map(|value| (*value).clone()).collect()
         }
     };
     // If there is a value, a client cannot choose a deletion.
@@ -80,13 +83,11 @@ pub(super) fn found(resolver: Resolver, item: &Item) -> Found {
         value: version.value().cloned(),
         dot: siblings.dot(place),
     });
-    let versions = versions.filter(|version| item.is_deleted() || version.value.is_some());
-    Found {
-        versions: versions.collect(),
-        context: Arc::new(item.context()),
-        conflict: values.len() > 1,
-        values,
+    let mut versions: Vec<FoundVersion> = versions.collect();
+    if !item.is_deleted() {
+        versions.retain(|version| version.value.is_some());
     }
+    Found { versions, context: Arc::new(item.context()), conflict: values.len() > 1, values }
 }
 
 /// The built-in workloads.

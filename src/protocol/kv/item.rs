@@ -107,7 +107,8 @@ impl Item {
 
     /// Whether it holds different values.
     pub fn is_conflict(&self) -> bool {
-        self.siblings.len() > 1 && self.values().len() > 1
+        let mut values = self.siblings.iter().filter_map(|version| version.value());
+        values.next().is_some_and(|first| values.any(|other| other != first))
     }
 
     /// The context that a reader gets with it.

@@ -104,13 +104,20 @@ impl Table {
 
     /// The entry of `node`.
     pub fn get(&self, node: NodeId) -> Option<&Member> {
-        let place = self.members.binary_search_by_key(&node, |m| m.node);
-        place.ok().map(|place| &self.members[place])
+        self.members.get(self.place(node)).filter(|member| member.node == node)
+    }
+
+    /// Where the entry of `node` is, or belongs. Most tables have every node up to the last.
+    fn place(&self, node: NodeId) -> usize {
+        match self.members.get(node.index()) {
+            Some(member) if member.node == node => node.index(),
+            _ => self.members.partition_point(|member| member.node < node),
+        }
     }
 
     /// The entry of `node`, to change it. A new entry is not in the ring.
     pub fn entry(&mut self, node: NodeId) -> &mut Member {
-        let place = self.members.partition_point(|member| member.node < node);
+        let place = self.place(node);
         if self.members.get(place).is_none_or(|member| member.node != node) {
             let beat = Beat::default();
             let new = Member { node, turn: 0, emptied: false, removed: false, beat };

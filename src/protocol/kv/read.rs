@@ -19,7 +19,9 @@ impl Kv {
         }
         out.milestone(Milestone::Asked { request: id, key: Arc::clone(key) });
         let own = self.item(key).map(Arc::clone);
-        let kind = CallKind::Read { digests: vec![digest_of(own.as_ref())], merged: own };
+        let mut digests = Vec::with_capacity(targets.len());
+        digests.push(digest_of(own.as_ref()));
+        let kind = CallKind::Read { digests, merged: own };
         self.start_call(id, key, kind, targets, out);
     }
 
@@ -50,7 +52,7 @@ impl Kv {
         };
         let mut siblings = a.siblings().sync(b.siblings());
         self.resolve(&mut siblings);
-        Some(Arc::new(Item::new(Arc::clone(a.key()), siblings)))
+        Some(Arc::new(Item::from_raw(a.position(), Arc::clone(a.key()), siblings)))
     }
 
     /// Sends the merged versions to each replica whose response was missing some (section 5). This

@@ -90,7 +90,7 @@ impl Kv {
         let mut siblings = own.siblings().sync(sent.siblings());
         self.report_overtaken(own.key(), &siblings, out);
         self.resolve(&mut siblings);
-        let merged = Item::new(Arc::clone(own.key()), siblings);
+        let merged = Item::from_raw(own.position(), Arc::clone(own.key()), siblings);
         if merged.digest() == sent.digest() { Arc::clone(sent) } else { Arc::new(merged) }
     }
 
@@ -104,8 +104,10 @@ impl Kv {
 
     /// If the last writer wins: reports the versions that are about to be dropped.
     pub(super) fn report_overtaken(&self, key: &Key, siblings: &Siblings, out: &mut Out) {
-        let winner = siblings.ids().max().filter(|_| self.options.resolver == Resolver::Lww);
-        let Some(winner) = winner else { return };
+        if self.options.resolver != Resolver::Lww {
+            return;
+        }
+        let Some(winner) = siblings.ids().max() else { return };
         for lost in siblings.ids().filter(|id| *id != winner) {
             out.milestone(Milestone::Overtaken { key: Arc::clone(key), lost, winner });
         }

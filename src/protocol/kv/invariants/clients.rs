@@ -19,7 +19,7 @@ impl Invariants {
         let mut confirmed = record.confirmed.clone();
         if !is_replaced {
             confirmed.retain(|other| !self.sees(&[write], *other, self.lww));
-            confirmed.push(write);
+            confirmed.extend((!self.sees(&record.dropped, write, false)).then_some(write));
         }
         let record = self.record(key);
         record.confirmed = confirmed;

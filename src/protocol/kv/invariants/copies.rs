@@ -45,7 +45,9 @@ impl Invariants {
         let has_copy = |write: &Number| {
             let held = record.held.iter().map(|(_, held)| &held.heads);
             let mut copies = held.chain(&record.in_flight);
-            copies.any(|heads| self.respects(&record.dropped, heads, *write, self.lww))
+            // Some node usually holds the write itself, which needs no search of the past.
+            copies.clone().any(|heads| heads.contains(write))
+                || copies.any(|heads| self.respects(&record.dropped, heads, *write, self.lww))
         };
         let mut lost: Vec<Number> =
             record.acknowledged.iter().copied().filter(|write| !has_copy(write)).collect();

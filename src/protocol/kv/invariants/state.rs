@@ -14,7 +14,7 @@ pub(super) struct KeyRecord {
     pub(super) held: Vec<(NodeId, Held)>,
     /// The writes in each message that hands the key over and has not arrived yet.
     pub(super) in_flight: Vec<Vec<Number>>,
-    /// The acknowledged writes that no other acknowledged write has replaced.
+    /// The acknowledged writes that no other acknowledged write or dropped deletion has replaced.
     pub(super) acknowledged: Vec<Number>,
     /// The same for the writes whose clients have received the response.
     pub(super) confirmed: Vec<Number>,

@@ -140,16 +140,13 @@ impl Watch<'_> {
         self.report(SIBLINGS, key, write, text);
     }
 
-    /// A node has dropped a tombstone beside a value. No later write replaces such a deletion, so the checker
-    /// stops tracking it when it leaves the list of dropped ones.
+    /// A node has dropped a tombstone beside a value. No node has to store such a deletion, and no later
+    /// write replaces it. So the checker tracks it only in the list of dropped ones.
     fn on_drop(&mut self, key: &Key, deletion: Number) {
         let record = self.all.record(key);
-        let oldest = record.dropped.first().copied();
         remember(&mut record.dropped, &[deletion]);
-        if let Some(forgotten) = oldest.filter(|oldest| !record.dropped.contains(oldest)) {
-            record.acknowledged.retain(|write| *write != forgotten);
-            record.confirmed.retain(|write| *write != forgotten);
-        }
+        record.acknowledged.retain(|write| *write != deletion);
+        record.confirmed.retain(|write| *write != deletion);
     }
 
     /// No version has replaced another one of the same node.
@@ -272,7 +269,8 @@ impl Watch<'_> {
         }
         let rest = record.acknowledged.iter().copied();
         let rest = rest.filter(|other| !all.sees(&[write], *other, lww));
-        let acknowledged = rest.chain([write]).collect();
+        let needs_copy = !all.sees(&record.dropped, write, false);
+        let acknowledged = rest.chain(needs_copy.then_some(write)).collect();
         self.all.record(key).acknowledged = acknowledged;
         self.check_lost(key);
     }
