@@ -29,18 +29,26 @@ pub fn counted(count: impl TryInto<u64>, word: &str) -> String {
 pub fn joined(items: impl IntoIterator<Item = impl Display>, separator: &str) -> String {
     let (mut text, mut before) = (String::new(), "");
     for item in items {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "{before}{item}");
+        push(&mut text, before, &item);
         before = separator;
     }
     text
 }
 
+/// Not generic, so that a wasm module has only one copy of it.
+#[inline(never)]
+fn push(text: &mut String, before: &str, item: &dyn Display) {
+    // Writing to a string cannot fail.
+    let _ = write!(text, "{before}{item}");
+}
+
 /// Numbers in a sentence: `2`, `2 and 1`, `2, 1 and 4`.
 pub fn listed(numbers: impl IntoIterator<Item = impl Display>) -> String {
-    let mut text = joined(numbers, ", ");
-    if let Some(comma) = text.bytes().rposition(|byte| byte == b',') {
-        text.replace_range(comma..=comma, " and");
+    let (mut text, mut numbers) = (String::new(), numbers.into_iter().peekable());
+    while let Some(number) = numbers.next() {
+        let separator = if numbers.peek().is_some() { ", " } else { " and " };
+        let before = if text.is_empty() { "" } else { separator };
+        push(&mut text, before, &number);
     }
     text
 }

@@ -48,6 +48,9 @@ pub(super) struct Agenda {
     taken: u32,
     /// The time of the last entry taken out.
     taken_at: Option<Micros>,
+    /// That entry is still the top of the heap. Most events enter a new one, and replacing the top
+    /// moves fewer entries than removing one and adding one.
+    top_is_taken: bool,
 }
 
 impl Agenda {
@@ -55,22 +58,36 @@ impl Agenda {
     pub(super) fn enter(&mut self, at: Micros, due: Due) {
         let order = u64::from(self.entered) << 32 | u64::from(due.pack());
         let entry = u128::from(at.0) << 64 | u128::from(order);
-        self.heap.push(Reverse(entry));
+        if !std::mem::take(&mut self.top_is_taken) {
+            self.heap.push(Reverse(entry));
+        } else if let Some(mut top) = self.heap.peek_mut() {
+            *top = Reverse(entry);
+        }
         self.entered = self.entered.wrapping_add(1);
     }
 
     #[inline]
     pub(super) fn next_at(&self) -> Micros {
+        debug_assert!(!self.top_is_taken, "the last entry is not finished");
         self.heap.peek().map_or(Micros::NEVER, |Reverse(entry)| Micros((entry >> 64) as u64))
     }
 
+    /// Takes out the next entry. The caller carries it out, and then calls [`Agenda::finish`].
     #[inline]
     pub(super) fn take(&mut self) -> Option<(Micros, Due)> {
-        let Reverse(entry) = self.heap.pop()?;
+        let Reverse(entry) = *self.heap.peek()?;
+        self.top_is_taken = true;
         let at = Micros((entry >> 64) as u64);
         self.taken = self.taken.wrapping_add(1);
         self.taken_at = Some(at);
         Some((at, Due::unpack(entry as u32)))
+    }
+
+    #[inline]
+    pub(super) fn finish(&mut self) {
+        if std::mem::take(&mut self.top_is_taken) {
+            self.heap.pop();
+        }
     }
 
     /// How many entries have been taken out, including those that no longer applied.
@@ -110,6 +127,7 @@ mod tests {
         for (at, due) in sorted {
             assert_eq!(agenda.next_at(), Micros(at));
             assert_eq!(agenda.take(), Some((Micros(at), due)));
+            agenda.finish();
         }
         assert_eq!((agenda.next_at(), agenda.take()), (Micros::NEVER, None));
     }

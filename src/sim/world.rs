@@ -92,6 +92,7 @@ impl<C: Core> World<C> {
             Due::Wake(node) => self.wake(node, trace),
             Due::Client(client) => self.client_alarm(client, trace),
         }
+        self.agenda.finish();
         true
     }
 

@@ -65,6 +65,9 @@ impl LockWatch {
 
     /// Reports the pending violations of `node` and of clients.
     fn report(&mut self, node: NodeId, found: &mut Vec<Violation>) {
+        if self.by_clients.is_empty() && self.oracle.broken.is_empty() {
+            return;
+        }
         self.by_clients.drain(..).for_each(|(which, text)| report(found, which, &[], text));
         self.oracle.broken.drain(..).for_each(|(which, text)| report(found, which, &[node], text));
     }
