@@ -77,6 +77,14 @@ const bindgenArgs = (/** @type {string} */ path, /** @type {string} */ out, /** 
     ? [out, wasm]
     : ["--target", "web", "--remove-name-section", "--remove-producers-section", "--out-dir", out, wasm];
 
+/** Writes the list of the protocols' modules for the npm package. Bundlers follow only imports that are written out. */
+export function writeImports() {
+  const isProtocol = (/** @type {string} */ name) =>
+    /^default = \["parts", "runs"\]/m.test(readFileSync(join("modules", name, "Cargo.toml"), "utf8"));
+  const lines = moduleNames.filter(isProtocol).map((name) => `  ${name}: () => import("./${name}.js"),\n`);
+  writeFileSync("www/pkg/protocols.mjs", `export default {\n${lines.join("")}};\n`);
+}
+
 /** Writes the TypeScript types of what crosses to the page, from the checked-in schemas. @param {Step} step */
 export async function writeTypes(step) {
   const schemas = readdirSync("docs").filter((file) => file.endsWith(".schema.json"));
