@@ -1,9 +1,21 @@
 // The verbs of ./build.sh.
 import { existsSync, rmSync } from "node:fs";
-import { needRust, needShellcheck } from "./needs.js";
-import { Failure, Steps, endCommands, follow, say } from "./run.js";
+import { needRust } from "./needs.js";
+import { Failure, endCommands, follow, say } from "./run.js";
 
-const BENCHES = ["raft", "paxos", "pbft", "kv", "locks", "hunt", "text", "check", "exercises", "experiments"];
+const BENCHES = [
+  "raft",
+  "paxos",
+  "pbft",
+  "kv",
+  "locks",
+  "hunt",
+  "text",
+  "check",
+  "exercises",
+  "experiments",
+  "released",
+];
 
 /** @type {Record<string, { help: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {
@@ -24,7 +36,7 @@ const verbs = {
     },
   },
   test: {
-    help: "every test, or only the kinds named: native js page wasm; and before a release: packages, and long (those and many random runs)",
+    help: "every test, or only the kinds named: native js page wasm; lint adds the lints; and before a release: packages, and long (those and many random runs)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
@@ -74,37 +86,9 @@ async function bench(kinds) {
 
 async function lint() {
   await needRust({ wasm: true });
-  const clippy = ["clippy", "--quiet"];
-  /** @type {[string, string, string[], Record<string, string>?][]} */
-  const ofRust = [
-    ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
-    ["Clippy", "cargo", [...clippy, "--all-targets"]],
-    ["Clippy, for wasm", "cargo", [...clippy, "--lib", "--tests", "--target", "wasm32-unknown-unknown"]],
-    ["Docs", "cargo", ["doc", "--quiet", "--no-deps"], { RUSTDOCFLAGS: "-D warnings" }],
-  ];
-  /** @type {typeof ofRust} */
-  const ofPage = [
-    ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", "."]],
-    ["Types of the page", "tsc", []], // those of the wasm modules are made with them
-  ];
-  const steps = new Steps(ofRust.length + ofPage.length + 1);
-  /** @type {string[]} */
-  const failed = [];
-  // Run every check, so that one run lists all failures.
-  const take = async (/** @type {typeof ofRust} */ checks) => {
-    for (const [what, command, args, env] of checks) {
-      const { code, output } = await steps.take(what, (step) => step.output(command, args, { env }));
-      if (code === 0) continue;
-      process.stderr.write(output);
-      failed.push(what);
-    }
-  };
-  await Promise.all([take(ofRust), verbs.build.run([]).then(() => take(ofPage))]);
-  await steps.take("Shell scripts", async (step) => {
-    if (await needShellcheck(step)) await step.run("shellcheck", ["build.sh", ".ci/run"]);
-    else say("shellcheck is missing, so the shell scripts were not checked");
-  });
-  if (failed.length > 0) throw new Failure(`These checks have failed: ${failed.join("; ")}.`);
+  const { lint, lintFailure } = await import("./lint.js");
+  const failed = await lint(verbs.build.run([]));
+  if (failed.length > 0) throw new Failure(lintFailure(failed));
 }
 
 async function format() {

@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "./build.js";
+import { lint, lintFailure } from "./lint.js";
 import { needChromium, needFirefox, needRust, needWasmTests } from "./needs.js";
 import { Failure, Steps, say } from "./run.js";
 
@@ -73,16 +74,19 @@ const KINDS = {
 };
 
 /**
- * Runs the named kinds of tests, or all but the long ones.
+ * Runs the named kinds of tests, or all but the long ones. The kind `lint` adds the checks of `./build.sh lint`.
  * @param {string[]} kinds
  */
 export async function test(kinds) {
+  const known = [...Object.keys(KINDS), "lint"];
   for (const kind of kinds)
-    if (!KINDS[kind])
-      throw new Failure(`There are no tests of kind “${kind}”. There are: ${Object.keys(KINDS).join(", ")}.`);
-  const wanted = kinds.length > 0 ? [...kinds] : ["native", "js", "page", "wasm"];
+    if (!known.includes(kind))
+      throw new Failure(`There are no tests of kind “${kind}”. There are: ${known.join(", ")}.`);
+  const lints = kinds.includes("lint");
+  const named = kinds.filter((kind) => kind !== "lint");
+  const wanted = named.length > 0 ? named : ["native", "js", "page", "wasm"];
   if (wanted.includes("long")) wanted.push("packages");
-  const needsBuild = wanted.some((kind) => kind === "js" || kind === "page");
+  const needsBuild = lints || wanted.some((kind) => kind === "js" || kind === "page");
   await needRust({ wasm: needsBuild || wanted.includes("wasm") });
   const steps = new Steps(wanted.length);
   const total = { passed: 0, failed: 0, skipped: 0 };
@@ -97,15 +101,16 @@ export async function test(kinds) {
     if (code !== 0) say(`${what}: failed`);
   };
   // The page's tests have time limits, so they have the machine to themselves. The other kinds run side by side.
-  const besides = async () => {
-    if (needsBuild) await build();
-    await take("js");
-    await take("wasm");
-  };
-  await Promise.all([take("native"), besides()]);
+  const built = needsBuild ? build() : Promise.resolve();
+  const linted = lints ? lint(built) : Promise.resolve([]);
+  // The lints and these tests may both install with apt, which allows only one at a time.
+  const inChrome = Promise.all([built, linted]).then(() => take("wasm"));
+  await Promise.all([take("native"), built.then(() => take("js")), inChrome]);
   await take("page");
   await Promise.all([take("packages"), take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
+  const failedLints = await linted;
+  if (failedLints.length > 0) throw new Failure(lintFailure(failedLints));
   if (total.failed > 0) throw new Failure("Some tests have failed.");
 }
 

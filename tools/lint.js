@@ -1,0 +1,45 @@
+// `./build.sh lint`: formatting, clippy, docs, the types of the page, and shell scripts.
+import { needShellcheck } from "./needs.js";
+import { Steps, say } from "./run.js";
+
+/** @typedef {[what: string, command: string, args: string[], env?: Record<string, string>]} Check */
+
+const CLIPPY = ["clippy", "--quiet"];
+/** @type {Check[]} */
+const OF_RUST = [
+  ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
+  ["Clippy", "cargo", [...CLIPPY, "--all-targets"]],
+  ["Clippy, for wasm", "cargo", [...CLIPPY, "--lib", "--tests", "--target", "wasm32-unknown-unknown"]],
+  ["Docs", "cargo", ["doc", "--quiet", "--no-deps"], { RUSTDOCFLAGS: "-D warnings" }],
+];
+/** @type {Check[]} */
+const OF_PAGE = [
+  ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", "."]],
+  ["Types of the page", "tsc", []],
+];
+
+/**
+ * Runs every check, also after one has failed, and returns the names of those that failed.
+ * @param {Promise<void>} built the build of the page, which writes the types of the wasm modules
+ */
+export async function lint(built) {
+  const steps = new Steps(OF_RUST.length + OF_PAGE.length + 2);
+  /** @type {string[]} */
+  const failed = [];
+  const take = async (/** @type {Check[]} */ checks) => {
+    for (const [what, command, args, env] of checks) {
+      const { code, output } = await steps.take(what, (step) => step.output(command, args, { env }));
+      if (code === 0) continue;
+      process.stderr.write(output);
+      failed.push(what);
+    }
+  };
+  await Promise.all([take(OF_RUST), built.then(() => take(OF_PAGE))]);
+  if (await steps.take("Looking for shellcheck", needShellcheck))
+    await take([["Shell scripts", "shellcheck", ["build.sh", ".ci/run"]]]);
+  else say("shellcheck is missing, so the shell scripts were not checked");
+  return failed;
+}
+
+/** @param {string[]} failed */
+export const lintFailure = (failed) => `These checks have failed: ${failed.join("; ")}.`;
