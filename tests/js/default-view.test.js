@@ -61,6 +61,18 @@ test("the headline is the latest fact that matters, and the roles stand below", 
   );
 });
 
+test("an action without effect is no headline", () => {
+  const scenario = JSON.parse(readFileSync("www/lessons/commit/all-agree.json", "utf8"));
+  const sim = new Simulation({
+    ...scenario,
+    script: [...scenario.script, { at_ms: 59, do: "restart", node: 1 }],
+  });
+  sim.seek_ms(60);
+  const state = momentOf(info, sim);
+  assert.ok(state.recent.some(({ name }) => name === "restart"));
+  assert.equal(view.headline(state).headline, seen("all-agree", 60).headline);
+});
+
 test("roles differ by their rings, and the legend tells which is which", () => {
   const { nodes } = seen("all-agree", 38);
   const rings = nodes.map((node) => view.node(node).ring);

@@ -103,3 +103,15 @@ test("a member that was removed is said to have left, and a new one to be none y
   const fresh = headlineOf("membership-change", 501);
   assert.equal(raft.node(fresh.nodes[3], fresh.sim.node(3)).label, "not a member yet");
 });
+
+test("a paused leader keeps its role, and a crashed one has none", () => {
+  const sim = new Simulation({ protocol: "raft", seed: 7 });
+  sim.advance_ms(400);
+  const node = momentOf(info, sim).nodes.findIndex(({ role }) => role === "leader");
+  const role = () => new Map(raft.facts(/** @type {any} */ (sim.node(node)))).get("Role");
+  sim.apply({ do: "pause", node });
+  assert.equal(role(), "leader, paused");
+  sim.apply({ do: "crash", node });
+  assert.equal(role(), "crashed");
+  sim.free();
+});

@@ -53,6 +53,24 @@ test("the lead-in goes once its event has begun, also where the script has no mo
   await expect(page.locator("#watch")).not.toHaveText(leadIn);
 });
 
+test("the lead-in does not wait for an action that comes much later", async ({ page }) => {
+  await openLesson(page, "sequence", "lost-messages");
+  const under = await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    const headlines = new Set();
+    run.openLesson(run.lesson);
+    player.pause();
+    for (let ms = player.now; ms < 3000; ms += 50) {
+      player.seek(ms);
+      run.drawPanelsNow();
+      if (document.querySelector("#watch")?.textContent === player.scenario.watch)
+        headlines.add(document.querySelector("#headline")?.textContent);
+    }
+    return headlines.size;
+  });
+  expect(under).toBe(1);
+});
+
 test("playback that never stops to read does not", async ({ page }) => {
   await open(page, "./#/paxos");
   await page.getByLabel("At each new headline").selectOption("none");

@@ -8,6 +8,8 @@ import { headlineOf, storyOf } from "./run-data.js";
 const SEEN_MS = 900;
 /** For how long a scenario's own sentence is news, in virtual milliseconds. */
 const HINT_MS = 10;
+/** An action of the script that comes later than this is not what that sentence announces, in virtual milliseconds. */
+const ANNOUNCED_MS = 500;
 
 /** Draws both, and answers whether what happens is everyday work. @param {RunPage} run @returns {boolean} */
 export function drawStory({ player, view, current }) {
@@ -49,12 +51,14 @@ export function drawStory({ player, view, current }) {
  * The scenario's own sentence of what to watch for, from where it opens until that begins. Playback stops there for it to be read, and
  * other news takes its place.
  * @param {Player} player
- * @param {number} movedOnAt when the first headline was replaced: where the script has nothing more, the event has begun by then
+ * @param {number} movedOnAt when the first headline was replaced: where no action of the script is near, the event has begun by then
  */
 function hintNow({ scenario, now, touched, marks }, movedOnAt) {
   if (touched || !scenario.watch) return "";
   const opens = openingOf(scenario);
-  const scripted = scenario.script?.find((entry) => entry.at_ms > opens)?.at_ms;
+  const scripted = scenario.script?.find(
+    ({ at_ms }) => at_ms > opens && at_ms <= opens + ANNOUNCED_MS,
+  )?.at_ms;
   const marked = marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
   const begins = scripted ?? Math.min(marked, movedOnAt);
   return now >= opens && now < begins ? scenario.watch : "";

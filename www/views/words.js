@@ -67,7 +67,8 @@ export const downWords = (id, kept, are = kept.length === 1 ? "is" : "are") =>
  */
 export function factsOf({ status, drift_ppm: drift }, role, rows) {
   const all = [
-    ["Role", status === "up" ? role : `${status} (${role})`],
+    // A crash ends a role: the simulator shows the one in which the node would restart.
+    ["Role", { up: role, paused: `${role}, paused`, crashed: "crashed" }[status]],
     ...rows,
     ["Clock drift", drift && `${drift} ppm`],
   ];
