@@ -1,0 +1,25 @@
+// The style sheets share a few paddings, so that like things look alike.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+
+const PADDINGS_MOST = 25;
+
+const styles = readdirSync("www/css")
+  .map((file) => readFileSync(`www/css/${file}`, "utf8"))
+  .join("\n");
+const all = (/** @type {RegExp} */ pattern) =>
+  new Set([...styles.matchAll(pattern)].map(([, found]) => found));
+
+test("there are few paddings, and each is one size or one token of base.css", () => {
+  const paddings = [...all(/^\s*padding[a-z-]*:\s*([^;]+);/gm)];
+  assert.deepEqual(
+    paddings.filter((value) => !/^(0|var\([a-z0-9-]+\)|calc\(.*\))$/.test(value)),
+    [],
+  );
+  assert.ok(paddings.length <= PADDINGS_MOST, `${paddings.length} paddings: ${paddings.join(", ")}`);
+});
+
+test("the size tokens that are used are the ones that are defined", () => {
+  assert.deepEqual(all(/var\((--(?:pad|space)-[a-z0-9-]+)/g), all(/^\s*(--(?:pad|space)-[a-z0-9-]+):/gm));
+});
