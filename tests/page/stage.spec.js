@@ -5,7 +5,7 @@ import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
 
-const PROTOCOLS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit"];
+const PROTOCOLS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit", "crdt"];
 /** @typedef {import("@playwright/test").Page} Page */
 
 /** @param {Page} page what part of the window's height the picture has */
@@ -22,10 +22,9 @@ for (const protocol of PROTOCOLS)
     await page.keyboard.press("F");
     await expect(page.locator("#gallery")).toBeHidden();
     await expect(page.locator("#headline")).toBeVisible();
-    const opened = await page.evaluate(() => window.synod.page.view.face ?? "own");
-    for (const face of new Set([opened, "own", "ring"])) {
+    for (const face of /** @type {const} */ (["own", "ring", "time", "both"])) {
       await page.evaluate((name) => window.synod.page.show(name), face);
-      expect(await smallLetters(page), face).toEqual([]);
+      await expect.poll(() => page.evaluate(unreadable), face).toEqual([]);
     }
     await page.keyboard.press("Escape");
     await expect(page.locator("#gallery")).toBeVisible();
@@ -65,29 +64,82 @@ test("in a lecture the letters are large also on a ring of seven nodes", async (
   await openLesson(page, "raft", "log-repair");
   await page.keyboard.press("F");
   await expect(page.locator("#gallery")).toBeHidden();
-  await expect.poll(() => smallLetters(page)).toEqual([]);
+  await expect.poll(() => page.evaluate(unreadable)).toEqual([]);
 });
 
-/** @param {Page} page the words of the picture that are less than 20 pixels high */
-const smallLetters = (page) =>
-  page.evaluate(() => {
-    const walk = document.createTreeWalker(
-      /** @type {Element} */ (document.querySelector("#picture")),
-      NodeFilter.SHOW_TEXT,
-    );
-    const small = [];
-    while (walk.nextNode()) {
-      const words = walk.currentNode.textContent?.trim();
-      const element = /** @type {Element} */ (walk.currentNode.parentElement);
-      if (!words || element.closest(".hidden, title, .stamp") || !element.checkVisibility()) continue;
-      // What a drawing is scaled by counts, and so does what the view enlarges.
-      const scale =
-        element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom;
-      const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
-      if (size < 19.9) small.push(`${words}: ${size.toFixed(1)}`);
-    }
-    return small;
+for (const protocol of PROTOCOLS)
+  test(`a clicker shows every scenario of ${protocol} in large letters, and nobody has to scroll`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openLesson(page, protocol);
+    await page.keyboard.press("F");
+    const check = await page.evaluateHandle(`(${unreadable})`);
+    const { beats, faults } = await page.evaluate((faultsNow) => {
+      const { page: run, player } = window.synod;
+      const found = { beats: 0, faults: /** @type {string[]} */ ([]) };
+      const look = (/** @type {"own" | "both"} */ face) => {
+        run.show(face);
+        run.drawPanelsNow();
+        if (faultsNow().length === 0) return;
+        // Where the headline has got a second line, the ring follows with the next drawing.
+        run.drawPanelsNow();
+        found.faults.push(
+          ...faultsNow().map((fault) => `${run.lesson}, ${face}, ${player.now} ms: ${fault}`),
+        );
+      };
+      for (const { name } of run.lessons) {
+        run.openLesson(name);
+        player.pause();
+        for (let before = -1; player.position !== before; found.beats++) {
+          look("both");
+          look("own");
+          if (player.isOver) break;
+          before = player.position;
+          document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+        }
+      }
+      return found;
+    }, /** @type {import("@playwright/test").JSHandle<typeof unreadable>} */ (check));
+    expect(faults).toEqual([]);
+    expect(beats).toBeGreaterThan(10);
   });
+
+/**
+ * What the back row cannot read of the picture: words less than 20 pixels high, and what needs scrolling. A log may be wider than the
+ * picture, if its newest column and the one that the headline names are in sight. This function runs in the page.
+ */
+function unreadable() {
+  const picture = /** @type {Element} */ (document.querySelector("#picture"));
+  const faults = [];
+  const walk = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT);
+  while (walk.nextNode()) {
+    const words = walk.currentNode.textContent?.trim();
+    const element = /** @type {Element} */ (walk.currentNode.parentElement);
+    if (!words || element.closest(".hidden, title, .stamp") || !element.checkVisibility()) continue;
+    // What a drawing is scaled by counts, and so does what the view enlarges.
+    const scale =
+      element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom;
+    const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
+    if (size < 19.9) faults.push(`${words}: ${size.toFixed(1)} px`);
+  }
+  for (const part of picture.querySelectorAll("#diagram, #diagram div")) {
+    if (part.scrollHeight > part.clientHeight + 1) faults.push(`${part.className} is too high`);
+    if (part.scrollWidth <= part.clientWidth + 1) continue;
+    const heads = [...part.querySelectorAll(".logs:not(.state) thead tr > *")];
+    if (heads.length === 0) faults.push(`${part.className} is too wide`);
+    const headline = document.querySelector("#headline")?.textContent ?? "";
+    const [, named] = /\b(?:entry|entries|slots?) (?:\d+ (?:to|and) )?(\d+)/i.exec(headline) ?? [];
+    const newest = Number(heads.at(-1)?.textContent);
+    const sight = part.getBoundingClientRect();
+    for (const number of [newest, Number(named ?? newest)]) {
+      const box = heads.at(number - newest - 1)?.getBoundingClientRect();
+      if (!box || box.left < sight.left || box.right > sight.right + 1)
+        faults.push(`column ${number} is out of sight`);
+    }
+  }
+  return faults;
+}
 
 test("panels fold away, and stay so", async ({ page }) => {
   await openLesson(page, "raft");

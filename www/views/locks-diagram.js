@@ -1,6 +1,7 @@
 // The lock manager's diagrams: locks with their holders and queues, who waits for whom, and the log.
 
 import { html, nothing, render } from "../lib/dom.js";
+import { drawFitting } from "./fit.js";
 import { speaker, Story } from "./locks-story.js";
 import { drawTable } from "./locks-table.js";
 import { drawWaits } from "./locks-waits.js";
@@ -11,6 +12,20 @@ const TABS = Object.entries({ locks: "Locks and waits", log: "Log" });
 
 /** From this width on the table and the waits have room side by side. */
 const BESIDE = 560;
+
+/**
+ * What is left out where the room is short, as classes in css/locks.css: each form leaves out more than the one before.
+ * With it, how high the graph of waits is at the most.
+ * @type {[without: string, height: number][]}
+ */
+const FORMS = [
+  ["", Infinity],
+  ["no-help", Infinity],
+  ["no-help no-leases", Infinity],
+  ["no-help no-leases no-past", Infinity],
+  ["no-help no-leases no-past no-beliefs", Infinity],
+  ["no-help no-leases no-past no-beliefs", 124],
+];
 
 const story = new Story();
 
@@ -24,11 +39,12 @@ export function drawLocks(host, data) {
   const beside = host.clientWidth >= BESIDE;
   const width = Math.max(200, beside ? host.clientWidth * 0.46 : host.clientWidth - 2);
   const height = Math.max(150, Math.min(width, beside ? host.clientHeight - 90 : host.clientHeight * 0.4));
-  const body = () => {
+  const body = (/** @type {(typeof FORMS)[number]} */ [without, most]) => {
     if (tab === "log") return nothing;
     if (!node) return html`<p class="note">Every node is down, so there is no lock table.</p>`;
-    return html`<div class=${beside ? "locks-both beside" : "locks-both"}>
-      ${drawTable({ data, story, node, beliefs })} ${drawWaits({ data, story, node, beliefs, width, height })}
+    return html`<div class=${`locks-both ${beside ? "beside" : ""} ${without}`}>
+      ${drawTable({ data, story, node, beliefs })}
+      ${drawWaits({ data, story, node, beliefs, width, height: Math.min(height, most) })}
     </div>`;
   };
   const crash = () => node && callbacks.act({ do: "crash", node: node.id });
@@ -36,10 +52,12 @@ export function drawLocks(host, data) {
     node?.view.role === "leader"
       ? html`<button class="action" @click=${crash}>Crash the leader</button>`
       : nothing;
-  render(
-    html`${drawTabs(TABS, data, action)} ${body()}
-      <div class="locks-log" ?hidden=${tab !== "log"}></div>`,
-    host,
+  drawFitting(host, FORMS, (form) =>
+    render(
+      html`${drawTabs(TABS, data, action)} ${body(form)}
+        <div class="locks-log" ?hidden=${tab !== "log"}></div>`,
+      host,
+    ),
   );
   const logs = /** @type {HTMLElement} */ (host.querySelector(".locks-log"));
   if (!logs.hidden) drawLogs(logs, data);

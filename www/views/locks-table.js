@@ -10,6 +10,8 @@ import { more, region } from "./parts.js";
 const LOCKS = 12;
 const HOLDERS = 6;
 const QUEUE = 12;
+/** How many of those stand at the end of a long queue. */
+const NEWEST = 3;
 
 /** @typedef {import("../pkg/types.js").LockView} Lock */
 /** @typedef {import("./locks-story.js").Of} Of */
@@ -38,7 +40,9 @@ export function drawTable(of) {
   // Of more than can be shown those that most wait for come first.
   if (all.length > LOCKS) all.sort((a, b) => b.waiting - a.waiting);
   if (all.length === 0 && machine.resources.length === 0)
-    return html`<p class="note">No client holds a lock. Request one in the bar below the picture.</p>`;
+    return html`<p class="note locks-none">
+      No client holds a lock. <span>Request one in the bar below the picture.</span>
+    </p>`;
   const rows = html`${all.length === 0 ? html`<p class="note">No client holds a lock.</p>` : nothing}
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map((lock) => lockRow(of, lock, lost.get(lock.name) ?? []))}
@@ -143,22 +147,26 @@ function queueRow({ data, beliefs }, lock) {
     const box = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
     data.callbacks.openClient(client, { x: box.right, y: box.top });
   };
-  const shown = lock.queue.slice(0, QUEUE);
-  const rest = lock.waiting - shown.length;
+  /** @param {Lock["queue"][number]} waiter */
+  const item = ({ client, mode, upgrade }) =>
+    html`<li>
+      <button class="waiter" aria-label=${`Client ${client}`} @click=${open(client)}>${client}</button
+      >${mode === "shared" ? " shared" : ""}${upgrade ? ", to be the only holder" : ""}${
+        beliefs.get(client)?.paused ? html`<em> paused</em>` : nothing
+      }
+    </li>`;
+  const { queue, waiting } = lock;
+  // A long queue shows both ends: who gets the lock next, and who has just come. The view of a very long one lacks its end.
+  const isLong = waiting > QUEUE;
+  const last = isLong && queue.length === waiting ? queue.slice(-NEWEST) : [];
+  const first = isLong ? queue.slice(0, QUEUE - 1 - last.length) : queue;
   return html`<div class="queue">
-    <span class="soft">waiting: ${lock.waiting === 1 ? "client" : "clients"}</span>
+    <span class="soft">waiting: ${waiting === 1 ? "client" : "clients"}</span>
     <ol>
-      ${shown.map(
-        ({ client, mode, upgrade }) =>
-          html`<li>
-            <button class="waiter" aria-label=${`Client ${client}`} @click=${open(client)}>${client}</button
-            >${mode === "shared" ? " shared" : ""}${upgrade ? ", to be the only holder" : ""}${
-              beliefs.get(client)?.paused ? html`<em> paused</em>` : nothing
-            }
-          </li>`,
-      )}
+      ${first.map(item)}
+      ${isLong ? html`<li class="soft">and ${waiting - first.length - last.length} more</li>` : nothing}
+      ${last.map(item)}
     </ol>
-    ${rest > 0 ? html`<span class="soft">and ${rest} more</span>` : nothing}
   </div>`;
 }
 

@@ -47,7 +47,7 @@ export function drawWaits(of) {
   // A cycle in its own order, then a holder and those behind it in theirs.
   const clients = [...new Set([...cycle, ...edges.flatMap(({ from, to }) => [to, from])])];
   const note = last
-    ? html`<p class="note locks-victim">
+    ? html`<p class=${`note locks-victim ${victim === null ? "past" : ""}`}>
         ${victim === null ? "Last victim" : "Victim"}: client ${last.victim}.
         ${capital(circleWords(last.cycle))}.
       </p>`
@@ -55,8 +55,10 @@ export function drawWaits(of) {
       ? html`<p class="note locks-victim">Deadlock: ${circleWords(cycle)}. The service refuses no client.</p>`
       : nothing;
   if (clients.length === 0)
-    return html`<p class="note">No client waits for another.</p>
-      ${note}`;
+    return html`<div class="locks-waits scrolls">
+      <p class="note">No client waits for another.</p>
+      ${note}
+    </div>`;
   const shown = clients.slice(0, CLIENTS);
   // Two clients stand in one row, which leaves more room for the table of locks.
   const height = shown.length <= 2 ? ROW : of.height;
@@ -73,7 +75,7 @@ export function drawWaits(of) {
   const isOneLock = drawn.every(({ lock }) => lock === drawn[0].lock);
   const words = edges.slice(0, 40).map(edgeWords).join("; ");
   const label = `${cycle.length ? `Deadlock: ${circleWords(cycle)}. ` : ""}${victim === null ? "" : `Victim: client ${victim}. `}${capital(words)}`;
-  return html`<div class="locks-waits">
+  return html`<div class="locks-waits scrolls">
     <svg width=${width} height=${height} role="group" aria-label=${label}>
       <defs>
         ${["plain", "lit"].map(

@@ -3,6 +3,7 @@
 import { toneOf } from "../lib/color.js";
 import { html, nothing, render } from "../lib/dom.js";
 import { counted, listed, shortened } from "../lib/format.js";
+import { drawFitting } from "./fit.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "./parts.js";
 import { chosenVotes } from "./paxos-headline.js";
 import { said } from "./words.js";
@@ -21,12 +22,18 @@ import { said } from "./words.js";
 
 /** The newest slots that are drawn. */
 const SLOTS = 40;
+/** How many of the newest ballots are drawn, by the room that there is. */
+const BALLOTS = [Infinity, 8, 7, 6, 5, 4, 3];
 
 /** @param {HTMLElement} host @param {DiagramData<PaxosView>} data */
 export function drawPaxos(host, { nodes, summaries, callbacks }) {
   const single = nodes[0].view.mode === "single";
-  const { drawing, end } = single ? ballots(nodes, callbacks.options) : slots(nodes);
-  render(html`${drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
+  let end = "";
+  drawFitting(host, single ? BALLOTS : [Infinity], (most) => {
+    const table = single ? ballots(nodes, callbacks.options, most) : slots(nodes);
+    render(html`${table.drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
+    end = table.end;
+  });
   followEnd(host, end, (scroller) => {
     scroller.scrollTop = scroller.scrollHeight;
     scroller.scrollLeft = single ? 0 : scroller.scrollWidth;
@@ -42,8 +49,13 @@ function order(ballot) {
 /** @param {string | null} ballot */
 const toneClass = (ballot) => `tone-${ballot ? toneOf(order(ballot)) : 0}`;
 
-/** Single-decree Paxos: a row a ballot, a column an acceptor. @param {PaxosDetail[]} nodes @param {ProtocolOptions} options */
-function ballots(nodes, options) {
+/**
+ * Single-decree Paxos: a row a ballot, a column an acceptor.
+ * @param {PaxosDetail[]} nodes
+ * @param {ProtocolOptions} options
+ * @param {number} most how many of the newest ballots have a row; the first that chose a value always has
+ */
+function ballots(nodes, options, most) {
   const rows = rowsOf(nodes);
   const acceptors = nodes.filter((node) => node.view.acceptor);
   const votes = chosenVotes(nodes, options);
@@ -53,13 +65,16 @@ function ballots(nodes, options) {
   const heads = html`<th scope="col">ballot</th>
     <th scope="col">proposes</th>
     ${acceptors.map((node) => html`<th scope="col" class=${`is-${node.status}`}>${node.id}</th>`)}`;
-  const body = rows.map((row) => {
+  const shown = rows.filter(({ ballot }, k) => k >= rows.length - most || ballot === chosen[0]);
+  const body = shown.map((row) => {
     const binds = row.ballot === newest?.must?.ballot ? binding : [];
     return ballotRow(row, acceptors, chosen.includes(row.ballot), binds);
   });
-  const none = html`<tr>
-    <td colspan="9" class="soft">no ballot yet</td>
-  </tr>`;
+  const remark = (/** @type {string} */ words) =>
+    html`<tr>
+      <td colspan=${acceptors.length + 2} class="remark">${words}</td>
+    </tr>`;
+  if (shown.length < rows.length) body.unshift(remark("older ballots are left out"));
   const drawing = html`<p class="note log-key diagram-head">
       <span class="cell open">&nbsp;</span> promised <span class="cell solid">A</span> accepted
       <span class="cell no">×</span> refused
@@ -68,7 +83,7 @@ function ballots(nodes, options) {
       "Ballots and what each acceptor did in them, the newest at the bottom",
       "ballots",
       heads,
-      body.length > 0 ? body : none,
+      body.length > 0 ? body : remark("no ballot yet"),
     )}
     ${meeting(nodes, miss(votes, rows), newest && why(newest, binding, rows, options.mutant))}`;
   return { drawing, end: `${rows.length} ${rows.at(-1)?.ballot}` };

@@ -13,14 +13,15 @@ import { liarWords, nameOf } from "./pbft-words.js";
 const NAMES = 44;
 const PHASES_END = 334;
 const LOG_AT = PHASES_END + 20;
-const WIDTH = LOG_AT + 130;
+/** How wide the whole is. In little room the logs get narrower, so that the letters keep their size. */
+const WIDTH = { least: LOG_AT + 96, most: LOG_AT + 130 };
 const HEAD = 18;
 /** What stands above the drawing takes so much, in pixels. */
 const KEY = 44;
 /** How wide it is at the most: as in css/pbft.css. */
 const MOST = 780;
 /** How high a line is, at the least and at the most. */
-const LINE = { least: 12, most: 44 };
+const LINE = { least: 12, most: 54 };
 /** Cells of a replica's window shown at the most. */
 const CELLS_MOST = 20;
 
@@ -34,8 +35,10 @@ export function drawPhases(host, data, details) {
   const chosen = choices.number?.histories === histories ? choices.number.seq : undefined;
   story.read(data);
   const picked = story.pick(data, chosen ?? violatedNumber(data));
+  const width = Math.max(WIDTH.least, Math.min(WIDTH.most, host.clientWidth - 1));
+  const logs = windowOf(data.nodes, width);
   // As high as there is room for, at the width that it will have.
-  const room = (WIDTH * (host.clientHeight - KEY)) / Math.max(WIDTH, Math.min(MOST, host.clientWidth));
+  const room = (width * (host.clientHeight - KEY)) / Math.max(width, Math.min(MOST, host.clientWidth));
   const rows = rowsOf(data, picked.said, room);
   const height = HEAD + rows.length * rows[0].height;
   const last = highest("seq", story.said, 1);
@@ -52,8 +55,8 @@ export function drawPhases(host, data, details) {
         ${link("›", "The next number", seq + 1)}`
       : html`${link("‹", "The last number", last)} to view ${view}`;
   const label = spoken(picked, data);
-  const drawing = html`<svg class="phases" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label=${label}>
-    ${heads(rows, picked, data)} ${rows.map((row) => line(row, data))}
+  const drawing = html`<svg class="phases" viewBox="0 0 ${width} ${height}" role="img" aria-label=${label}>
+    ${heads(rows, picked, logs)} ${rows.map((row) => line(row, logs))}
     ${said.map((each) => arrow(each, rows, picked))} ${rows.map((row) => certificates(row, picked))}
   </svg>`;
   render(
@@ -87,11 +90,10 @@ const widthOf = (picked, ...phases) => ((PHASES_END - NAMES) * sharesOf(phases))
 const xOf = (picked, phase) =>
   NAMES + widthOf(picked, ...picked.phases.slice(0, picked.phases.indexOf(phase)));
 
-/** @param {Row[]} rows @param {Picked} picked @param {DiagramData<PbftView>} data */
-function heads(rows, picked, { nodes }) {
+/** @param {Row[]} rows @param {Picked} picked @param {Logs} logs */
+function heads(rows, picked, { low, high, count, cell }) {
   const { phases, seq } = picked;
   const bottom = HEAD + rows.length * rows[0].height;
-  const { low, high, count, cell } = windowOf(nodes);
   const at = seq > low && seq <= low + CELLS_MOST ? LOG_AT + (seq - low - 1) * cell : null;
   return svg`${phases.map(
     (phase) =>
@@ -106,8 +108,8 @@ function heads(rows, picked, { nodes }) {
     ${at === null ? nothing : svg`<path class="here" d=${`M${at + cell / 2 - 4} 14h8l-4 4z`} />`}`;
 }
 
-/** A participant's line, its name, and its window of the log. @param {Row} row @param {DiagramData<PbftView>} data */
-function line(row, data) {
+/** A participant's line, its name, and its window of the log. @param {Row} row @param {Logs} logs */
+function line(row, logs) {
   const { glance, y, height } = row;
   const name = glance ? nameOf(glance) : "client";
   const down = glance?.status === "crashed";
@@ -116,7 +118,7 @@ function line(row, data) {
     <text class="name" x=${glance ? NAMES - 14 : NAMES - 5} y=${y + size * 0.36} text-anchor="end" font-size=${glance ? size : 10.5}>
       ${name}
     </text>
-    ${badge(row)} ${log(row, data)}`;
+    ${badge(row)} ${log(row, logs)}`;
 }
 
 /** Who a replica is: two rings for the primary, horns for a liar, a hollow dashed ring between views. @param {Row} row */
@@ -198,26 +200,27 @@ function certificates({ detail, y, height }, picked) {
   });
 }
 
-/** @param {Replica[]} nodes the window that most of them have: that of the highest low watermark */
-function windowOf(nodes) {
+/** The numbers that the logs show, and the width of each. @typedef {ReturnType<typeof windowOf>} Logs */
+
+/** The window that most replicas have: that of the highest low watermark. @param {Replica[]} nodes @param {number} width of the drawing */
+function windowOf(nodes, width) {
   const most = (/** @type {"low" | "high" | "executed"} */ what) =>
     Math.max(0, ...nodes.map(({ view }) => view[what]));
   const high = Math.max(most("low") + 1, most("high"));
   const low = Math.max(0, Math.min(most("low"), most("executed") - 1));
   const count = Math.min(CELLS_MOST, high - low);
-  return { low, high, count, cell: (WIDTH - LOG_AT - 4) / Math.max(6, count) };
+  return { low, high, count, cell: (width - LOG_AT - 4) / Math.max(6, count) };
 }
 
 /**
  * A replica's window: hollow what has a request, half what is prepared, full what is committed, a bar below
  * what is executed, hatched what a checkpoint stands for.
  * @param {Row} row
- * @param {DiagramData<PbftView>} data
+ * @param {Logs} logs
  */
-function log({ detail, y, height }, { nodes }) {
+function log({ detail, y, height }, { low, count, cell: width }) {
   if (!detail) return nothing;
   const { id, view } = detail;
-  const { low, count, cell: width } = windowOf(nodes);
   const tall = Math.min(11, height - 4);
   return Array.from({ length: count }, (_, k) => {
     const seq = low + 1 + k;

@@ -33,14 +33,17 @@ export function sequenceHeadline(state) {
       watch: "Nothing has changed.",
     };
   }
-  for (const [name, ms] of Object.entries(FRESH_MS)) {
-    const event = news(state, name, ms, ({ kind }) => kind === "milestone");
-    const words = tell[/** @type {keyof Facts} */ (name)];
-    if (event)
-      return { node: event.node, ...words(/** @type {never} */ (event.fact[name]), event, up), step: name };
-  }
-  return atRest(up, state.nodes.length);
+  const event = freshFact(state);
+  if (!event) return atRest(up, state.nodes.length);
+  const name = /** @type {keyof Facts} */ (event.name);
+  return { node: event.node, ...tell[name](/** @type {never} */ (event.fact[name]), event, up), step: name };
 }
+
+/** The fact that the headline tells, if it tells one. @param {Pick<StageState, "recent" | "now">} state */
+export const freshFact = (state) =>
+  Object.entries(FRESH_MS)
+    .map(([name, ms]) => news(state, name, ms, ({ kind }) => kind === "milestone"))
+    .find(Boolean);
 
 /** A few changes as one says them. @param {Change[]} changes */
 function changed([change, ...others]) {

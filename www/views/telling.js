@@ -42,7 +42,7 @@ export function fallenLeader({ nodes }) {
 
 /**
  * The last event of a name, as long as it is news.
- * @param {StageState} state
+ * @param {Pick<StageState, "recent" | "now">} state
  * @param {string} name
  * @param {number} ms for how long it is, in virtual milliseconds
  * @param {(event: TraceEvent) => boolean} [which]
