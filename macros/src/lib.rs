@@ -4,13 +4,17 @@
 mod marks;
 mod names;
 mod text;
+mod values;
 
 use marks::{Marks, help_of, paragraph};
 use names::{renamed, snake_case};
 use proc_macro::TokenStream;
 use proc_macro2::{Ident, TokenStream as Tokens};
 use quote::quote;
-use syn::{Data, DataEnum, DeriveInput, Error, Fields, Lit, Result, parse_macro_input};
+use syn::{
+    Data, DataEnum, DeriveInput, Error, Field, Fields, Lit, PathArguments, Result, Type,
+    parse_macro_input,
+};
 
 /// For a struct of options: generates the table `DESCRIBED`, with an `OptionInfo` for each field with a label.
 ///
@@ -27,6 +31,9 @@ use syn::{Data, DataEnum, DeriveInput, Error, Fields, Lit, Result, parse_macro_i
 ///
 /// If a field has a `default`, the derive also implements `Default`. The other fields get the default of their type.
 /// `bound` on the struct is a bound of that implementation.
+///
+/// If there is a field `mutant: Option<Mutant>`, the derive also generates `is`, which says whether a mutant is the one
+/// that is switched on.
 #[proc_macro_derive(DescribeOptions, attributes(describe))]
 pub fn describe_options(input: TokenStream) -> TokenStream {
     finish(options(&parse_macro_input!(input)))
@@ -111,6 +118,59 @@ pub fn serialize_display(input: TokenStream) -> TokenStream {
     implement_where(&parse_macro_input!(input), &quote!(::serde::Serialize), None, &items).into()
 }
 
+/// Implements `Debug` with the text that `Display` writes.
+#[proc_macro_derive(DebugDisplay)]
+pub fn debug_display(input: TokenStream) -> TokenStream {
+    let items = quote! {
+        fn fmt(&self, formatter: &mut ::core::fmt::Formatter<'_>) -> ::core::fmt::Result {
+            ::core::fmt::Display::fmt(self, formatter)
+        }
+    };
+    implement_where(&parse_macro_input!(input), &quote!(::core::fmt::Debug), None, &items).into()
+}
+
+/// Implements `Serialize` from `#[json(…)]` on a struct or on each variant. The attribute takes an expression or an
+/// object, which can name the fields. As in `#[display(…)]`, a condition may come first.
+///
+/// ```text
+/// #[json({ slot, sessions: state.sessions.len() })]
+/// #[json(if _0.is_empty(), "nothing")]
+/// ```
+///
+/// `#[json_bound(…)]` on the type replaces the bound `Serialize` of its parameters.
+#[proc_macro_derive(SerializeAs, attributes(json, json_bound))]
+pub fn serialize_as(input: TokenStream) -> TokenStream {
+    finish(values::serialize(&parse_macro_input!(input)))
+}
+
+/// Implements `Hash` from `#[hash(…)]`, which lists what is hashed. In an enum, the variant is hashed first, and then
+/// all its fields unless it has the attribute.
+#[proc_macro_derive(HashAs, attributes(hash))]
+pub fn hash_as(input: TokenStream) -> TokenStream {
+    finish(values::hash(&parse_macro_input!(input)))
+}
+
+/// Implements `PartialEq`, `Eq` and `Hash` for a struct from `#[identity(…)]`, which lists all that tells two values
+/// apart.
+#[proc_macro_derive(Identity, attributes(identity))]
+pub fn identity(input: TokenStream) -> TokenStream {
+    finish(values::identity(&parse_macro_input!(input)))
+}
+
+/// For an enum of timers: generates the list `ALL`.
+#[proc_macro_derive(Timers)]
+pub fn timers(input: TokenStream) -> TokenStream {
+    let input = &parse_macro_input!(input);
+    finish(variants(input).map(|data| {
+        let idents = data.variants.iter().map(|it| &it.ident);
+        let items = quote! {
+            /// Every timer.
+            pub const ALL: &'static [Self] = &[#(Self::#idents),*];
+        };
+        within(input, &items)
+    }))
+}
+
 /// Stands in for the derive of `schemars` in wasm, where no schema is made. It accepts the same attributes.
 #[proc_macro_derive(NoSchema, attributes(schemars))]
 pub fn no_schema(_: TokenStream) -> TokenStream {
@@ -164,9 +224,11 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
             }
         });
     }
+    let is_mutant = data.fields.iter().find_map(is_mutant);
     let inner = within(
         input,
         &quote! {
+            #is_mutant
             /// The description of each option.
             pub const DESCRIBED: &'static [::synod::base::OptionInfo] = &[#(#infos),*];
         },
@@ -185,6 +247,23 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
         implement_where(input, &quote!(::core::default::Default), bound, &items)
     });
     Ok(quote!(#inner #table #default))
+}
+
+/// The function `is`, if the field is `mutant: Option<Mutant>`.
+fn is_mutant(field: &Field) -> Option<Tokens> {
+    field.ident.as_ref().filter(|name| *name == "mutant")?;
+    let Type::Path(option) = &field.ty else { return None };
+    let PathArguments::AngleBracketed(inner) = &option.path.segments.last()?.arguments else {
+        return None;
+    };
+    let mutant = &inner.args;
+    Some(quote! {
+        /// Whether `mutant` is the one that is switched on.
+        #[inline]
+        pub fn is(&self, mutant: #mutant) -> bool {
+            self.mutant.as_ref().map(::core::mem::discriminant) == Some(::core::mem::discriminant(&mutant))
+        }
+    })
 }
 
 /// A limit as a field of `OptionInfo`.
@@ -417,6 +496,12 @@ fn within(input: &DeriveInput, items: &Tokens) -> Tokens {
 /// The implementation of a trait of `synod::base` with these items.
 fn implement(input: &DeriveInput, name: &Tokens, items: &Tokens) -> Tokens {
     implement_where(input, &quote!(::synod::base::#name), None, items)
+}
+
+/// The implementation of a trait that each type parameter needs too, unless it has bounds of its own.
+fn implement_like_std(input: &DeriveInput, path: &Tokens, items: &Tokens) -> Tokens {
+    let free = input.generics.type_params().filter(|it| it.bounds.is_empty()).map(|it| &it.ident);
+    implement_where(input, path, Some(quote!(#(#free: #path),*)), items)
 }
 
 /// The implementation of any trait, with `bound` in addition to the type's own bounds.

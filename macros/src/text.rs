@@ -1,7 +1,7 @@
 //! The text attributes of a struct or variant: `#[display(…)]`, `#[sentence(…)]` and `#[predicate(…)]`.
 
 use crate::marks::until_comma;
-use proc_macro2::{TokenStream as Tokens, TokenTree};
+use proc_macro2::{Ident, TokenStream as Tokens, TokenTree};
 use quote::{format_ident, quote};
 use syn::parse::{Parse, ParseStream};
 use syn::{Attribute, Data, DeriveInput, Fields, Result, Token, Variant};
@@ -23,12 +23,17 @@ impl Parse for Template {
     }
 }
 
-/// Binds all fields by their names. Those of a tuple are `_0`, `_1` and so on.
-fn bindings(fields: &Fields) -> Tokens {
+/// The names of all fields. Those of a tuple are `_0`, `_1` and so on.
+pub fn field_names(fields: &Fields) -> impl Iterator<Item = Ident> {
     let name = |(place, field): (usize, &syn::Field)| {
         field.ident.clone().unwrap_or_else(|| format_ident!("_{place}"))
     };
-    let names = fields.iter().enumerate().map(name);
+    fields.iter().enumerate().map(name)
+}
+
+/// Binds all fields by their names.
+fn bindings(fields: &Fields) -> Tokens {
+    let names = field_names(fields);
     match fields {
         Fields::Unnamed(_) => quote!((#(#names),*)),
         _ => quote!({ #(#names),* }),
@@ -41,8 +46,8 @@ pub fn pattern(variant: &Variant) -> Tokens {
     quote!(Self::#ident #bindings)
 }
 
-/// A match arm for each attribute called `name`. `body` gets the arguments of `format!`.
-fn arms(
+/// A match arm for each attribute called `name`. `body` gets the attribute's arguments.
+pub fn arms(
     pattern: &Tokens,
     attributes: &[Attribute],
     name: &str,
@@ -56,22 +61,25 @@ fn arms(
     attributes.iter().filter(|it| it.path().is_ident(name)).map(arm).collect()
 }
 
+/// The same for a struct, or for all variants of an enum.
+pub fn all_arms(input: &DeriveInput, name: &str, body: fn(Tokens) -> Tokens) -> Result<Tokens> {
+    if let Data::Struct(data) = &input.data {
+        let bindings = bindings(&data.fields);
+        return arms(&quote!(Self #bindings), &input.attrs, name, body);
+    }
+    let variants = crate::variants(input)?.variants.iter();
+    variants.map(|it| arms(&pattern(it), &it.attrs, name, body)).collect()
+}
+
 /// The implementation of `Display`.
 pub fn display(input: &DeriveInput) -> Result<Tokens> {
-    let write = |arguments| quote!(::core::write!(formatter, #arguments));
-    let arms = if let Data::Struct(data) = &input.data {
-        let bindings = bindings(&data.fields);
-        arms(&quote!(Self #bindings), &input.attrs, "display", write)?
-    } else {
-        let variants = crate::variants(input)?.variants.iter();
-        variants.map(|it| arms(&pattern(it), &it.attrs, "display", write)).collect::<Result<_>>()?
-    };
+    let arms = all_arms(input, "display", |text| quote!(::core::write!(formatter, #text)))?;
     let items = quote! {
         fn fmt(&self, formatter: &mut ::core::fmt::Formatter<'_>) -> ::core::fmt::Result {
             match self { #arms }
         }
     };
-    Ok(crate::implement_where(input, &quote!(::core::fmt::Display), None, &items))
+    Ok(crate::implement_like_std(input, &quote!(::core::fmt::Display), &items))
 }
 
 /// The match arms that give the sentence of a fact. They call the function of [`with_subject`].

@@ -4,7 +4,7 @@ use super::chance::Draws;
 use super::core::{
     ClientId, Context, Core, Effect, Effects, Input, Judgement, NodeId, RequestId, Wire,
 };
-use super::describe::{Details, FactTable, Kinds, OptionTable};
+use super::describe::{Details, Kinds};
 use super::invalid::InvalidValue;
 use super::monitor::{Monitor, Violation};
 use super::protocol::{CallId, Node, Properties, Protocol};
@@ -157,14 +157,7 @@ impl<P: Protocol> Core for CoreOf<P> {
     }
 
     fn details() -> Details {
-        Details {
-            epoch: P::EPOCH,
-            options: P::Options::DESCRIBED.to_vec(),
-            messages: P::Message::DESCRIBED.to_vec(),
-            roles: P::Role::DESCRIBED.to_vec(),
-            facts: P::Fact::FACTS.to_vec(),
-            ..Details::default()
-        }
+        Details { epoch: P::EPOCH, ..Details::of::<P::Options, P::Message, P::Role, P::Fact>() }
     }
 
     fn ground(_: Option<&str>, pace: Pace, random: &mut Draws) -> TestSetup {

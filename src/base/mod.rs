@@ -22,8 +22,12 @@ mod seq;
 mod setup;
 mod time;
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) mod wiring;
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
 pub(crate) mod words;
 
+#[cfg(feature = "kv")]
+pub(crate) use chance::mix;
 pub use chance::{Chance, Draws, Ratio};
 pub use conduct::Conduct;
 pub use core::{
@@ -41,6 +45,8 @@ pub use digest::Digest;
 #[allow(deprecated)]
 pub use invalid::Misfit;
 pub use invalid::{InvalidValue, join};
+#[cfg(feature = "kv")]
+pub(crate) use locate::unexpected;
 pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
 #[cfg(feature = "runs")]
@@ -50,6 +56,8 @@ pub use seq::Seq;
 pub use setup::Ground;
 pub use setup::{Hardships, Pace, TestSetup};
 #[doc(hidden)]
-pub use synod_macros::{Display, SerializeDisplay};
+pub use synod_macros::{
+    DebugDisplay, Display, HashAs, Identity, SerializeAs, SerializeDisplay, Timers,
+};
 pub use time::Micros;
 pub use words::{counted, plain_words};

@@ -53,6 +53,11 @@ pub fn listed(numbers: impl IntoIterator<Item = impl Display>) -> String {
     text
 }
 
+/// A word after a space if `is_set`, and nothing otherwise.
+pub fn flag(is_set: bool, word: &str) -> String {
+    if is_set { format!(" {word}") } else { String::new() }
+}
+
 /// A list of which only the first items are shown: `[a, b, 3 more]`.
 pub fn first_of(items: impl ExactSizeIterator<Item = impl Display>, shown: usize) -> String {
     let more = items.len().saturating_sub(shown);

@@ -60,15 +60,9 @@ pub enum Timer {
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// How often a replica sends its copy to one of the others, in turn.
-    #[describe("Time between copies", group = "Time", from = 1)]
+    #[describe("Time between copies", group = "Time", from = 1, default = Micros::from_ms(100))]
     #[serde(rename = "gossip_ms")]
     pub gossip: Micros,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options { gossip: Micros::from_ms(100) }
-    }
 }
 
 impl Protocol for Crdt {

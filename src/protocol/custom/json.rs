@@ -1,12 +1,14 @@
 //! JSON as text. Nodes exchange it, and this library does not interpret it.
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use crate::base::{Display, SerializeAs};
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
-use std::fmt;
 use std::sync::Arc;
 
 /// A JSON value, kept as its text. Clones share it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, SerializeAs, Display)]
+#[json(self.value())]
+#[display("{_0}")]
 pub struct Json(Arc<str>);
 
 impl Json {
@@ -38,20 +40,8 @@ impl From<&Value> for Json {
     }
 }
 
-impl Serialize for Json {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.value().serialize(serializer)
-    }
-}
-
 impl<'de> Deserialize<'de> for Json {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Json, D::Error> {
         Value::deserialize(deserializer).map(|value| Json::from(&value))
-    }
-}
-
-impl fmt::Display for Json {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }

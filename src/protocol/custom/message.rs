@@ -2,14 +2,14 @@
 
 use super::json::Json;
 use super::words::{KINDS, names};
-use crate::base::{Draws, Wire};
+use crate::base::{Display, Draws, Wire};
 use serde::Serialize;
 use serde_json::Value;
-use std::fmt;
 
 /// A message between nodes. An object may name its kind in the field `type`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(transparent)]
+#[display("{_0}")]
 pub struct Message(pub Json);
 
 /// The first of these fields that a message has decides its colour.
@@ -56,11 +56,5 @@ impl Wire for Message {
     fn garbage(_: &mut Draws) -> Message {
         // Code that tolerates crashes need not tolerate Byzantine nodes. So only the type is unknown.
         Message(Json::written(r#"{"type":"?","term":0,"ballot":0,"view":0}"#))
-    }
-}
-
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&self.0, f)
     }
 }

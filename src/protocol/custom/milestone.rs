@@ -1,38 +1,19 @@
 //! What a node's code reports.
 
-use crate::base::{Class, NodeId};
+use crate::base::DescribeFacts;
 use serde::Serialize;
 use std::sync::Arc;
 
 /// A fact that a node states.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// Its code has logged something.
+    #[describe(Step)]
+    #[sentence("Node {node}: {_0}")]
     Log(Arc<str>),
     /// Its code has failed; from now on the node does nothing.
+    #[describe(Change)]
+    #[sentence("The code of node {node} has failed: {_0}")]
     Failed(Arc<str>),
-}
-
-impl crate::base::Milestone for Milestone {
-    fn kind(&self) -> &'static str {
-        match self {
-            Milestone::Log(_) => "log",
-            Milestone::Failed(_) => "failed",
-        }
-    }
-
-    fn class(&self) -> Class {
-        match self {
-            Milestone::Log(_) => Class::Step,
-            Milestone::Failed(_) => Class::Change,
-        }
-    }
-
-    fn sentence(&self, node: NodeId) -> String {
-        match self {
-            Milestone::Log(text) => format!("Node {node}: {text}"),
-            Milestone::Failed(text) => format!("The code of node {node} has failed: {text}"),
-        }
-    }
 }

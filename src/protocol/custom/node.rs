@@ -1,8 +1,7 @@
 //! The state of a node: a number that its program has assigned, and its saved data.
 
 use super::json::Json;
-use crate::base::NodeId;
-use std::fmt;
+use crate::base::{DebugDisplay, Display, NodeId};
 
 /// What survives a crash: what the code has saved.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +25,8 @@ pub struct Custom {
 const NAME_MAX: usize = 24;
 
 /// An alarm clock, by the name that the code gives it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Display, DebugDisplay)]
+#[display("{}", self.name())]
 pub struct Timer([u8; NAME_MAX]);
 
 impl Timer {
@@ -58,12 +58,6 @@ impl Timer {
         whole.unwrap_or_else(|error| {
             std::str::from_utf8(&bytes[..error.valid_up_to()]).unwrap_or_default()
         })
-    }
-}
-
-impl fmt::Debug for Timer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
     }
 }
 

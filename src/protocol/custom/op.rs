@@ -1,20 +1,21 @@
 //! Requests and responses. Each is any JSON value, and the client itself acts on two kinds of responses.
 
 use super::json::Json;
-use crate::base::{ClientId, Draws, Judgement, NodeId, plain_words};
+use crate::base::{ClientId, Display, Draws, Judgement, NodeId, plain_words};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::fmt;
 
 /// What a client asks.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
+#[display("{}", plain_words(&_0.value()))]
 pub struct Op(pub Json);
 
 /// What a node answers. `{"ask": 2}` sends the client to node 2, `{"ask": null}` to any other; `{"error": "…"}` refuses
 /// for good.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(transparent)]
+#[display("{}", plain_words(&_0.value()))]
 pub struct Reply(pub Json);
 
 impl Reply {
@@ -46,16 +47,4 @@ pub(super) fn workload(workload: usize, client: ClientId, n: u64, draws: &mut Dr
         }
     };
     Op(Json::from(&op))
-}
-
-impl fmt::Display for Op {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&plain_words(&self.0.value()))
-    }
-}
-
-impl fmt::Display for Reply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&plain_words(&self.0.value()))
-    }
 }

@@ -69,7 +69,8 @@ impl Kv {
         let place = self.calls.iter().position(|call| call.number == number)?;
         let call = &self.calls[place];
         // Section 4.5: W *nodes* have stored it, R *nodes* have responded. A duplicate does not count.
-        let is_duplicate = call.responded.contains(&from) && !self.is(Mutant::AcksNotAckers);
+        let is_duplicate =
+            call.responded.contains(&from) && !self.options.is(Mutant::AcksNotAckers);
         let was_asked = call.asked.iter().any(|(node, _)| *node == from);
         if is_duplicate || !was_asked {
             return None;

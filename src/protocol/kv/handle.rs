@@ -4,6 +4,7 @@ use super::client::{self, Memory};
 use super::state::{Disk, Kv, Out, Timer};
 use super::view::{self, Role, View};
 use super::{Context, Invariants, Message, Milestone, Op, Options, Reply, Way};
+use crate::base::wiring::shown_by;
 use crate::base::{
     ClientId, Context as NodeContext, Core, Details, Draws, Input, InvalidValue, Judgement,
     Membership, NodeId, Pace, RequestId, TestSetup,
@@ -23,10 +24,10 @@ impl Core for Kv {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::SUMMARY;
+    shown_by!(view);
+
     const ROLES: &'static [&'static str] = Role::NAMES;
     const WORKLOADS: &'static [&'static str] = client::WORKLOADS;
-
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
@@ -52,18 +53,6 @@ impl Core for Kv {
 
     fn into_disk(self) -> Disk {
         self.disk
-    }
-
-    fn view(&self) -> View {
-        View::of(self)
-    }
-
-    fn glance(&self, out: &mut Vec<f64>) {
-        view::summary(self, out);
-    }
-
-    fn weight(&self) -> usize {
-        view::weight(self)
     }
 
     fn workload(workload: usize, memory: &Memory, client: ClientId, n: u64, rng: &mut Draws) -> Op {
@@ -96,11 +85,7 @@ impl Core for Kv {
         Details {
             epoch: "node that took the newest version",
             heartbeats: "Gossip and GossipReply",
-            options: Options::DESCRIBED.to_vec(),
-            messages: Message::DESCRIBED.to_vec(),
-            roles: Role::DESCRIBED.to_vec(),
-            facts: Milestone::FACTS.to_vec(),
-            ..Details::default()
+            ..Details::of::<Options, Message, Role, Milestone>()
         }
     }
 

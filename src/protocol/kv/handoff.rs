@@ -46,7 +46,7 @@ impl Kv {
                 out.send(node, Message::Handoff(parcel));
             }
             // Section 4.6: the local copy may be deleted "once the transfer succeeds".
-            if self.is(Mutant::EarlyHintDrop) && !self.keeps(item.position()) {
+            if self.options.is(Mutant::EarlyHintDrop) && !self.keeps(item.position()) {
                 self.release(&item, out);
             } else if let Some(owed) = Arc::make_mut(&mut self.disk.owed).get_mut(&key) {
                 owed.sent = beat;

@@ -2,12 +2,11 @@
 
 use super::value::{Key, Value, validate_key};
 use super::{Clocks, Dot, Siblings, Version, VersionVector, WriteId, position_of};
-use crate::base::Schema;
 use crate::base::words::joined;
+use crate::base::{HashAs, Schema};
 use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The causal context: what a client has read of a key, and sends along when it writes.
@@ -33,13 +32,14 @@ impl Context {
 }
 
 /// A key with its versions, as it is stored, sent and compared. It never changes, so it can be shared.
-#[derive(Debug, Schema)]
+#[derive(Debug, Schema, HashAs)]
 #[schemars(
     rename = "StoredItem",
     with = "ItemRecord",
     description = "A key with its current versions. A version without a value is a tombstone; it \
                has a dot, or a clock of its own, or neither, as the option `clocks` says."
 )]
+#[hash(position, digest)] // The digest covers clocks and values.
 pub struct Item {
     position: u64,
     key: Key,
@@ -142,13 +142,6 @@ impl PartialEq for Item {
 }
 
 impl Eq for Item {}
-
-impl Hash for Item {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        // The digest covers clocks and values.
-        (self.position, self.digest).hash(state);
-    }
-}
 
 impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -113,7 +113,7 @@ impl Kv {
             }
             moving += 1;
             // Section 4.9: keys are transferred "upon the confirmation". Until then this node has them.
-            if self.is(Mutant::NoHandover) && !self.keeps(item.position()) {
+            if self.options.is(Mutant::NoHandover) && !self.keeps(item.position()) {
                 self.release(&item, out);
                 continue;
             }

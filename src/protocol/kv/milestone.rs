@@ -2,7 +2,7 @@
 
 use super::{Context, Dot, Item, Key, Value, Version, WriteId};
 use crate::base::words::{joined, listed};
-use crate::base::{DescribeFacts, NodeId, RequestId, counted};
+use crate::base::{DescribeFacts, Display, NodeId, RequestId, counted};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub enum Milestone {
     },
     /// It receives new versions.
     #[describe(Step)]
-    #[predicate("{} {} from node {from}: {}", way.verb(), item.key(), held(item))]
+    #[predicate("{way} {} from node {from}: {}", item.key(), held(item))]
     Took {
         /// The sender.
         from: NodeId,
@@ -211,32 +211,25 @@ pub enum Milestone {
     },
 }
 
-/// Why a node receives versions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+/// Why a node receives versions. As text, it is the verb for that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum Way {
     /// A coordinator asks it to store a write.
+    #[display("stores")]
     Store,
     /// As coordinator, it reads them from another replica.
+    #[display("reads")]
     Read,
     /// In a read, its response was missing them.
+    #[display("updates")]
     Repair,
     /// A node hands over a key that it stored for this one, or no longer stores.
+    #[display("receives")]
     Handoff,
     /// Two nodes compare their data.
+    #[display("copies")]
     Sync,
-}
-
-impl Way {
-    fn verb(self) -> &'static str {
-        match self {
-            Way::Store => "stores",
-            Way::Read => "reads",
-            Way::Repair => "updates",
-            Way::Handoff => "receives",
-            Way::Sync => "copies",
-        }
-    }
 }
 
 fn found(item: Option<&Item>, values: &[Value]) -> String {

@@ -2,9 +2,9 @@
 
 use super::{Context, Dot, KEY_MAX, Key, SIBLINGS_MAX, VALUE_MAX, Value, WriteId};
 use crate::base::words::joined;
-use crate::base::{Display, NodeId, Schema, counted};
+use crate::base::{Display, NodeId, Schema, SerializeAs, counted};
 use serde::de::{self, SeqAccess, Visitor};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
@@ -60,7 +60,7 @@ impl Op {
 }
 
 /// A write.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema, SerializeAs)]
 #[schemars(
     rename = "StorePut",
     with = "(Key, Value, Option<Context>)",
@@ -68,6 +68,8 @@ impl Op {
     description = "A key, a value, and what the write knows: left out, what its client read last; \
                    null, nothing."
 )]
+#[json(if *basis == Basis::LastRead, (key, value))]
+#[json((key, value, basis))]
 pub struct Put {
     /// The key.
     pub key: Key,
@@ -78,7 +80,7 @@ pub struct Put {
 }
 
 /// A deletion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Schema, SerializeAs)]
 #[schemars(
     rename = "StoreDelete",
     with = "(Key, Option<Context>)",
@@ -86,6 +88,8 @@ pub struct Put {
     description = "A key, and what the deletion knows: left out, what its client read last; null, \
                    nothing."
 )]
+#[json(if *basis == Basis::LastRead, [key])]
+#[json((key, basis))]
 pub struct Delete {
     /// The key.
     pub key: Key,
@@ -94,47 +98,21 @@ pub struct Delete {
 }
 
 /// The versions that a write has read, and therefore replaces.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Display)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Display, SerializeAs)]
 pub enum Basis {
     /// Those that its client read last. In JSON, the context is left out.
     #[default]
     #[display("")]
+    #[json(None::<()>)]
     LastRead,
     /// None, whatever its client has read. In JSON, the context is `null`.
     #[display(" (blind)")]
+    #[json(None::<()>)]
     Nothing,
     /// Those of this context.
     #[display(" after reading {}", _0.clock)]
+    #[json(_0)]
     Context(Arc<Context>),
-}
-
-impl Serialize for Basis {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Basis::Context(context) => context.serialize(serializer),
-            Basis::LastRead | Basis::Nothing => serializer.serialize_none(),
-        }
-    }
-}
-
-impl Serialize for Put {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Put { key, value, basis } = self;
-        match basis {
-            Basis::LastRead => (key, value).serialize(serializer),
-            Basis::Nothing | Basis::Context(_) => (key, value, basis).serialize(serializer),
-        }
-    }
-}
-
-impl Serialize for Delete {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Delete { key, basis } = self;
-        match basis {
-            Basis::LastRead => [key].serialize(serializer),
-            Basis::Nothing | Basis::Context(_) => (key, basis).serialize(serializer),
-        }
-    }
 }
 
 /// Reads the list of a put or a delete.

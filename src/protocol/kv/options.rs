@@ -91,11 +91,6 @@ pub struct Options {
 }
 
 impl Options {
-    /// Whether `mutant` is switched on.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-
     /// How many members reads and writes need.
     pub(super) fn least_members(&self) -> u32 {
         self.r.max(self.w)

@@ -24,7 +24,7 @@ impl Kv {
         let old = ages.filter(|(_, age)| *age > grace).take(LIST_MAX);
         let old: Vec<(Key, u64)> = old.map(|(key, age)| (Arc::clone(key), age)).collect();
         for (key, age) in old {
-            if self.is(Mutant::EarlyReap) {
+            if self.options.is(Mutant::EarlyReap) {
                 self.remove_tombstone(&key, out);
                 continue;
             }

@@ -16,7 +16,7 @@ impl Kv {
         let age = beat.count.saturating_sub(known.count);
         let is_barred = self.disk.bars.get(key).is_some_and(|bar| known.count <= *bar);
         let is_old = known.born != beat.born || age > self.options.grace_beats() || is_barred;
-        is_old && !self.is(Mutant::TakeOldMessages)
+        is_old && !self.options.is(Mutant::TakeOldMessages)
     }
 
     /// Whether this node may store versions from this message. If not, it reports the reason.
@@ -84,7 +84,7 @@ impl Kv {
     fn merge(&self, own: &Item, sent: &Arc<Item>, out: &mut Out) -> Arc<Item> {
         // Preguiça et al. 2010: "sync" keeps the greater of each two counters, and the versions that
         // the other side does not know.
-        if self.is(Mutant::OverwriteOnMerge) {
+        if self.options.is(Mutant::OverwriteOnMerge) {
             return Arc::clone(sent);
         }
         let mut siblings = own.siblings().sync(sent.siblings());
@@ -167,7 +167,7 @@ impl Kv {
 
     /// From now on, the node numbers its writes under a name that it has never had.
     pub(super) fn take_new_name(&mut self) {
-        if !self.is(Mutant::ReusedReplicaId) {
+        if !self.options.is(Mutant::ReusedReplicaId) {
             self.disk.named = self.now.max(self.disk.named + Micros(1));
         }
     }

@@ -5,7 +5,7 @@
 //! nodes*, so that if it leaves, many others share its keys. The first `n` different nodes clockwise
 //! from a key's position store the key: its *preference list*.
 
-use crate::base::{Digest, NodeId};
+use crate::base::{Digest, NodeId, mix};
 use std::collections::BTreeSet;
 use std::hash::Hasher;
 use std::sync::Arc;
@@ -110,7 +110,7 @@ impl Ring {
 
 /// The position of a node's `k`-th virtual node.
 fn token(node: NodeId, k: u32) -> u64 {
-    spread(Digest::of(&(0x746f_6b65_u32, node, k)))
+    mix(Digest::of(&(0x746f_6b65_u32, node, k)))
 }
 
 /// The position of a key.
@@ -121,14 +121,8 @@ pub fn position_of(key: &str) -> u64 {
         digest.write_u64(chunk.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte)));
     }
     digest.write_u64(key.len() as u64);
-    spread(digest.finish())
-}
-
-/// Spreads the bits of a digest evenly, since positions are compared from the highest bit on.
-const fn spread(x: u64) -> u64 {
-    let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    x ^ (x >> 31)
+    // Positions are compared from the highest bit on, so the bits must be spread evenly.
+    mix(digest.finish())
 }
 
 #[cfg(test)]

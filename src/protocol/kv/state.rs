@@ -4,7 +4,7 @@ use super::{
     Actor, Beat, Bits, Context, Item, Key, Member, Milestone, Mutant, Options, Ring, Table, Tree,
     WriteId, position_of,
 };
-use crate::base::{Context as NodeContext, Effects, Micros, NodeId, RequestId};
+use crate::base::{Context as NodeContext, Effects, Micros, NodeId, RequestId, Timers};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
@@ -44,7 +44,7 @@ pub struct Owed {
 }
 
 /// The timers of a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Timers)]
 pub enum Timer {
     /// The next heartbeat is due, and other regular work.
     Gossip,
@@ -52,11 +52,6 @@ pub enum Timer {
     AntiEntropy,
     /// A call of this coordinator has timed out.
     Patience,
-}
-
-impl Timer {
-    /// Every timer.
-    pub const ALL: &'static [Timer] = &[Timer::Gossip, Timer::AntiEntropy, Timer::Patience];
 }
 
 /// A node that a call asks. If it stands in for another node, that one too.
@@ -235,10 +230,6 @@ impl Kv {
     /// Whether it belongs to the ring.
     pub fn is_member(&self) -> bool {
         self.table().get(self.id).is_some_and(Member::is_in)
-    }
-
-    pub(super) fn is(&self, mutant: Mutant) -> bool {
-        self.options.is(mutant)
     }
 
     /// The nodes that store the keys at `position`.

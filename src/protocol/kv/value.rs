@@ -1,11 +1,10 @@
 //! Keys and values. A value is a whole number, a text, a set of those, or a record of those.
 
-use crate::base::Schema;
 use crate::base::words::joined;
+use crate::base::{Display, Schema, unexpected};
 use crate::protocol::validate::{Validity, ensure};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::Value as Json;
-use std::fmt;
 use std::sync::Arc;
 
 /// The most bytes that a value may take, as text.
@@ -22,7 +21,7 @@ pub(super) fn validate_key(key: &str) -> Validity {
 }
 
 /// A value. A list in JSON is a set: its items are sorted, and none is there twice.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Schema, Display)]
 #[serde(untagged)]
 #[schemars(
     rename = "StoredValue",
@@ -36,12 +35,16 @@ pub(super) fn validate_key(key: &str) -> Validity {
 )]
 pub enum Value {
     /// A whole number.
+    #[display("{_0}")]
     Number(i64),
     /// A text.
+    #[display("{_0}")]
     Text(Arc<str>),
     /// A set of numbers and texts.
+    #[display("[{}]", joined(_0.iter(), ", "))]
     Set(Arc<[Value]>),
     /// Fields by name, each a number or a text, in order of their names.
+    #[display("{}", joined(_0.iter().map(|(name, value)| format!("{name} {value}")), ", "))]
     Record(#[serde(serialize_with = "as_object")] Arc<[(Arc<str>, Value)]>),
 }
 
@@ -107,34 +110,12 @@ fn as_object<S: Serializer>(
     serializer.collect_map(fields.iter().map(|(name, value)| (name, value)))
 }
 
-impl fmt::Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Value::Number(number) => write!(f, "{number}"),
-            Value::Text(text) => f.write_str(text),
-            Value::Set(items) => write!(f, "[{}]", joined(items.iter(), ", ")),
-            Value::Record(fields) => {
-                let fields = fields.iter().map(|(name, value)| format!("{name} {value}"));
-                f.write_str(&joined(fields, ", "))
-            }
-        }
-    }
-}
-
 impl<'de> Deserialize<'de> for Value {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Value, D::Error> {
         let json = Json::deserialize(deserializer)?;
         Value::of(&json).map_err(|wrong| {
-            let found = match wrong {
-                Json::Null => de::Unexpected::Unit,
-                Json::Bool(truth) => de::Unexpected::Bool(*truth),
-                Json::Number(number) => de::Unexpected::Float(number.as_f64().unwrap_or_default()),
-                Json::String(text) => de::Unexpected::Str(text),
-                Json::Array(_) => de::Unexpected::Seq,
-                Json::Object(_) => de::Unexpected::Map,
-            };
             let expected = "a whole number, a text, or a list or an object of those";
-            de::Error::invalid_type(found, &expected)
+            de::Error::invalid_type(unexpected(wrong), &expected)
         })
     }
 }

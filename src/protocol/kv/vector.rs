@@ -7,7 +7,7 @@
 //! Fonte and Gonçalves, *Dotted Version Vectors: Logical Clocks for Optimistic Replication*, 2010).
 
 use crate::base::words::joined;
-use crate::base::{ClientId, Display, Micros, NodeId, Schema, SerializeDisplay};
+use crate::base::{ClientId, DebugDisplay, Display, Micros, NodeId, Schema, SerializeDisplay};
 use crate::protocol::validate::NUMBER_MAX;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ use std::fmt;
 ///
 /// A replica that has lost its disk gets a new name. Under its old name, the other replicas may
 /// still count writes that it no longer knows.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, DebugDisplay)]
 pub struct Actor(u64);
 
 impl Actor {
@@ -65,12 +65,6 @@ impl fmt::Display for Actor {
     }
 }
 
-impl fmt::Debug for Actor {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(self, f)
-    }
-}
-
 /// One single write: the actor that counted it, and its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display, SerializeDisplay)]
 #[display("{actor}:{counter}")]
@@ -95,13 +89,14 @@ pub enum Causality {
 }
 
 /// For each actor, how many of its writes are known. An actor without an entry counts 0.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Schema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Schema, Display)]
 #[schemars(
     with = "BTreeMap<String, u64>",
     extend("additionalProperties" = { "type": "integer", "minimum": 0, "maximum": NUMBER_MAX }),
     description = "How many writes of each actor are known. An actor is a node, `node@born_ms` after \
                    it lost its disk, or `c` and a client's number."
 )]
+#[display("{{{}}}", joined(self.iter().map(|(actor, counter)| Dot { actor, counter }), " "))]
 pub struct VersionVector {
     /// Sorted by actor; no counter is 0.
     entries: Vec<(Actor, u64)>,
@@ -256,13 +251,6 @@ impl FromIterator<(Actor, u64)> for VersionVector {
             vector.raise(actor, counter);
         }
         vector
-    }
-}
-
-impl fmt::Display for VersionVector {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let dots = self.iter().map(|(actor, counter)| Dot { actor, counter });
-        write!(f, "{{{}}}", joined(dots, " "))
     }
 }
 

@@ -1,10 +1,8 @@
 //! One version of a value, and the write that made it.
 
 use super::value::Value;
-use crate::base::{Digest, Display, Micros, NodeId, RequestId, Schema, SerializeDisplay};
+use crate::base::{Digest, Display, HashAs, Micros, NodeId, RequestId, Schema, SerializeDisplay};
 use serde::{Deserialize, Deserializer, Serialize, de};
-use std::fmt;
-use std::hash::{Hash, Hasher};
 
 /// Identifies a write independently of all vectors, for readers and for checkers. Ordered by
 /// timestamp, which decides when the last writer wins.
@@ -50,7 +48,9 @@ impl<'de> Deserialize<'de> for WriteId {
 }
 
 /// The value that one write has stored.
-#[derive(Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, PartialEq, Eq, Serialize, HashAs, Display)]
+#[hash(id, digest)]
+#[display("{}", value.as_ref().map_or("deleted".into(), Value::to_string))]
 pub struct Version {
     id: WriteId,
     value: Option<Value>,
@@ -85,20 +85,5 @@ impl Version {
     /// The versions that its client had read.
     pub fn read(&self) -> &[WriteId] {
         &self.read
-    }
-}
-
-impl Hash for Version {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.id, self.digest).hash(state);
-    }
-}
-
-impl fmt::Display for Version {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.value {
-            Some(value) => fmt::Display::fmt(value, f),
-            None => f.write_str("deleted"),
-        }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::state::{Call, CallKind, Kv};
 use super::{Item, Resolver, Value, VersionVector, WriteId};
+use crate::base::wiring::summary;
 use crate::base::{DescribeChoices, NodeId, Schema};
 use serde::Serialize;
 
@@ -207,22 +208,21 @@ fn call_view(kv: &Kv, call: &Call) -> CallView {
     }
 }
 
-/// The names of the numbers that [`summary`] writes. The epoch is how often the ring has changed.
-pub(super) const SUMMARY: &[&str] =
-    &["role", "epoch", "keys", "conflicts", "owed", "graves", "writes", "suspects", "calls"];
-
-pub(super) fn summary(kv: &Kv, out: &mut Vec<f64>) {
-    out.extend([
-        f64::from(role(kv) as u8),
-        kv.table().changes() as f64,
-        kv.store().len() as f64,
-        kv.disk.conflicts.len() as f64,
-        kv.owed().len() as f64,
-        kv.disk.graves.len() as f64,
-        kv.writes() as f64,
-        kv.suspects().len() as f64,
-        kv.calls.len() as f64,
-    ]);
+summary! {
+    /// The epoch is how often the ring has changed.
+    fn summary(kv: &Kv) {
+        [
+            role: role(kv) as u8,
+            epoch: kv.table().changes(),
+            keys: kv.store().len(),
+            conflicts: kv.disk.conflicts.len(),
+            owed: kv.owed().len(),
+            graves: kv.disk.graves.len(),
+            writes: kv.writes(),
+            suspects: kv.suspects().len(),
+            calls: kv.calls.len(),
+        ]
+    }
 }
 
 /// Roughly how many bytes a clone does not share.

@@ -2,18 +2,11 @@
 
 use super::garbage::garbage;
 use super::message::Message;
+use crate::base::wiring::described_kinds;
 use crate::base::{Cost, Draws, Wire};
 
 impl Wire for Message {
-    const KINDS: &'static [&'static str] = Self::NAMES;
-
-    fn kind(&self) -> usize {
-        self.place()
-    }
-
-    fn is_reply(&self) -> bool {
-        Self::DESCRIBED[self.place()].reply
-    }
+    described_kinds!();
 
     /// One more than the node that accepted the newest of the versions; 0 if there are none.
     fn epoch(&self) -> u64 {

@@ -132,9 +132,9 @@ impl Kv {
         let by_time = self.options.resolver == Resolver::Lww;
         // Section 4.4: the new version replaces what its client has read, and is concurrent with the
         // rest.
-        let replaced = if by_time || self.is(Mutant::KeepDominated) {
+        let replaced = if by_time || self.options.is(Mutant::KeepDominated) {
             VersionVector::new()
-        } else if self.is(Mutant::DropConcurrent) {
+        } else if self.options.is(Mutant::DropConcurrent) {
             siblings.clock()
         } else {
             read.clone()

@@ -1,5 +1,6 @@
 //! The requests and responses of the lock manager.
 
+use crate::base::words::flag;
 use crate::base::{ClientId, Display, Micros, Schema, counted};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -32,9 +33,11 @@ impl Mode {
 }
 
 /// The parameters of a request for a lock.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[schemars(rename = "LockTerms")]
 #[serde(default, deny_unknown_fields)]
+#[display("{}{}", flag(*mode == Mode::Shared, "shared"),
+    timeout.map_or(String::new(), |it| format!(" within {} ms", it.as_ms())))]
 pub struct Terms {
     /// The lock mode.
     pub mode: Mode,
@@ -48,25 +51,34 @@ pub struct Terms {
 }
 
 /// A client's request, or a timeout that the leader proposes.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum LockOp {
     /// Asks for a lock, and waits in its queue if necessary: `{ "acquire": ["a", { … }] }`.
+    #[display("acquire {_0}{_1}")]
     Acquire(Arc<str>, #[serde(default)] Terms),
     /// Asks for a lock, and does not wait.
+    #[display("try {_0}{_1}")]
     TryAcquire(Arc<str>, #[serde(default)] Terms),
     /// Releases a lock once. If a token is given, it must be the token of the grant.
+    #[display(if _1.is_none(), "release {_0}")]
+    #[display("release {_0} token {}", _1.unwrap_or_default())]
     Release(Arc<str>, #[serde(default)] Option<u64>),
     /// Renews the session.
+    #[display("renew")]
     Renew,
     /// Writes a value to a protected resource under a fencing token.
+    #[display("write {_0} {_2} token {_1}")]
     Write(Arc<str>, u64, i64),
     /// Reads a protected resource.
+    #[display("read {_0}")]
     Read(Arc<str>),
     /// Returns the holders and the queue of a lock.
+    #[display("inspect {_0}")]
     Inspect(Arc<str>),
     /// A session has timed out at the leader. This has no effect if a later entry has renewed it.
     #[serde(skip_deserializing)]
+    #[display("expire c{client}")]
     Expire {
         /// The client whose session has timed out.
         client: ClientId,
@@ -75,6 +87,7 @@ pub enum LockOp {
     },
     /// A waiting request has timed out.
     #[serde(skip_deserializing)]
+    #[display("end wait of c{client}")]
     EndWait {
         /// The client.
         client: ClientId,
@@ -106,33 +119,6 @@ impl LockOp {
             }
             LockOp::Write(_, 0, _) => Some(Error::NoToken),
             _ => None,
-        }
-    }
-}
-
-impl fmt::Display for LockOp {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let asked = |f: &mut fmt::Formatter<'_>, verb: &str, name: &str, terms: &Terms| {
-            write!(f, "{verb} {name}")?;
-            if terms.mode == Mode::Shared {
-                f.write_str(" shared")?;
-            }
-            match terms.timeout {
-                Some(timeout) => write!(f, " within {} ms", timeout.as_ms()),
-                None => Ok(()),
-            }
-        };
-        match self {
-            LockOp::Acquire(name, terms) => asked(f, "acquire", name, terms),
-            LockOp::TryAcquire(name, terms) => asked(f, "try", name, terms),
-            LockOp::Release(name, None) => write!(f, "release {name}"),
-            LockOp::Release(name, Some(token)) => write!(f, "release {name} token {token}"),
-            LockOp::Renew => f.write_str("renew"),
-            LockOp::Write(name, token, value) => write!(f, "write {name} {value} token {token}"),
-            LockOp::Read(name) => write!(f, "read {name}"),
-            LockOp::Inspect(name) => write!(f, "inspect {name}"),
-            LockOp::Expire { client, .. } => write!(f, "expire c{client}"),
-            LockOp::EndWait { client, .. } => write!(f, "end wait of c{client}"),
         }
     }
 }

@@ -39,13 +39,6 @@ pub struct Options {
     pub mutant: Option<Mutant>,
 }
 
-impl Options {
-    /// Whether `mutant` is the one that is switched on.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-}
-
 impl Switches for Options {
     const DESCRIBED: &'static [OptionInfo] = Options::DESCRIBED;
 

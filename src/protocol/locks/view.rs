@@ -144,6 +144,12 @@ fn waits_at(name: &Arc<str>, lock: &Lock, queue: &[&Waiter], place: usize) -> Ve
     edges
 }
 
+impl Serialize for LockTable {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        LockTableView::of(self).serialize(serializer)
+    }
+}
+
 impl LockTableView {
     fn of(table: &LockTable) -> LockTableView {
         let named: BTreeMap<_, _> = table.locks().collect();
@@ -184,12 +190,6 @@ impl LockTableView {
             waits,
             deadlock,
         }
-    }
-}
-
-impl Serialize for LockTable {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        LockTableView::of(self).serialize(serializer)
     }
 }
 

@@ -1,8 +1,8 @@
 //! The default state machine: named registers, each of which holds a whole number or nothing.
 
 use super::traits::{Answer, NoFact, StateMachine, Step};
-use crate::base::{ClientId, Display, Draws, Micros, RequestId, Schema, schema};
-use serde::{Deserialize, Serialize, Serializer};
+use crate::base::{ClientId, Display, Draws, Micros, RequestId, Schema, SerializeAs, schema};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -25,28 +25,21 @@ pub enum KvOp {
 }
 
 /// The output of an operation on a register.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Display, SerializeAs)]
 pub enum KvOutput {
     /// The write or the deletion is done. In JSON `"ok"`.
     #[display("ok")]
+    #[json("ok")]
     Ok,
     /// The value that a read has found. In JSON the number, or `null` for nothing.
     #[display(if _0.is_none(), "nothing")]
     #[display("{}", _0.unwrap_or_default())]
+    #[json(_0)]
     Value(Option<i64>),
     /// Whether a compare-and-swap has found the expected value. In JSON a boolean.
     #[display("{}", if *_0 { "swapped" } else { "not swapped" })]
+    #[json(_0)]
     Swapped(bool),
-}
-
-impl Serialize for KvOutput {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            KvOutput::Ok => serializer.serialize_str("ok"),
-            KvOutput::Value(value) => value.serialize(serializer),
-            KvOutput::Swapped(done) => serializer.serialize_bool(*done),
-        }
-    }
 }
 
 schema!(KvOutput as "KvOutput" {

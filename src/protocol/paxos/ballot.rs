@@ -1,14 +1,15 @@
 //! Ballots, and sets of acceptors.
 
 use crate::base::words::listed;
-use crate::base::{Display, NodeId, schema};
-use serde::{Serialize, Serializer};
+use crate::base::{Display, NodeId, SerializeAs, schema};
 
 /// The number of a ballot: a round and the proposer's node, compared as a pair. So two proposers
 /// never share a ballot (Parliament, 2.2: "a ballot number is a pair consisting of an integer and a
 /// priest's name, using a lexicographical ordering").
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Display, SerializeAs)]
 #[display("{round}.{node}")]
+#[json(if *round == 0, None::<()>)]
+#[json(format_args!("{self}"))]
 pub struct Ballot {
     /// The round, from 1. Only [`Ballot::NONE`] has round 0.
     pub round: u32,
@@ -44,16 +45,6 @@ impl Ballot {
     }
 }
 
-impl Serialize for Ballot {
-    /// `"4.2"`, or null for none.
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self.some() {
-            Some(ballot) => serializer.collect_str(&ballot),
-            None => serializer.serialize_none(),
-        }
-    }
-}
-
 schema!(Ballot as "PaxosBallot" {
     "description": "A ballot's round and node, `\"4.2\"`; null for none.",
     "type": ["string", "null"],
@@ -61,7 +52,8 @@ schema!(Ballot as "PaxosBallot" {
 });
 
 /// A set of nodes, such as the acceptors that have voted.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, SerializeAs)]
+#[json(self.nodes().collect::<Vec<_>>())]
 pub struct Voters(u128);
 
 impl Voters {
@@ -110,12 +102,6 @@ impl FromIterator<NodeId> for Voters {
             voters.insert(node);
         }
         voters
-    }
-}
-
-impl Serialize for Voters {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.nodes())
     }
 }
 

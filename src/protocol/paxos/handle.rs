@@ -3,6 +3,7 @@
 use super::effects::Handler;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
+use crate::base::wiring::shown_by;
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, TestSetup,
@@ -23,12 +24,12 @@ impl Core for Paxos {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::SUMMARY;
+    shown_by!(view);
+
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
     const WORKLOADS: &'static [&'static str] =
         &["register", "registers", "writes", "reads", "proposals"];
-
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
@@ -68,18 +69,6 @@ impl Core for Paxos {
         self.crash()
     }
 
-    fn view(&self) -> View {
-        View::of(self)
-    }
-
-    fn glance(&self, out: &mut Vec<f64>) {
-        view::summary(self, out);
-    }
-
-    fn weight(&self) -> usize {
-        view::weight(self)
-    }
-
     fn workload(workload: usize, (): &(), client: ClientId, n: u64, rng: &mut Draws) -> Op {
         if workload < KvMachine::WORKLOADS.len() {
             return Op::Machine(KvMachine::workload(workload, &(), client, n, rng));
@@ -117,11 +106,7 @@ impl Core for Paxos {
         Details {
             epoch: "proposer of the ballot",
             heartbeats: "Heartbeat and HeartbeatReply",
-            options: Options::DESCRIBED.to_vec(),
-            messages: Message::DESCRIBED.to_vec(),
-            roles: RoleName::DESCRIBED.to_vec(),
-            facts: Milestone::FACTS.to_vec(),
-            ..Details::default()
+            ..Details::of::<Options, Message, RoleName, Milestone>()
         }
     }
 

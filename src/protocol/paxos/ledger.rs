@@ -2,14 +2,13 @@
 //! slots.
 
 use super::value::Value;
-use crate::base::{Seq, schema};
+use crate::base::{Seq, SerializeAs, schema};
 use crate::protocol::machine::{KvMachine, Replicated};
-use serde::ser::SerializeStruct;
-use serde::{Serialize, Serializer};
 use std::sync::Arc;
 
 /// The replicated state after a slot. It replaces the slots up to there (Live, section 5.5).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, SerializeAs)]
+#[json({ slot, machine: state.machine, sessions: state.sessions.len() })]
 pub struct Snapshot {
     /// The last slot that it covers.
     pub slot: u64,
@@ -17,16 +16,6 @@ pub struct Snapshot {
     pub chain: u64,
     /// The machine and the clients' sessions.
     pub state: Replicated<KvMachine>,
-}
-
-impl Serialize for Snapshot {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("Snapshot", 3)?;
-        record.serialize_field("slot", &self.slot)?;
-        record.serialize_field("machine", &self.state.machine)?;
-        record.serialize_field("sessions", &self.state.sessions.len())?;
-        record.end()
-    }
 }
 
 schema!(Snapshot as "PaxosSnapshot" with machine: KvMachine {

@@ -1,8 +1,9 @@
 //! What nodes send to each other: the four messages of a ballot, and those that spread its result.
 
 use super::{Ballot, Snapshot, Value, Values};
-use crate::base::{DescribeMessages, Schema, schema};
-use serde::{Serialize, Serializer};
+use crate::base::words::flag;
+use crate::base::{DescribeMessages, Display, Schema, SerializeAs, schema};
+use serde::Serialize;
 use std::sync::Arc;
 
 /// A message between nodes. Copies share its large parts.
@@ -110,7 +111,8 @@ pub struct Promise {
 }
 
 /// Reports, shared.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, SerializeAs)]
+#[json(self.as_slice())]
 pub struct Reports(Option<Arc<[Report]>>);
 
 impl Reports {
@@ -127,17 +129,13 @@ impl FromIterator<Report> for Reports {
     }
 }
 
-impl Serialize for Reports {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.as_slice())
-    }
-}
-
 schema!(Reports as "PaxosReports" like Vec<Report>);
 
 /// What an acceptor reports about a slot.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "PaxosReport")]
+#[display(if ballot.is_none(), "{slot} {value}{}", flag(*chosen, "chosen"))]
+#[display("{slot} {value}@{ballot}{}", flag(*chosen, "chosen"))]
 pub struct Report {
     /// The slot.
     pub slot: u64,

@@ -91,11 +91,6 @@ pub struct Options {
 }
 
 impl Options {
-    /// Whether the rule of `mutant` is left out.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-
     /// Whether a single value is decided.
     pub fn is_single(&self) -> bool {
         self.mode == Mode::Single

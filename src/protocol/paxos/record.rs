@@ -2,13 +2,13 @@
 //! such notes on the back of their ledgers (Parliament, 2.2).
 
 use super::{Ballot, Value, Voters};
-use crate::base::NodeId;
-use std::hash::{Hash, Hasher};
+use crate::base::{Identity, NodeId};
 use std::sync::Arc;
 
 /// A node's notes on the latest ballots, in order. No decision depends on them, so two nodes that
 /// differ only in their records are equal.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Identity)]
+#[identity()]
 pub(super) struct Record(Arc<Vec<Notes>>);
 
 /// What a node did in a ballot.
@@ -53,16 +53,4 @@ impl Record {
         }
         &mut ballots[place]
     }
-}
-
-impl PartialEq for Record {
-    fn eq(&self, _: &Record) -> bool {
-        true
-    }
-}
-
-impl Eq for Record {}
-
-impl Hash for Record {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
 }

@@ -1,12 +1,10 @@
 //! What clients ask, and how nodes answer them.
 
 use super::value::Value;
-use crate::base::{Display, InvalidValue, NodeId, Schema};
+use crate::base::{Display, HashAs, InvalidValue, NodeId, Schema, SerializeAs};
 use crate::protocol::machine::{KvOp, KvOutput};
 use serde::de::{self, Unexpected};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use std::fmt;
-use std::hash::{Hash, Hasher};
+use serde::{Deserialize, Deserializer, Serialize};
 use std::sync::Arc;
 
 /// What a client asks.
@@ -74,59 +72,27 @@ impl<'de> Deserialize<'de> for Op {
 }
 
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, HashAs, SerializeAs, Display)]
 pub enum Reply {
-    /// Single-decree: the chosen value. In JSON its text.
+    /// Single-decree: the chosen value.
+    #[display("{_0}")]
+    #[json(_0)]
     Chosen(Value),
-    /// The machine's output. In JSON only that.
+    /// The machine's output.
+    #[display("{_0}")]
+    #[json(_0)]
     Done(KvOutput),
-    /// The client must ask another node: the leader, if it is known. In JSON
-    /// `{ "not_leader": number or null }`.
+    /// The client must ask another node: the leader, if it is known.
+    #[display(if _0.is_none(), "ask another node")]
+    #[display("ask node {}", _0.unwrap_or_default())]
+    #[json({ not_leader: _0 })]
     NotLeader(Option<NodeId>),
-    /// The operation is not possible. In JSON `{ "refused": "why" }`.
+    /// The operation is not possible. The reason is not hashed, so that its words can change
+    /// without changing a trace hash.
+    #[display("refused: {_0}")]
+    #[json({ refused: _0 })]
+    #[hash()]
     Refused(&'static str),
-}
-
-/// Leaves out the reason of a refusal, so that its words can change without changing a trace hash.
-impl Hash for Reply {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        std::mem::discriminant(self).hash(state);
-        match self {
-            Reply::Chosen(value) => value.hash(state),
-            Reply::Done(output) => output.hash(state),
-            Reply::NotLeader(leader) => leader.hash(state),
-            Reply::Refused(_) => {}
-        }
-    }
-}
-
-impl fmt::Display for Reply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reply::Chosen(value) => fmt::Display::fmt(value, f),
-            Reply::Done(output) => fmt::Display::fmt(output, f),
-            Reply::NotLeader(Some(leader)) => write!(f, "ask node {leader}"),
-            Reply::NotLeader(None) => f.write_str("ask another node"),
-            Reply::Refused(why) => write!(f, "refused: {why}"),
-        }
-    }
-}
-
-impl Serialize for Reply {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        #[serde(rename_all = "snake_case")]
-        enum Other {
-            NotLeader(Option<NodeId>),
-            Refused(&'static str),
-        }
-        match self {
-            Reply::Chosen(value) => value.serialize(serializer),
-            Reply::Done(output) => output.serialize(serializer),
-            Reply::NotLeader(leader) => Other::NotLeader(*leader).serialize(serializer),
-            Reply::Refused(why) => Other::Refused(why).serialize(serializer),
-        }
-    }
 }
 
 #[cfg(test)]

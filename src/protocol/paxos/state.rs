@@ -6,7 +6,7 @@ use super::lease::Grant;
 use super::ledger::Ledger;
 use super::proposer::{Phase, Proposer};
 use super::{Ballot, Mutant, Options, Value};
-use crate::base::{Context, DescribeChoices, Micros, NodeId};
+use crate::base::{Context, DescribeChoices, Micros, NodeId, Timers};
 use crate::protocol::machine::KvMachine;
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub struct Disk {
 }
 
 /// A node's timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Timers)]
 pub enum Timer {
     /// Single-decree: a ballot has failed, or the wait after a refusal is over. The node tries a
     /// higher ballot.
@@ -33,12 +33,6 @@ pub enum Timer {
     Election,
     /// Multi-Paxos: the leader sends a message to every node.
     Heartbeat,
-}
-
-impl Timer {
-    /// Every timer.
-    pub const ALL: &'static [Timer] =
-        &[Timer::Ballot, Timer::Ask, Timer::Election, Timer::Heartbeat];
 }
 
 /// What a node is doing, for the outside.

@@ -1,21 +1,22 @@
 //! What is chosen: a text in single-decree Paxos, a command of the machine in Multi-Paxos.
 
 use crate::base::words::first_of;
-use crate::base::{Digest, Display, RequestId, SerializeDisplay, schema};
+use crate::base::{Digest, Display, Identity, RequestId, SerializeDisplay, schema};
 use crate::protocol::machine::KvOp;
 use serde::Serialize;
-use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// What a value asks for.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Display)]
 pub enum Command {
     /// Nothing. A new leader fills gaps with it (Simple, section 3).
+    #[display("no-op")]
     Noop,
     /// The text that a client proposes in single-decree Paxos.
+    #[display("{_0}")]
     Text(Arc<str>),
     /// A client's operation on the replicated machine.
+    #[display("{op}")]
     Machine {
         /// The client's request.
         id: RequestId,
@@ -32,7 +33,9 @@ struct Body {
 
 /// A value that can be proposed. Values are compared by their digests, and clones share their
 /// content.
-#[derive(Clone, Debug, SerializeDisplay)]
+#[derive(Clone, Debug, SerializeDisplay, Identity, Display)]
+#[identity(_0.digest)]
+#[display("{}", _0.command)]
 pub struct Value(Arc<Body>);
 
 impl Value {
@@ -65,30 +68,6 @@ impl Value {
     /// Whether it changes nothing.
     pub fn is_noop(&self) -> bool {
         self.0.command == Command::Noop
-    }
-}
-
-impl PartialEq for Value {
-    fn eq(&self, other: &Value) -> bool {
-        self.0.digest == other.0.digest
-    }
-}
-
-impl Eq for Value {}
-
-impl Hash for Value {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.digest.hash(state);
-    }
-}
-
-impl fmt::Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.command() {
-            Command::Noop => f.write_str("no-op"),
-            Command::Text(text) => f.write_str(text),
-            Command::Machine { op, .. } => fmt::Display::fmt(op, f),
-        }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::proposer::{Attempt, Phase};
 use super::record::Notes;
 use super::{Ballot, Mode, Paxos, Reads, Report, RoleName, Value, Voters};
+use crate::base::wiring::summary;
 use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::KvMachine;
 use serde::Serialize;
@@ -255,52 +256,36 @@ fn slots(paxos: &Paxos) -> Vec<SlotView> {
     paxos.acceptor.reports(first, ledger).map(view).collect()
 }
 
-/// The names of the numbers that [`summary`] writes, in order. The leader is -1 if there is none,
-/// and the round is 0 if there is no ballot.
-pub(super) const SUMMARY: &[&str] = &[
-    "role",
-    "epoch",
-    "round",
-    "of",
-    "votes",
-    "needed",
-    "accepted_round",
-    "accepted_of",
-    "executed",
-    "last",
-    "leader",
-    "backs_off",
-    "single",
-];
-
-/// The epoch is that of the node's own ballot, if it works on one, else that of the ballot that it
-/// has promised.
-pub(super) fn summary(paxos: &Paxos, out: &mut Vec<f64>) {
-    let [first, second] = paxos.own_quorums();
-    let (ballot, votes, needed) = match &paxos.proposer.attempt {
-        None => (paxos.promised().max(paxos.leader_ballot), 0, second),
-        Some(attempt) if matches!(attempt.phase, Phase::Preparing(_)) => {
-            (attempt.ballot, attempt.promised.len(), first)
-        }
-        Some(attempt) => (attempt.ballot, voters(paxos, attempt).len(), second),
-    };
-    let slot = if paxos.is_single() { 1 } else { paxos.learner.next() };
-    let accepted = paxos.accepted(slot).map_or(Ballot::NONE, |vote| vote.ballot);
-    out.extend([
-        f64::from(paxos.role() as u8),
-        ballot.epoch() as f64,
-        f64::from(ballot.round),
-        f64::from(ballot.node.0),
-        votes as f64,
-        needed as f64,
-        f64::from(accepted.round),
-        f64::from(accepted.node.0),
-        paxos.executed() as f64,
-        last(paxos) as f64,
-        paxos.leader.map_or(-1.0, |node| f64::from(node.0)),
-        f64::from(u8::from(paxos.proposer.backs_off)),
-        f64::from(u8::from(paxos.is_single())),
-    ]);
+summary! {
+    /// The ballot is the node's own, if it works on one, else the one that it has promised. The
+    /// leader is -1 if there is none, and a round is 0 if there is no ballot.
+    fn summary(paxos: &Paxos) {
+        let [first, second] = paxos.own_quorums();
+        let (ballot, votes, needed) = match &paxos.proposer.attempt {
+            None => (paxos.promised().max(paxos.leader_ballot), 0, second),
+            Some(attempt) if matches!(attempt.phase, Phase::Preparing(_)) => {
+                (attempt.ballot, attempt.promised.len(), first)
+            }
+            Some(attempt) => (attempt.ballot, voters(paxos, attempt).len(), second),
+        };
+        let slot = if paxos.is_single() { 1 } else { paxos.learner.next() };
+        let accepted = paxos.accepted(slot).map_or(Ballot::NONE, |vote| vote.ballot);
+        [
+            role: paxos.role() as u8,
+            epoch: ballot.epoch(),
+            round: ballot.round,
+            of: ballot.node.0,
+            votes: votes,
+            needed: needed,
+            accepted_round: accepted.round,
+            accepted_of: accepted.node.0,
+            executed: paxos.executed(),
+            last: last(paxos),
+            leader: paxos.leader.map_or(-1, |node| i32::from(node.0)),
+            backs_off: u8::from(paxos.proposer.backs_off),
+            single: u8::from(paxos.is_single()),
+        ]
+    }
 }
 
 /// Roughly how many bytes a clone does not share: the last chunks of the logs, the lists of their

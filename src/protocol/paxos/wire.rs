@@ -1,6 +1,7 @@
 //! Messages on the network: how they read, and which ones no correct node sends.
 
 use super::{Accept, Ballot, Message, Promise, Report, Snapshot, Value, Values};
+use crate::base::wiring::described_kinds;
 use crate::base::words::first_of;
 use crate::base::{Draws, NodeId, Wire};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
@@ -11,15 +12,7 @@ use std::sync::Arc;
 pub(super) const SLOTS_MAX: usize = 1 << 20;
 
 impl Wire for Message {
-    const KINDS: &'static [&'static str] = Self::NAMES;
-
-    fn kind(&self) -> usize {
-        self.place()
-    }
-
-    fn is_reply(&self) -> bool {
-        Self::DESCRIBED[self.place()].reply
-    }
+    described_kinds!();
 
     fn epoch(&self) -> u64 {
         match self {
@@ -86,16 +79,6 @@ impl fmt::Display for Message {
             Message::HeartbeatReply { lease, .. } => write!(f, " lease={lease}"),
             Message::Install { snapshot } => write!(f, " slot={}", snapshot.slot),
         }
-    }
-}
-
-impl fmt::Display for Report {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.slot, self.value)?;
-        if let Some(ballot) = self.ballot.some() {
-            write!(f, "@{ballot}")?;
-        }
-        f.write_str(if self.chosen { " chosen" } else { "" })
     }
 }
 

@@ -1,12 +1,12 @@
 //! SHA-256 digests of values, the same on every machine.
 
-use crate::base::{SerializeDisplay, schema};
+use crate::base::{DebugDisplay, SerializeDisplay, schema};
 use sha2::Digest as _;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// A SHA-256 digest. JSON and text show its first eight hexadecimal digits.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, SerializeDisplay)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, SerializeDisplay, DebugDisplay)]
 pub struct Digest(pub [u8; 32]);
 
 impl Digest {
@@ -42,12 +42,6 @@ impl fmt::Display for Digest {
             return f.write_str("null");
         }
         self.0[..4].iter().try_for_each(|byte| write!(f, "{byte:02x}"))
-    }
-}
-
-impl fmt::Debug for Digest {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(self, f)
     }
 }
 

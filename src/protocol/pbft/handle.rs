@@ -11,6 +11,7 @@ use super::{
     Authentication, Body, Disk, Invariants, KeyRing, Keys, Message, Milestone, Note, Party, Pbft,
     Reply, Request, RoleName, Sealed, Stamp, Timer, Way,
 };
+use crate::base::wiring::shown_by;
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, Target, TestSetup,
@@ -32,7 +33,8 @@ impl Core for Pbft {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::SUMMARY;
+    shown_by!(view);
+
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = KvMachine::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;
@@ -81,18 +83,6 @@ impl Core for Pbft {
         self.disk
     }
 
-    fn view(&self) -> View {
-        View::of(self)
-    }
-
-    fn glance(&self, out: &mut Vec<f64>) {
-        view::summary(self, out);
-    }
-
-    fn weight(&self) -> usize {
-        view::weight(self)
-    }
-
     fn workload(workload: usize, _: &Memory, client: ClientId, n: u64, rng: &mut Draws) -> KvOp {
         KvMachine::workload(workload, &(), client, n, rng)
     }
@@ -138,12 +128,9 @@ impl Core for Pbft {
             epoch: "view",
             heartbeats: "Status",
             nodes_most: REPLICAS_MAX as u16,
-            options: Options::DESCRIBED.to_vec(),
-            messages: Kind::DESCRIBED.to_vec(),
-            roles: RoleName::DESCRIBED.to_vec(),
             conducts: Way::DESCRIBED.to_vec(),
             refusals: refusals::ALL.to_vec(),
-            facts: Milestone::FACTS.to_vec(),
+            ..Details::of::<Options, Kind, RoleName, Milestone>()
         }
     }
 
@@ -202,7 +189,7 @@ impl Pbft {
     fn validate(&self, message: &Message) -> Validity {
         message.validate(self.replicas, u64::from(self.options.window))?;
         ensure(message.sender() != Some(self.me), "a message in this node's own name")?;
-        if self.is(Mutant::NoAuthentication) || message.is_authentic(&self.keys, self.me) {
+        if self.options.is(Mutant::NoAuthentication) || message.is_authentic(&self.keys, self.me) {
             return Ok(());
         }
         Err(match (message, self.options.auth) {
@@ -214,12 +201,13 @@ impl Pbft {
 
     /// Whether a request is from its client.
     pub(super) fn is_from_client(&self, request: &Request) -> bool {
-        self.is(Mutant::NoAuthentication)
+        self.options.is(Mutant::NoAuthentication)
             || request.is_authentic(&self.keys, Party::Replica(self.me))
     }
 
     /// Whether a sealed message is from the replica that it names.
     pub(super) fn is_from_sender<T: Body>(&self, sealed: &Sealed<T>) -> bool {
-        self.is(Mutant::NoAuthentication) || sealed.holds(&self.keys, Party::Replica(self.me))
+        self.options.is(Mutant::NoAuthentication)
+            || sealed.holds(&self.keys, Party::Replica(self.me))
     }
 }

@@ -6,14 +6,13 @@
 
 use super::cache::SignatureCache;
 use super::{Authentication, Digest, Party, Proof};
-use crate::base::{ClientId, NodeId};
+use crate::base::{ClientId, Identity, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The keys of one run. A client's keys are made when they are first needed.
@@ -237,28 +236,11 @@ fn mac(key: &Hmac<Sha256>, content: &Digest) -> u128 {
     code.first_chunk().map_or(0, |half| u128::from_le_bytes(*half))
 }
 
-/// The keys of a run, as a field of its options. No scenario contains them.
-#[derive(Clone, Default)]
+/// The keys of a run, as a field of its options. No scenario contains them. They follow from the
+/// seed and the other options, so they never tell two values apart.
+#[derive(Clone, Debug, Default, Identity)]
+#[identity()]
 pub struct KeyRing(pub(super) Option<Arc<Keys>>);
-
-impl PartialEq for KeyRing {
-    /// Keys follow from the seed and the other options.
-    fn eq(&self, _: &KeyRing) -> bool {
-        true
-    }
-}
-
-impl Eq for KeyRing {}
-
-impl Hash for KeyRing {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
-impl fmt::Debug for KeyRing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(&self.0, f)
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -1,18 +1,31 @@
 //! Messages between replicas. Those of sections 4.2 to 4.4 have their names from there; others
 //! replace what the network lost.
 
-use super::request::{Request, digest_of};
+use super::request::{Answer, Request, digest_of};
 use super::{Body, Digest, Keys, Party, Sealed};
-use crate::base::{NodeId, SerializeDisplay};
+use crate::base::{Display, HashAs, NodeId, SerializeAs, SerializeDisplay};
 use crate::protocol::machine::{KvMachine, Replicated};
-use serde::{Serialize, Serializer, ser::SerializeMap, ser::SerializeStruct};
-use std::fmt::{self, Display};
+use serde::Serialize;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+/// Gives each kind of content its number in seals.
+macro_rules! bodies {
+    ($($body:ty = $kind:literal),+) => {
+        $(impl Body for $body { const KIND: u8 = $kind; })+
+    };
+}
+
+// A client's request has number 8.
+bodies! {
+    PrePrepare = 1, Vote = 2, Checkpoint = 3, ViewChange = 4, NewView = 5, State = 6, Note = 7,
+    Answer = 9
+}
+
 /// PRE-PREPARE (section 4.2): the primary assigns a sequence number to a request. The seal covers
 /// the request's digest and not the request itself.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, HashAs)]
+#[hash(view, seq, digest)]
 pub struct PrePrepare {
     /// The view.
     pub view: u64,
@@ -31,16 +44,6 @@ impl PrePrepare {
     }
 }
 
-impl Body for PrePrepare {
-    const KIND: u8 = 1;
-}
-
-impl Hash for PrePrepare {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.view, self.seq, self.digest).hash(state);
-    }
-}
-
 /// The two phases in which replicas vote (section 4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
@@ -51,7 +54,8 @@ pub enum Phase {
 }
 
 /// PREPARE or COMMIT (section 4.2).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, HashAs)]
+#[hash(*phase as u8, view, seq, digest)]
 pub struct Vote {
     /// The phase.
     #[serde(skip)]
@@ -64,17 +68,6 @@ pub struct Vote {
     pub digest: Digest,
 }
 
-impl Body for Vote {
-    const KIND: u8 = 2;
-}
-
-impl Hash for Vote {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let phase = self.phase as u8;
-        (phase, self.view, self.seq, self.digest).hash(state);
-    }
-}
-
 /// CHECKPOINT (section 4.3): the state after number `seq` has this digest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Checkpoint {
@@ -82,10 +75,6 @@ pub struct Checkpoint {
     pub seq: u64,
     /// The digest of the state.
     pub digest: Digest,
-}
-
-impl Body for Checkpoint {
-    const KIND: u8 = 3;
 }
 
 /// Proves that a request is prepared: the pre-prepare, and matching prepares of backups (section
@@ -99,7 +88,10 @@ pub struct Certificate {
 }
 
 /// What a view change reports about one number.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, SerializeAs)]
+#[json(if proof.is_none(), { seq, view, digest, request: Shown(request.as_deref()) })]
+#[json({ seq, view, digest, request: Shown(request.as_deref()),
+    prepares: proof.as_ref().map(|proof| proof.prepares.len()) })]
 pub struct Claim {
     /// The number.
     pub seq: u64,
@@ -122,24 +114,12 @@ impl Hash for Claim {
     }
 }
 
-impl Serialize for Claim {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let prepares = self.proof.as_ref().map(|proof| proof.prepares.len());
-        let mut record = serializer.serialize_struct("Claim", 5)?;
-        record.serialize_field("seq", &self.seq)?;
-        record.serialize_field("view", &self.view)?;
-        record.serialize_field("digest", &self.digest)?;
-        record.serialize_field("request", &Shown(self.request.as_deref()))?;
-        if let Some(prepares) = prepares {
-            record.serialize_field("prepares", &prepares)?;
-        }
-        record.end()
-    }
-}
-
 /// VIEW-CHANGE: a replica asks for another view, and reports what it has prepared (section 4.4;
 /// with MACs as in Castro and Liskov 2002).
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, SerializeAs)]
+#[json(if checkpoints.is_empty() && pre_prepared.is_empty(),
+    { view, stable, proof: proof.len(), prepared })]
+#[json({ view, stable, checkpoints, pre_prepared, prepared })]
 pub struct ViewChange {
     /// The view that it asks for.
     pub view: u64,
@@ -155,28 +135,10 @@ pub struct ViewChange {
     pub pre_prepared: Vec<Claim>,
 }
 
-impl Body for ViewChange {
-    const KIND: u8 = 4;
-}
-
-impl Serialize for ViewChange {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(None)?;
-        map.serialize_entry("view", &self.view)?;
-        map.serialize_entry("stable", &self.stable)?;
-        if self.checkpoints.is_empty() && self.pre_prepared.is_empty() {
-            map.serialize_entry("proof", &self.proof.len())?;
-        } else {
-            map.serialize_entry("checkpoints", &self.checkpoints)?;
-            map.serialize_entry("pre_prepared", &self.pre_prepared)?;
-        }
-        map.serialize_entry("prepared", &self.prepared)?;
-        map.end()
-    }
-}
-
 /// NEW-VIEW (section 4.4): the new primary begins its view.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, SerializeAs)]
+#[json({ view, view_changes_of: changes.iter().map(|it| it.sender()).collect::<Vec<_>>(),
+    pre_prepares: pre_prepares.iter().map(|it| Chosen(it.body())).collect::<Vec<_>>() })]
 pub struct NewView {
     /// The view.
     pub view: u64,
@@ -186,52 +148,19 @@ pub struct NewView {
     pub pre_prepares: Vec<Arc<Sealed<PrePrepare>>>,
 }
 
-impl Body for NewView {
-    const KIND: u8 = 5;
-}
-
-impl Serialize for NewView {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        struct Chosen<'a> {
-            seq: u64,
-            digest: Digest,
-            request: Shown<'a>,
-        }
-        let of: Vec<NodeId> = self.changes.iter().map(|change| change.sender()).collect();
-        let chosen = self.pre_prepares.iter().map(|sealed| {
-            let PrePrepare { seq, digest, request, .. } = sealed.body();
-            Chosen { seq: *seq, digest: *digest, request: Shown(request.as_deref()) }
-        });
-        let mut record = serializer.serialize_struct("NewView", 3)?;
-        record.serialize_field("view", &self.view)?;
-        record.serialize_field("view_changes_of", &of)?;
-        record.serialize_field("pre_prepares", &chosen.collect::<Vec<_>>())?;
-        record.end()
-    }
-}
+/// A pre-prepare as a new view shows it.
+#[derive(SerializeAs)]
+#[json({ seq: _0.seq, digest: _0.digest, request: Shown(_0.request.as_deref()) })]
+struct Chosen<'a>(&'a PrePrepare);
 
 /// The state at a checkpoint, for a replica that is behind. The receiver checks its digest.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, SerializeAs)]
+#[json({ seq, machine: state.machine, sessions: state.sessions.len() })]
 pub struct State {
     /// The checkpoint.
     pub seq: u64,
     /// The machine and the clients' last replies.
     pub state: Replicated<KvMachine>,
-}
-
-impl Body for State {
-    const KIND: u8 = 6;
-}
-
-impl Serialize for State {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("State", 3)?;
-        record.serialize_field("seq", &self.seq)?;
-        record.serialize_field("machine", &self.state.machine)?;
-        record.serialize_field("sessions", &self.state.sessions.len())?;
-        record.end()
-    }
 }
 
 /// The short messages.
@@ -278,10 +207,6 @@ pub enum Note {
         /// Whether this is the response to a whisper.
         back: bool,
     },
-}
-
-impl Body for Note {
-    const KIND: u8 = 7;
 }
 
 /// A message between replicas. Copies share the content.
@@ -339,14 +264,6 @@ impl Message {
 }
 
 /// Shows a request, or the null request, as text.
-#[derive(SerializeDisplay)]
+#[derive(SerializeDisplay, Display)]
+#[display("{}", _0.map_or("nothing".into(), |it| format!("{} ({})", it.op(), it.id())))]
 pub(super) struct Shown<'a>(pub Option<&'a Request>);
-
-impl Display for Shown<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0 {
-            Some(request) => write!(f, "{} ({})", request.op(), request.id()),
-            None => f.write_str("nothing"),
-        }
-    }
-}

@@ -26,7 +26,7 @@ impl Pbft {
             Authentication::Signatures => changes.plan_with_signatures(),
             Authentication::Macs => changes.plan_with_macs(u64::from(self.options.window))?,
         };
-        if self.is(Mutant::DropsPrepared) {
+        if self.options.is(Mutant::DropsPrepared) {
             plan.chosen.clear();
         }
         Some(plan)
@@ -94,7 +94,7 @@ impl Pbft {
             let why = "a new view whose view changes do not settle what to keep";
             return self.refuse(view, why, out);
         };
-        if !self.follows(&plan, sealed.body()) && !self.is(Mutant::NewViewUnchecked) {
+        if !self.follows(&plan, sealed.body()) && !self.options.is(Mutant::NewViewUnchecked) {
             return self.refuse(view, refusals::WRONG_CHOICE, out);
         }
         self.enter_view(sealed, plan.start, out);

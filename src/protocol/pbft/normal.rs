@@ -73,7 +73,7 @@ impl Pbft {
         }
         if accepted.is_some() {
             self.report_conflict(seq, sealed.sender(), out);
-            if !self.is(Mutant::SecondPrePrepare) {
+            if !self.options.is(Mutant::SecondPrePrepare) {
                 return out.ignore(refusals::SECOND_REQUEST);
             }
             if let Some(slot) = self.slot_mut(seq) {
@@ -171,7 +171,7 @@ impl Pbft {
 
     /// Whether a vote counts for a request. Section 4.2: it has to name the same digest.
     pub(super) fn counts(&self, vote: &Vote, digest: Digest) -> bool {
-        vote.digest == digest || self.is(Mutant::DigestUnchecked)
+        vote.digest == digest || self.options.is(Mutant::DigestUnchecked)
     }
 
     /// The votes that count for the request of a number.
@@ -261,7 +261,7 @@ impl Pbft {
             return out.milestone(executed(None, None));
         };
         // Section 4.1: timestamps ensure that a request is executed once.
-        let once = !self.is(Mutant::ExecutesTwice);
+        let once = !self.options.is(Mutant::ExecutesTwice);
         let id = request.id();
         let mut step = Step::new(&(), seq, self.now);
         let outcome = self.disk.state.apply(&mut step, id, request.op(), once);

@@ -66,11 +66,6 @@ pub struct Options {
 }
 
 impl Options {
-    /// Whether `mutant` is switched on.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-
     /// How many replicas a cluster of `nodes` has. Twins do not count.
     pub(super) fn replicas(&self, nodes: usize) -> usize {
         nodes.saturating_sub(self.twins.len()).max(1)

@@ -1,6 +1,6 @@
 //! Signatures and MACs: the proofs of who sent a message.
 
-use crate::base::{ClientId, DescribeChoices, NodeId, Schema};
+use crate::base::{ClientId, DebugDisplay, DescribeChoices, NodeId, Schema};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -33,7 +33,7 @@ pub enum Party {
 }
 
 /// A proof of who sent a message.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, DebugDisplay)]
 pub enum Proof {
     /// No proof.
     None,
@@ -92,11 +92,5 @@ impl fmt::Display for Proof {
                 each.collect::<Vec<_>>().join(" ")
             }
         })
-    }
-}
-
-impl fmt::Debug for Proof {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(self, f)
     }
 }

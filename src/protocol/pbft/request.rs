@@ -1,18 +1,18 @@
 //! Clients' requests, and replicas' replies.
 
-use super::seal::{Body, Seal, Sealed, content_of};
+use super::seal::{Seal, Sealed, content_of};
 use super::{Digest, Keys, Party};
-use crate::base::{NodeId, RequestId};
+use crate::base::{Display, NodeId, RequestId, SerializeAs};
 use crate::protocol::machine::{KvOp, KvOutput};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
-use serde::{Serialize, Serializer, ser::SerializeStruct};
-use std::fmt::{self, Display};
+use serde::Serialize;
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// REQUEST (section 4.1): an operation, its timestamp, the client, and the client's proof. The
 /// client's serial number is the timestamp.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, SerializeAs)]
+#[json({ client: id.client, timestamp: id.serial, op, auth: seal })]
 pub struct Request {
     id: RequestId,
     op: KvOp,
@@ -23,7 +23,7 @@ pub struct Request {
 pub type Stamp = Arc<Seal>;
 
 fn request_digest(id: RequestId, op: &KvOp) -> Digest {
-    /// A number that no [`Body`] has.
+    /// A number that no [`Body`](super::Body) has.
     const KIND: u8 = 8;
     content_of(KIND, Party::Client(id.client), &|sha| (id.serial, op).hash(sha))
 }
@@ -83,17 +83,6 @@ impl Request {
     }
 }
 
-impl Serialize for Request {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("Request", 4)?;
-        record.serialize_field("client", &self.id.client)?;
-        record.serialize_field("timestamp", &self.id.serial)?;
-        record.serialize_field("op", &self.op)?;
-        record.serialize_field("auth", &*self.seal)?;
-        record.end()
-    }
-}
-
 /// REPLY (section 4.1).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Hash)]
 pub struct Answer {
@@ -109,17 +98,8 @@ pub struct Answer {
     pub read_only: bool,
 }
 
-impl Body for Answer {
-    const KIND: u8 = 9;
-}
-
 /// A reply as the client receives it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(transparent)]
+#[display("{}", _0.body().result)]
 pub struct Reply(pub Arc<Sealed<Answer>>);
-
-impl Display for Reply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Display::fmt(&self.0.body().result, f)
-    }
-}

@@ -2,14 +2,13 @@
 
 use super::digest::{Digest, Sha};
 use super::{KeyRing, Keys, Party, Proof};
-use crate::base::{NodeId, schema};
+use crate::base::{HashAs, NodeId, schema};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
-use std::fmt;
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 use std::sync::Arc;
 
 /// A sender's name, with its proof.
-#[derive(Clone, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Seal {
     /// The sender, as the message claims. A receiver learns it from nothing else.
     pub sender: Party,
@@ -40,12 +39,6 @@ impl Seal {
                 && !keys.is_valid(self.sender, receiver, &self.content, &self.proof)
         })
         .collect()
-    }
-}
-
-impl fmt::Debug for Seal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} {} {:?}", self.sender, self.content, self.proof)
     }
 }
 
@@ -119,7 +112,8 @@ fn content<T: Body>(sender: Party, body: &T) -> Digest {
 }
 
 /// A replica's message with the proof of who sent it. Nobody can change its parts.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, HashAs)]
+#[hash(seal)] // The seal covers the whole body.
 pub struct Sealed<T> {
     #[serde(flatten)]
     body: T,
@@ -191,12 +185,5 @@ impl<T> Sealed<T> {
     /// The digest that is sealed.
     pub fn content(&self) -> Digest {
         self.seal.content
-    }
-}
-
-impl<T> Hash for Sealed<T> {
-    /// The seal covers the whole body.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.seal.hash(state);
     }
 }

@@ -7,7 +7,7 @@ use super::{
     ViewChange,
 };
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
-use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId};
+use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId, Timers};
 use crate::protocol::machine::{KvMachine, Replicated};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -51,7 +51,7 @@ impl Disk {
 }
 
 /// A replica's timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Timers)]
 pub enum Timer {
     /// A request was not executed, or a view did not begin, in time: ask for the next view (section
     /// 4.4).
@@ -60,11 +60,6 @@ pub enum Timer {
     Status,
     /// A slow faulty replica sends what it has held back.
     Late,
-}
-
-impl Timer {
-    /// Every timer.
-    pub const ALL: &'static [Timer] = &[Timer::ViewChange, Timer::Status, Timer::Late];
 }
 
 /// A replica's part in its view.
@@ -213,13 +208,13 @@ impl Pbft {
 
     /// How many prepares a prepared request needs. The primary sends none (section 4.2).
     pub(super) fn prepare_quorum(&self) -> usize {
-        let fewer = usize::from(self.is(Mutant::SmallPreparedQuorum));
+        let fewer = usize::from(self.options.is(Mutant::SmallPreparedQuorum));
         self.quorum().saturating_sub(1 + fewer)
     }
 
     /// How many commits a committed request needs (section 4.2).
     pub(super) fn commit_quorum(&self) -> usize {
-        let fewer = usize::from(self.is(Mutant::SmallCommitQuorum));
+        let fewer = usize::from(self.options.is(Mutant::SmallCommitQuorum));
         (self.quorum() - fewer).max(1)
     }
 
@@ -245,10 +240,6 @@ impl Pbft {
             (false, true) => RoleName::Primary,
             (false, false) => RoleName::Backup,
         }
-    }
-
-    pub(super) fn is(&self, mutant: Mutant) -> bool {
-        self.options.is(mutant)
     }
 
     pub(super) fn is_replica(&self, id: NodeId) -> bool {
@@ -295,7 +286,7 @@ impl Pbft {
 
     /// How long a request may take to be executed, or a view to begin (section 4.5.2).
     pub(super) fn view_timeout(&self) -> Micros {
-        let doublings = match self.is(Mutant::NoDoubling) {
+        let doublings = match self.options.is(Mutant::NoDoubling) {
             true => 0,
             false => self.view_changes_in_a_row.saturating_sub(1).min(16),
         };

@@ -3,6 +3,7 @@
 use super::message::{Message, Phase, Shown};
 use super::slot::Slot;
 use super::{Digest, Pbft, RoleName, Way};
+use crate::base::wiring::summary;
 use crate::base::{NodeId, Schema};
 use crate::protocol::machine::{KvMachine, KvOutput, Session};
 use serde::Serialize;
@@ -211,54 +212,32 @@ fn slot_view(pbft: &Pbft, seq: u64, slot: &Slot) -> SlotView {
     }
 }
 
-/// The names of the numbers that [`summary`] writes. The epoch is the view plus one, as in messages.
-pub(super) const SUMMARY: &[&str] = &[
-    "role",
-    "epoch",
-    "view",
-    "replica",
-    "quorum",
-    "executed",
-    "low",
-    "high",
-    "number",
-    "prepares",
-    "commits",
-    "waiting",
-    "view_changes",
-    "conduct",
-    "faulty",
-    "twin",
-];
-
-/// The node in a few numbers. The prepares and commits are those for the first number that is not
-/// executed. The primary's pre-prepare counts as a prepare.
-pub(super) fn summary(pbft: &Pbft, out: &mut Vec<f64>) {
-    let open = pbft.disk.executed + 1;
-    let slot = pbft.slot(open).filter(|slot| slot.pre_prepare.is_some());
-    let votes = |phase| slot.map_or(0, |slot| pbft.matching(slot, phase).count());
-    let prepares = votes(Phase::Prepare) + usize::from(slot.is_some());
-    let commits = votes(Phase::Commit);
-    let view = pbft.disk.view;
-    let supporters = if pbft.disk.changing { supporters(pbft).count() } else { 0 };
-    out.extend([
-        f64::from(pbft.role() as u8),
-        (view + 1) as f64,
-        view as f64,
-        f64::from(pbft.me.0),
-        pbft.quorum() as f64,
-        pbft.disk.executed as f64,
-        pbft.low() as f64,
-        pbft.high() as f64,
-        if slot.is_some() { open as f64 } else { 0.0 },
-        prepares as f64,
-        commits as f64,
-        pbft.waiting.len() as f64,
-        supporters as f64,
-        f64::from(pbft.conduct().0),
-        f64::from(u8::from(pbft.is_faulty())),
-        f64::from(u8::from(pbft.has_twin())),
-    ]);
+summary! {
+    /// The epoch is the view plus one, as in messages. The prepares and commits are those for the
+    /// first number that is not executed. The primary's pre-prepare counts as a prepare.
+    fn summary(pbft: &Pbft) {
+        let open = pbft.disk.executed + 1;
+        let slot = pbft.slot(open).filter(|slot| slot.pre_prepare.is_some());
+        let votes = |phase| slot.map_or(0, |slot| pbft.matching(slot, phase).count());
+        [
+            role: pbft.role() as u8,
+            epoch: pbft.disk.view + 1,
+            view: pbft.disk.view,
+            replica: pbft.me.0,
+            quorum: pbft.quorum(),
+            executed: pbft.disk.executed,
+            low: pbft.low(),
+            high: pbft.high(),
+            number: if slot.is_some() { open } else { 0 },
+            prepares: votes(Phase::Prepare) + usize::from(slot.is_some()),
+            commits: votes(Phase::Commit),
+            waiting: pbft.waiting.len(),
+            view_changes: if pbft.disk.changing { supporters(pbft).count() } else { 0 },
+            conduct: pbft.conduct().0,
+            faulty: u8::from(pbft.is_faulty()),
+            twin: u8::from(pbft.has_twin()),
+        ]
+    }
 }
 
 /// How many bytes a clone does not share. Most are lists of pointers.

@@ -107,7 +107,7 @@ impl Pbft {
         let views = self.changes.iter().flatten().map(|change| change.body().view);
         let later = views.filter(|view| *view > self.disk.view);
         if later.clone().count() > self.faults()
-            && !self.is(Mutant::NoJoin)
+            && !self.options.is(Mutant::NoJoin)
             && let Some(smallest) = later.min()
         {
             self.start_view_change(smallest, out);
@@ -140,7 +140,7 @@ impl Pbft {
         if !claims.all(|claim| digest_of(claim.request.as_deref()) == claim.digest) {
             return false;
         }
-        if self.is(Mutant::ProofsUnchecked) || self.options.auth == Authentication::Macs {
+        if self.options.is(Mutant::ProofsUnchecked) || self.options.auth == Authentication::Macs {
             return true;
         }
         let is_proven = |claim: &Claim| {

@@ -95,7 +95,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     pub(super) fn on_vote(&mut self, from: NodeId, vote: Vote, pre: bool, out: &mut Outbox<M>) {
-        let counts_twice = self.is(Mutant::VotesNotVoters);
+        let counts_twice = self.options.is(Mutant::VotesNotVoters);
         let is_voter = self.config().votes(from);
         let votes = match &mut self.role {
             // A granted PreVote carries the requested term. A refused one carries the voter's term.
@@ -120,7 +120,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn count_votes(&mut self, out: &mut Outbox<M>) {
-        let half = self.is(Mutant::HalfQuorum);
+        let half = self.options.is(Mutant::HalfQuorum);
         let config = self.config();
         match &self.role {
             Role::Candidate(votes) if votes.wins(config, half) => {

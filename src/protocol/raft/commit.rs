@@ -8,7 +8,7 @@ impl<M: StateMachine> Raft<M> {
     /// The commit rule: "if there exists an N such that N > commitIndex, a majority
     /// of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N" (figure 2).
     pub(super) fn advance_commit(&mut self, out: &mut Outbox<M>) {
-        let half = self.is(Mutant::HalfQuorum);
+        let half = self.options.is(Mutant::HalfQuorum);
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
@@ -23,7 +23,7 @@ impl<M: StateMachine> Raft<M> {
         // Figure 8 (section 5.4.2): a majority may hold an entry of an older term, and a new leader
         // may still overwrite it. So a leader counts only entries of its own term. They commit all
         // entries before them.
-        if term != self.disk.term && !self.is(Mutant::OldTermCommit) {
+        if term != self.disk.term && !self.options.is(Mutant::OldTermCommit) {
             return;
         }
         let first = self.commit + 1;

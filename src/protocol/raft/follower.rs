@@ -12,10 +12,10 @@ use std::sync::Arc;
 impl<M: StateMachine> Raft<M> {
     /// Section 5.4.1: whether a log that ends at `last` is at least as up to date as this node's log.
     fn up_to_date(&self, last: Position) -> bool {
-        if self.is(Mutant::NoLogCheck) {
+        if self.options.is(Mutant::NoLogCheck) {
             return true;
         }
-        if self.is(Mutant::LengthOnlyCheck) {
+        if self.options.is(Mutant::LengthOnlyCheck) {
             return last.index >= self.disk.log.last_index();
         }
         last >= self.disk.log.last()
@@ -52,7 +52,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let late = append.term < self.disk.term;
         // 1. "Reply false if term < currentTerm." The response carries the later term.
-        if late && !self.is(Mutant::NoTermCheck) {
+        if late && !self.options.is(Mutant::NoTermCheck) {
             out.ignore("entries from a leader of an older term");
             return self.refuse(from, append, Position::default(), out);
         }
@@ -71,14 +71,17 @@ impl<M: StateMachine> Raft<M> {
         let mut matched = prev.index.saturating_add(append.entries.len() as u64);
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
         // new entry)." Later entries may come from another leader.
-        let known =
-            if self.is(Mutant::CommitOwnLast) { self.disk.log.last_index() } else { matched };
+        let known = if self.options.is(Mutant::CommitOwnLast) {
+            self.disk.log.last_index()
+        } else {
+            matched
+        };
         let commit = append.commit.min(known);
         if commit > self.commit {
             self.commit = commit;
             self.apply_committed(out);
         }
-        if self.is(Mutant::MatchOwnLast) {
+        if self.options.is(Mutant::MatchOwnLast) {
             matched = self.disk.log.last_index();
         }
         let result = AppendResult::Accepted { matched };
@@ -112,7 +115,7 @@ impl<M: StateMachine> Raft<M> {
         let base = self.disk.log.base().index;
         let mut index = append.prev.index;
         let had_vote = self.config().votes(self.id);
-        if self.is(Mutant::TruncateAlways) {
+        if self.options.is(Mutant::TruncateAlways) {
             let mut sent = append.entries.as_slice().iter().zip(index + 1..);
             let conflict = sent
                 .any(|(new, at)| self.disk.log.term_at(at).is_some_and(|old| old != new.term()));
@@ -180,7 +183,7 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         // This node has already committed these entries, and its state must not go back.
-        if snapshot.last.index <= self.commit && !self.is(Mutant::OldSnapshot) {
+        if snapshot.last.index <= self.commit && !self.options.is(Mutant::OldSnapshot) {
             return self.answer_snapshot(from, self.commit, out);
         }
         let Position { term, index } = snapshot.last;

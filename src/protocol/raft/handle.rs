@@ -3,6 +3,7 @@
 use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
 use super::{Admin, Ask, Invariants, Message, Milestone, Op, Options, Reply, Vote};
+use crate::base::wiring::shown_by;
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
     Micros, NodeId, Pace, RequestId, TestSetup,
@@ -24,10 +25,10 @@ impl<M: StateMachine> Core for Raft<M> {
     type View = View<M>;
     type Invariants = Invariants<M::Watch>;
 
-    const GLANCE: &'static [&'static str] = view::SUMMARY;
+    shown_by!(view);
+
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = M::WORKLOADS;
-
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn read_options(options: Value) -> Result<Self::Options, InvalidValue> {
@@ -68,18 +69,6 @@ impl<M: StateMachine> Core for Raft<M> {
 
     fn into_disk(self) -> Disk<M> {
         self.crash()
-    }
-
-    fn view(&self) -> View<M> {
-        View::of(self)
-    }
-
-    fn glance(&self, out: &mut Vec<f64>) {
-        view::summary(self, out);
-    }
-
-    fn weight(&self) -> usize {
-        view::weight(self)
     }
 
     fn workload(

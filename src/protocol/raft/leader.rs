@@ -92,7 +92,7 @@ impl<M: StateMachine> Raft<M> {
     /// The quorum timer has fired. A leader that has had no response from a majority for an election timeout steps
     /// down, so that its clients look for another leader (thesis, 6.2).
     pub(super) fn on_quorum_check(&mut self, out: &mut Outbox<M>) {
-        let half = self.is(Mutant::HalfQuorum);
+        let half = self.options.is(Mutant::HalfQuorum);
         let Role::Leader(leader) = &mut self.role else {
             return;
         };

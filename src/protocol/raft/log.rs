@@ -5,11 +5,10 @@
 
 use super::config::Config;
 use crate::base::checks::partition_point;
-use crate::base::{Digest, Display, RequestId, Schema, Seq, schema};
+use crate::base::{Digest, Display, HashAs, Identity, RequestId, Schema, Seq, SerializeAs, schema};
 use crate::protocol::machine::INTERNAL;
-use serde::{Serialize, Serializer, ser::SerializeStruct};
-use std::fmt::{self, Display};
-use std::hash::{Hash, Hasher};
+use serde::Serialize;
+use std::hash::Hash;
 use std::sync::Arc;
 
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
@@ -25,11 +24,13 @@ pub struct Position {
 }
 
 /// The content of an entry.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Display)]
 pub enum Payload<O> {
     /// Nothing: a new leader's first entry (section 8).
+    #[display("no-op")]
     Noop,
     /// A client's command.
+    #[display("{op}")]
     Command {
         /// The client's request.
         id: RequestId,
@@ -37,22 +38,21 @@ pub enum Payload<O> {
         op: O,
     },
     /// A new configuration (section 6).
+    #[display("{_0}")]
     Config(Arc<Config>),
 }
 
 /// An entry of the log.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, HashAs, SerializeAs, Display)]
+#[hash(term, digest)]
+#[display("{payload}")]
+#[json({ term, kind: self.kind(), text: self.to_string(), request: self.request() })]
+#[json_bound(O: std::fmt::Display)]
 pub struct Entry<O> {
     term: u64,
     /// Digest of the payload, computed once when the entry is created.
     digest: u64,
     payload: Payload<O>,
-}
-
-impl<O: Hash> Hash for Entry<O> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.term, self.digest).hash(state);
-    }
 }
 
 impl<O: Hash> Entry<O> {
@@ -73,6 +73,14 @@ impl<O> Entry<O> {
         &self.payload
     }
 
+    /// The client's request that it stands for.
+    fn request(&self) -> Option<RequestId> {
+        match self.payload {
+            Payload::Command { id, .. } if id != INTERNAL => Some(id),
+            _ => None,
+        }
+    }
+
     /// Its kind in one word, for views.
     pub fn kind(&self) -> &'static str {
         match self.payload {
@@ -80,31 +88,6 @@ impl<O> Entry<O> {
             Payload::Command { .. } => "command",
             Payload::Config(_) => "config",
         }
-    }
-}
-
-impl<O: Display> Display for Entry<O> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.payload {
-            Payload::Noop => f.write_str("no-op"),
-            Payload::Command { op, .. } => Display::fmt(op, f),
-            Payload::Config(config) => Display::fmt(config, f),
-        }
-    }
-}
-
-impl<O: Display> Serialize for Entry<O> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("Entry", 4)?;
-        record.serialize_field("term", &self.term)?;
-        record.serialize_field("kind", self.kind())?;
-        record.serialize_field("text", &self.to_string())?;
-        let request = match &self.payload {
-            Payload::Command { id, .. } if *id != INTERNAL => Some(id),
-            _ => None,
-        };
-        record.serialize_field("request", &request)?;
-        record.end()
     }
 }
 
@@ -121,8 +104,9 @@ schema!(Entry<O> as "Entry" with request: Option<RequestId> {
     "required": ["term", "kind", "text", "request"]
 });
 
-/// An entry in a log.
-#[derive(Debug)]
+/// An entry in a log. Its chain covers its term, its content and all entries before it.
+#[derive(Debug, Identity)]
+#[identity(chain)]
 pub(super) struct Slot<O> {
     pub term: u64,
     /// Digest of the log up to and including this entry.
@@ -133,21 +117,6 @@ pub(super) struct Slot<O> {
 impl<O> Clone for Slot<O> {
     fn clone(&self) -> Slot<O> {
         Slot { term: self.term, chain: self.chain, entry: Arc::clone(&self.entry) }
-    }
-}
-
-impl<O> PartialEq for Slot<O> {
-    fn eq(&self, other: &Slot<O>) -> bool {
-        // The chain covers the entry's term and content and all before it.
-        self.chain == other.chain
-    }
-}
-
-impl<O> Eq for Slot<O> {}
-
-impl<O> Hash for Slot<O> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.chain.hash(state);
     }
 }
 

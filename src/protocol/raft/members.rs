@@ -29,7 +29,7 @@ impl<M: StateMachine> Raft<M> {
         let config = Arc::clone(self.config());
         let settled = self.config_index() <= self.commit && !config.is_joint();
         let change = MemberChange { request: id, node, votes };
-        if self.is(Mutant::EarlySingleChange) && settled && config.votes(node) != votes {
+        if self.options.is(Mutant::EarlySingleChange) && settled && config.votes(node) != votes {
             self.wait_for_change(change, out);
             return self.write_config(config.with_voter(node, votes), out);
         }

@@ -1,13 +1,15 @@
 //! What nodes send each other: figure 2's three calls, PreVote and TimeoutNow of the thesis.
 
 use super::{Config, Entry, Payload, Position};
+use crate::base::wiring::described_kinds;
 use crate::base::words::first_of;
-use crate::base::{DescribeMessages, Display, Draws, NodeId, Schema, Wire, schema};
+use crate::base::{
+    DescribeMessages, Display, Draws, HashAs, NodeId, Schema, SerializeAs, Wire, schema,
+};
 use crate::protocol::machine::{Replicated, StateMachine};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
-use serde::{Serialize, Serializer, ser::SerializeStruct};
+use serde::Serialize;
 use std::fmt::{self, Display};
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The most entries that a message may carry.
@@ -143,7 +145,10 @@ pub enum AppendResult {
 }
 
 /// Entries that several messages share.
-#[derive(PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, HashAs, SerializeAs)]
+#[hash(self.as_slice())]
+#[json(self.as_slice())]
+#[json_bound(O: Display)]
 pub struct Batch<O>(Option<Arc<[Arc<Entry<O>>]>>);
 
 impl<O> Batch<O> {
@@ -173,34 +178,11 @@ impl<O> FromIterator<Arc<Entry<O>>> for Batch<O> {
     }
 }
 
-impl<O> Clone for Batch<O> {
-    fn clone(&self) -> Batch<O> {
-        Batch(self.0.clone())
-    }
-}
-
-impl<O: Hash> Hash for Batch<O> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.as_slice().hash(state);
-    }
-}
-
-impl<O: fmt::Debug> fmt::Debug for Batch<O> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.as_slice()).finish()
-    }
-}
-
-impl<O: Display> Serialize for Batch<O> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.as_slice().iter().map(|entry| &**entry))
-    }
-}
-
 schema!(Batch<O> as "Entries" like Vec<Entry<O>>);
 
 /// The state in place of the log up to an index (section 7).
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, SerializeAs)]
+#[json({ last, config, machine: state.machine, sessions: state.sessions.len() })]
 pub struct Snapshot<M: StateMachine> {
     /// The last entry that it covers.
     pub last: Position,
@@ -210,17 +192,6 @@ pub struct Snapshot<M: StateMachine> {
     pub config: Arc<Config>,
     /// The machine and the clients' sessions.
     pub state: Replicated<M>,
-}
-
-impl<M: StateMachine> Serialize for Snapshot<M> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("Snapshot", 4)?;
-        record.serialize_field("last", &self.last)?;
-        record.serialize_field("config", &*self.config)?;
-        record.serialize_field("machine", &self.state.machine)?;
-        record.serialize_field("sessions", &self.state.sessions.len())?;
-        record.end()
-    }
 }
 
 schema!(Snapshot<M: StateMachine> as "Snapshot" with last: Position, config: Config, machine: M {
@@ -319,15 +290,7 @@ impl<M: StateMachine> Snapshot<M> {
 }
 
 impl<M: StateMachine> Wire for Message<M> {
-    const KINDS: &'static [&'static str] = Self::NAMES;
-
-    fn kind(&self) -> usize {
-        self.place()
-    }
-
-    fn is_reply(&self) -> bool {
-        Self::DESCRIBED[self.place()].reply
-    }
+    described_kinds!();
 
     fn epoch(&self) -> u64 {
         self.term()

@@ -117,9 +117,8 @@ pub enum Milestone<F = NoFact> {
     },
     /// It answers reads without a log entry.
     #[describe(Step)]
-    #[predicate(if *count == 1,
-        "answers a read from its state after entry {index}{}", right.text())]
-    #[predicate("answers {count} reads from its state after entry {index}{}", right.text())]
+    #[predicate(if *count == 1, "answers a read from its state after entry {index}{right}")]
+    #[predicate("answers {count} reads from its state after entry {index}{right}")]
     ReadsServed {
         /// How many.
         count: u32,
@@ -224,25 +223,18 @@ pub enum StepDown {
 }
 
 /// Why a node may answer a read without a log entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadRight {
     /// A majority has confirmed the leader since the reads arrived (thesis, 6.4).
+    #[display(", confirmed by a majority")]
     Round,
     /// Nobody else can lead yet, by the clock (thesis, 6.4.1).
+    #[display(", because its lease still runs by its own clock")]
     Lease,
     /// The node answers without any check.
+    #[display(" without asking other nodes")]
     Local,
-}
-
-impl ReadRight {
-    fn text(self) -> &'static str {
-        match self {
-            ReadRight::Round => ", confirmed by a majority",
-            ReadRight::Lease => ", because its lease still runs by its own clock",
-            ReadRight::Local => " without asking other nodes",
-        }
-    }
 }
 
 /// "its own vote", "votes from 2, 1 and 4".

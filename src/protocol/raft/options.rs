@@ -138,11 +138,6 @@ impl<O: Switches> Options<O> {
         options
     }
 
-    /// Whether `mutant` is the one that is switched on.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-
     /// Whether nodes ignore vote requests within the minimum election timeout of hearing from a leader
     /// (section 6, thesis 4.2.3). Leases are safe only with that (thesis 6.4.1).
     pub(super) fn protects_leader(&self) -> bool {

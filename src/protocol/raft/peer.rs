@@ -24,8 +24,14 @@ pub(super) enum Mode {
     },
 }
 
+impl Default for Mode {
+    fn default() -> Mode {
+        Mode::Probe { waiting: false }
+    }
+}
+
 /// What the leader knows about another node.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Peer {
     pub node: NodeId,
     /// Figure 2's nextIndex. Always above `matched`.
@@ -53,20 +59,7 @@ pub(super) struct Peer {
 
 impl Peer {
     pub(super) fn new(node: NodeId, next: u64) -> Peer {
-        Peer {
-            node,
-            next,
-            matched: 0,
-            commit: 0,
-            mode: Mode::Probe { waiting: false },
-            in_flight: VecDeque::new(),
-            heard: None,
-            accepted: Micros::ZERO,
-            active: true,
-            confirmed: false,
-            voter: false,
-            outgoing: false,
-        }
+        Peer { node, next, active: true, ..Peer::default() }
     }
 
     fn probe_from(&mut self, next: u64) {

@@ -15,7 +15,7 @@ impl<M: StateMachine> Raft<M> {
     /// A leader's read: answered under its lease, or after the next round.
     pub(super) fn on_read(&mut self, id: RequestId, op: M::Op, out: &mut Outbox<M>) {
         let by_lease = self.options.reads == Reads::Lease;
-        let knows = self.knows_commit() || self.is(Mutant::ReadBeforeCommit);
+        let knows = self.knows_commit() || self.options.is(Mutant::ReadBeforeCommit);
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
@@ -91,7 +91,7 @@ impl<M: StateMachine> Raft<M> {
     /// The state then includes all entries that were committed when they arrived (thesis 6.4, steps
     /// 2 to 5).
     pub(super) fn count_round(&mut self, out: &mut Effects<Self>) {
-        let half = self.is(Mutant::HalfQuorum);
+        let half = self.options.is(Mutant::HalfQuorum);
         let lease = self.options.lease();
         let Role::Leader(leader) = &mut self.role else {
             return;

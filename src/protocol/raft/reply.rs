@@ -1,18 +1,18 @@
 //! The requests of clients and administrators, and the responses.
 
-use crate::base::{InvalidValue, NodeId, Schema};
-use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
-use std::fmt::{self, Display};
-use std::hash::{Hash, Hasher};
+use crate::base::{Display, HashAs, InvalidValue, NodeId, Schema, SerializeAs};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// What a client asks: an operation of the state machine, or a change of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "RaftOp")]
 #[serde(untagged)]
 pub enum Op<O> {
     /// An operation of the replicated state machine.
+    #[display("{_0}")]
     Machine(O),
     /// A change of the cluster.
+    #[display("{_0}")]
     Admin(Admin),
 }
 
@@ -27,14 +27,17 @@ impl<O> Op<O> {
 }
 
 /// A change of the cluster that a client asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum Admin {
     /// The leader hands over to a node (thesis, 3.10).
+    #[display("transfer to {_0}")]
     Transfer(NodeId),
     /// A node becomes a voter, after it has learnt the log (section 6).
+    #[display("add node {_0}")]
     Add(NodeId),
     /// A node leaves the cluster (section 6).
+    #[display("remove node {_0}")]
     Remove(NodeId),
 }
 
@@ -51,69 +54,28 @@ impl<'de, O: de::DeserializeOwned> Deserialize<'de> for Op<O> {
     }
 }
 
-impl<O: Display> Display for Op<O> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Op::Machine(op) => Display::fmt(op, f),
-            Op::Admin(Admin::Transfer(node)) => write!(f, "transfer to {node}"),
-            Op::Admin(Admin::Add(node)) => write!(f, "add node {node}"),
-            Op::Admin(Admin::Remove(node)) => write!(f, "remove node {node}"),
-        }
-    }
-}
-
 /// What a node answers to a client.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, HashAs, SerializeAs, Display)]
 pub enum Reply<T> {
-    /// The machine's output. In JSON just that.
+    /// The machine's output.
+    #[display("{_0}")]
+    #[json(_0)]
     Done(T),
-    /// The requested change of the cluster is done. In JSON `"ok"`.
+    /// The requested change of the cluster is done.
+    #[display("ok")]
+    #[json("ok")]
     Changed,
-    /// Ask another node: the leader, if one is known. In JSON `{ "not_leader": number or null }`.
+    /// Ask another node: the leader, if one is known.
+    #[display(if _0.is_none(), "ask another node")]
+    #[display("ask node {}", _0.unwrap_or_default())]
+    #[json({ not_leader: _0 })]
     NotLeader(Option<NodeId>),
-    /// It cannot be done. In JSON `{ "refused": "why" }`.
+    /// It cannot be done. The reason is not hashed, so that its words can change
+    /// without changing a trace hash.
+    #[display("refused: {_0}")]
+    #[json({ refused: _0 })]
+    #[hash()]
     Refused(&'static str),
-}
-
-/// Leaves out the reason of a refusal, so that its words can change without changing a trace hash.
-impl<T: Hash> Hash for Reply<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        std::mem::discriminant(self).hash(state);
-        match self {
-            Reply::Done(output) => output.hash(state),
-            Reply::NotLeader(leader) => leader.hash(state),
-            Reply::Changed | Reply::Refused(_) => {}
-        }
-    }
-}
-
-impl<T: Display> Display for Reply<T> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reply::Done(output) => Display::fmt(output, f),
-            Reply::Changed => f.write_str("ok"),
-            Reply::NotLeader(Some(leader)) => write!(f, "ask node {leader}"),
-            Reply::NotLeader(None) => f.write_str("ask another node"),
-            Reply::Refused(why) => write!(f, "refused: {why}"),
-        }
-    }
-}
-
-impl<T: Serialize> Serialize for Reply<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        #[serde(rename_all = "snake_case")]
-        enum Other {
-            NotLeader(Option<NodeId>),
-            Refused(&'static str),
-        }
-        match self {
-            Reply::Done(output) => output.serialize(serializer),
-            Reply::Changed => serializer.serialize_str("ok"),
-            Reply::NotLeader(leader) => Other::NotLeader(*leader).serialize(serializer),
-            Reply::Refused(why) => Other::Refused(why).serialize(serializer),
-        }
-    }
 }
 
 #[cfg(test)]
@@ -137,11 +99,7 @@ mod tests {
 
     #[test]
     fn the_words_of_a_refusal_are_not_hashed() {
-        let hash = |reply: Reply<u8>| {
-            let mut hasher = std::hash::DefaultHasher::new();
-            reply.hash(&mut hasher);
-            hasher.finish()
-        };
+        let hash = |reply: Reply<u8>| crate::base::Digest::of(&reply);
         assert_eq!(hash(Reply::Refused("no")), hash(Reply::Refused("never")));
         assert_ne!(hash(Reply::Refused("no")), hash(Reply::Changed));
     }

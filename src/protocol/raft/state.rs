@@ -2,7 +2,7 @@
 
 use super::leader_state::Leader;
 use super::{Config, Log, Milestone, Mutant, Options, Payload, Reads, Snapshot, StepDown};
-use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId};
+use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId, Timers};
 use crate::protocol::machine::{Replicated, StateMachine};
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
@@ -27,7 +27,7 @@ impl<M: StateMachine> Default for Disk<M> {
 }
 
 /// A node's timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Timers)]
 pub enum Timer {
     /// The node has not heard from a leader, and stands for election (section 5.2).
     Election,
@@ -37,12 +37,6 @@ pub enum Timer {
     Quorum,
     /// The leader aborts a transfer of leadership (thesis, 3.10).
     Transfer,
-}
-
-impl Timer {
-    /// Every timer.
-    pub const ALL: &'static [Timer] =
-        &[Timer::Election, Timer::Heartbeat, Timer::Quorum, Timer::Transfer];
 }
 
 /// Votes in an election, or the promise of votes in a pre-election.
@@ -61,6 +55,22 @@ pub(super) enum Role<M: StateMachine> {
     PreCandidate(Box<Votes>),
     Candidate(Box<Votes>),
     Leader(Box<Leader<M>>),
+}
+
+impl<M: StateMachine> Role<M> {
+    /// The state of a leader.
+    pub(super) fn leader(&self) -> Option<&Leader<M>> {
+        if let Role::Leader(leader) = self { Some(leader) } else { None }
+    }
+
+    /// The votes of a candidate or a pre-candidate.
+    pub(super) fn votes(&self) -> Option<&Votes> {
+        if let Role::PreCandidate(votes) | Role::Candidate(votes) = self {
+            Some(votes)
+        } else {
+            None
+        }
+    }
 }
 
 /// A node's role, for the outside. A learner is a follower without a vote.
@@ -222,10 +232,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// At a leader: the time of its last input, and the state machine's timers.
     pub fn clocks(&self) -> Option<(Micros, &M::Clocks)> {
-        match &self.role {
-            Role::Leader(leader) => Some((self.now, &leader.clocks)),
-            _ => None,
-        }
+        self.role.leader().map(|leader| (self.now, &leader.clocks))
     }
 
     /// The configuration in effect: the last one in the log (section 6).
@@ -248,10 +255,6 @@ impl<M: StateMachine> Raft<M> {
             Role::Follower if self.config().votes(self.id) => RoleName::Follower,
             Role::Follower => RoleName::Learner,
         }
-    }
-
-    pub(super) fn is(&self, mutant: Mutant) -> bool {
-        self.options.mutant == Some(mutant)
     }
 
     /// Whether this node stands for election when it does not hear from a leader. Learners and removed
@@ -287,7 +290,7 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         let [low, high] = self.options.election_timeout;
-        let high = if self.is(Mutant::NoRandomTimeout) { low } else { high };
+        let high = if self.options.is(Mutant::NoRandomTimeout) { low } else { high };
         let timeout = out.ctx.between(low, high);
         out.set_timer(Timer::Election, timeout);
     }
@@ -305,7 +308,7 @@ impl<M: StateMachine> Raft<M> {
         let led = self.disk.term;
         self.disk.term = term;
         self.disk.vote = None;
-        if self.is_leader() && self.is(Mutant::KeepsLeading) {
+        if self.is_leader() && self.options.is(Mutant::KeepsLeading) {
             return;
         }
         self.become_follower(led, StepDown::LaterTerm(term), out);
@@ -326,7 +329,7 @@ impl<M: StateMachine> Raft<M> {
         leader.step_down(out);
         // As a leader it had no election timer. Without one it would never stand for election again, and
         // a cluster of such nodes would stop.
-        if !self.is(Mutant::NoRearm) {
+        if !self.options.is(Mutant::NoRearm) {
             self.reset_election_timer(out);
         }
     }

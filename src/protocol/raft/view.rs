@@ -3,7 +3,8 @@
 use super::config::{Config, quorum};
 use super::options::Mutant;
 use super::peer::{Mode, Peer};
-use super::state::{Raft, Role, RoleName};
+use super::state::{Raft, RoleName};
+use crate::base::wiring::summary;
 use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::{Session, StateMachine};
 use serde::Serialize;
@@ -125,10 +126,7 @@ pub struct SessionView {
 
 impl<M: StateMachine> View<M> {
     pub(super) fn of(raft: &Raft<M>) -> View<M> {
-        let leader = match &raft.role {
-            Role::Leader(leader) => Some(leader),
-            _ => None,
-        };
+        let leader = raft.role.leader();
         let session = |&Session { client, serial, .. }: &_| SessionView { client, serial };
         View {
             role: RoleName::NAMES[raft.role() as usize],
@@ -138,14 +136,11 @@ impl<M: StateMachine> View<M> {
             commit: raft.commit,
             applied: raft.applied,
             log: log_view(raft),
-            election: match &raft.role {
-                Role::PreCandidate(votes) | Role::Candidate(votes) => Some(ElectionView {
-                    granted: votes.granted.clone(),
-                    refused: votes.refused.clone(),
-                    needed: needed(raft),
-                }),
-                _ => None,
-            },
+            election: raft.role.votes().map(|votes| ElectionView {
+                granted: votes.granted.clone(),
+                refused: votes.refused.clone(),
+                needed: needed(raft),
+            }),
             peers: leader.map(|it| it.peers.iter().map(|peer| peer_view(peer, raft.now)).collect()),
             config: (**raft.config()).clone(),
             machine: raft.state.machine.clone(),
@@ -201,39 +196,30 @@ fn peer_view(peer: &Peer, now: Micros) -> PeerView {
 
 /// How many votes make a majority of the voters.
 fn needed<M: StateMachine>(raft: &Raft<M>) -> usize {
-    quorum(raft.config().voters.len(), raft.is(Mutant::HalfQuorum))
+    quorum(raft.config().voters.len(), raft.options.is(Mutant::HalfQuorum))
 }
 
-/// What [`summary`] writes, in order. -1 means no node.
-pub(super) const SUMMARY: &[&str] =
-    &["role", "epoch", "votes", "needed", "commit", "last", "voted_for", "leader"];
-
-pub(super) fn summary<M: StateMachine>(raft: &Raft<M>, out: &mut Vec<f64>) {
-    let node = |node: Option<NodeId>| node.map_or(-1.0, |node| f64::from(node.0));
-    let votes = match &raft.role {
-        Role::PreCandidate(votes) | Role::Candidate(votes) => votes.granted.len(),
-        _ => 0,
-    };
-    out.extend([
-        f64::from(raft.role() as u8),
-        raft.term() as f64,
-        votes as f64,
-        needed(raft) as f64,
-        raft.commit as f64,
-        raft.log().last_index() as f64,
-        node(raft.vote()),
-        node(raft.leader),
-    ]);
+summary! {
+    /// -1 means no node.
+    fn summary<M: StateMachine>(raft: &Raft<M>) {
+        let node = |node: Option<NodeId>| node.map_or(-1, |node| i32::from(node.0));
+        [
+            role: raft.role() as u8,
+            epoch: raft.term(),
+            votes: raft.role.votes().map_or(0, |votes| votes.granted.len()),
+            needed: needed(raft),
+            commit: raft.commit,
+            last: raft.log().last_index(),
+            voted_for: node(raft.vote()),
+            leader: node(raft.leader),
+        ]
+    }
 }
 
 /// What a clone does not share: the open end of the log, the list of its sealed parts, and what
 /// a leader keeps.
 pub(super) fn weight<M: StateMachine>(raft: &Raft<M>) -> usize {
-    let log = raft.log();
-    let held = (log.last_index() + 1 - log.first_index()) as usize;
-    let role = match &raft.role {
-        Role::Leader(leader) => 256 + leader.peers.len() * 160 + leader.reads.len() * 64,
-        _ => 0,
-    };
+    let role = raft.role.leader().map_or(0, |it| 256 + it.peers.len() * 160 + it.reads.len() * 64);
+    let held = (raft.log().last_index() + 1 - raft.log().first_index()) as usize;
     size_of::<Raft<M>>() + (held % 256) * 24 + held / 256 * 8 + role
 }

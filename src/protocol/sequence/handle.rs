@@ -4,6 +4,7 @@ use super::client::{self, Memory};
 use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use super::{Invariants, Message, Milestone, Op, Options, Reply};
+use crate::base::wiring::shown_by;
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, TestSetup,
@@ -23,10 +24,10 @@ impl Core for Sequence {
     type View = View;
     type Invariants = Invariants;
 
-    const GLANCE: &'static [&'static str] = view::SUMMARY;
+    shown_by!(view);
+
     const ROLES: &'static [&'static str] = Role::NAMES;
     const WORKLOADS: &'static [&'static str] = client::WORKLOADS;
-
     const TIMERS: &'static [Timer] = Timer::ALL;
 
     fn check_options(options: &Options, _nodes: usize) -> Result<(), InvalidValue> {
@@ -49,18 +50,6 @@ impl Core for Sequence {
 
     fn into_disk(self) -> Disk {
         Disk { document: Some(self.document), known: self.known, sessions: self.sessions }
-    }
-
-    fn view(&self) -> View {
-        View::of(self)
-    }
-
-    fn glance(&self, out: &mut Vec<f64>) {
-        view::summary(self, out);
-    }
-
-    fn weight(&self) -> usize {
-        view::weight(self)
     }
 
     fn workload(workload: usize, memory: &Memory, client: ClientId, n: u64, rng: &mut Draws) -> Op {
@@ -90,11 +79,7 @@ impl Core for Sequence {
     fn details() -> Details {
         Details {
             epoch: "node that made the edit",
-            options: Options::DESCRIBED.to_vec(),
-            messages: Message::DESCRIBED.to_vec(),
-            roles: Role::DESCRIBED.to_vec(),
-            facts: Milestone::FACTS.to_vec(),
-            ..Details::default()
+            ..Details::of::<Options, Message, Role, Milestone>()
         }
     }
 }

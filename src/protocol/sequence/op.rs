@@ -2,7 +2,6 @@
 
 use crate::base::{Display, Schema, counted};
 use serde::{Deserialize, Deserializer, Serialize, de};
-use std::fmt;
 use std::sync::Arc;
 
 /// The most Unicode scalar values that one request inserts.
@@ -12,26 +11,33 @@ pub const TEXT_MAX: usize = 256;
 pub(super) const DOCUMENT_MAX: usize = 100_000;
 
 /// A client's request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[schemars(rename = "SequenceOp")]
 #[serde(rename_all = "snake_case")]
 pub enum Op {
     /// Inserts a text.
+    #[display("{_0}")]
     Insert(Insert),
     /// Deletes letters.
+    #[display("{_0}")]
     Delete(Delete),
     /// Puts the client's cursor before the letter with this index, or at the end.
+    #[display("move to {_0}")]
     Move(u32),
     /// Undoes the node's last edit that still has an effect.
+    #[display("undo")]
     Undo,
     /// Reads the whole text.
+    #[display("read")]
     Read,
 }
 
 /// An insertion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[schemars(rename = "SequenceInsert")]
 #[serde(deny_unknown_fields)]
+#[display(if at.is_none(), "type “{text}”")]
+#[display("insert “{text}” at {}", at.unwrap_or_default())]
 pub struct Insert {
     /// The index, from 0 to the length of the text. The client's cursor when left out; it starts at
     /// the end.
@@ -44,9 +50,11 @@ pub struct Insert {
 }
 
 /// A deletion.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[schemars(rename = "SequenceDelete")]
 #[serde(deny_unknown_fields)]
+#[display(if at.is_none(), "erase {len}")]
+#[display("delete {len} at {}", at.unwrap_or_default())]
 pub struct Delete {
     /// The index of the first letter. When left out, up to `len` letters before the client's cursor
     /// are deleted.
@@ -75,20 +83,6 @@ fn at_least_one<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Er
             &"a whole number of at least 1",
         )),
         len => Ok(len),
-    }
-}
-
-impl fmt::Display for Op {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Op::Insert(Insert { at: None, text }) => write!(f, "type “{text}”"),
-            Op::Insert(Insert { at: Some(at), text }) => write!(f, "insert “{text}” at {at}"),
-            Op::Delete(Delete { at: None, len }) => write!(f, "erase {len}"),
-            Op::Delete(Delete { at: Some(at), len }) => write!(f, "delete {len} at {at}"),
-            Op::Move(to) => write!(f, "move to {to}"),
-            Op::Undo => f.write_str("undo"),
-            Op::Read => f.write_str("read"),
-        }
     }
 }
 

@@ -25,11 +25,6 @@ pub struct Options {
 }
 
 impl Options {
-    /// Whether `mutant` is the one that is switched on.
-    pub fn is(&self, mutant: Mutant) -> bool {
-        self.mutant == Some(mutant)
-    }
-
     /// The rule that the document itself leaves out.
     pub(super) fn omission(&self) -> Option<Omission> {
         match self.mutant? {

@@ -1,7 +1,7 @@
 //! The state of a node: what is on disk, and what a crash erases.
 
 use super::{Milestone, Mutant, Options, Reply, name_of};
-use crate::base::{ClientId, Context, Effects, Micros, NodeId};
+use crate::base::{ClientId, Context, Effects, Micros, NodeId, Timers};
 use crate::text::{Anchor, Replica, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,15 +18,10 @@ pub struct Disk {
 }
 
 /// A node's timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Timers)]
 pub enum Timer {
     /// The next comparison with another node is due.
     AntiEntropy,
-}
-
-impl Timer {
-    /// Every timer.
-    pub const ALL: &'static [Timer] = &[Timer::AntiEntropy];
 }
 
 /// What a node knows about another node.
@@ -124,13 +119,9 @@ impl Sequence {
         &self.known
     }
 
-    pub(super) fn is(&self, mutant: Mutant) -> bool {
-        self.options.is(mutant)
-    }
-
     /// Updates the node's version after the document has changed.
     pub(super) fn update_version(&mut self) {
-        if self.is(Mutant::TombstonesDropped) {
+        if self.options.is(Mutant::TombstonesDropped) {
             // Oster et al. 2006: a deleted letter must stay as a tombstone, because concurrent
             // insertions may refer to it.
             Arc::make_mut(&mut self.document).forget_deleted();

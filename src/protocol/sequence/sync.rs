@@ -30,7 +30,7 @@ impl Sequence {
                 if !edits.is_empty() {
                     self.receive_edits(from, Way::Repair, edits, out);
                 }
-                if self.is(Mutant::VersionOverwritten) && !edits.is_empty() {
+                if self.options.is(Mutant::VersionOverwritten) && !edits.is_empty() {
                     // Mattern 1988: a merge must keep the greater of each two counters.
                     self.known.clone_from(version);
                 }
@@ -78,7 +78,8 @@ impl Sequence {
     fn receive_edits(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Out) {
         // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
         // duplicate by its id.
-        let edits = if self.is(Mutant::AppliedTwice) { &self.renumbered(edits) } else { edits };
+        let edits =
+            if self.options.is(Mutant::AppliedTwice) { &self.renumbered(edits) } else { edits };
         let is_known = |edit: &Edit| {
             let end = edit.id.seq.saturating_add(edit.len);
             end <= self.known.of(edit.id.replica)

@@ -1,9 +1,10 @@
 //! Views of a node: in full for the inspector, and as a few numbers for the picture.
 
 use super::edits::{Entry, entries, node_of, shown_id, shown_name};
-use super::state::Sequence;
+use super::state::{PeerState, Sequence};
+use crate::base::wiring::summary;
 use crate::base::{DescribeChoices, NodeId, Schema};
-use crate::text::Element;
+use crate::text::{Element, Version};
 use serde::Serialize;
 
 /// The most letters, deleted ones included, that a view shows one by one.
@@ -163,8 +164,8 @@ fn unknown_to(node: &Sequence, element: &Element) -> Vec<NodeId> {
     unknown.map(|other| other.node).collect()
 }
 
-fn peer(node: &Sequence, other: &super::state::PeerState) -> Peer {
-    let nothing = crate::text::Version::new();
+fn peer(node: &Sequence, other: &PeerState) -> Peer {
+    let nothing = Version::new();
     let version = other.version.as_ref();
     Peer {
         node: other.node,
@@ -174,24 +175,21 @@ fn peer(node: &Sequence, other: &super::state::PeerState) -> Peer {
     }
 }
 
-/// What [`summary`] writes, in order. The epoch is a hash of the text.
-pub(super) const SUMMARY: &[&str] =
-    &["role", "epoch", "length", "edits", "waiting", "ahead", "lacking"];
-
-pub(super) fn summary(node: &Sequence, out: &mut Vec<f64>) {
-    let lacking = node.others.iter().filter(|other| {
-        let version = other.version.as_ref();
-        !version.is_some_and(|version| version.covers(&node.known))
-    });
-    out.extend([
-        f64::from(role(node) as u8),
-        f64::from(text_hash(&node.document.text())),
-        node.document.len() as f64,
-        node.document.history_len() as f64,
-        node.document.held_back() as f64,
-        ahead(node) as f64,
-        lacking.count() as f64,
-    ]);
+summary! {
+    /// The epoch is a hash of the text.
+    fn summary(node: &Sequence) {
+        let is_complete = |version: &Version| version.covers(&node.known);
+        let lacks = |other: &&PeerState| !other.version.as_ref().is_some_and(is_complete);
+        [
+            role: role(node) as u8,
+            epoch: text_hash(&node.document.text()),
+            length: node.document.len(),
+            edits: node.document.history_len(),
+            waiting: node.document.held_back(),
+            ahead: ahead(node),
+            lacking: node.others.iter().filter(lacks).count(),
+        ]
+    }
 }
 
 /// The hash of a text (FNV-1a); 0 for the empty text.

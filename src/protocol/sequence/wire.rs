@@ -1,20 +1,13 @@
 //! What the simulator needs to know about messages, and invalid ones that a node must refuse.
 
 use super::{Message, Summary, name_of, node_of};
+use crate::base::wiring::described_kinds;
 use crate::base::{Draws, Micros, NodeId, Wire};
 use crate::text::{Edit, ElementId, Version, What};
 use std::sync::Arc;
 
 impl Wire for Message {
-    const KINDS: &'static [&'static str] = Self::NAMES;
-
-    fn kind(&self) -> usize {
-        self.place()
-    }
-
-    fn is_reply(&self) -> bool {
-        Self::DESCRIBED[self.place()].reply
-    }
+    described_kinds!();
 
     /// One more than the node that made the first of the edits carried; 0 where there are none.
     fn epoch(&self) -> u64 {
