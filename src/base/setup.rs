@@ -101,6 +101,14 @@ impl TestSetup {
     pub fn set(&mut self, option: &str, value: impl Into<Value>) {
         self.options.insert(option.to_owned(), value.into());
     }
+
+    /// Requires that requests are answered within five seconds while there are no faults. Latencies
+    /// are then a fraction of an election timeout.
+    #[cfg(any(feature = "paxos", feature = "raft", feature = "locks"))]
+    pub(crate) fn check_response_time(&mut self, rng: &mut Draws) {
+        self.patience = Micros::from_ms(5_000);
+        self.latency = Some(rng.one(&[[1, 3], [5, 15], [10, 10]]));
+    }
 }
 
 /// What decides the order of events in a hunt.

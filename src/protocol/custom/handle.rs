@@ -115,10 +115,7 @@ impl Core for Custom {
     }
 
     fn model(options: &Options) -> Option<&'static str> {
-        options.model.map(|model| match model {
-            Model::Consensus => "consensus",
-            Model::KeyValue => "key_value",
-        })
+        options.model.map(|model| Model::NAMES[model as usize])
     }
 
     fn ground(_: Option<&str>, _: Pace, _: &mut Draws) -> TestSetup {

@@ -18,11 +18,8 @@ impl Monitor<Custom> for Invariants {
         found: &mut Vec<Violation>,
     ) {
         if let Milestone::Failed(text) = milestone {
-            found.push(Violation {
-                invariant: 0,
-                nodes: vec![node],
-                text: format!("the code of node {node} has failed: {text}"),
-            });
+            let text = format!("the code of node {node} has failed: {text}");
+            found.push(Violation::new(0, [node], text));
         }
     }
 }

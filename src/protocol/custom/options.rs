@@ -1,7 +1,7 @@
 //! What a scenario says of the nodes' code.
 
 use super::program::is_there;
-use crate::base::{InvalidValue, NodeId};
+use crate::base::{DescribeChoices, InvalidValue, NodeId};
 use serde::{Deserialize, Serialize};
 
 /// The code that the nodes run, and what their clients are promised.
@@ -33,7 +33,7 @@ pub struct Part {
 }
 
 /// A language that nodes can be written in.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, DescribeChoices)]
 #[serde(rename_all = "snake_case")]
 pub enum Language {
     /// JavaScript.
@@ -46,15 +46,12 @@ pub enum Language {
 impl Language {
     /// Its name in scenarios.
     pub fn name(self) -> &'static str {
-        match self {
-            Language::Javascript => "javascript",
-            Language::Python => "python",
-        }
+        Language::NAMES[self as usize]
     }
 }
 
 /// A specification of what clients are answered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, DescribeChoices)]
 #[serde(rename_all = "snake_case")]
 pub enum Model {
     /// One of the proposed values is chosen, and every client receives it.

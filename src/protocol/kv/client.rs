@@ -4,6 +4,7 @@ use super::{
     Basis, Context, Delete, Found, FoundVersion, Item, Key, Op, Put, Reply, Resolver, Value,
 };
 use crate::base::{ClientId, Draws, Judgement};
+use crate::protocol::machine::registers::fresh_value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -104,10 +105,7 @@ pub(super) fn workload(
     rng: &mut Draws,
 ) -> Op {
     const NAMES: [&str; 3] = ["x", "y", "z"];
-    let fresh = (n as i64)
-        .saturating_mul(1_000)
-        .saturating_add(i64::from(client % 1_000))
-        .saturating_add(1_000);
+    let fresh = fresh_value(client, n);
     let part = rng.between(0, 99);
     let put = |key: &str, value: Value, basis: Basis| {
         let key = key.into();

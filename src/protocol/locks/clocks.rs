@@ -6,7 +6,8 @@
 //! leader gives every session its full time again, as etcd and Chubby do (Burrows, 2006, section
 //! 2.9).
 
-use super::{LockOp, LockTable, Mutant, Options, Session};
+use super::mutant::ElectedAfter;
+use super::{LockOp, LockTable, Mutant, Options, Session, Wait};
 use crate::base::{ClientId, Micros, Schema};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -16,30 +17,35 @@ use std::collections::BTreeMap;
 pub struct Clocks {
     /// When the leader last checked for timeouts.
     checked: Micros,
-    /// The last log entry when the leader was elected. Earlier leaders wrote the entries up to it.
-    before: u64,
-    sessions: BTreeMap<ClientId, SessionTimer>,
-    waits: BTreeMap<ClientId, WaitTimer>,
+    sessions: BTreeMap<ClientId, Timer>,
+    waits: BTreeMap<ClientId, Timer>,
+    mutant: ElectedAfter,
 }
 
-/// The timer of a session.
+/// The timer of a session or of a waiting request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct SessionTimer {
-    /// The entry that renewed it last.
-    renewed: u64,
-    /// When the leader last saw that the client is alive.
-    at: Micros,
-    /// Whether the leader has proposed to end the session.
-    proposed: bool,
-}
-
-/// The timer of a waiting request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct WaitTimer {
-    serial: u64,
+struct Timer {
+    /// What started it: the entry that renewed the session, or the request's serial number.
+    cause: u64,
     since: Micros,
-    /// Whether the leader has proposed to end the wait.
+    /// Whether the leader has proposed to end the session or the wait.
     proposed: bool,
+}
+
+impl Timer {
+    /// Becomes a client's timer, unless the client has one for the same cause. Returns the timer.
+    fn start(self, timers: &mut BTreeMap<ClientId, Timer>, client: ClientId) -> &mut Timer {
+        let timer = timers.entry(client).or_insert(self);
+        if timer.cause != self.cause {
+            *timer = self;
+        }
+        timer
+    }
+
+    /// The timer has run out. Returns whether the leader has yet to propose the end.
+    fn expire(&mut self) -> bool {
+        !std::mem::replace(&mut self.proposed, true)
+    }
 }
 
 /// Whether the session holds a lock or waits for one. Other sessions need no timeout.
@@ -50,14 +56,14 @@ fn needs_timeout(session: &Session) -> bool {
 impl Clocks {
     /// The timers of a new leader whose log ends with entry `before`.
     pub(super) fn new(before: u64) -> Clocks {
-        Clocks { before, ..Clocks::default() }
+        Clocks { mutant: ElectedAfter(before), ..Clocks::default() }
     }
 
     /// A waiting client has repeated its request. That restarts its session's timer without a log
     /// entry.
     pub(super) fn on_retry(&mut self, client: ClientId, now: Micros) {
         if let Some(timer) = self.sessions.get_mut(&client) {
-            timer.at = timer.at.max(now);
+            timer.since = timer.since.max(now);
         }
     }
 
@@ -80,62 +86,43 @@ impl Clocks {
             if self.should_expire(client, session, options) {
                 due.push(LockOp::Expire { client, renewed: session.renewed });
             }
-            due.extend(self.end_of_wait(client, session, options));
+            if let Some(wait) = &session.wait
+                && self.should_end(client, wait, options)
+            {
+                due.push(LockOp::EndWait { client, serial: wait.serial });
+            }
         }
         due
     }
 
     fn should_expire(&mut self, client: ClientId, session: &Session, options: &Options) -> bool {
-        let now = self.checked;
-        let renewed = session.renewed;
-        let fresh = SessionTimer { renewed, at: now, proposed: false };
-        let first = !self.sessions.contains_key(&client);
-        let timer = self.sessions.entry(client).or_insert(fresh);
-        if timer.renewed != renewed {
-            *timer = fresh;
-        }
+        let (since, cause) = (self.checked, session.renewed);
         // A new leader does not know how old a session is, so it must wait for the full time.
-        let inherited = first && renewed <= self.before;
-        let expires_early = inherited && options.is(Mutant::ExpiresAtOnce);
-        let over = expires_early || now.since(timer.at) >= session.ttl;
-        let proposes = over && !timer.proposed;
-        timer.proposed |= over;
-        proposes
+        let expires_early = options.is(Mutant::ExpiresAtOnce)
+            && self.mutant.inherited(cause)
+            && !self.sessions.contains_key(&client);
+        let timer = Timer { cause, since, proposed: false }.start(&mut self.sessions, client);
+        (expires_early || self.checked.since(timer.since) >= session.ttl) && timer.expire()
     }
 
-    fn end_of_wait(
-        &mut self,
-        client: ClientId,
-        session: &Session,
-        options: &Options,
-    ) -> Option<LockOp> {
-        let now = self.checked;
-        let wait = session.wait.as_ref()?;
-        let serial = wait.serial;
+    fn should_end(&mut self, client: ClientId, wait: &Wait, options: &Options) -> bool {
+        let (since, cause) = (self.checked, wait.serial);
         // A wait is replicated, but its timer is not. So a new leader must start the timer again.
-        let inherited = wait.place.index <= self.before;
-        let forgets = inherited && options.is(Mutant::ForgetsWaits);
-        let fresh = WaitTimer { serial, since: now, proposed: forgets };
-        let waits = self.waits.entry(client).or_insert(fresh);
-        if waits.serial != serial {
-            *waits = fresh;
-        }
-        if now.since(waits.since) < wait.timeout? {
-            return None;
-        }
-        let proposes = !std::mem::replace(&mut waits.proposed, true);
-        proposes.then_some(LockOp::EndWait { client, serial })
+        let forgets = options.is(Mutant::ForgetsWaits) && self.mutant.inherited(wait.place.index);
+        let timer = Timer { cause, since, proposed: forgets }.start(&mut self.waits, client);
+        let waited = self.checked.since(timer.since);
+        wait.timeout.is_some_and(|timeout| waited >= timeout) && timer.expire()
     }
 
     /// The deadlines, for a view.
     pub(super) fn dials(&self, table: &LockTable, now: Micros) -> Dials {
-        let lease = |(client, timer): (&ClientId, &SessionTimer)| {
+        let lease = |(client, timer): (&ClientId, &Timer)| {
             let session = table.session(*client).filter(|session| needs_timeout(session))?;
-            Some(Dial { client: *client, until: timer.at + session.ttl })
+            Some(Dial { client: *client, until: timer.since + session.ttl })
         };
-        let wait = |(client, waits): (&ClientId, &WaitTimer)| {
+        let wait = |(client, timer): (&ClientId, &Timer)| {
             let timeout = table.wait_of(*client)?.timeout?;
-            Some(Dial { client: *client, until: waits.since + timeout })
+            Some(Dial { client: *client, until: timer.since + timeout })
         };
         Dials {
             now,

@@ -28,6 +28,7 @@ mod client;
 mod clocks;
 mod fact;
 mod invariants;
+mod mutant;
 mod op;
 mod options;
 mod oracle;
@@ -82,6 +83,10 @@ impl StateMachine for LockTable {
         id: RequestId,
         op: &LockOp,
     ) -> Answer<LockOutput> {
+        // Replicas must agree, so their own clocks play no part.
+        if step.options.is(Mutant::ExpiresByOwnClock) {
+            return self.execute_by_own_clock(step, id, op);
+        }
         self.execute(step, id, op)
     }
 

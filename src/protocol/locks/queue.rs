@@ -120,7 +120,7 @@ impl LockTable {
             let session = self.sessions.entry(&waiter.client, Session::default);
             session.wait = None;
             // The lease starts now, because the client could not use the lock before.
-            session.renew(step);
+            session.renewed = step.index;
             let (ttl, session) = (session.ttl, session.opened);
             let (token, count) = self.grant(step, id, name, waiter.mode);
             let (lock, mode) = (Arc::clone(name), waiter.mode);

@@ -1,8 +1,9 @@
 //! Releasing locks: at the holder's request, or when its session expires.
 
 use super::table::{LockTable, Step};
-use super::{Error, Fact, LockOutput, Mutant, Session, WaitEnd};
-use crate::base::ClientId;
+use super::{Error, Fact, LockOp, LockOutput, Mutant, Session, WaitEnd};
+use crate::base::{ClientId, RequestId};
+use crate::protocol::machine::Answer;
 use std::sync::Arc;
 
 impl LockTable {
@@ -90,13 +91,22 @@ impl LockTable {
         }
     }
 
-    pub(super) fn expire_by_own_clock(&mut self, step: &mut Step) {
-        let over = |session: &Session| {
-            !session.expired && !session.holds.is_empty() && session.seen + session.ttl < step.now
-        };
-        let due = self.sessions().filter(|(_, session)| over(session));
+    /// For the mutant: each replica first ends the sessions that are over by its own clock.
+    pub(super) fn execute_by_own_clock(
+        &mut self,
+        step: &mut Step,
+        id: RequestId,
+        op: &LockOp,
+    ) -> Answer<LockOutput> {
+        let holders = self.sessions().filter(|(_, it)| !it.expired && !it.holds.is_empty());
+        let due = holders.filter(|(client, it)| self.mutant.of(*client) + it.ttl < step.now);
         let mut due: Vec<ClientId> = due.map(|(client, _)| client).collect();
         due.sort_unstable();
         due.into_iter().for_each(|client| self.expire(step, client));
+        let answer = self.execute(step, id, op);
+        for (client, _) in self.sessions.iter().filter(|(_, it)| it.renewed == step.index) {
+            self.mutant.note(*client, step.now);
+        }
+        answer
     }
 }

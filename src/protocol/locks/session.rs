@@ -1,7 +1,8 @@
 //! What the service stores about a client: its session, its locks and its wait.
 
 use super::op::Mode;
-use crate::base::{ClientId, Micros};
+use crate::base::{ClientId, Micros, Schema};
+use serde::Serialize;
 use std::sync::Arc;
 
 /// A client's session. It starts when the client first asks for a lock. It expires when the client
@@ -21,9 +22,6 @@ pub struct Session {
     pub holds: Vec<Arc<str>>,
     /// The client's waiting request.
     pub wait: Option<Wait>,
-    /// When it was last renewed, by the replica's own clock. Only a mutant sets it. Snapshots
-    /// contain it, so it is part of the trace hashes in released links.
-    pub(super) seen: Micros,
 }
 
 /// A wait for a lock.
@@ -62,7 +60,8 @@ pub struct Waiter {
 }
 
 /// A client that holds a lock.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "HolderView")]
 pub struct Hold {
     /// The client.
     pub client: ClientId,

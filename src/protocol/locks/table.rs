@@ -1,13 +1,14 @@
 //! The lock table: a deterministic state machine. It has no clock. Timeouts arrive as operations
 //! that the leader proposes.
 
-use super::resource::Resources;
+use super::mutant::RenewalTimes;
+use super::resource::Resource;
 use super::trie::HashTrie;
 use super::{
     COUNT_MAX, Error, Fact, Hold, LockOp, LockOutput, Mode, Mutant, Place, Seen, Session, Terms,
     Wait, Waiter,
 };
-use crate::base::{ClientId, Micros, RequestId};
+use crate::base::{ClientId, HashAs, Micros, RequestId};
 use crate::protocol::machine::{self, Answer, INTERNAL};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,15 +17,18 @@ use std::sync::Arc;
 pub(super) type Step<'a> = machine::Step<'a, LockTable>;
 
 /// Locks, sessions and protected resources. A clone shares them until one of the two is changed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, HashAs)]
+// Snapshots are part of trace hashes, and those of released links have a time with each session.
+#[hash(locks, sessions.digest(|client| mutant.of(*client)), resources, token)]
 pub struct LockTable {
     /// The locks that somebody holds.
     pub(super) locks: HashTrie<Arc<str>, Lock>,
     pub(super) sessions: HashTrie<ClientId, Session>,
-    pub(super) resources: Resources,
+    pub(super) resources: HashTrie<Arc<str>, Resource>,
     /// The newest fencing token: one counter for all locks, so that tokens of a resource grow
     /// whichever locks guard it.
     pub(super) token: u64,
+    pub(super) mutant: RenewalTimes,
 }
 
 /// A lock that somebody holds.
@@ -103,9 +107,6 @@ impl LockTable {
         id: RequestId,
         op: &LockOp,
     ) -> Answer<LockOutput> {
-        if step.options.is(Mutant::ExpiresByOwnClock) {
-            self.expire_by_own_clock(step);
-        }
         if id == INTERNAL {
             match op {
                 LockOp::Expire { client, renewed } => self.on_expire(step, *client, *renewed),
@@ -138,7 +139,7 @@ impl LockTable {
     pub(super) fn read(&self, op: &LockOp) -> LockOutput {
         match op {
             LockOp::Read(name) => {
-                let resource = self.resources.get(name);
+                let resource = self.resources.get(name).copied().unwrap_or_default();
                 LockOutput::Value { value: resource.value, token: resource.token }
             }
             LockOp::Inspect(name) => {
@@ -164,7 +165,7 @@ impl LockTable {
             None => Err(Error::NoSession),
             Some(session) if session.expired => Err(Error::Expired),
             Some(session) => {
-                session.renew(step);
+                session.renewed = step.index;
                 Ok(session)
             }
         }
@@ -229,7 +230,7 @@ impl LockTable {
             [] => ttl,
             _ => ttl.max(session.ttl),
         };
-        session.renew(step);
+        session.renewed = step.index;
         (session.ttl, session.opened)
     }
 
@@ -280,7 +281,8 @@ impl LockTable {
     ) -> Result<LockOutput, Error> {
         let fenced = step.options.fencing && !step.options.is(Mutant::NoFencingCheck);
         let resource = Arc::clone(name);
-        if let Err(newest) = self.resources.write(name, token, value, fenced) {
+        let written = self.resources.entry(name, Resource::default).write(token, value, fenced);
+        if let Err(newest) = written {
             step.state(Fact::WriteRefused { resource, client, token, newest });
             return Err(Error::OldToken { newest });
         }
@@ -288,15 +290,5 @@ impl LockTable {
         // The write succeeds even if the session has expired.
         let _ = self.renew_session(step, client);
         Ok(LockOutput::Written { token })
-    }
-}
-
-impl Session {
-    /// The entry of `step` renews the session. Replicas must agree, so their own clocks play no part.
-    pub(super) fn renew(&mut self, step: &Step) {
-        self.renewed = step.index;
-        if step.options.is(Mutant::ExpiresByOwnClock) {
-            self.seen = step.now;
-        }
     }
 }

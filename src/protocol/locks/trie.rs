@@ -2,6 +2,7 @@
 //! share each part until one of them changes it. Snapshots and keyframes clone the whole lock
 //! table, and most of it stays the same between them.
 
+use crate::base::Digest;
 use std::borrow::Borrow;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -202,11 +203,17 @@ impl<K: TrieKey, V: PartialEq> PartialEq for HashTrie<K, V> {
 
 impl<K: TrieKey, V: Eq> Eq for HashTrie<K, V> {}
 
+impl<K: TrieKey, V: Hash> HashTrie<K, V> {
+    /// The number of items, and a digest of all of them. It also covers `extra` for each key.
+    pub fn digest<E: Hash>(&self, extra: impl Fn(&K) -> E) -> (usize, u64) {
+        let digest = |(key, value): (&K, &V)| Digest::of(&(key.code(), value, extra(key)));
+        (self.len, self.iter().map(digest).fold(0, u64::wrapping_add))
+    }
+}
+
 impl<K: TrieKey, V: Hash> Hash for HashTrie<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let digest = |(key, value): (&K, &V)| crate::base::Digest::of(&(key.code(), value));
-        let all = self.iter().map(digest).fold(0, u64::wrapping_add);
-        (self.len, all).hash(state);
+        self.digest(|_| ()).hash(state);
     }
 }
 
@@ -243,7 +250,7 @@ mod tests {
                 again.entry(key, || *value);
             }
             assert_eq!(again, trie);
-            assert_eq!(crate::base::Digest::of(&again), crate::base::Digest::of(&trie));
+            assert_eq!(Digest::of(&again), Digest::of(&trie));
         }
     }
 }

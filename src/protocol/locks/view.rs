@@ -1,5 +1,6 @@
 //! The lock table as the inspector shows it.
 
+use super::resource::Resource;
 use super::{Hold, Lock, LockTable, Mode, Waiter};
 use crate::base::{ClientId, Micros, Schema, schema};
 use serde::{Serialize, Serializer};
@@ -43,17 +44,7 @@ pub struct LockView {
 }
 
 /// A client that holds a lock.
-#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
-pub struct HolderView {
-    /// The client.
-    pub client: ClientId,
-    /// The lock mode.
-    pub mode: Mode,
-    /// How often it has acquired it.
-    pub count: u32,
-    /// The fencing token of its grant.
-    pub token: u64,
-}
+pub type HolderView = Hold;
 
 /// A client in a queue.
 #[derive(Clone, Debug, PartialEq, Serialize, Schema)]
@@ -113,8 +104,7 @@ pub struct WaitView {
 
 impl LockView {
     fn of(name: &Arc<str>, lock: &Lock) -> LockView {
-        let view = |&Hold { client, mode, count, token }| HolderView { client, mode, count, token };
-        let mut holders: Vec<HolderView> = lock.holders.iter().map(view).collect();
+        let mut holders = lock.holders.clone();
         holders.sort_by_key(|hold| hold.token);
         let queue = lock.queue.iter().take(SHOWN).map(|(place, waiter)| WaiterView {
             client: waiter.client,
@@ -175,7 +165,7 @@ impl LockTableView {
         let mut waiting = sessions.iter().filter(|session| session.waits_for.is_some());
         let deadlock = waiting.find_map(|session| table.cycle_from(session.client));
         sessions.truncate(SHOWN);
-        let resource = |(name, resource): (&Arc<str>, &super::resource::Resource)| ResourceView {
+        let resource = |(name, resource): (&Arc<str>, &Resource)| ResourceView {
             name: Arc::clone(name),
             value: resource.value,
             token: resource.token,

@@ -1,7 +1,7 @@
 //! What protocols replicate: a deterministic state machine, and the clients' sessions, which keep a
 //! retried operation from running twice. [`KvMachine`] is the machine with named registers.
 
-mod registers;
+pub(super) mod registers;
 mod sessions;
 mod traits;
 

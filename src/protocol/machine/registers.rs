@@ -139,10 +139,7 @@ impl StateMachine for KvMachine {
             _ => "x",
         };
         let key: Arc<str> = Arc::from(name);
-        let fresh = (n as i64)
-            .saturating_mul(1_000)
-            .saturating_add(i64::from(client % 1_000))
-            .saturating_add(1_000);
+        let fresh = fresh_value(client, n);
         let part = rng.between(0, 99);
         match (workload, part) {
             (2, _) | (3, 0..10) => KvOp::Put(key, fresh),
@@ -162,6 +159,11 @@ impl StateMachine for KvMachine {
     fn weight(&self) -> usize {
         size_of::<Self>() + self.registers.len() * 48
     }
+}
+
+/// The number that a built-in client writes in its `n`-th operation. No other write has it.
+pub(crate) fn fresh_value(client: ClientId, n: u64) -> i64 {
+    (n as i64).saturating_mul(1_000).saturating_add(i64::from(client % 1_000) + 1_000)
 }
 
 #[cfg(test)]

@@ -20,6 +20,15 @@ pub struct Session<O> {
     pub output: Option<O>,
 }
 
+impl<O: Clone> Session<O> {
+    fn outcome_of_retry(&self, serial: u64) -> Option<Outcome<O>> {
+        if serial != self.serial {
+            return (serial < self.serial).then_some(Outcome::Stale);
+        }
+        Some(self.output.clone().map_or(Outcome::Later { again: true }, Outcome::Repeated))
+    }
+}
+
 impl<O: Hash> Hash for Session<O> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.client, self.serial).hash(state);
@@ -68,6 +77,11 @@ impl<M: StateMachine> Replicated<M> {
         self.sessions.get(place)
     }
 
+    /// The outcome of a request that is not newer than its client's session.
+    pub(crate) fn outcome_of_retry(&self, id: RequestId) -> Option<Outcome<M::Output>> {
+        self.session(id.client)?.outcome_of_retry(id.serial)
+    }
+
     fn place(&self, client: ClientId) -> Result<usize, usize> {
         // Clients are numbered from 0, so the place is usually the client's number.
         match self.sessions.get(client as usize) {
@@ -88,15 +102,10 @@ impl<M: StateMachine> Replicated<M> {
     ) -> Outcome<M::Output> {
         let has_session = id != INTERNAL;
         let place = self.place(id.client);
-        if let (true, Ok(place)) = (once && has_session, place) {
-            let session = &self.sessions[place];
-            if id.serial == session.serial {
-                let output = session.output.clone();
-                return output.map_or(Outcome::Later { again: true }, Outcome::Repeated);
-            }
-            if id.serial < session.serial {
-                return Outcome::Stale;
-            }
+        if let (true, Ok(place)) = (once && has_session, place)
+            && let Some(outcome) = self.sessions[place].outcome_of_retry(id.serial)
+        {
+            return outcome;
         }
         let outcome = match self.machine.apply(step, id, op) {
             Answer::Now(output) => {
@@ -121,10 +130,7 @@ impl<M: StateMachine> Replicated<M> {
         let RequestId { client, serial } = id;
         let sessions = Arc::make_mut(&mut self.sessions);
         match place {
-            Ok(place) => {
-                sessions[place].serial = serial;
-                sessions[place].output = output;
-            }
+            Ok(place) => sessions[place] = Session { client, serial, output },
             Err(place) => sessions.insert(place, Session { client, serial, output }),
         }
     }

@@ -258,7 +258,8 @@ pub enum Answer<O> {
     Now(O),
     /// A later step gives it with [`Step::answer`]. The request waits until then.
     Later {
-        /// Whether the client's session notes the request, so that a retry is recognised.
+        /// Whether the client's session notes the request, so that a retry is recognised. Only a
+        /// mutant says no; the field stays because it is released.
         noted: bool,
     },
 }

@@ -3,10 +3,12 @@
 use super::ledger::{Ledger, drop_up_to, put};
 use super::record::Record;
 use super::{Accept, Ballot, Mutant, Options, Promise, Report, Value};
-use crate::base::Seq;
+use crate::base::{Schema, Seq};
+use serde::Serialize;
 
 /// A value that an acceptor has accepted, and the ballot in which it did.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosVoteView")]
 pub struct Proposal {
     /// The ballot.
     pub ballot: Ballot,

@@ -1,22 +1,15 @@
-//! What a node does with an input. Its roles decide; this file turns what they answer into
-//! messages, timers, replies and milestones.
-//!
-//! Long because: no other file of Paxos sends anything, so the order of all effects can be read
-//! here.
+//! What a node does with an input. Its roles and `rules.rs` decide; this file turns what they answer
+//! into messages, timers, replies and milestones. No other file of Paxos sends anything.
 
-use super::lease::{Grant, Lease};
-use super::proposer::{Leading, Phase, Reported};
-use super::record::Proposed;
+use super::proposer::Reported;
+use super::rules::PROPOSED_AT_ONCE;
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
     Reply, Snapshot, Timer, Value, Values,
 };
 use crate::base::{Context, Effects, Micros, NodeId, RequestId};
-use crate::protocol::machine::{KvMachine, KvOp, Outcome, StateMachine};
+use crate::protocol::machine::{KvOp, Outcome, StateMachine};
 use std::sync::Arc;
-
-/// The most values that one message proposes.
-const PROPOSED_AT_ONCE: u64 = 256;
 
 /// A node while it handles one input.
 pub(super) struct Handler<'a, 'c> {
@@ -36,7 +29,7 @@ impl Handler<'_, '_> {
         // It may have granted a lease before a crash and forgotten the leader. So it refuses
         // all proposers for as long as a lease lasts (Live, 5.2).
         if self.node.options.reads == Reads::Lease && !self.node.promised().is_none() {
-            self.grant_lease(None);
+            self.node.grant_lease(None);
         }
         self.set_election_timer();
     }
@@ -73,7 +66,9 @@ impl Handler<'_, '_> {
             Timer::Election => self.on_election_timeout(),
             Timer::Heartbeat => {
                 self.send_heartbeat();
-                self.repeat_proposals();
+                for (acceptor, request) in self.node.overdue_proposals() {
+                    self.out.send(acceptor, Message::Accept(request));
+                }
             }
         }
     }
@@ -101,13 +96,7 @@ impl Handler<'_, '_> {
         }
         let value = Value::text(op.text());
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });
-        let proposer = &mut self.node.proposer;
-        if !proposer.waiting.contains(&id) {
-            proposer.waiting.push(id);
-        }
-        proposer.own_value.get_or_insert(value);
-        if proposer.attempt.is_none() {
-            proposer.failures = 0;
+        if self.node.proposer.add_request(id, value) {
             self.prepare();
         }
     }
@@ -175,14 +164,9 @@ impl Handler<'_, '_> {
 
     /// An acceptor has promised a later ballot to another proposer.
     fn on_refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot) {
-        let proposer = &mut self.node.proposer;
-        proposer.heard = proposer.heard.max(promised);
-        match &mut proposer.attempt {
-            Some(attempt) if attempt.ballot == ballot => {
-                attempt.refused.insert(from);
-                self.on_later_ballot(promised);
-            }
-            _ => self.out.ignore("a refusal of a ballot that is over"),
+        match self.node.proposer.add_refusal(from, ballot, promised) {
+            Ok(()) => self.on_later_ballot(promised),
+            Err(reason) => self.out.ignore(reason),
         }
     }
 
@@ -202,16 +186,14 @@ impl Handler<'_, '_> {
     /// Responses to its own ballot still count.
     fn back_off(&mut self, later: Ballot) {
         let Paxos { proposer, options, .. } = &mut *self.node;
-        let Some(ballot) = proposer.ballot().filter(|own| *own < later) else { return };
-        if proposer.backs_off {
+        let Some(ballot) = proposer.ballot().filter(|own| *own < later && !proposer.backs_off)
+        else {
             return;
-        }
+        };
         if !options.back_off {
             return self.prepare();
         }
-        let [low, high] = options.back_off_span.map(|time| proposer.lengthened(time));
-        proposer.fail();
-        proposer.backs_off = true;
+        let [low, high] = proposer.back_off(options);
         let wait = self.ctx.between(low, high);
         self.out.milestone(Milestone::BackedOff { ballot, wait });
         self.out.set_timer(Timer::Ballot, wait);
@@ -231,14 +213,9 @@ impl Handler<'_, '_> {
 
     /// Single-decree: the ballot has failed, or the wait after a refusal is over.
     fn on_ballot_timeout(&mut self) {
-        let proposer = &mut self.node.proposer;
-        if proposer.attempt.is_none() {
-            return;
+        if self.node.proposer.time_out() {
+            self.prepare();
         }
-        if !proposer.backs_off {
-            proposer.fail();
-        }
-        self.prepare();
     }
 }
 
@@ -246,13 +223,8 @@ impl Handler<'_, '_> {
 impl Handler<'_, '_> {
     /// Phase 2 (a) of single-decree Paxos.
     fn propose_one(&mut self, reported: Reported) {
-        let Paxos { proposer, acceptor, options, .. } = &mut *self.node;
-        let Some((value, bound)) = proposer.choose(reported, options) else { return };
-        let Some(attempt) = &mut proposer.attempt else { return };
-        let ballot = attempt.ballot;
-        attempt.phase = Phase::Proposing((value.clone(), bound));
-        acceptor.record.of(ballot).proposed =
-            Some(Proposed { value: value.clone(), bound, quorum: attempt.promised });
+        let Some((ballot, (value, bound))) = self.node.choose(reported) else { return };
+        let bound = bound.map(|vote| (vote.ballot, vote.acceptor));
         self.out.milestone(Milestone::Proposed { ballot, value: value.clone(), bound });
         if !self.node.proposer.backs_off {
             self.set_ballot_timer();
@@ -262,11 +234,7 @@ impl Handler<'_, '_> {
 
     /// Asks the acceptors to accept values for the slots from `slot` on.
     fn propose(&mut self, slot: u64, values: Values) {
-        let Some(ballot) = self.node.proposer.ballot() else { return };
-        for (slot, value) in values.slots_from(slot) {
-            self.node.learner.open(slot, ballot, value);
-        }
-        let request = Accept { ballot, slot, values, chosen: self.node.executed() };
+        let Some(request) = self.node.propose(slot, values) else { return };
         self.send_to_first(self.node.acceptors, Message::Accept(request));
     }
 
@@ -308,8 +276,10 @@ impl Handler<'_, '_> {
         let [_, quorum] = self.node.own_quorums();
         let mut chosen: Option<(u64, u64)> = None;
         for (slot, value) in values.slots_from(slot) {
-            let Paxos { learner, options, .. } = &mut *self.node;
-            if let Some(voters) = learner.count(from, slot, ballot, value, quorum, options) {
+            let Paxos { learner, options, mutant, .. } = &mut *self.node;
+            if let Some(voters) =
+                learner.count(from, (slot, ballot, value), quorum, options, mutant)
+            {
                 if single {
                     let value = value.clone();
                     self.out.milestone(Milestone::ValueChosen { ballot, value, voters });
@@ -390,12 +360,9 @@ impl Handler<'_, '_> {
 
     /// Single-decree: the value is known, so the node answers its clients and stops proposing.
     fn finish(&mut self, value: &Value) {
-        let proposer = &mut self.node.proposer;
-        proposer.attempt = None;
-        proposer.backs_off = false;
         self.out.cancel_timer(Timer::Ballot);
         self.out.cancel_timer(Timer::Ask);
-        for id in std::mem::take(&mut proposer.waiting) {
+        for id in self.node.proposer.finish() {
             self.out.reply(id, Reply::Chosen(value.clone()));
         }
     }
@@ -434,36 +401,19 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// A learner asks. The node answers what it knows to be chosen. If it has only accepted a
-    /// value, it sends that as its vote (Simple, 2.3: "the learner could ask the acceptors what
-    /// proposals they have accepted").
+    /// A learner asks.
     fn on_ask(&mut self, from: NodeId, slot: u64) {
-        let ledger = &self.node.learner.ledger;
-        let answer = if let Some(snapshot) = ledger.snapshot_of(slot) {
-            Message::Install { snapshot: Arc::clone(snapshot) }
-        } else if ledger.value(slot).is_some() {
-            Message::Chosen { slot, values: ledger.values_from(slot).collect() }
-        } else if let Some(vote) = self.node.accepted(slot) {
-            Message::Accepted { ballot: vote.ballot, slot, values: vote.value.clone().into() }
-        } else {
-            return self.out.ignore("this node does not know the answer");
-        };
-        self.out.send(from, answer);
+        match self.node.answer(slot) {
+            Some(answer) => self.out.send(from, answer),
+            None => self.out.ignore("this node does not know the answer"),
+        }
     }
 
-    /// Single-decree: a node that does not know the chosen value asks the others, one after
-    /// another.
     fn on_ask_timeout(&mut self) {
-        let node = &mut *self.node;
-        if node.learner.next() > 1 || node.nodes < 2 {
-            return;
+        if let Some(next) = self.node.next_to_ask() {
+            self.out.send(next, Message::Ask { from: 1 });
+            self.set_ask_timer();
         }
-        node.asked = (node.asked + 1) % node.nodes;
-        if node.asked == node.id.0 {
-            node.asked = (node.asked + 1) % node.nodes;
-        }
-        self.out.send(NodeId(node.asked), Message::Ask { from: 1 });
-        self.set_ask_timer();
     }
 
     fn set_ask_timer(&mut self) {
@@ -492,20 +442,7 @@ impl Handler<'_, '_> {
 
     /// Phase 1 is finished for all slots. The new leader finishes what its predecessors began.
     fn lead(&mut self, reported: &Reported) {
-        let node = &mut *self.node;
-        let Some(attempt) = &mut node.proposer.attempt else { return };
-        let (ballot, promised) = (attempt.ballot, attempt.promised);
-        let first = node.learner.next();
-        let last = reported.votes.last_key_value().map_or(0, |(slot, _)| *slot);
-        let last = last.max(node.learner.ledger.end() - 1).max(first - 1);
-        attempt.phase = Phase::Leading(Leading {
-            next: last + 1,
-            recovered: last,
-            next_at_heartbeat: first,
-            lease: Lease::default(),
-        });
-        node.proposer.failures = 0;
-        (node.leader, node.leader_ballot) = (Some(node.id), ballot);
+        let Some((ballot, promised, [first, last])) = self.node.take_lead(reported) else { return };
         self.out.cancel_timer(Timer::Election);
         self.out.milestone(Milestone::Elected { ballot, promised, first, last });
         self.send_heartbeat();
@@ -516,19 +453,10 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// What a new leader proposes for a slot that its predecessors may have used: the chosen value
-    /// or the one that a report binds it to. If no acceptor of its quorum has accepted anything
-    /// there, it proposes "a special no-op command that leaves the state unchanged" (Simple,
-    /// section 3), so that the commands after the gap can be executed.
+    /// A new leader fills a gap with "a special no-op command that leaves the state unchanged"
+    /// (Simple, section 3), so that the commands after the gap can be executed.
     fn recovered(&mut self, slot: u64, last: u64, reported: &Reported) -> Value {
-        let node = &*self.node;
-        let ignores_reports = node.options.is(Mutant::GapsUnasked) && slot < last;
-        let bound = if ignores_reports {
-            node.accepted(slot).map(|proposal| &proposal.value)
-        } else {
-            reported.binding(slot, &node.options).map(|bound| &bound.value)
-        };
-        node.chosen(slot).or(bound).cloned().unwrap_or_else(|| {
+        self.node.recovered(slot, last, reported).cloned().unwrap_or_else(|| {
             self.out.milestone(Milestone::GapFilled { slot });
             Value::noop()
         })
@@ -542,29 +470,8 @@ impl Handler<'_, '_> {
         let heartbeat = Message::Heartbeat { ballot, chosen: self.node.executed(), lease };
         self.send_to_others(self.node.nodes, &heartbeat);
         if leases && self.node.is_acceptor() {
-            self.grant_lease(Some(self.node.id));
-            self.count_grant(self.node.id, lease);
-        }
-    }
-
-    /// Repeats the proposals that have waited since the last heartbeat, to the acceptors whose
-    /// votes are missing.
-    fn repeat_proposals(&mut self) {
-        let node = &mut *self.node;
-        let Some((ballot, leading)) = node.proposer.leading_mut() else { return };
-        let first = node.learner.next();
-        let end = leading.next_at_heartbeat.min(first + PROPOSED_AT_ONCE);
-        leading.next_at_heartbeat = leading.next;
-        let chosen = node.executed();
-        for (slot, values) in node.learner.undecided(first..end, ballot) {
-            let slots = slot..slot + values.as_slice().len() as u64;
-            for acceptor in NodeId::first(usize::from(node.acceptors)) {
-                if acceptor != node.id && node.learner.lacks_vote(slots.clone(), acceptor) {
-                    let values = values.clone();
-                    let request = Accept { ballot, slot, values, chosen };
-                    self.out.send(acceptor, Message::Accept(request));
-                }
-            }
+            self.node.grant_lease(Some(self.node.id));
+            self.node.count_grant(self.node.id, lease);
         }
     }
 
@@ -583,7 +490,7 @@ impl Handler<'_, '_> {
             self.out.send(from, Message::Ask { from: next });
         }
         if lease > 0 && self.node.is_acceptor() {
-            self.grant_lease(Some(from));
+            self.node.grant_lease(Some(from));
             self.out.send(from, Message::HeartbeatReply { ballot, lease });
         }
         // This comes last because the node may prepare a ballot of its own here, which is a
@@ -591,20 +498,12 @@ impl Handler<'_, '_> {
         self.follow(from, ballot);
     }
 
-    /// The leader of `ballot` says that every slot up to `last` is chosen. A leader proposes one
-    /// value for a slot. So what this node has accepted there in the same ballot is the chosen
-    /// value.
+    /// The leader of `ballot` says that every slot up to `last` is chosen.
     fn learn_up_to(&mut self, ballot: Ballot, last: u64) {
         let learner = &mut self.node.learner;
         learner.reported = learner.reported.max(last);
         for slot in learner.next()..=last {
-            if self.node.chosen(slot).is_some() {
-                continue;
-            }
-            let accepted = self.node.accepted(slot).filter(|proposal| proposal.ballot == ballot);
-            let Some(value) = accepted.map(|proposal| proposal.value.clone()) else {
-                break;
-            };
+            let Some(value) = self.node.chosen_in(slot, ballot).cloned() else { break };
             self.learn(slot, &value);
         }
         self.execute();
@@ -615,33 +514,18 @@ impl Handler<'_, '_> {
         if self.node.proposer.attempt.is_some() {
             self.step_down(ballot);
         }
-        let node = &mut *self.node;
-        if ballot >= node.leader_ballot && node.proposer.leading().is_none() {
-            (node.leader, node.leader_ballot) = (Some(from), ballot);
+        if self.node.accept_leader(from, ballot) {
             self.set_election_timer();
         }
     }
 
     /// Another proposer works on a later ballot, so the node gives up its own.
-    ///
-    /// A leader must do so as soon as it hears of a later ballot. When it announces that all
-    /// slots up to some number are chosen, followers learn the values that they have accepted from it.
-    /// So it may announce only values that it has proposed itself. For the same reason it ignores
-    /// what other nodes report as chosen.
     fn step_down(&mut self, later: Ballot) {
-        let node = &mut *self.node;
-        let Some(ballot) = node.proposer.ballot() else {
-            return self.set_election_timer();
-        };
+        let Some(ballot) = self.node.proposer.ballot() else { return self.set_election_timer() };
         if later <= ballot {
             return;
         }
-        let led = node.proposer.leading().is_some();
-        node.proposer.attempt = None;
-        if led {
-            node.leader = None;
-            // As acceptor it has granted itself a lease, which excludes nobody any more.
-            node.grant = node.grant.filter(|grant| grant.leader != Some(node.id));
+        if self.node.give_up_ballot() {
             self.out.cancel_timer(Timer::Heartbeat);
             self.out.milestone(Milestone::SteppedDown { ballot, later });
         }
@@ -661,65 +545,30 @@ impl Handler<'_, '_> {
         if self.node.proposer.leading().is_none() {
             return self.out.reply(id, Reply::NotLeader(self.node.leader));
         }
-        if self.answers_by_lease(id, &op) {
-            return;
+        let learner = &self.node.learner;
+        if self.node.may_read(&op) {
+            self.out.milestone(Milestone::ReadServed { slot: learner.executed });
+            return self.out.reply(id, Reply::Done(learner.state.machine.query(&op)));
         }
-        if let Some(session) = self.node.learner.state.session(id.client) {
-            if session.serial == id.serial
-                && let Some(output) = session.output
-            {
-                return self.out.reply(id, Reply::Done(output));
-            }
-            if session.serial > id.serial {
+        match learner.state.outcome_of_retry(id) {
+            Some(Outcome::Repeated(output)) => return self.out.reply(id, Reply::Done(output)),
+            Some(Outcome::Stale) => {
                 return self.out.ignore("a request older than the client's latest");
             }
+            _ => {}
         }
-        let Some((_, leading)) = self.node.proposer.leading_mut() else { return };
-        let slot = leading.next;
-        leading.next += 1;
+        let Some(slot) = self.node.proposer.next_slot() else { return };
         let value = Value::new(Command::Machine { id, op });
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });
         self.propose(slot, value.into());
     }
 
-    /// Answers a read at once if a lease allows it: no other node can have had a later write
-    /// chosen, and this one has executed all earlier writes.
-    fn answers_by_lease(&mut self, id: RequestId, op: &KvOp) -> bool {
-        let Paxos { proposer, learner, now, .. } = &*self.node;
-        let slot = learner.executed;
-        let allowed = KvMachine::is_read(op)
-            && proposer.leading().is_some_and(|leading| {
-                leading.lease.until.is_some_and(|until| *now < until) && slot >= leading.recovered
-            });
-        if allowed {
-            self.out.milestone(Milestone::ReadServed { slot });
-            self.out.reply(id, Reply::Done(learner.state.machine.query(op)));
-        }
-        allowed
-    }
-
-    /// As acceptor: promises nothing to proposers other than `leader` until the lease ends.
-    fn grant_lease(&mut self, leader: Option<NodeId>) {
-        let until = self.node.now + self.node.options.election_timeout[0];
-        self.node.grant = Some(Grant { leader, until });
-    }
-
     /// An acceptor has granted the lease.
     fn on_heartbeat_reply(&mut self, from: NodeId, ballot: Ballot, lease: u64) {
         if self.node.proposer.phase_2() == Some(ballot) && from.0 < self.node.acceptors {
-            self.count_grant(from, lease);
+            self.node.count_grant(from, lease);
         } else {
             self.out.ignore("a lease for a ballot that is over");
-        }
-    }
-
-    /// A lease begins once each quorum of phase 1 contains an acceptor that has granted it.
-    fn count_grant(&mut self, acceptor: NodeId, request: u64) {
-        let [quorum, _] = self.node.own_quorums();
-        let Paxos { proposer, acceptors, now, options, .. } = &mut *self.node;
-        let needed = usize::from(*acceptors).saturating_sub(quorum) + 1;
-        if let Some((_, leading)) = proposer.leading_mut() {
-            leading.lease.grant(acceptor, request, needed, *now, options);
         }
     }
 }

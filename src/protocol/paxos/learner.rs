@@ -2,6 +2,7 @@
 //! commands in order.
 
 use super::ledger::{Ledger, Snapshot};
+use super::mutant::Arrivals;
 use super::{Ballot, Command, Mutant, Options, Value, Values, Voters};
 use crate::base::{Digest, Micros, NodeId, RequestId};
 use crate::protocol::machine::{KvMachine, KvOutput, Outcome, Replicated, Step};
@@ -19,8 +20,6 @@ pub(super) struct Tally {
     pub ballot: Ballot,
     pub value: Option<Value>,
     pub voters: Voters,
-    /// How many votes count towards the quorum.
-    votes: usize,
 }
 
 /// What a learner knows: its ledger, which survives a crash, and what follows from it.
@@ -105,15 +104,15 @@ impl Learner {
     pub(super) fn count(
         &mut self,
         acceptor: NodeId,
-        slot: u64,
-        ballot: Ballot,
-        value: &Value,
+        (slot, ballot, value): (u64, Ballot, &Value),
         quorum: usize,
         options: &Options,
+        mutant: &mut Arrivals,
     ) -> Option<Voters> {
         if self.chosen(slot).is_some() {
             return None;
         }
+        let next = self.next();
         let tally = self.tally_mut(slot)?;
         let adds_up = if options.is(Mutant::CountsValues) {
             tally.value.as_ref() == Some(value)
@@ -126,11 +125,14 @@ impl Learner {
             }
             *tally = Tally { ballot, value: Some(value.clone()), ..Tally::default() };
         }
+        let earlier = tally.voters;
+        tally.voters.insert(acceptor);
         // A quorum consists of acceptors, so a duplicated vote counts once.
-        if tally.voters.insert(acceptor) || options.is(Mutant::VotesNotVoters) {
-            tally.votes += 1;
-        }
-        (tally.votes >= quorum).then_some(tally.voters)
+        let votes = match options.is(Mutant::VotesNotVoters) {
+            true => mutant.count(slot, earlier, next),
+            false => tally.voters.len(),
+        };
+        (votes >= quorum).then_some(tally.voters)
     }
 
     /// Writes into the ledger that a value is chosen; returns whether that is new.
@@ -223,10 +225,11 @@ mod tests {
     /// After how many of these votes three acceptors are a quorum: acceptor, round and value.
     fn chosen_after(mutant: Option<Mutant>, votes: &[(u16, u32, &str)]) -> Option<usize> {
         let options = Options { mutant, ..Options::default() };
-        let mut learner = Learner::default();
+        let (mut learner, mut arrivals) = (Learner::default(), Arrivals::default());
         let mut count = |(acceptor, round, value): &(u16, u32, &str)| {
             let ballot = Ballot { round: *round, node: NodeId(0) };
-            learner.count(NodeId(*acceptor), 1, ballot, &Value::text(*value), 3, &options)
+            let vote = (1, ballot, &Value::text(*value));
+            learner.count(NodeId(*acceptor), vote, 3, &options, &mut arrivals)
         };
         votes.iter().position(|vote| count(vote).is_some()).map(|place| place + 1)
     }

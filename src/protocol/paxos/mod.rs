@@ -21,6 +21,7 @@
 //! | `proposer.rs` | which ballot a proposer uses, and which value it must propose (P2c) |
 //! | `learner.rs` | when a value is chosen, and in which order commands are executed |
 //! | `lease.rs` | when a leader may answer reads from its own state |
+//! | `rules.rs` | what needs several roles, such as the values that a new leader recovers |
 //!
 //! Sources: Lamport, *The Part-Time Parliament*, 1998, cited as "Parliament"; Lamport, *Paxos
 //! Made Simple*, 2001, cited as "Simple"; Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016,
@@ -46,10 +47,12 @@ mod lease;
 mod ledger;
 mod message;
 mod milestone;
+mod mutant;
 mod options;
 mod proposer;
 mod record;
 mod reply;
+mod rules;
 mod setup;
 mod state;
 mod value;
@@ -63,7 +66,9 @@ pub use ledger::Snapshot;
 pub use message::{Accept, Message, Promise, Report};
 pub use milestone::Milestone;
 pub use options::{Learning, Mode, Mutant, Options, Reads};
+pub use proposer::ReportedVote;
+pub use record::BallotView;
 pub use reply::{Op, Reply};
 pub use state::{Disk, Paxos, RoleName, Timer};
 pub use value::{Command, Value, Values};
-pub use view::{BallotView, MustView, ProposerView, SlotView, View, VoteView};
+pub use view::{MustView, ProposerView, SlotView, View, VoteView};

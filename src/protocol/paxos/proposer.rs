@@ -3,7 +3,9 @@
 
 use super::lease::Lease;
 use super::{Ballot, Mutant, Options, Promise, Report, Value, Voters};
-use crate::base::{Micros, NodeId, RequestId};
+use crate::base::{Micros, NodeId, RequestId, Schema};
+use crate::protocol::validate::Validity;
+use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// How often the time between two ballots doubles at most.
@@ -51,10 +53,14 @@ pub(super) enum Phase {
 }
 
 /// A vote that an acceptor has reported in its promise.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct ReportedVote {
-    pub ballot: Ballot,
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PaxosMustView")]
+pub struct ReportedVote {
+    /// The accepted value.
     pub value: Value,
+    /// The ballot in which it was accepted.
+    pub ballot: Ballot,
+    /// The acceptor that reported it.
     pub acceptor: NodeId,
 }
 
@@ -65,9 +71,9 @@ pub(super) struct Reported {
     pub votes: BTreeMap<u64, Vec<ReportedVote>>,
 }
 
-/// A proposed value, with the ballot and the acceptor of the vote that made it necessary; without
-/// them if the proposer was free to propose its own value.
-pub(super) type Choice = (Value, Option<(Ballot, NodeId)>);
+/// A proposed value, with the vote that made it necessary; without a vote if the proposer was free
+/// to propose its own value.
+pub(super) type Choice = (Value, Option<ReportedVote>);
 
 /// What a leader keeps (Simple, section 3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,6 +149,18 @@ impl Proposer {
         }
     }
 
+    /// Single-decree: a client asks for `value`. Returns whether the proposer has to begin a ballot.
+    pub(super) fn add_request(&mut self, id: RequestId, value: Value) -> bool {
+        if !self.waiting.contains(&id) {
+            self.waiting.push(id);
+        }
+        self.own_value.get_or_insert(value);
+        if self.attempt.is_none() {
+            self.failures = 0;
+        }
+        self.attempt.is_none()
+    }
+
     /// Phase 1 (a) (Simple, 2.2): "a proposer selects a proposal number n". Returns `None` once the
     /// rounds are used up.
     pub(super) fn prepare(&mut self, node: NodeId, options: &Options) -> Option<Ballot> {
@@ -177,7 +195,7 @@ impl Proposer {
         acceptor: NodeId,
         promise: &Promise,
         options: &Options,
-    ) -> Result<(), &'static str> {
+    ) -> Validity {
         const OVER: &str = "a promise for a ballot that is over";
         let Attempt { ballot, promised, phase, .. } = &mut **self.attempt.as_mut().ok_or(OVER)?;
         let Phase::Preparing(reported) = phase else {
@@ -203,6 +221,14 @@ impl Proposer {
         Ok(())
     }
 
+    /// Notes that an acceptor refuses `ballot`, because it has promised `later`.
+    pub(super) fn add_refusal(&mut self, by: NodeId, ballot: Ballot, later: Ballot) -> Validity {
+        self.heard = self.heard.max(later);
+        let attempt = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot);
+        attempt.ok_or("a refusal of a ballot that is over")?.refused.insert(by);
+        Ok(())
+    }
+
     /// Ends phase 1 once `needed` acceptors have promised the ballot, and returns what they
     /// reported.
     pub(super) fn finish_phase_1(&mut self, needed: usize) -> Option<Reported> {
@@ -224,12 +250,35 @@ impl Proposer {
             return own;
         }
         let bound = reported.binding(1, options);
-        bound.map(|vote| (vote.value.clone(), Some((vote.ballot, vote.acceptor)))).or(own)
+        bound.map(|vote| (vote.value.clone(), Some(vote.clone()))).or(own)
     }
 
-    /// Notes that a ballot of its own has failed.
-    pub(super) fn fail(&mut self) {
-        self.failures = self.failures.saturating_add(1);
+    /// Multi-Paxos: takes the first slot for which the leader has proposed nothing.
+    pub(super) fn next_slot(&mut self) -> Option<u64> {
+        let (_, leading) = self.leading_mut()?;
+        leading.next += 1;
+        Some(leading.next - 1)
+    }
+
+    /// Single-decree: its ballot has failed, and it waits. Returns the range of times to wait.
+    pub(super) fn back_off(&mut self, options: &Options) -> [Micros; 2] {
+        let range = options.back_off_span.map(|time| self.lengthened(time));
+        (self.failures, self.backs_off) = (self.failures.saturating_add(1), true);
+        range
+    }
+
+    /// Single-decree: the time for its ballot, or its wait, is over. Returns whether it tries again.
+    pub(super) fn time_out(&mut self) -> bool {
+        if self.attempt.is_some() && !self.backs_off {
+            self.failures = self.failures.saturating_add(1);
+        }
+        self.attempt.is_some()
+    }
+
+    /// Single-decree: the value is known, so it stops. Returns the requests to answer.
+    pub(super) fn finish(&mut self) -> Vec<RequestId> {
+        (self.attempt, self.backs_off) = (None, false);
+        std::mem::take(&mut self.waiting)
     }
 
     /// A time that doubles with each ballot in a row that has failed, up to a limit.

@@ -1,34 +1,35 @@
 //! What a node did in each ballot of single-decree Paxos, for its view. Lamport's priests wrote
 //! such notes on the back of their ledgers (Parliament, 2.2).
 
+use super::proposer::ReportedVote;
 use super::{Ballot, Value, Voters};
-use crate::base::{Identity, NodeId};
+use crate::base::{Identity, Schema};
+use serde::Serialize;
 use std::sync::Arc;
 
 /// A node's notes on the latest ballots, in order. No decision depends on them, so two nodes that
 /// differ only in their records are equal.
 #[derive(Clone, Debug, Default, Identity)]
 #[identity()]
-pub(super) struct Record(Arc<Vec<Notes>>);
+pub(super) struct Record(Arc<Vec<BallotView>>);
 
 /// What a node did in a ballot.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Notes {
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Schema)]
+#[schemars(rename = "PaxosBallotView")]
+pub struct BallotView {
+    /// The ballot.
     pub ballot: Ballot,
+    /// As acceptor it promised it.
     pub promised: bool,
+    /// As acceptor it refused a request of this ballot.
     pub refused: bool,
+    /// As acceptor it accepted this value in it.
     pub accepted: Option<Value>,
-    /// What it proposed, if the ballot is its own.
-    pub proposed: Option<Proposed>,
-}
-
-/// What a proposer proposed, and why.
-#[derive(Clone, Debug)]
-pub(super) struct Proposed {
-    pub value: Value,
-    /// The reported vote that left it no other choice: its ballot, and the acceptor.
-    pub bound: Option<(Ballot, NodeId)>,
-    /// The acceptors that had promised the ballot.
+    /// As its proposer: what it proposed.
+    pub proposed: Option<Value>,
+    /// As its proposer: what bound it to that.
+    pub must: Option<ReportedVote>,
+    /// As its proposer: who had promised when it proposed.
     pub quorum: Voters,
 }
 
@@ -36,16 +37,16 @@ impl Record {
     /// How many ballots a record holds at most.
     const BALLOTS_MAX: usize = 64;
 
-    pub(super) fn ballots(&self) -> &[Notes] {
+    pub(super) fn ballots(&self) -> &[BallotView] {
         &self.0
     }
 
     /// The notes on a ballot, for writing.
-    pub(super) fn of(&mut self, ballot: Ballot) -> &mut Notes {
+    pub(super) fn of(&mut self, ballot: Ballot) -> &mut BallotView {
         let ballots = Arc::make_mut(&mut self.0);
         let mut place = ballots.partition_point(|notes| notes.ballot < ballot);
         if ballots.get(place).is_none_or(|notes| notes.ballot != ballot) {
-            ballots.insert(place, Notes { ballot, ..Notes::default() });
+            ballots.insert(place, BallotView { ballot, ..BallotView::default() });
             if ballots.len() > Record::BALLOTS_MAX && place > 0 {
                 ballots.remove(0);
                 place -= 1;

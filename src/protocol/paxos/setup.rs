@@ -82,7 +82,7 @@ fn single_decree(mutant: Option<Mutant>, pace: Pace, rng: &mut Draws) -> TestSet
             setup.set("repromise", rng.coin());
             setup.set("ballot_timeout_ms", rng.one(&[30, 100]));
             if rng.between(0, 3) == 0 {
-                check_response_time(&mut setup, rng);
+                setup.check_response_time(rng);
             }
         }
     }
@@ -108,14 +108,7 @@ fn multi(mutant: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     setup.set("lease_drift_ppm", setup.hardships.drift_ppm);
     setup.set("snapshot_every", rng.one(&[0, 3, 20]));
     if rng.between(0, 3) == 0 {
-        check_response_time(&mut setup, rng);
+        setup.check_response_time(rng);
     }
     setup
-}
-
-/// Requires that requests are answered within five seconds while there are no faults. Latencies are
-/// then a fraction of an election timeout.
-fn check_response_time(setup: &mut TestSetup, rng: &mut Draws) {
-    setup.patience = Micros::from_ms(5_000);
-    setup.latency = Some(rng.one(&[[1, 3], [5, 15], [10, 10]]));
 }

@@ -4,6 +4,7 @@ use super::acceptor::{Acceptor, Proposal};
 use super::learner::Learner;
 use super::lease::Grant;
 use super::ledger::Ledger;
+use super::mutant::Arrivals;
 use super::proposer::{Phase, Proposer};
 use super::{Ballot, Mutant, Options, Value};
 use crate::base::{Context, DescribeChoices, Micros, NodeId, Timers};
@@ -78,6 +79,7 @@ pub struct Paxos {
     pub(super) now: Micros,
     /// Single-decree: the node that it has asked last for the chosen value.
     pub(super) asked: u16,
+    pub(super) mutant: Arrivals,
 }
 
 impl Paxos {
@@ -97,6 +99,7 @@ impl Paxos {
             grant: None,
             now: ctx.now,
             asked: ctx.id.0,
+            mutant: Arrivals::default(),
         }
     }
 

@@ -1,8 +1,7 @@
 //! What a node shows of itself: everything for the inspector, and a few numbers for the picture.
 
-use super::proposer::{Attempt, Phase};
-use super::record::Notes;
-use super::{Ballot, Mode, Paxos, Reads, Report, RoleName, Value, Voters};
+use super::proposer::{Attempt, Phase, ReportedVote};
+use super::{Ballot, BallotView, Mode, Paxos, Proposal, Reads, Report, RoleName, Value, Voters};
 use crate::base::wiring::summary;
 use crate::base::{Micros, NodeId, Schema};
 use crate::protocol::machine::KvMachine;
@@ -62,14 +61,7 @@ pub struct View {
 }
 
 /// A value that was accepted.
-#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
-#[schemars(rename = "PaxosVoteView")]
-pub struct VoteView {
-    /// The ballot.
-    pub ballot: Ballot,
-    /// The value.
-    pub value: Value,
-}
+pub type VoteView = Proposal;
 
 /// A proposer's current ballot.
 #[derive(Clone, Debug, PartialEq, Serialize, Schema)]
@@ -96,36 +88,7 @@ pub struct ProposerView {
 }
 
 /// A reported vote whose value a proposer must adopt (P2c).
-#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
-#[schemars(rename = "PaxosMustView")]
-pub struct MustView {
-    /// What it must propose.
-    pub value: Value,
-    /// The highest ballot that was reported.
-    pub ballot: Ballot,
-    /// The acceptor that reported it.
-    pub acceptor: NodeId,
-}
-
-/// What a node did in a ballot.
-#[derive(Clone, Debug, PartialEq, Serialize, Schema)]
-#[schemars(rename = "PaxosBallotView")]
-pub struct BallotView {
-    /// The ballot.
-    pub ballot: Ballot,
-    /// As acceptor it promised it.
-    pub promised: bool,
-    /// As acceptor it refused a request of this ballot.
-    pub refused: bool,
-    /// As acceptor it accepted this value in it.
-    pub accepted: Option<Value>,
-    /// As its proposer: what it proposed.
-    pub proposed: Option<Value>,
-    /// As its proposer: what bound it to that.
-    pub must: Option<MustView>,
-    /// As its proposer: who had promised when it proposed.
-    pub quorum: Voters,
-}
+pub type MustView = ReportedVote;
 
 /// A slot of Multi-Paxos.
 #[derive(Clone, Debug, PartialEq, Serialize, Schema)]
@@ -155,15 +118,12 @@ impl View {
             acceptors: paxos.acceptors,
             quorums: paxos.own_quorums(),
             promised: paxos.promised(),
-            accepted: paxos
-                .accepted(1)
-                .filter(|_| single)
-                .map(|vote| VoteView { ballot: vote.ballot, value: vote.value.clone() }),
+            accepted: paxos.accepted(1).filter(|_| single).cloned(),
             proposer: proposer_view(paxos),
             round: paxos.proposer.round,
             wish: paxos.proposer.own_value.clone(),
             waiting: paxos.proposer.waiting.len(),
-            ballots: ballots(paxos),
+            ballots: paxos.acceptor.record.ballots().to_vec(),
             decided: paxos.chosen(1).filter(|_| single).cloned(),
             executed: paxos.learner.executed,
             last: last(paxos),
@@ -208,35 +168,14 @@ fn proposer_view(paxos: &Paxos) -> Option<ProposerView> {
     };
     Some(match &attempt.phase {
         Phase::Preparing(reported) => {
-            let bound = reported.binding(1, &paxos.options).filter(|_| paxos.is_single());
-            let must = bound.and_then(|it| must(&it.value, Some((it.ballot, it.acceptor))));
+            let must = reported.binding(1, &paxos.options).filter(|_| paxos.is_single()).cloned();
             ProposerView { phase: 1, accepted: Voters::default(), needed: first, must, ..view }
         }
         Phase::Proposing((value, bound)) => {
-            ProposerView { value: Some(value.clone()), must: must(value, *bound), ..view }
+            ProposerView { value: Some(value.clone()), must: bound.clone(), ..view }
         }
         Phase::Leading(_) => view,
     })
-}
-
-fn must(value: &Value, bound: Option<(Ballot, NodeId)>) -> Option<MustView> {
-    bound.map(|(ballot, acceptor)| MustView { value: value.clone(), ballot, acceptor })
-}
-
-fn ballots(paxos: &Paxos) -> Vec<BallotView> {
-    let view = |notes: &Notes| {
-        let proposed = notes.proposed.as_ref();
-        BallotView {
-            ballot: notes.ballot,
-            promised: notes.promised,
-            refused: notes.refused,
-            accepted: notes.accepted.clone(),
-            proposed: proposed.map(|it| it.value.clone()),
-            must: proposed.and_then(|it| must(&it.value, it.bound)),
-            quorum: proposed.map_or(Voters::default(), |it| it.quorum),
-        }
-    };
-    paxos.acceptor.record.ballots().iter().map(view).collect()
 }
 
 fn slots(paxos: &Paxos) -> Vec<SlotView> {

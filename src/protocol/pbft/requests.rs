@@ -4,7 +4,7 @@
 use super::outbox::Outbox;
 use super::{Message, Mutant, Pbft, Request, Timer};
 use crate::base::RequestId;
-use crate::protocol::machine::{KvMachine, StateMachine};
+use crate::protocol::machine::{KvMachine, Outcome, StateMachine};
 use std::sync::Arc;
 
 impl Pbft {
@@ -39,15 +39,11 @@ impl Pbft {
     /// reply". A request is processed if its timestamp is not later than that of the client's last
     /// reply. Returns whether it is.
     fn reply_again(&self, request: &Request, out: &mut Outbox) -> bool {
-        let id = request.id();
-        let session = self.disk.state.session(id.client);
-        let Some(session) = session.filter(|session| session.serial >= id.serial) else {
-            return false;
-        };
-        if session.serial > id.serial {
-            out.ignore("a request older than the client's latest");
-        } else if let Some(result) = session.output {
-            self.reply(id, result, false, out);
+        match self.disk.state.outcome_of_retry(request.id()) {
+            None => return false,
+            Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
+            Some(Outcome::Repeated(result)) => self.reply(request.id(), result, false, out),
+            Some(_) => {}
         }
         true
     }

@@ -4,14 +4,15 @@ use super::config::{Config, quorum};
 use super::message::{Ask, Message, Vote};
 use super::state::{Outbox, Raft, Role, Votes};
 use super::{Milestone, Mutant};
-use crate::base::{Effects, NodeId};
+use crate::base::NodeId;
 use crate::protocol::machine::StateMachine;
 use crate::protocol::validate::NUMBER_MAX;
 
 impl Votes {
     /// A candidate begins with its own vote, if it is a voter.
-    fn own(id: NodeId, config: &Config) -> Votes {
-        Votes { granted: config.votes(id).then_some(id).into_iter().collect(), refused: Vec::new() }
+    fn own(id: NodeId, config: &Config) -> Box<Votes> {
+        let granted = config.votes(id).then_some(id).into_iter().collect();
+        Box::new(Votes { granted, refused: Vec::new() })
     }
 
     /// Whether the votes are a majority of the voters: of both sets while the configuration is
@@ -57,14 +58,10 @@ impl<M: StateMachine> Raft<M> {
         if !self.may_campaign() || self.disk.term >= NUMBER_MAX {
             return;
         }
-        self.leader = None;
-        self.role = Role::PreCandidate(Box::new(Votes::own(self.id, self.config())));
-        self.reset_election_timer(out);
+        self.role = Role::PreCandidate(Votes::own(self.id, self.config()));
         let term = self.disk.term + 1;
-        out.milestone(Milestone::PreCampaigned { term });
         let ask = Ask { term, last: self.disk.log.last(), transfer: false };
-        self.ask_voters(Message::PreVote, ask, out);
-        self.count_votes(out);
+        self.ask_voters(Milestone::PreCampaigned { term }, &Message::PreVote(ask), out);
     }
 
     /// Section 5.2: "to begin an election, a follower increments its current term and transitions
@@ -75,23 +72,23 @@ impl<M: StateMachine> Raft<M> {
         }
         self.disk.term += 1;
         self.disk.vote = Some(self.id);
-        self.leader = None;
-        self.role = Role::Candidate(Box::new(Votes::own(self.id, self.config())));
-        self.reset_election_timer(out);
+        self.role = Role::Candidate(Votes::own(self.id, self.config()));
         let term = self.disk.term;
-        out.milestone(Milestone::Campaigned { term, transfer });
         let ask = Ask { term, last: self.disk.log.last(), transfer };
-        self.ask_voters(Message::RequestVote, ask, out);
-        self.count_votes(out);
+        self.ask_voters(Milestone::Campaigned { term, transfer }, &Message::RequestVote(ask), out);
     }
 
-    fn ask_voters(&self, question: impl Fn(Ask) -> Message<M>, ask: Ask, out: &mut Effects<Self>) {
+    fn ask_voters(&mut self, fact: Milestone<M::Fact>, question: &Message<M>, out: &mut Outbox<M>) {
+        self.leader = None;
+        self.reset_election_timer(out);
+        out.milestone(fact);
         let config = self.config();
         for node in config.everybody() {
             if node != self.id && config.votes(node) {
-                out.send(node, question(ask));
+                out.send(node, question.clone());
             }
         }
+        self.count_votes(out);
     }
 
     pub(super) fn on_vote(&mut self, from: NodeId, vote: Vote, pre: bool, out: &mut Outbox<M>) {

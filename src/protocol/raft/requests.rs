@@ -3,7 +3,7 @@
 use super::state::{Outbox, Raft, Role};
 use super::{Op, Payload, ReadRight, Reads, Reply};
 use crate::base::RequestId;
-use crate::protocol::machine::StateMachine;
+use crate::protocol::machine::{Outcome, StateMachine};
 
 impl<M: StateMachine> Raft<M> {
     pub(super) fn on_request(&mut self, id: RequestId, op: Op<M::Op>, out: &mut Outbox<M>) {
@@ -28,23 +28,19 @@ impl<M: StateMachine> Raft<M> {
         if leader.transfer.is_some() {
             return out.reply(id, Reply::NotLeader(None));
         }
-        if self.options.sessions
-            && let Some(session) = self.state.session(id.client)
-        {
-            // Section 8: "if it receives a command whose serial number has already been executed,
-            // it responds immediately without re-executing the request".
-            if session.serial == id.serial {
-                let Some(output) = session.output.clone() else {
-                    self.state.machine.hear(&mut leader.clocks, id.client, self.now);
-                    return out.ignore("a request that is already being handled");
-                };
-                return out.reply(id, Reply::Done(output));
+        // Section 8: "if it receives a command whose serial number has already been executed, it
+        // responds immediately without re-executing the request".
+        match self.state.outcome_of_retry(id).filter(|_| self.options.sessions) {
+            Some(Outcome::Repeated(output)) => out.reply(id, Reply::Done(output)),
+            Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
+            Some(_) => {
+                self.state.machine.hear(&mut leader.clocks, id.client, self.now);
+                out.ignore("a request that is already being handled");
             }
-            if session.serial > id.serial {
-                return out.ignore("a request older than the client's latest");
+            None => {
+                self.append_own(Payload::Command { id, op }, out);
+                self.replicate(out);
             }
         }
-        self.append_own(Payload::Command { id, op }, out);
-        self.replicate(out);
     }
 }

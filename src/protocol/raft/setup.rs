@@ -110,11 +110,9 @@ fn random_setup(mutant: Option<Mutant>, rng: &mut Draws) -> TestSetup {
     setup
 }
 
-/// While there are no faults, each request is answered within five seconds if messages take only a fraction of
-/// an election timeout. With one entry for each message and one message at a time, repeated requests may
-/// arrive faster than the leader handles them, so this promise needs larger batches.
+/// With one entry for each message and one message at a time, repeated requests may arrive faster than
+/// the leader handles them. So a limit on the response time needs larger batches.
 fn check_response_time(setup: &mut TestSetup, rng: &mut Draws) {
-    setup.patience = Micros::from_ms(5_000);
     setup.set("batch", rng.one(&[4, 64]));
-    setup.latency = Some(rng.one(&[[1, 3], [5, 15], [10, 10]]));
+    setup.check_response_time(rng);
 }

@@ -11,7 +11,8 @@ use std::sync::Arc;
 pub struct Disk {
     /// The document with its history; nothing on an empty disk.
     pub document: Option<Arc<Replica>>,
-    /// The version vector that the node announces.
+    /// The version vector that the node announces. Only a mutant makes it differ from the
+    /// document's version; the field stays because it is released.
     pub known: Version,
     /// The newest request of each client and the answer to it, by which retries are recognised.
     pub sessions: Arc<BTreeMap<ClientId, (u64, Reply)>>,
@@ -40,7 +41,7 @@ pub struct Sequence {
     pub(super) id: NodeId,
     pub(super) options: Arc<Options>,
     pub(super) document: Arc<Replica>,
-    /// The version vector that the node announces. Without a mutant, it is the document's version.
+    /// The document's version vector, kept so that no message has to compute it.
     pub(super) known: Version,
     pub(super) sessions: Arc<BTreeMap<ClientId, (u64, Reply)>>,
     /// Each client's cursor. A crash erases them.

@@ -64,19 +64,11 @@ impl Invariants {
         let orders: Vec<_> = orders.collect();
         let counts = &mut self.counts;
         counts[counts::STALE_READS] += u64::from(is_stale);
-        count_guarantee(counts, sees_own, [counts::OWN_WRITE_SEEN, counts::OWN_WRITE_MISSED]);
-        count_guarantee(counts, is_monotonic, [counts::READ_FORWARD, counts::READ_BACKWARD]);
+        count_guarantee(counts, sees_own, counts::OWN_WRITE_SEEN);
+        count_guarantee(counts, is_monotonic, counts::READ_FORWARD);
         for (after_write, after_read) in orders {
-            count_guarantee(
-                counts,
-                after_write,
-                [counts::WRITES_IN_ORDER, counts::WRITES_OUT_OF_ORDER],
-            );
-            count_guarantee(
-                counts,
-                after_read,
-                [counts::WRITE_AFTER_READ, counts::WRITE_BEFORE_READ],
-            );
+            count_guarantee(counts, after_write, counts::WRITES_IN_ORDER);
+            count_guarantee(counts, after_read, counts::WRITE_AFTER_READ);
         }
         self.record(&context.key).sessions.entry(client).or_default().read = heads;
     }

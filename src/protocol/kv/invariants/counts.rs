@@ -3,7 +3,7 @@
 
 use crate::base::checks::numbered;
 
-// If a guarantee can hold or be broken, the two counts stand side by side.
+// If a guarantee can hold or be broken, the count for "broken" follows the one for "kept".
 numbered!(pub(super) NAMES {
     READS = "reads",
     STALE_READS = "stale reads",
@@ -22,8 +22,8 @@ numbered!(pub(super) NAMES {
 pub(super) type Counts = [u64; NAMES.len()];
 
 /// Counts whether a guarantee was kept, if it applied.
-pub(super) fn count_guarantee(counts: &mut Counts, kept: Option<bool>, [yes, no]: [usize; 2]) {
+pub(super) fn count_guarantee(counts: &mut Counts, kept: Option<bool>, count_of_kept: usize) {
     if let Some(kept) = kept {
-        counts[if kept { yes } else { no }] += 1;
+        counts[count_of_kept + usize::from(!kept)] += 1;
     }
 }
