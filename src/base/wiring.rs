@@ -2,6 +2,12 @@
 
 use super::describe::{Details, FactTable, Kinds, OptionTable};
 
+/// Associated types for which the protocol has a type of the same name.
+macro_rules! own_types {
+    ($($name:ident),+) => { $(type $name = $name;)+ };
+}
+pub(crate) use own_types;
+
 /// The items of `Wire` that follow from the derive `DescribeMessages`.
 macro_rules! described_kinds {
     () => {

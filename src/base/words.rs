@@ -53,6 +53,17 @@ pub fn listed(numbers: impl IntoIterator<Item = impl Display>) -> String {
     text
 }
 
+/// The items as text, each after a space.
+pub fn spaced(items: impl IntoIterator<Item = impl Display>) -> String {
+    let text = joined(items, " ");
+    flag(!text.is_empty(), &text)
+}
+
+/// `name=number` after a space, and nothing for zero.
+pub fn unless_zero(name: &str, number: u64) -> String {
+    flag(number != 0, &format!("{name}={number}"))
+}
+
 /// A word after a space if `is_set`, and nothing otherwise.
 pub fn flag(is_set: bool, word: &str) -> String {
     if is_set { format!(" {word}") } else { String::new() }

@@ -6,6 +6,7 @@ use super::program::{self, HandlerInput, Start, ask};
 use super::view::{self, View};
 use super::words::{self, named};
 use super::{Custom, Disk, Invariants, Message, Milestone, Model, Options, Timer};
+use crate::base::wiring::own_types;
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Micros,
     NodeId, Pace, RequestId, TestSetup,
@@ -13,17 +14,9 @@ use crate::base::{
 use std::sync::Arc;
 
 impl Core for Custom {
-    type Options = Options;
-    type Disk = Disk;
-    type Message = Message;
-    type Timer = Timer;
-    type Op = Op;
-    type Reply = Reply;
+    own_types!(Options, Disk, Message, Timer, Op, Reply, Milestone, View, Invariants);
     type Memory = ();
     type Stamp = ();
-    type Milestone = Milestone;
-    type View = View;
-    type Invariants = Invariants;
 
     const GLANCE: &'static [&'static str] = view::SUMMARY;
     const ROLES: &'static [&'static str] = view::ROLES;

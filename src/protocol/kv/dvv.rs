@@ -13,9 +13,9 @@ use super::vector::{Dot, VersionVector};
 /// its writes over all keys, which leaves gaps, so each version carries its dot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DvvSet<V> {
-    clock: VersionVector,
+    pub(super) clock: VersionVector,
     /// Sorted by dot.
-    versions: Vec<(Dot, V)>,
+    pub(super) versions: Vec<(Dot, V)>,
 }
 
 impl<V> Default for DvvSet<V> {
@@ -78,10 +78,6 @@ impl<V: Clone> DvvSet<V> {
         self.clock.is_valid()
             && dots().is_sorted_by(|a, b| a < b)
             && dots().all(|dot| dot.counter > 0 && self.clock.covers(dot))
-    }
-
-    pub(super) fn from_raw(clock: VersionVector, versions: Vec<(Dot, V)>) -> DvvSet<V> {
-        DvvSet { clock, versions }
     }
 }
 

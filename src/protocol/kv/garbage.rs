@@ -87,23 +87,24 @@ fn table(rng: &mut Draws) -> Table {
         let (node, beat) = (NodeId(node), beat(count));
         Member { node, turn, emptied: false, removed: false, beat }
     };
-    Table::from_raw(match rng.between(0, 2) {
+    let members = match rng.between(0, 2) {
         0 => vec![member(1, 1, 4), member(1, 1, 5)],
         1 => vec![member(0, u32::MAX, 4)],
         _ => vec![member(0, 1, INVALID)],
-    })
+    };
+    Table { members }
 }
 
 /// Versions with invalid vectors, or a key with the wrong position.
 fn item(rng: &mut Draws) -> Arc<Item> {
     let actor = Actor::replica(NodeId(rng.between(0, 3) as u16), Micros::ZERO);
-    let clock = VersionVector::from_raw;
+    let clock = |entries| VersionVector { entries };
     let version = |counter| {
         let id = WriteId { at: Micros(7), ..WriteId::default() };
         let version = Version::new(id, None, Box::default());
         (Dot { actor, counter }, Arc::new(version))
     };
-    let dotted = |clock, versions| Siblings::Dotted(DvvSet::from_raw(clock, versions));
+    let dotted = |clock, versions| Siblings::Dotted(DvvSet { clock, versions });
     let mut position = position_of("x");
     let siblings = match rng.between(0, 4) {
         0 => dotted(clock(vec![(actor, 0)]), Vec::new()),

@@ -32,7 +32,7 @@ impl Context {
 }
 
 /// A key with its versions, as it is stored, sent and compared. It never changes, so it can be shared.
-#[derive(Debug, Schema, HashAs)]
+#[derive(Debug, PartialEq, Eq, Schema, HashAs)]
 #[schemars(
     rename = "StoredItem",
     with = "ItemRecord",
@@ -43,8 +43,8 @@ impl Context {
 pub struct Item {
     position: u64,
     key: Key,
-    siblings: Siblings,
     digest: u64,
+    siblings: Siblings,
 }
 
 impl Item {
@@ -134,14 +134,6 @@ impl Item {
         Item { position, key, siblings, digest }
     }
 }
-
-impl PartialEq for Item {
-    fn eq(&self, other: &Item) -> bool {
-        self.digest == other.digest && self.key == other.key && self.siblings == other.siblings
-    }
-}
-
-impl Eq for Item {}
 
 impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

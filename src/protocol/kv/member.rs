@@ -1,7 +1,7 @@
 //! The table of members, which nodes exchange by gossip (Dynamo, section 4.8.1; van Renesse et al.
 //! 1998 for the heartbeats).
 
-use crate::base::{Digest, Display, Micros, NodeId, Schema};
+use crate::base::{Digest, Display, HashAs, Micros, NodeId, Schema};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::Serialize;
 use std::hash::{Hash, Hasher};
@@ -26,8 +26,12 @@ pub struct Beat {
 }
 
 /// What is known of one node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Schema, HashAs, Display)]
 #[schemars(rename = "KvMember")]
+// Released links have trace hashes that do not cover `removed`.
+#[hash(if *removed, node, turn, emptied, beat, 1_u8)]
+#[hash(node, turn, emptied, beat)]
+#[display("{}{node}={beat}", if self.is_in() { "" } else { "!" })]
 pub struct Member {
     /// The node.
     pub node: NodeId,
@@ -41,16 +45,6 @@ pub struct Member {
     pub removed: bool,
     /// Its newest known heartbeat.
     pub beat: Beat,
-}
-
-impl Hash for Member {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.node, self.turn, self.emptied, self.beat).hash(state);
-        // Links contain trace hashes of runs from before `removed` existed.
-        if self.removed {
-            state.write_u8(1);
-        }
-    }
 }
 
 impl Member {
@@ -71,7 +65,7 @@ impl Member {
 #[serde(transparent)]
 pub struct Table {
     /// Sorted by node.
-    members: Vec<Member>,
+    pub(super) members: Vec<Member>,
 }
 
 /// What changed when another table was merged.
@@ -207,11 +201,6 @@ impl Table {
         )?;
         let fits = |member: &Member| member.turn < 1 << 20 && member.beat.count <= NUMBER_MAX;
         ensure(self.members.iter().all(fits), "a count that is too large")
-    }
-
-    /// A table with these entries, in order or not.
-    pub(super) fn from_raw(members: Vec<Member>) -> Table {
-        Table { members }
     }
 }
 

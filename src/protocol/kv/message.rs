@@ -2,10 +2,10 @@
 
 use super::value::{Key, validate_key};
 use super::{Beat, Clocks, Context, FAN, Item, Op, Part, Table};
+use crate::base::words::spaced;
 use crate::base::{DescribeMessages, Display, NodeId, RequestId, Schema, SerializeDisplay};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::Serialize;
-use std::fmt;
 use std::sync::Arc;
 
 /// The most items in a list of a message.
@@ -15,7 +15,7 @@ pub(super) const LIST_MAX: usize = 64;
 pub(super) const HOPS_MAX: u8 = 4;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema, Display)]
 #[schemars(rename = "KvMessage")]
 #[serde(untagged)]
 pub enum Message {
@@ -23,18 +23,22 @@ pub enum Message {
     ///
     /// Dynamo, section 4.5.
     #[describe("forward")]
+    #[display("Forward {} {}", _0.id, _0.op)]
     Forward(Arc<Forward>),
     /// The coordinator asks a node to store versions of a key.
     #[describe("store")]
+    #[display("Store {_0}")]
     Store(Store),
     /// The node has stored the versions.
     #[describe("stored", reply)]
+    #[display("Stored call={call}")]
     Stored {
         /// The coordinator's number of the call.
         call: u64,
     },
     /// The coordinator asks a node for its versions of a key.
     #[describe("fetch")]
+    #[display("Fetch call={call} {key}")]
     Fetch {
         /// The coordinator's number of the call.
         call: u64,
@@ -43,6 +47,7 @@ pub enum Message {
     },
     /// The node sends its versions of the key.
     #[describe("fetched", reply)]
+    #[display("Fetched call={call} {}", item.as_ref().map_or("nothing".into(), |it| it.to_string()))]
     Fetched {
         /// The number of the call.
         call: u64,
@@ -53,14 +58,17 @@ pub enum Message {
     ///
     /// Dynamo, section 5.
     #[describe("repair")]
+    #[display("Repair {_0}")]
     Repair(Parcel),
     /// Delivers a key that was kept for another node.
     ///
     /// Or one that the sender no longer keeps (Dynamo, section 4.6).
     #[describe("hand over")]
+    #[display("Handoff {_0}")]
     Handoff(Parcel),
     /// The key has arrived.
     #[describe("handed over", reply)]
+    #[display("HandedOff {key} {digest}")]
     HandedOff {
         /// The key.
         key: Key,
@@ -69,6 +77,7 @@ pub enum Message {
     },
     /// The node refuses a message that may be too old, and asks for it again.
     #[describe("too old", reply)]
+    #[display("TooOld call={call} beat={beat}")]
     TooOld {
         /// The number of the call, if it was one.
         call: u64,
@@ -79,14 +88,17 @@ pub enum Message {
     ///
     /// Dynamo, section 4.8.1.
     #[describe("gossip")]
+    #[display("Gossip{}", spaced(_0.members()))]
     Gossip(Arc<Table>),
     /// A heartbeat in response, with the nodes that this one knows.
     #[describe("gossip", reply)]
+    #[display("GossipReply{}", spaced(_0.members()))]
     GossipReply(Arc<Table>),
     /// A node asks another whether both have the same data.
     ///
     /// Dynamo, section 4.7.
     #[describe("compare")]
+    #[display("Compare ring={ring} sum={sum}")]
     Compare {
         /// The digest of the sender's ring.
         ring: Bits,
@@ -95,20 +107,26 @@ pub enum Message {
     },
     /// A node says in which parts of the key space the two differ.
     #[describe("branches")]
+    #[display("Branches{}", spaced(_0.list.iter().map(|branch| branch.part)))]
     Branches(Arc<Branches>),
     /// A node lists its versions in the parts where the two differ.
     #[describe("leaves")]
+    #[display("Leaves{}", spaced(_0.list.iter().map(|leaf| leaf.part)))]
     Leaves(Arc<Leaves>),
     /// Versions that the other node is missing.
     ///
     /// And a list of what the sender is missing.
     #[describe("entries")]
+    #[display("Entries{} want={}", spaced(&_0.items), _0.want.len())]
     Entries(Arc<Entries>),
     /// A node asks whether it may remove a tombstone.
     #[describe("tombstone question")]
+    #[display("AskReap {_0}")]
     AskReap(Grave),
     /// The other node agrees, or does not.
     #[describe("tombstone response", reply)]
+    #[display("ReapAnswer {} round={} {}", grave.key, grave.round,
+        if *yes { "yes" } else { "no" })]
     ReapAnswer {
         /// The tombstone.
         grave: Grave,
@@ -117,6 +135,7 @@ pub enum Message {
     },
     /// All nodes have agreed, so the tombstone is removed.
     #[describe("remove tombstone")]
+    #[display("Reap {_0}")]
     Reap(Grave),
 }
 
@@ -135,8 +154,10 @@ pub struct Forward {
 }
 
 /// Versions to be stored for a coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvStore")]
+#[display(if hint.is_none(), "call={call} {item} heard={heard}")]
+#[display("call={call} {item} for={} heard={heard}", hint.unwrap_or_default())]
 pub struct Store {
     /// The coordinator's number of the call.
     pub call: u64,
@@ -149,8 +170,9 @@ pub struct Store {
 }
 
 /// Versions that are sent outside a client's request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvParcel")]
+#[display("{item} heard={heard}")]
 pub struct Parcel {
     /// The receiver's newest heartbeat that the sender knows.
     pub heard: Beat,
@@ -213,8 +235,9 @@ pub struct Entries {
 }
 
 /// A tombstone that a node wants to remove.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "KvGrave")]
+#[display("{key} {digest} round={round}")]
 pub struct Grave {
     /// The digest of the ring whose nodes vote.
     pub ring: Bits,
@@ -282,54 +305,4 @@ impl Message {
 
 fn validate_parts<T>(list: &[T], is_valid: impl Fn(&T) -> bool) -> Validity {
     ensure(list.len() <= LIST_MAX && list.iter().all(is_valid), "an invalid part of the key space")
-}
-
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(Message::NAMES[self.place()])?;
-        match self {
-            Message::Forward(forward) => write!(f, " {} {}", forward.id, forward.op),
-            Message::Store(store) => {
-                write!(f, " call={} {}", store.call, store.item)?;
-                match store.hint {
-                    Some(node) => write!(f, " for={node} heard={}", store.heard),
-                    None => write!(f, " heard={}", store.heard),
-                }
-            }
-            Message::Stored { call } => write!(f, " call={call}"),
-            Message::Fetch { call, key } => write!(f, " call={call} {key}"),
-            Message::Fetched { call, item: Some(item) } => write!(f, " call={call} {item}"),
-            Message::Fetched { call, item: None } => write!(f, " call={call} nothing"),
-            Message::Repair(parcel) | Message::Handoff(parcel) => {
-                write!(f, " {} heard={}", parcel.item, parcel.heard)
-            }
-            Message::HandedOff { key, digest } => write!(f, " {key} {digest}"),
-            Message::TooOld { call, beat } => write!(f, " call={call} beat={beat}"),
-            Message::Gossip(table) | Message::GossipReply(table) => {
-                for member in table.members() {
-                    let left = if member.is_in() { "" } else { "!" };
-                    write!(f, " {left}{}={}", member.node, member.beat)?;
-                }
-                Ok(())
-            }
-            Message::Compare { ring, sum } => write!(f, " ring={ring} sum={sum}"),
-            Message::Branches(branches) => {
-                branches.list.iter().try_for_each(|branch| write!(f, " {}", branch.part))
-            }
-            Message::Leaves(leaves) => {
-                leaves.list.iter().try_for_each(|leaf| write!(f, " {}", leaf.part))
-            }
-            Message::Entries(entries) => {
-                entries.items.iter().try_for_each(|item| write!(f, " {item}"))?;
-                write!(f, " want={}", entries.want.len())
-            }
-            Message::AskReap(grave) | Message::Reap(grave) => {
-                write!(f, " {} {} round={}", grave.key, grave.digest, grave.round)
-            }
-            Message::ReapAnswer { grave, yes } => {
-                let answer = if *yes { "yes" } else { "no" };
-                write!(f, " {} round={} {answer}", grave.key, grave.round)
-            }
-        }
-    }
 }

@@ -11,13 +11,15 @@ use crate::base::{ClientId, DebugDisplay, Display, Micros, NodeId, Schema, Seria
 use crate::protocol::validate::NUMBER_MAX;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
-use std::fmt;
 
 /// The owner of an entry in a vector: a replica, or a client.
 ///
 /// A replica that has lost its disk gets a new name. Under its old name, the other replicas may
-/// still count writes that it no longer knows.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, DebugDisplay)]
+/// still count writes that it no longer knows. As text: `2`, `2@1200.500`, or `c7` for client 7.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, DebugDisplay, Display)]
+#[display(if self.node().is_none(), "c{}", self.rest())]
+#[display(if self.rest() == 0, "{}", _0 >> Actor::TIME_BITS)]
+#[display("{}@{}", _0 >> Actor::TIME_BITS, Micros(self.rest()))]
 pub struct Actor(u64);
 
 impl Actor {
@@ -41,6 +43,11 @@ impl Actor {
         if node == Actor::CLIENTS { None } else { Some(NodeId(node as u16)) }
     }
 
+    /// The time from which a replica has had its name, or the number of a client.
+    const fn rest(self) -> u64 {
+        self.0 & ((1 << Actor::TIME_BITS) - 1)
+    }
+
     /// Reads the name that `Display` writes.
     fn read(text: &str) -> Option<Actor> {
         if let Some(client) = text.strip_prefix('c') {
@@ -50,18 +57,6 @@ impl Actor {
         let node: u16 = node.parse().ok()?;
         let born = Micros::try_from_ms(born.parse().ok()?)?;
         (u64::from(node) != Actor::CLIENTS).then(|| Actor::replica(NodeId(node), born))
-    }
-}
-
-impl fmt::Display for Actor {
-    /// `2`; `2@1200.500` if node 2 took a new name at 1200.5 ms; `c7` for client 7.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let rest = self.0 & ((1 << Actor::TIME_BITS) - 1);
-        match self.node() {
-            None => write!(f, "c{rest}"),
-            Some(node) if rest == 0 => write!(f, "{node}"),
-            Some(node) => write!(f, "{node}@{}", Micros(rest)),
-        }
     }
 }
 
@@ -99,7 +94,7 @@ pub enum Causality {
 #[display("{{{}}}", joined(self.iter().map(|(actor, counter)| Dot { actor, counter }), " "))]
 pub struct VersionVector {
     /// Sorted by actor; no counter is 0.
-    entries: Vec<(Actor, u64)>,
+    pub(super) entries: Vec<(Actor, u64)>,
 }
 
 impl VersionVector {
@@ -236,11 +231,6 @@ impl VersionVector {
     pub(super) fn is_valid(&self) -> bool {
         let is_valid = |(_, counter): &(Actor, u64)| (1..=NUMBER_MAX).contains(counter);
         self.entries.is_sorted_by(|a, b| a.0 < b.0) && self.entries.iter().all(is_valid)
-    }
-
-    /// A vector with these entries, valid or not.
-    pub(super) fn from_raw(entries: Vec<(Actor, u64)>) -> VersionVector {
-        VersionVector { entries }
     }
 }
 

@@ -34,6 +34,11 @@ impl Ballot {
         (!self.is_none()).then_some(self)
     }
 
+    /// The ballot in the text of a message; nothing for [`Ballot::NONE`].
+    pub(super) fn field(self) -> String {
+        self.some().map_or(String::new(), |ballot| format!(" ballot={ballot}"))
+    }
+
     /// The ballot as one number with the same order, 0 for [`Ballot::NONE`]. The factor is a
     /// multiple of the number of colours on the page, so a proposer has the same colour in every
     /// round.

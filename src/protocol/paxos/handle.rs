@@ -3,7 +3,7 @@
 use super::effects::Handler;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
-use crate::base::wiring::shown_by;
+use crate::base::wiring::{own_types, shown_by};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, TestSetup,
@@ -12,17 +12,9 @@ use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
 
 impl Core for Paxos {
-    type Options = Options;
-    type Disk = Disk;
-    type Message = Message;
-    type Timer = Timer;
-    type Op = Op;
-    type Reply = Reply;
+    own_types!(Options, Disk, Message, Timer, Op, Reply, Milestone, View, Invariants);
     type Memory = ();
     type Stamp = ();
-    type Milestone = Milestone;
-    type View = View;
-    type Invariants = Invariants;
 
     shown_by!(view);
 

@@ -1,13 +1,13 @@
 //! What nodes send to each other: the four messages of a ballot, and those that spread its result.
 
 use super::{Ballot, Snapshot, Value, Values};
-use crate::base::words::flag;
+use crate::base::words::{first_of, flag, unless_zero};
 use crate::base::{DescribeMessages, Display, Schema, SerializeAs, schema};
 use serde::Serialize;
 use std::sync::Arc;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema, Display)]
 #[schemars(rename = "PaxosMessage")]
 #[serde(untagged)]
 pub enum Message {
@@ -15,6 +15,7 @@ pub enum Message {
     ///
     /// For all slots from one on (Simple, sections 2.2 and 3).
     #[describe("prepare")]
+    #[display("Prepare{} from={from}", ballot.field())]
     Prepare {
         /// The proposer's ballot.
         ballot: Ballot,
@@ -25,14 +26,17 @@ pub enum Message {
     ///
     /// Phase 1 (b).
     #[describe("promise", reply)]
+    #[display("Promise{_0}")]
     Promise(Promise),
     /// In phase 2, the proposer asks the acceptors to accept a value.
     #[describe("accept")]
+    #[display("Accept{_0}")]
     Accept(Accept),
     /// The acceptor has accepted the value. This is its vote.
     ///
     /// Phase 2 (b).
     #[describe("accepted", reply)]
+    #[display("Accepted{} slot={slot} values={values}", ballot.field())]
     Accepted {
         /// The ballot.
         ballot: Ballot,
@@ -45,6 +49,7 @@ pub enum Message {
     ///
     /// Simple, 2.2: "it should probably inform the proposer".
     #[describe("refusal", reply)]
+    #[display("Refuse{} promised={promised}", ballot.field())]
     Refuse {
         /// The ballot that is refused.
         ballot: Ballot,
@@ -55,6 +60,7 @@ pub enum Message {
     ///
     /// Simple, section 2.3.
     #[describe("chosen")]
+    #[display("Chosen slot={slot} values={values}")]
     Chosen {
         /// The slot of the first one.
         slot: u64,
@@ -63,6 +69,7 @@ pub enum Message {
     },
     /// The leader still leads, and says which slots are chosen.
     #[describe("heartbeat")]
+    #[display("Heartbeat{} chosen={chosen}{}", ballot.field(), unless_zero("lease", *lease))]
     Heartbeat {
         /// The leader's ballot.
         ballot: Ballot,
@@ -73,6 +80,7 @@ pub enum Message {
     },
     /// The acceptor grants a lease: for some time, it promises nothing to a rival.
     #[describe("lease", reply)]
+    #[display("HeartbeatReply{}{}", ballot.field(), unless_zero("lease", *lease))]
     HeartbeatReply {
         /// The leader's ballot.
         ballot: Ballot,
@@ -83,6 +91,7 @@ pub enum Message {
     ///
     /// From this slot on.
     #[describe("question")]
+    #[display("Ask from={from}")]
     Ask {
         /// The slot.
         from: u64,
@@ -91,6 +100,7 @@ pub enum Message {
     ///
     /// Live, section 5.5.
     #[describe("snapshot")]
+    #[display("Install slot={}", snapshot.slot)]
     Install {
         /// The whole snapshot.
         snapshot: Arc<Snapshot>,
@@ -98,8 +108,11 @@ pub enum Message {
 }
 
 /// An acceptor's promise, with its reports on the requested slots.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "PaxosPromise")]
+#[display("{}{} accepted={}", ballot.field(),
+    snapshot.as_ref().map_or(String::new(), |it| format!(" snapshot={}", it.slot)),
+    first_of(reports.as_slice().iter(), 3))]
 pub struct Promise {
     /// The ballot that is promised.
     pub ballot: Ballot,
@@ -148,8 +161,9 @@ pub struct Report {
 }
 
 /// A proposer's values for slots that follow each other.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(rename = "PaxosAccept")]
+#[display("{} slot={slot} values={values} chosen={chosen}", ballot.field())]
 pub struct Accept {
     /// The ballot.
     pub ballot: Ballot,

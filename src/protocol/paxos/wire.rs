@@ -2,10 +2,8 @@
 
 use super::{Accept, Ballot, Message, Promise, Report, Snapshot, Value, Values};
 use crate::base::wiring::described_kinds;
-use crate::base::words::first_of;
 use crate::base::{Draws, NodeId, Wire};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
-use std::fmt;
 use std::sync::Arc;
 
 /// How many slots a message may name at most.
@@ -48,36 +46,6 @@ impl Wire for Message {
             14 if slot % 3 == 1 => Message::Ask { from: 0 },
             14 => Message::Install { snapshot: Arc::default() },
             _ => Message::Chosen { slot, values: Values::from_iter([]) },
-        }
-    }
-}
-
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(Message::KINDS[self.kind()])?;
-        if let Some(ballot) = self.ballot().some() {
-            write!(f, " ballot={ballot}")?;
-        }
-        match self {
-            Message::Prepare { from, .. } | Message::Ask { from } => write!(f, " from={from}"),
-            Message::Promise(promise) => {
-                if let Some(snapshot) = &promise.snapshot {
-                    write!(f, " snapshot={}", snapshot.slot)?;
-                }
-                write!(f, " accepted={}", first_of(promise.reports.as_slice().iter(), 3))
-            }
-            Message::Accept(Accept { slot, values, chosen, .. }) => {
-                write!(f, " slot={slot} values={values} chosen={chosen}")
-            }
-            Message::Accepted { slot, values, .. } | Message::Chosen { slot, values } => {
-                write!(f, " slot={slot} values={values}")
-            }
-            Message::Refuse { promised, .. } => write!(f, " promised={promised}"),
-            Message::Heartbeat { chosen, lease: 0, .. } => write!(f, " chosen={chosen}"),
-            Message::Heartbeat { chosen, lease, .. } => write!(f, " chosen={chosen} lease={lease}"),
-            Message::HeartbeatReply { lease: 0, .. } => Ok(()),
-            Message::HeartbeatReply { lease, .. } => write!(f, " lease={lease}"),
-            Message::Install { snapshot } => write!(f, " slot={}", snapshot.slot),
         }
     }
 }

@@ -8,26 +8,24 @@ use std::ops::Add;
 /// The receiver computes the sealed digest itself, so it is not sent.
 const DIGEST_BYTES: u32 = 32;
 
-impl Message {
-    pub(super) fn total_cost(&self) -> Cost {
-        match self {
-            Message::Relay(request) => of_request(request),
-            Message::PrePrepare(sealed) => {
-                let request = sealed.body().request.as_deref();
-                of(sealed) + request.map(of_request).unwrap_or_default()
-            }
-            Message::Vote(sealed) => of(sealed),
-            Message::Checkpoint(sealed) => of(sealed),
-            Message::ViewChange(sealed) => of_view_change(sealed),
-            Message::NewView(sealed) => {
-                let body = sealed.body();
-                let changes = body.changes.iter().map(|change| of_view_change(change));
-                let chosen = body.pre_prepares.iter().map(|each| of(each));
-                changes.chain(chosen).fold(of_seal(sealed), Cost::add)
-            }
-            Message::State(sealed) => of(sealed),
-            Message::Note(sealed) => of(sealed),
+pub(super) fn of_message(message: &Message) -> Cost {
+    match message {
+        Message::Relay(request) => of_request(request),
+        Message::PrePrepare(sealed) => {
+            let request = sealed.body().request.as_deref();
+            of(sealed) + request.map(of_request).unwrap_or_default()
         }
+        Message::Vote(sealed) => of(sealed),
+        Message::Checkpoint(sealed) => of(sealed),
+        Message::ViewChange(sealed) => of_view_change(sealed),
+        Message::NewView(sealed) => {
+            let body = sealed.body();
+            let changes = body.changes.iter().map(|change| of_view_change(change));
+            let chosen = body.pre_prepares.iter().map(|each| of(each));
+            changes.chain(chosen).fold(of_seal(sealed), Cost::add)
+        }
+        Message::State(sealed) => of(sealed),
+        Message::Note(sealed) => of(sealed),
     }
 }
 

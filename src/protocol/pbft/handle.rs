@@ -11,7 +11,7 @@ use super::{
     Authentication, Body, Disk, Invariants, KeyRing, Keys, Message, Milestone, Note, Party, Pbft,
     Reply, Request, RoleName, Sealed, Stamp, Timer, Way,
 };
-use crate::base::wiring::shown_by;
+use crate::base::wiring::{own_types, shown_by};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, Target, TestSetup,
@@ -21,17 +21,8 @@ use crate::protocol::validate::{Validity, ensure};
 use std::sync::Arc;
 
 impl Core for Pbft {
-    type Options = Options;
-    type Disk = Disk;
-    type Message = Message;
-    type Timer = Timer;
+    own_types!(Options, Disk, Message, Timer, Reply, Memory, Stamp, Milestone, View, Invariants);
     type Op = KvOp;
-    type Reply = Reply;
-    type Memory = Memory;
-    type Stamp = Stamp;
-    type Milestone = Milestone;
-    type View = View;
-    type Invariants = Invariants;
 
     shown_by!(view);
 

@@ -186,7 +186,7 @@ impl Wire for Message {
     }
 
     fn cost(&self) -> Cost {
-        self.total_cost()
+        super::cost::of_message(self)
     }
 
     fn garbage(rng: &mut crate::base::Draws) -> Message {

@@ -1,13 +1,18 @@
 //! The members of the cluster, and what a majority of them is (section 6).
 
 use crate::base::words::joined;
-use crate::base::{NodeId, Schema, quorum::majority};
+use crate::base::{Display, NodeId, Schema, quorum::majority};
 use serde::Serialize;
-use std::fmt;
 
 /// A configuration. While members change there are two sets of voters, and every decision takes
 /// a majority of each (joint consensus, section 6).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[display(
+    "members {}{}{}",
+    joined(voters, ","),
+    list(" together with the old members", outgoing),
+    list(", learners", learners)
+)]
 pub struct Config {
     /// The voters. While the configuration is joint: the new voters (C_new).
     pub voters: Vec<NodeId>,
@@ -94,17 +99,9 @@ fn insert(set: &mut Vec<NodeId>, node: NodeId) {
     }
 }
 
-impl fmt::Display for Config {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "members {}", joined(&self.voters, ","))?;
-        if self.is_joint() {
-            write!(f, " together with the old members {}", joined(&self.outgoing, ","))?;
-        }
-        if !self.learners.is_empty() {
-            write!(f, ", learners {}", joined(&self.learners, ","))?;
-        }
-        Ok(())
-    }
+/// A heading with its nodes, or nothing if there are none.
+fn list(heading: &str, nodes: &[NodeId]) -> String {
+    if nodes.is_empty() { String::new() } else { format!("{heading} {}", joined(nodes, ",")) }
 }
 
 /// How many of `n` voters are a quorum. The mutant `half_quorum` takes half of them.

@@ -2,21 +2,21 @@
 
 use super::{Config, Entry, Payload, Position};
 use crate::base::wiring::described_kinds;
-use crate::base::words::first_of;
+use crate::base::words::{first_of, flag, unless_zero};
 use crate::base::{
     DescribeMessages, Display, Draws, HashAs, NodeId, Schema, SerializeAs, Wire, schema,
 };
 use crate::protocol::machine::{Replicated, StateMachine};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
 use serde::Serialize;
-use std::fmt::{self, Display};
+use std::fmt::Display;
 use std::sync::Arc;
 
 /// The most entries that a message may carry.
 pub(super) const BATCH_MAX: usize = 10_000;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema, Display)]
 #[schemars(rename = "RaftMessage", bound = "M: StateMachine")]
 #[serde(untagged, bound = "")]
 pub enum Message<M: StateMachine> {
@@ -24,30 +24,37 @@ pub enum Message<M: StateMachine> {
     ///
     /// Asked before the term is raised (thesis, section 9.6).
     #[describe("pre-vote request")]
+    #[display("PreVote {_0}")]
     PreVote(Ask),
     /// The node says whether it would vote for the sender.
     #[describe("pre-vote", reply)]
+    #[display("PreVoteReply {_0}")]
     PreVoteReply(Vote),
     /// A candidate asks for a vote.
     ///
     /// Section 5.2.
     #[describe("vote request")]
+    #[display("RequestVote {_0}")]
     RequestVote(Ask),
     /// The node votes for the candidate, or refuses.
     #[describe("vote", reply)]
+    #[display("RequestVoteReply {_0}")]
     RequestVoteReply(Vote),
     /// The leader sends entries of its log. Without entries, this is a heartbeat.
     ///
     /// Section 5.3.
     #[describe("append")]
+    #[display("AppendEntries {_0}")]
     AppendEntries(Append<M::Op>),
     /// The follower says whether the entries fit its log.
     #[describe("append response", reply)]
+    #[display("AppendEntriesReply {_0}")]
     AppendEntriesReply(AppendReply),
     /// The leader sends its state, because it no longer has the old entries.
     ///
     /// Section 7.
     #[describe("snapshot")]
+    #[display("InstallSnapshot term={term} last={}", snapshot.last)]
     InstallSnapshot {
         /// The leader's term.
         term: u64,
@@ -56,6 +63,7 @@ pub enum Message<M: StateMachine> {
     },
     /// The follower has received the snapshot.
     #[describe("snapshot response", reply)]
+    #[display("InstallSnapshotReply term={term} matched={matched}")]
     InstallSnapshotReply {
         /// The follower's term.
         term: u64,
@@ -66,6 +74,7 @@ pub enum Message<M: StateMachine> {
     ///
     /// Thesis, section 3.10.
     #[describe("time out now")]
+    #[display("TimeoutNow term={term}")]
     TimeoutNow {
         /// The leader's term.
         term: u64,
@@ -73,7 +82,8 @@ pub enum Message<M: StateMachine> {
 }
 
 /// A candidate's request for a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[display("term={term} last={last}{}", flag(*transfer, "transfer"))]
 pub struct Ask {
     /// The candidate's term; in a PreVote the one it would campaign in.
     pub term: u64,
@@ -84,7 +94,8 @@ pub struct Ask {
 }
 
 /// A voter's answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[display("term={term} {}", if *granted { "granted" } else { "refused" })]
 pub struct Vote {
     /// The voter's term; in a granted PreVote the term that was asked for.
     pub term: u64,
@@ -93,9 +104,11 @@ pub struct Vote {
 }
 
 /// A leader's entries, or its heartbeat.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
 #[schemars(bound = "")]
 #[serde(bound = "O: Display")]
+#[display("term={term} prev={prev} commit={commit} entries={}{}",
+    self.numbered(), unless_zero("round", *round))]
 pub struct Append<O> {
     /// The leader's term.
     pub term: u64,
@@ -110,7 +123,8 @@ pub struct Append<O> {
 }
 
 /// A follower's answer to entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[display("term={term} {result}{}", unless_zero("round", *round))]
 pub struct AppendReply {
     /// The follower's term.
     pub term: u64,
@@ -354,38 +368,14 @@ impl<M: StateMachine> Wire for Message<M> {
     }
 }
 
-impl<M: StateMachine> Display for Message<M> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} term={}", Self::KINDS[self.kind()], self.term())?;
-        match self {
-            Message::PreVote(ask) | Message::RequestVote(ask) => {
-                write!(f, " last={}", ask.last)?;
-                f.write_str(if ask.transfer { " transfer" } else { "" })
-            }
-            Message::PreVoteReply(vote) | Message::RequestVoteReply(vote) => {
-                f.write_str(if vote.granted { " granted" } else { " refused" })
-            }
-            Message::AppendEntries(append) => {
-                let Append { round, prev, commit, entries, .. } = append;
-                let numbered = entries.as_slice().iter().enumerate().map(|(n, entry)| {
-                    format!("{}/{} {entry}", prev.index.wrapping_add(n as u64 + 1), entry.term())
-                });
-                write!(f, " prev={prev} commit={commit} entries={}", first_of(numbered, 4))?;
-                write_round(f, *round)
-            }
-            Message::AppendEntriesReply(reply) => {
-                write!(f, " {}", reply.result)?;
-                write_round(f, reply.round)
-            }
-            Message::InstallSnapshot { snapshot, .. } => write!(f, " last={}", snapshot.last),
-            Message::InstallSnapshotReply { matched, .. } => write!(f, " matched={matched}"),
-            Message::TimeoutNow { .. } => Ok(()),
-        }
+impl<O: Display> Append<O> {
+    /// The first entries with their positions, as text.
+    fn numbered(&self) -> String {
+        let entries = self.entries.as_slice().iter().enumerate().map(|(n, entry)| {
+            format!("{}/{} {entry}", self.prev.index.wrapping_add(n as u64 + 1), entry.term())
+        });
+        first_of(entries, 4)
     }
-}
-
-fn write_round(f: &mut fmt::Formatter<'_>, round: u64) -> fmt::Result {
-    if round == 0 { Ok(()) } else { write!(f, " round={round}") }
 }
 
 #[cfg(test)]

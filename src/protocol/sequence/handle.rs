@@ -4,7 +4,7 @@ use super::client::{self, Memory};
 use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use super::{Invariants, Message, Milestone, Op, Options, Reply};
-use crate::base::wiring::shown_by;
+use crate::base::wiring::{own_types, shown_by};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, NodeId, Pace,
     RequestId, TestSetup,
@@ -12,17 +12,8 @@ use crate::base::{
 use std::sync::Arc;
 
 impl Core for Sequence {
-    type Options = Options;
-    type Disk = Disk;
-    type Message = Message;
-    type Timer = Timer;
-    type Op = Op;
-    type Reply = Reply;
-    type Memory = Memory;
+    own_types!(Options, Disk, Message, Timer, Op, Reply, Memory, Milestone, View, Invariants);
     type Stamp = ();
-    type Milestone = Milestone;
-    type View = View;
-    type Invariants = Invariants;
 
     shown_by!(view);
 
