@@ -15,9 +15,7 @@ struct Cluster {
 
 pub(super) fn setup() -> TestSetup {
     let text = ask(|program| program.hunted());
-    let Ok(cluster) = serde_json::from_str::<Cluster>(&text) else {
-        return TestSetup::default();
-    };
+    let Ok(cluster) = serde_json::from_str::<Cluster>(&text) else { return TestSetup::default() };
     let workload = WORKLOADS.iter().position(|name| *name == cluster.workload);
     TestSetup {
         nodes: cluster.nodes,

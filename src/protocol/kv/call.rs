@@ -53,9 +53,7 @@ impl Kv {
 
     /// Sends a write again to a node that found its message too old.
     pub(super) fn send_again(&mut self, to: NodeId, number: u64, out: &mut Out) {
-        let Some(call) = self.calls.iter().find(|call| call.number == number) else {
-            return;
-        };
+        let Some(call) = self.calls.iter().find(|call| call.number == number) else { return };
         let asked = call.asked.iter().find(|(node, _)| *node == to);
         let is_stored = self.item(&call.key).is_some();
         if let (CallKind::Write { .. }, Some(asked), true) = (&call.kind, asked, is_stored) {

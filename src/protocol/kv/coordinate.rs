@@ -28,9 +28,7 @@ impl Kv {
 
     pub(super) fn coordinate(&mut self, request: &Forward, out: &mut Out) {
         let Forward { id, op, context, hops } = request;
-        let Some(key) = op.key() else {
-            return out.ignore("a forwarded membership change");
-        };
+        let Some(key) = op.key() else { return out.ignore("a forwarded membership change") };
         if let Some(why) = Refusal::of(key, op.value(), context.as_deref()) {
             return out.reply(*id, Reply::Refused(why));
         }

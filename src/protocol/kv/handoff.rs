@@ -75,9 +75,7 @@ impl Kv {
         // If the item has changed since it was sent, it has to be sent again.
         let item = self.item(key).filter(|item| Bits(item.digest()) == digest).map(Arc::clone);
         let is_owed = self.disk.owed.get(key).is_some_and(|owed| owed.to.contains(&from));
-        let (Some(item), true) = (item, is_owed) else {
-            return;
-        };
+        let (Some(item), true) = (item, is_owed) else { return };
         out.milestone(Milestone::HandedOver { key: Arc::clone(key), to: from });
         let all_owed = Arc::make_mut(&mut self.disk.owed);
         if let Some(owed) = all_owed.get_mut(key) {

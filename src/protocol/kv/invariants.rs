@@ -83,9 +83,7 @@ impl Monitor<Kv> for Invariants {
 
     fn answered(&mut self, id: RequestId, reply: &Reply, _found: &mut Vec<Violation>) {
         let waiting = self.clients.remove(&id.client);
-        let Some(waiting) = waiting.filter(|waiting| waiting.request == id) else {
-            return;
-        };
+        let Some(waiting) = waiting.filter(|waiting| waiting.request == id) else { return };
         match reply {
             Reply::Stored(context) => self.on_confirmation(id.client, &context.key, &waiting),
             Reply::Found(found) => self.on_read_response(id.client, &found.context, &waiting),
@@ -101,9 +99,7 @@ impl Monitor<Kv> for Invariants {
     }
 
     fn ended(&mut self, to: NodeId, message: &Message, found: &mut Vec<Violation>) {
-        let Message::Handoff(parcel) = message else {
-            return;
-        };
+        let Message::Handoff(parcel) = message else { return };
         let (key, heads) = (parcel.item.key(), self.numbers(&parcel.item));
         let record = self.record(key);
         if let Some(place) = record.in_flight.iter().position(|other| *other == heads) {

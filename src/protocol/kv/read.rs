@@ -32,9 +32,7 @@ impl Kv {
         item: Option<Arc<Item>>,
         out: &mut Out,
     ) {
-        let Some(mut call) = self.take_call(from, number) else {
-            return;
-        };
+        let Some(mut call) = self.take_call(from, number) else { return };
         let has_key = item.as_ref().is_none_or(|item| *item.key() == call.key);
         if let (CallKind::Read { digests, merged }, true) = (&mut call.kind, has_key) {
             call.responded.push(from);
@@ -58,16 +56,12 @@ impl Kv {
     /// Sends the merged versions to each replica whose response was missing some (section 5). This
     /// node may be one of them.
     pub(super) fn repair(&mut self, call: &Call, out: &mut Out) {
-        let CallKind::Read { digests, merged: Some(merged) } = &call.kind else {
-            return;
-        };
+        let CallKind::Read { digests, merged: Some(merged) } = &call.kind else { return };
         if !self.options.read_repair || digests.iter().all(|digest| *digest == merged.digest()) {
             return;
         }
         let own = self.item(&call.key).map(Arc::clone);
-        let Some(item) = self.merged(own, Some(Arc::clone(merged))) else {
-            return;
-        };
+        let Some(item) = self.merged(own, Some(Arc::clone(merged))) else { return };
         for (node, digest) in call.responded.iter().zip(digests) {
             if *digest == item.digest() || !self.replicas(item.position()).contains(node) {
                 continue;

@@ -38,9 +38,7 @@ impl Kv {
     }
 
     fn start_vote(&mut self, key: &Key, out: &mut Out) {
-        let Some(digest) = self.item(key).map(|item| item.digest()) else {
-            return;
-        };
+        let Some(digest) = self.item(key).map(|item| item.digest()) else { return };
         let beat = self.disk.beat;
         let known = self.votes.get(key).filter(|vote| vote.digest == Bits(digest));
         let vote = match known {
@@ -117,9 +115,7 @@ impl Kv {
     pub(super) fn on_reap_answer(&mut self, from: NodeId, grave: &Grave, yes: bool, out: &mut Out) {
         let key = &grave.key;
         let is_current = self.votes.get(key).is_some_and(|vote| self.grave(key, vote) == *grave);
-        let Some(mut vote) = is_current.then(|| self.votes.remove(key)).flatten() else {
-            return;
-        };
+        let Some(mut vote) = is_current.then(|| self.votes.remove(key)).flatten() else { return };
         let is_unchanged = self.item(key).is_some_and(|item| Bits(item.digest()) == grave.digest);
         if !yes || !is_unchanged {
             // The vote starts again after a while.

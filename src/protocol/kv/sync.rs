@@ -55,9 +55,7 @@ impl Kv {
     }
 
     pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Out) {
-        let Some(ranges) = self.shared(from, ring, out) else {
-            return;
-        };
+        let Some(ranges) = self.shared(from, ring, out) else { return };
         if self.disk.store.sum(Part::WHOLE, &ranges).0 != sum.0 {
             self.descend(from, &[Part::WHOLE], &ranges, out);
         }
@@ -87,9 +85,7 @@ impl Kv {
     }
 
     pub(super) fn on_branches(&self, from: NodeId, branches: &Branches, out: &mut Out) {
-        let Some(ranges) = self.shared(from, branches.ring, out) else {
-            return;
-        };
+        let Some(ranges) = self.shared(from, branches.ring, out) else { return };
         let mut differ = Vec::new();
         for Branch { part, sums } in &branches.list {
             let own = self.disk.store.sums(*part, &ranges);
@@ -100,9 +96,7 @@ impl Kv {
     }
 
     pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Out) {
-        let Some(ranges) = self.shared(from, leaves.ring, out) else {
-            return;
-        };
+        let Some(ranges) = self.shared(from, leaves.ring, out) else { return };
         let (mut items, mut want): (Vec<Arc<Item>>, Vec<Bits>) = (Vec::new(), Vec::new());
         for Leaf { part, held } in &leaves.list {
             let own = self.disk.store.within(*part, &ranges);

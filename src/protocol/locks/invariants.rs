@@ -116,9 +116,7 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn observe(&mut self, node: NodeId, index: u64, fact: &Fact, found: &mut Vec<Violation>) {
-        let Progress::At(place) = *self.progress_of(node) else {
-            return;
-        };
+        let Progress::At(place) = *self.progress_of(node) else { return };
         let digest = Digest::of(fact);
         match self.reports.at(place) {
             Some(first) if (first.index, first.digest) == (index, digest) => {

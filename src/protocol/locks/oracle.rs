@@ -110,9 +110,7 @@ impl Oracle {
     fn leave(&mut self, lock: &Arc<str>, client: ClientId, serial: u64) {
         self.touched.insert(Arc::clone(lock));
         self.waits.remove(&client);
-        let Some(known) = self.locks.get_mut(lock) else {
-            return;
-        };
+        let Some(known) = self.locks.get_mut(lock) else { return };
         let place =
             known.queue.iter().position(|(who, which, _)| (*who, *which) == (client, serial));
         if let Some(place) = place {
@@ -166,13 +164,9 @@ impl Oracle {
             self.broken.push((BY_HOLDER, text));
         }
         self.touched.insert(Arc::clone(lock));
-        let Some(known) = self.locks.get_mut(lock).filter(|_| left == 0) else {
-            return;
-        };
+        let Some(known) = self.locks.get_mut(lock).filter(|_| left == 0) else { return };
         let gone = known.holders.iter().position(|held| held.client == client);
-        let Some(held) = gone.map(|place| known.holders.remove(place)) else {
-            return;
-        };
+        let Some(held) = gone.map(|place| known.holders.remove(place)) else { return };
         if by.is_none() {
             let lost = self.lost.entry(client).or_default();
             lost.push((held.token, Arc::clone(lock)));
@@ -206,9 +200,7 @@ impl Oracle {
         let likely = self.locks.get_key_value(resource);
         let mut locks = likely.into_iter().chain(&self.locks);
         let mut held = || locks.find(|(_, known)| holds(known));
-        let Some(lock) = lost.or_else(|| held().map(|(lock, _)| lock)) else {
-            return;
-        };
+        let Some(lock) = lost.or_else(|| held().map(|(lock, _)| lock)) else { return };
         let place = [Arc::clone(resource), Arc::clone(lock)];
         let newest = self.written.entry(place).or_default();
         if lost.is_some() && token < newest.0 && client != newest.1 {
@@ -275,9 +267,7 @@ impl Oracle {
     /// a session.
     pub fn check_entry(&mut self) {
         for lock in std::mem::take(&mut self.touched) {
-            let Some(known) = self.locks.get(&lock) else {
-                continue;
-            };
+            let Some(known) = self.locks.get(&lock) else { continue };
             if let Some((client, _, mode)) = known.queue.first() {
                 let in_the_way = |held: &Held| held.client != *client && mode.conflicts(held.mode);
                 if !known.holders.iter().any(in_the_way) {

@@ -76,12 +76,8 @@ impl LockTable {
         why: WaitEnd,
         error: Option<Error>,
     ) {
-        let Some(session) = self.sessions.get_mut(&client) else {
-            return;
-        };
-        let Some(wait) = session.wait.clone() else {
-            return;
-        };
+        let Some(session) = self.sessions.get_mut(&client) else { return };
+        let Some(wait) = session.wait.clone() else { return };
         // A wait that has ended must leave the wait-for graph. Otherwise the search finds phantom
         // deadlocks (Gray and Reuter, 1993, section 7.11.3).
         if !step.options.is(Mutant::StaleEdges) {
@@ -102,9 +98,7 @@ impl LockTable {
     /// Grants a lock to its waiters in order, until one of them conflicts with the holders.
     pub(super) fn grant_to_waiters(&mut self, step: &mut Step, name: &Arc<str>) {
         loop {
-            let Some(lock) = self.locks.get_mut(name) else {
-                return;
-            };
+            let Some(lock) = self.locks.get_mut(name) else { return };
             let Some((place, waiter)) = lock.queue.first_key_value() else {
                 if lock.holders.is_empty() {
                     self.locks.remove(name);

@@ -47,12 +47,8 @@ impl LockTable {
         left: u32,
         by: Option<ClientId>,
     ) {
-        let Some(lock) = self.locks.get_mut(name) else {
-            return;
-        };
-        let Ok(place) = lock.place_of(client) else {
-            return;
-        };
+        let Some(lock) = self.locks.get_mut(name) else { return };
+        let Ok(place) = lock.place_of(client) else { return };
         step.state(Fact::Released { lock: Arc::clone(name), client, left, by });
         if left > 0 {
             lock.holders[place].count = left;
@@ -82,9 +78,7 @@ impl LockTable {
             self.end_wait(step, client, WaitEnd::Expired, Some(Error::Expired));
         }
         step.state(Fact::Expired { client });
-        let Some(session) = self.sessions.get_mut(&client) else {
-            return;
-        };
+        let Some(session) = self.sessions.get_mut(&client) else { return };
         session.expired = true;
         for name in std::mem::take(&mut session.holds) {
             self.release_hold(step, &name, client, 0, None);

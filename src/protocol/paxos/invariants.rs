@@ -174,13 +174,9 @@ impl Invariants {
             );
             report(found, ONE_A_BALLOT, &[node], text);
         }
-        let Some(voters) = self.vote(node, (slot, ballot, value.digest())) else {
-            return;
-        };
+        let Some(voters) = self.vote(node, (slot, ballot, value.digest())) else { return };
         let [_, quorum] = core.quorums();
-        let Some(known) = of_index(&mut self.slots, slot) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.slots, slot) else { return };
         match &known.chosen {
             Some((_, chosen)) if chosen == value => {}
             Some((at, chosen)) if voters.len() >= quorum => {
@@ -275,9 +271,7 @@ impl Invariants {
 
     fn check_learned(&mut self, site: Site, value: &Value, found: &mut Vec<Violation>) {
         let Site { node, slot, .. } = site;
-        let Some(known) = of_index(&mut self.slots, slot) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.slots, slot) else { return };
         if known.chosen.as_ref().is_none_or(|(_, chosen)| chosen != value) {
             let why = match &known.chosen {
                 Some((ballot, chosen)) => {
@@ -333,9 +327,7 @@ impl Invariants {
         chain: u64,
         found: &mut Vec<Violation>,
     ) {
-        let Some(known) = of_index(&mut self.slots, slot) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.slots, slot) else { return };
         let (first, by) = *known.chain.get_or_insert((chain, node));
         if first == chain {
             return;

@@ -162,9 +162,7 @@ impl Learner {
         now: Micros,
     ) -> Option<(RequestId, Outcome<KvOutput>)> {
         self.chain = Digest::of(&(self.chain, value.digest()));
-        let Command::Machine { id, op } = value.command() else {
-            return None;
-        };
+        let Command::Machine { id, op } = value.command() else { return None };
         let mut step = Step::new(&(), slot, now);
         Some((*id, self.state.apply(&mut step, *id, op, true)))
     }

@@ -67,9 +67,7 @@ impl Outbox<'_> {
 
     /// Sends what has been held back long enough.
     pub fn send_held(&mut self, now: Micros) {
-        let Some(liar) = &mut self.liar else {
-            return;
-        };
+        let Some(liar) = &mut self.liar else { return };
         while liar.held.front().is_some_and(|(until, _)| *until <= now)
             && let Some((_, held)) = liar.held.pop_front()
         {
@@ -292,9 +290,7 @@ impl Faulty<'_> {
     /// Sends one replica forged votes of all others, so that it commits a forged request.
     /// Only votes of allies have valid signatures.
     fn impersonate(&mut self, ordered: &PrePrepare) {
-        let (Some(victim), Some(request)) = (self.victim(), &ordered.request) else {
-            return;
-        };
+        let (Some(victim), Some(request)) = (self.victim(), &ordered.request) else { return };
         let &PrePrepare { view, seq, .. } = ordered;
         let (replica, primary) = (self.replica, self.replica.primary());
         let request = self.forged_request(request);
@@ -341,9 +337,7 @@ impl Faulty<'_> {
         let seq = change.stable.seq + 1;
         let truth = hidden.iter().find(|claim| claim.seq == seq).map(|claim| claim.digest);
         let mut waiting = self.replica.waiting.iter().map(Arc::clone);
-        let Some(request) = waiting.find(|request| Some(request.digest()) != truth) else {
-            return;
-        };
+        let Some(request) = waiting.find(|request| Some(request.digest()) != truth) else { return };
         let (view, digest, request) = (change.view - 1, request.digest(), Some(request));
         let primary = self.replica.primary_of(view);
         let vote = Vote { phase: Phase::Prepare, view, seq, digest };

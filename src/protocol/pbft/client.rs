@@ -46,9 +46,7 @@ pub(super) fn judge(
     replies: &[(NodeId, Reply)],
     nodes: usize,
 ) -> Judgement {
-    let Some((_, Reply(last))) = replies.last() else {
-        return Judgement::Wait;
-    };
+    let Some((_, Reply(last))) = replies.last() else { return Judgement::Wait };
     let replicas = options.replicas(nodes);
     let answer = last.body();
     let is_authentic = options.is(Mutant::NoAuthentication)

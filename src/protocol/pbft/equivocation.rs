@@ -37,9 +37,7 @@ impl Faulty<'_> {
     /// second group. Returns the pre-prepares for that group, or `None` if `message` does not
     /// complete such a pair.
     pub fn swap_numbers(&mut self, message: &Message) -> Option<Vec<Message>> {
-        let Message::PrePrepare(sealed) = message else {
-            return None;
-        };
+        let Message::PrePrepare(sealed) = message else { return None };
         if !self.does(Way::Equivocate) || sealed.sender() != self.replica.me {
             return None;
         }
@@ -98,9 +96,7 @@ impl Faulty<'_> {
 
     /// Votes for both requests of a number: towards each group for its own.
     pub fn vote_for_both(&mut self, seq: u64) {
-        let Some(Fork { view, digests }) = self.liar.forks.get(&seq).cloned() else {
-            return;
-        };
+        let Some(Fork { view, digests }) = self.liar.forks.get(&seq).cloned() else { return };
         let phases = match self.replica.is_primary() {
             true => &[Phase::Commit][..],
             false => &[Phase::Prepare, Phase::Commit],

@@ -112,9 +112,7 @@ impl Monitor<Pbft> for Invariants {
             return;
         }
         let accepted = (answer.result, reply.0.sender());
-        let Some(operation) = self.operation_mut(id) else {
-            return;
-        };
+        let Some(operation) = self.operation_mut(id) else { return };
         match operation.result {
             Some(known) => check_reply(id, accepted, known, found),
             // Correct replicas may still execute it.
@@ -158,9 +156,7 @@ impl Invariants {
                 contradict(found, AGREEMENT, [by, node], ["executes two", "execute"], &what);
             }
         }
-        let Some(id) = request else {
-            return;
-        };
+        let Some(id) = request else { return };
         if self.operation_mut(id).is_none_or(|operation| operation.digest != digest) {
             let text = format!(
                 "Node {node} executes an operation as number {seq} that client {} never asked for",
@@ -168,9 +164,7 @@ impl Invariants {
             );
             report(found, AUTHENTICITY, &[node], text);
         }
-        let Some(result) = result else {
-            return;
-        };
+        let Some(result) = result else { return };
         let last = self.newest.entry((node, id.client)).or_insert(0);
         if *last >= id.serial {
             let text = format!(

@@ -47,9 +47,7 @@ impl Pbft {
         if changes.len() < self.quorum() {
             return;
         }
-        let Some(plan) = self.plan(&changes) else {
-            return;
-        };
+        let Some(plan) = self.plan(&changes) else { return };
         let start = plan.start;
         let sealed = self.announce_new_view(changes, plan, out);
         self.enter_view(sealed, start, out);

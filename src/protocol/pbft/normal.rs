@@ -23,9 +23,7 @@ impl Pbft {
             if self.disk.last_assigned >= self.high() {
                 return;
             }
-            let Some(request) = self.waiting.get(place).map(Arc::clone) else {
-                return;
-            };
+            let Some(request) = self.waiting.get(place).map(Arc::clone) else { return };
             if !self.has_number(request.id()) {
                 self.propose(request, out);
             }
@@ -112,9 +110,7 @@ impl Pbft {
     pub(super) fn accept(&mut self, sealed: Arc<Sealed<PrePrepare>>, out: &mut Outbox) {
         let &PrePrepare { seq, digest, ref request, .. } = sealed.body();
         let macs = self.options.auth == Authentication::Macs;
-        let Some(slot) = self.slot_mut(seq) else {
-            return;
-        };
+        let Some(slot) = self.slot_mut(seq) else { return };
         if macs {
             slot.add_pre_prepared(sealed.body());
         }
@@ -189,12 +185,8 @@ impl Pbft {
     /// a pre-prepare for it in view v with number n, and 2f matching prepares from different
     /// backups. Then it sends COMMIT.
     pub(super) fn check_prepared(&mut self, seq: u64, out: &mut Outbox) {
-        let Some(slot) = self.slot(seq).filter(|slot| !slot.prepared) else {
-            return;
-        };
-        let Some(pre_prepare) = slot.pre_prepare.clone() else {
-            return;
-        };
+        let Some(slot) = self.slot(seq).filter(|slot| !slot.prepared) else { return };
+        let Some(pre_prepare) = slot.pre_prepare.clone() else { return };
         let needed = self.prepare_quorum();
         let prepares: Vec<_> =
             self.matching(slot, Phase::Prepare).take(needed).map(Arc::clone).collect();
@@ -235,9 +227,7 @@ impl Pbft {
         loop {
             let seq = self.disk.executed + 1;
             let slot = self.slot(seq).filter(|slot| slot.committed);
-            let Some(sealed) = slot.and_then(|slot| slot.pre_prepare.clone()) else {
-                break;
-            };
+            let Some(sealed) = slot.and_then(|slot| slot.pre_prepare.clone()) else { break };
             self.disk.executed = seq;
             self.execute(sealed.body(), out);
             if seq.is_multiple_of(u64::from(self.options.checkpoint_interval)) {

@@ -40,13 +40,9 @@ impl Pbft {
     /// Liskov 2002). The digest shows whether a state is right, so any replica may send it.
     fn ask_next(&mut self, out: &mut Outbox) {
         let (me, all) = (self.me, NodeId::first(self.replicas));
-        let Some(fetching) = &mut self.fetching else {
-            return;
-        };
+        let Some(fetching) = &mut self.fetching else { return };
         let is_open = |id: &NodeId| *id != me && !fetching.asked.has(*id);
-        let Some(next) = fetching.from.iter().chain(all).find(is_open) else {
-            return;
-        };
+        let Some(next) = fetching.from.iter().chain(all).find(is_open) else { return };
         fetching.asked.add(next);
         let seq = fetching.checkpoint.seq;
         self.note(next, Note::Fetch { seq }, out);

@@ -21,9 +21,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn apply_committed(&mut self, out: &mut Effects<Self>) {
         while self.applied < self.commit {
             let index = self.applied + 1;
-            let Some(Slot { chain, entry, .. }) = self.disk.log.slot(index).cloned() else {
-                break;
-            };
+            let Some(Slot { chain, entry, .. }) = self.disk.log.slot(index).cloned() else { break };
             self.applied = index;
             out.milestone(Milestone::Applied { index, term: entry.term(), chain });
             match entry.payload() {

@@ -9,17 +9,13 @@ impl<M: StateMachine> Raft<M> {
     /// of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N" (figure 2).
     pub(super) fn advance_commit(&mut self, out: &mut Outbox<M>) {
         let half = self.options.is(Mutant::HalfQuorum);
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         let last = self.disk.log.last_index();
         let reached = leader.reached(last, half, |peer| peer.matched);
         if reached <= self.commit {
             return;
         }
-        let Some(term) = self.disk.log.term_at(reached) else {
-            return;
-        };
+        let Some(term) = self.disk.log.term_at(reached) else { return };
         // Figure 8 (section 5.4.2): a majority may hold an entry of an older term, and a new leader
         // may still overwrite it. So a leader counts only entries of its own term. They commit all
         // entries before them.

@@ -234,9 +234,7 @@ impl LogMonitor {
     /// Log matching: two entries of the same index and term have the same log before them.
     fn check_log_matching(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = entry;
-        let Some(known) = of_index(&mut self.known, index) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.known, index) else { return };
         if known.term == 0 {
             (known.term, known.chain, known.seen_at) = (term, chain, node);
         }
@@ -261,9 +259,7 @@ impl LogMonitor {
     /// State machine safety: no two nodes apply different entries at one index.
     fn check_applied(&mut self, node: NodeId, entry: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = entry;
-        let Some(known) = of_index(&mut self.known, index) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.known, index) else { return };
         if !known.is_applied {
             known.is_applied = true;
             known.applied = chain;
@@ -357,9 +353,7 @@ impl LogMonitor {
     fn check_commit(&mut self, node: NodeId, decided: Entry, found: &mut Vec<Violation>) {
         let Entry { index, term, chain } = decided;
         for (higher, leader) in self.elected.range(term + 1..) {
-            let Some(place) = index.checked_sub(leader.first) else {
-                continue;
-            };
+            let Some(place) = index.checked_sub(leader.first) else { continue };
             if leader.chains.get(place as usize) != Some(&chain) {
                 let other = leader.node;
                 let who = if other == node { String::new() } else { format!("node {other} ") };
@@ -386,9 +380,7 @@ impl LogMonitor {
         found: &mut Vec<Violation>,
     ) {
         let Entry { index, chain, .. } = decided;
-        let Some(known) = of_index(&mut self.known, index) else {
-            return;
-        };
+        let Some(known) = of_index(&mut self.known, index) else { return };
         if known.is_applied && known.applied != chain {
             let other = known.applied_by;
             let who = if other == node { "it".to_owned() } else { format!("node {other}") };

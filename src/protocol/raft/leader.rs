@@ -93,9 +93,7 @@ impl<M: StateMachine> Raft<M> {
     /// down, so that its clients look for another leader (thesis, 6.2).
     pub(super) fn on_quorum_check(&mut self, out: &mut Outbox<M>) {
         let half = self.options.is(Mutant::HalfQuorum);
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if leader.majority(half, |peer| peer.active) {
             leader.peers.iter_mut().for_each(|peer| peer.active = false);
             return out.set_timer(Timer::Quorum, self.options.election_timeout[1]);
@@ -175,20 +173,14 @@ impl<M: StateMachine> Raft<M> {
     /// A peer has accepted entries. The leader may now commit them, send more, promote a learner that has
     /// caught up, or hand over to a successor that has.
     fn after_match(&mut self, place: usize, out: &mut Outbox<M>) {
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &self.role else { return };
         // Entries up to the commit index commit nothing new.
         if leader.peers[place].matched > self.commit {
             self.advance_commit(out);
         }
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &self.role else { return };
         // A committed configuration may have removed the peer.
-        let Some(node) = leader.peers.get(place).map(|peer| peer.node) else {
-            return;
-        };
+        let Some(node) = leader.peers.get(place).map(|peer| peer.node) else { return };
         self.send_to(place, out);
         self.hand_over_if_ready(node, out);
         self.promote_if_caught_up(node, out);
@@ -197,9 +189,7 @@ impl<M: StateMachine> Raft<M> {
     /// Proposes the commands that are due by the leader's clock, such as the end of a session.
     fn propose_due(&mut self, out: &mut Effects<Self>) {
         let knows = self.knows_commit();
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if !knows || leader.transfer.is_some() {
             return;
         }
@@ -214,9 +204,7 @@ impl<M: StateMachine> Raft<M> {
     fn forget_removed_peers(&mut self) -> bool {
         let (config, since) = (Arc::clone(self.config()), self.config_index());
         let longest = self.options.election_timeout[1];
-        let Role::Leader(leader) = &mut self.role else {
-            return false;
-        };
+        let Role::Leader(leader) = &mut self.role else { return false };
         let silent = |peer: &Peer| peer.heard.is_none_or(|heard| self.now.since(heard) >= longest);
         leader
             .peers

@@ -78,9 +78,7 @@ impl<M: StateMachine> Raft<M> {
     /// Remembers a change until it is done. An earlier change that it reverses is refused: a learner may be
     /// removed before it gets its vote.
     fn wait_for_change(&mut self, change: MemberChange, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         let taken_back =
             |known: &mut MemberChange| known.node == change.node && known.votes != change.votes;
         for known in leader.changes.extract_if(.., taken_back) {
@@ -123,9 +121,7 @@ impl<M: StateMachine> Raft<M> {
         {
             return;
         }
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &self.role else { return };
         let matched = leader.peer(node).map_or(0, |peer| peer.matched);
         if leader.transfer.is_none() && matched >= self.commit {
             let next = config.joint_with(config.with_voter(node, true));

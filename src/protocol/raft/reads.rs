@@ -16,9 +16,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_read(&mut self, id: RequestId, op: M::Op, out: &mut Outbox<M>) {
         let by_lease = self.options.reads == Reads::Lease;
         let knows = self.knows_commit() || self.options.is(Mutant::ReadBeforeCommit);
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         let holds = |until: Micros| self.now < until;
         if by_lease && knows && leader.rounds.lease_until.is_some_and(holds) {
             return self.read_now(id, &op, ReadRight::Lease, out);
@@ -43,9 +41,7 @@ impl<M: StateMachine> Raft<M> {
     /// confirmed.
     pub(super) fn admit_reads(&mut self, out: &mut Effects<Self>) {
         let knows = self.knows_commit();
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if !knows || leader.reads.is_empty() {
             return;
         }
@@ -58,9 +54,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Thesis 6.4, step 3: "the leader issues a new round of heartbeats".
     fn begin_round_for_reads(&mut self, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &self.role else { return };
         let next = leader.rounds.begun + 1;
         let wanted = |read: &Read<M::Op>| read.round == Some(next);
         if !leader.rounds.open && leader.reads.iter().any(wanted) {
@@ -72,9 +66,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Begins a round unless one is under way. What is sent from now on carries its token.
     pub(super) fn begin_round(&mut self) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if leader.rounds.open {
             return;
         }
@@ -93,9 +85,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn count_round(&mut self, out: &mut Effects<Self>) {
         let half = self.options.is(Mutant::HalfQuorum);
         let lease = self.options.lease();
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if !leader.rounds.open || !leader.majority(half, |peer| peer.confirmed) {
             return;
         }

@@ -88,9 +88,7 @@ impl<M: StateMachine> Leader<M> {
 
     /// Sends the snapshot, because the log no longer has the entries that the peer needs (section 7).
     fn send_snapshot(&mut self, place: usize, parts: &NodeParts<M>, out: &mut Effects<Raft<M>>) {
-        let Some(snapshot) = &parts.disk.snapshot else {
-            return;
-        };
+        let Some(snapshot) = &parts.disk.snapshot else { return };
         let peer = &mut self.peers[place];
         peer.in_flight.clear();
         peer.mode = Mode::Snapshot { index: snapshot.last.index, sent: parts.now };

@@ -10,9 +10,7 @@ impl<M: StateMachine> Raft<M> {
     /// Thesis, 3.10, step 1: "the prior leader stops accepting new client requests".
     pub(super) fn on_transfer(&mut self, request: RequestId, to: NodeId, out: &mut Effects<Self>) {
         let votes = self.config().voters.contains(&to);
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if to == self.id {
             return out.reply(request, Reply::Changed);
         }
@@ -37,9 +35,7 @@ impl<M: StateMachine> Raft<M> {
     /// Steps 2 and 3: once the successor has the leader's whole log, the leader asks it to start an
     /// election without waiting for a timeout.
     pub(super) fn hand_over_if_ready(&mut self, node: NodeId, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if let Some(transfer @ Transfer { to, sent: false, .. }) = leader.transfer
             && to == node
             && leader.peer(node).is_some_and(|peer| peer.matched == self.disk.log.last_index())
@@ -57,9 +53,7 @@ impl<M: StateMachine> Raft<M> {
     /// "If leadership transfer does not complete after about an election timeout, the prior leader
     /// aborts the transfer and resumes accepting client requests."
     pub(super) fn on_transfer_timeout(&mut self, out: &mut Effects<Self>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+        let Role::Leader(leader) = &mut self.role else { return };
         if let Some(Transfer { to, request, .. }) = leader.transfer.take() {
             out.milestone(Milestone::TransferAborted { to });
             out.reply(

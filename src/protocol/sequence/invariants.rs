@@ -111,9 +111,7 @@ impl Watch<'_> {
     /// Intention preservation: the edits that a node sends refer to the letters that its client saw
     /// at that position.
     fn check_intention(&mut self, how: How, changes: &[Change], edits: &[Edit], before: &Held) {
-        let ([change], false) = (changes, how == How::Undo || before.wrong) else {
-            return;
-        };
+        let ([change], false) = (changes, how == How::Undo || before.wrong) else { return };
         let oracle = Arc::clone(&self.all.oracle);
         let at = change.at as usize;
         let id = |number: u32| oracle.letter(number).id;

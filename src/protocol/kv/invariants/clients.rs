@@ -11,9 +11,7 @@ use std::sync::Arc;
 impl Invariants {
     /// A client learns that its write is stored.
     pub(super) fn on_confirmation(&mut self, client: ClientId, key: &Key, waiting: &Waiting) {
-        let (Some(write), Some(record)) = (waiting.written, self.keys.get(key)) else {
-            return;
-        };
+        let (Some(write), Some(record)) = (waiting.written, self.keys.get(key)) else { return };
         let is_replaced = self.sees(&record.confirmed, write, self.lww)
             || self.sees(&record.reaped, write, self.lww);
         let mut confirmed = record.confirmed.clone();
@@ -36,9 +34,7 @@ impl Invariants {
         waiting: &Waiting,
     ) {
         self.counts[counts::READS] += 1;
-        let Some(record) = self.keys.get(&context.key).map(Arc::clone) else {
-            return;
-        };
+        let Some(record) = self.keys.get(&context.key).map(Arc::clone) else { return };
         let heads = context.read.iter().filter_map(|id| self.oracle.number(*id));
         let heads: Vec<Number> = heads.collect();
         let is_lost = |write: Number| self.oracle.write(write).is_some_and(|write| write.lost);

@@ -39,9 +39,7 @@ impl Invariants {
     /// Removes the acknowledged writes that have no copy any more, at a node or in a message. Returns
     /// those that were not on a lost disk.
     pub(super) fn remove_lost(&mut self, key: &Key) -> Vec<Number> {
-        let Some(record) = self.keys.get(key) else {
-            return Vec::new();
-        };
+        let Some(record) = self.keys.get(key) else { return Vec::new() };
         let has_copy = |write: &Number| {
             let held = record.held.iter().map(|(_, held)| &held.heads);
             let mut copies = held.chain(&record.in_flight);

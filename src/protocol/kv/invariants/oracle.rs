@@ -174,9 +174,7 @@ impl Oracle {
         let mut seen = vec![false; (later - earlier) as usize + 1];
         let mut rest = vec![later];
         while let Some(number) = rest.pop() {
-            let Some(write) = self.write(number) else {
-                continue;
-            };
+            let Some(write) = self.write(number) else { continue };
             for read in write.read.iter().copied().filter(|read| *read >= earlier) {
                 if read == earlier {
                     return true;

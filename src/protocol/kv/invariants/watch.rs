@@ -251,9 +251,7 @@ impl Watch<'_> {
     }
 
     pub(super) fn on_acknowledgement(&mut self, request: RequestId, key: &Key, id: WriteId) {
-        let Some(write) = self.all.oracle.number(id) else {
-            return;
-        };
+        let Some(write) = self.all.oracle.number(id) else { return };
         self.all.oracle.change(write, |write| write.acknowledged = true);
         if let Some(waiting) = self.all.clients.get_mut(&request.client)
             && waiting.request == request
@@ -261,9 +259,7 @@ impl Watch<'_> {
             waiting.written = Some(write);
         }
         let (all, lww) = (&*self.all, self.all.lww);
-        let Some(record) = all.keys.get(key) else {
-            return;
-        };
+        let Some(record) = all.keys.get(key) else { return };
         if all.sees(&record.acknowledged, write, lww) || all.sees(&record.reaped, write, lww) {
             return;
         }
