@@ -47,7 +47,7 @@ fn an_acceptor_keeps_its_promise() {
         let words = message.to_string();
         assert_eq!(answer(&desk.answers_to(from, 1, message)), says, "to {words}");
         let has = desk.accepted(1, 1).unwrap_or_default();
-        let state = format!("{} {has}", desk.promised(1));
+        let state = format!("{} {has}", desk.cores[1].promised());
         assert_eq!(state.trim_end(), is, "after {words}");
     }
 }
@@ -57,7 +57,7 @@ fn an_acceptor_keeps_its_promise() {
 fn accepting_is_promising() {
     let mut desk = Desk::new(3, single());
     desk.answers_to(2, 1, accept(ballot(4, 2), 1, text("B")));
-    assert_eq!(desk.promised(1), "4.2");
+    assert_eq!(desk.cores[1].promised().to_string(), "4.2");
     let refused = desk.answers_to(0, 1, accept(ballot(4, 0), 1, text("A")));
     assert_eq!(answer(&refused), "Refuse ballot=4.0 promised=4.2");
 }
@@ -182,7 +182,7 @@ fn promises_of_an_earlier_ballot_do_not_count() {
     let mut desk = Desk::new(3, single());
     desk.propose(0, 1, "A");
     desk.fire(0, Timer::Ballot);
-    assert_eq!(desk.promised(0), "2.0");
+    assert_eq!(desk.cores[0].promised().to_string(), "2.0");
     desk.answers_to(1, 0, promise(ballot(1, 0), &[]));
     assert_eq!(desk.accepted(0, 1), None);
     desk.answers_to(1, 0, promise(ballot(2, 0), &[]));
@@ -241,7 +241,7 @@ fn a_refused_proposer_tries_a_higher_ballot() {
             let wait = desk.timers[0][&Timer::Ballot].as_ms();
             assert!((20.0..=120.0).contains(&wait), "{wait}");
         }
-        assert_eq!(desk.promised(0), "8.0");
+        assert_eq!(desk.cores[0].promised().to_string(), "8.0");
     }
 }
 
@@ -287,7 +287,7 @@ fn every_client_learns_the_chosen_value() {
 #[test]
 fn any_operation_can_be_decided_on() {
     let mut desk = Desk::new(3, single());
-    desk.ask(1, 1, 1, desk::put(7));
+    desk.ask(1, 1, 1, desk::put("x", 7));
     desk.deliver_all();
     assert_eq!(desk.chosen(2, 1).as_deref(), Some("put x 7"));
     let mut desk = Desk::new(3, Options::default());

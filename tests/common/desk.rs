@@ -1,6 +1,8 @@
 //! Nodes of any protocol on which nothing happens by itself: a test delivers each message, fires each timer and reads
 //! the effects.
 
+use serde::de::DeserializeOwned;
+use serde_json::{from_value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use synod::base::{
@@ -27,10 +29,18 @@ pub struct DeskOf<C: Core> {
     /// The violations that the protocol's monitor has found.
     pub found: Vec<Violation>,
     monitor: C::Invariants,
-    memories: BTreeMap<ClientId, C::Memory>,
-    serials: BTreeMap<ClientId, u64>,
+    clients: BTreeMap<ClientId, (u64, C::Memory)>,
     members: Vec<NodeId>,
     rngs: Vec<Draws>,
+}
+
+/// A write to a register, for any protocol that replicates registers.
+pub fn put<O: DeserializeOwned>(key: &str, value: i64) -> O {
+    from_value(json!({ "put": [key, value] })).expect("an operation")
+}
+
+pub fn get<O: DeserializeOwned>(key: &str) -> O {
+    from_value(json!({ "get": key })).expect("an operation")
 }
 
 pub fn node(id: usize) -> NodeId {
@@ -53,8 +63,7 @@ impl<C: Core> DeskOf<C> {
             clocks: Vec::new(),
             found: Vec::new(),
             monitor: C::Invariants::default(),
-            memories: BTreeMap::new(),
-            serials: BTreeMap::new(),
+            clients: BTreeMap::new(),
             members: NodeId::first(nodes).collect(),
             rngs: Vec::new(),
         };
@@ -112,13 +121,15 @@ impl<C: Core> DeskOf<C> {
         for effect in out.list {
             match effect {
                 Effect::Send { to, message } => self.in_flight.push_back((node(id), to, message)),
-                Effect::SetTimer { timer, after } => {
-                    self.timers[id].insert(timer, after);
+                Effect::SetTimer { timer, after } => _ = self.timers[id].insert(timer, after),
+                Effect::CancelTimer(timer) => _ = self.timers[id].remove(&timer),
+                Effect::Reply { id: request, reply } => {
+                    // The client remembers what its next requests need.
+                    let (_, memory) = self.clients.entry(request.client).or_default();
+                    let replies = [(node(id), reply.clone())];
+                    C::judge(&self.options, memory, request, &replies, self.members.len());
+                    self.replies.push((request, reply));
                 }
-                Effect::CancelTimer(timer) => {
-                    self.timers[id].remove(&timer);
-                }
-                Effect::Reply { id: request, reply } => self.reply_to(node(id), request, reply),
                 Effect::Milestone(fact) => {
                     self.monitor.observe(node(id), &self.cores[id], &fact, &mut self.found);
                     self.facts.push((node(id), fact));
@@ -128,25 +139,19 @@ impl<C: Core> DeskOf<C> {
         }
     }
 
-    /// A client receives a reply, and remembers what its next requests need.
-    fn reply_to(&mut self, from: NodeId, request: RequestId, reply: C::Reply) {
-        let memory = self.memories.entry(request.client).or_default();
-        let replies = [(from, reply.clone())];
-        C::judge(&self.options, memory, request, &replies, self.members.len());
-        self.replies.push((request, reply));
-    }
-
     /// A client sends a request, with what it remembers.
     pub fn ask(&mut self, to: usize, client: ClientId, serial: u64, op: C::Op) {
         let id = RequestId { client, serial };
-        let memory = self.memories.entry(client).or_default();
+        let (_, memory) = self.clients.entry(client).or_default();
         let stamp = C::stamp(&self.options, memory, id, &op);
         self.input(to, Input::Request { id, op, stamp });
     }
 
     /// A client sends a request with its next serial number.
     pub fn ask_next(&mut self, to: usize, client: ClientId, op: C::Op) -> RequestId {
-        let serial = *self.serials.entry(client).and_modify(|last| *last += 1).or_insert(1);
+        let (last, _) = self.clients.entry(client).or_default();
+        *last += 1;
+        let serial = *last;
         self.ask(to, client, serial, op);
         RequestId { client, serial }
     }
@@ -154,10 +159,6 @@ impl<C: Core> DeskOf<C> {
     /// Delivers `message`. What the receiver sends waits like all messages.
     pub fn give(&mut self, from: usize, to: usize, message: C::Message) {
         self.input(to, Input::Message { from: node(from), message });
-    }
-
-    pub fn receive(&mut self, (from, to, message): EnvelopeOf<C>) {
-        self.give(from.index(), to.index(), message);
     }
 
     /// Fails unless a node ignores malformed messages with a reason, and responds to none.
@@ -190,7 +191,7 @@ impl<C: Core> DeskOf<C> {
         for _ in 0..200_000 {
             let Some(envelope) = self.in_flight.pop_front() else { return };
             if !lost(&envelope) && envelope.1.index() < self.cores.len() {
-                self.receive(envelope);
+                self.give(envelope.0.index(), envelope.1.index(), envelope.2);
             }
         }
         panic!("the nodes never stop sending messages");

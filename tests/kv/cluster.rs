@@ -6,6 +6,24 @@ use synod::protocol::kv::{
     Message, Milestone, Op, Options, Refusal, Reply, Timer, Value, position_of,
 };
 
+impl Desk {
+    /// These nodes send `times` heartbeats each. Messages between them arrive, and all others are lost.
+    fn beat(&mut self, nodes: &[usize], times: usize) {
+        for _ in 0..times {
+            for id in nodes {
+                self.clocks[*id] += self.options.gossip;
+                self.fire(*id, Timer::Gossip);
+                if self.timers[*id].contains_key(&Timer::Patience) {
+                    self.fire(*id, Timer::Patience);
+                }
+            }
+            self.deliver(|(from, to, _)| {
+                !nodes.contains(&from.index()) || !nodes.contains(&to.index())
+            });
+        }
+    }
+}
+
 fn replicas(desk: &Desk, key: &str) -> Vec<usize> {
     let list = desk.cores[0].ring().replicas(position_of(key));
     list.iter().map(|node| node.index()).collect()

@@ -1,8 +1,6 @@
 //! Nodes of the key-value store on which nothing happens by itself.
 
-pub use crate::common::desk::node;
-
-use crate::common::desk::{DeskOf, EnvelopeOf};
+pub use crate::common::desk::{DeskOf, EnvelopeOf, node};
 use std::sync::Arc;
 use synod::base::RequestId;
 use synod::protocol::kv::{
@@ -32,22 +30,6 @@ impl DeskOf<Kv> {
     pub fn values(&self, id: usize, key: &str) -> Vec<String> {
         let values = self.cores[id].item(key).map(|item| item.values()).unwrap_or_default();
         values.iter().map(ToString::to_string).collect()
-    }
-
-    /// These nodes send `times` heartbeats each. Messages between them arrive, and all others are lost.
-    pub fn beat(&mut self, nodes: &[usize], times: usize) {
-        for _ in 0..times {
-            for id in nodes {
-                self.clocks[*id] += self.options.gossip;
-                self.fire(*id, Timer::Gossip);
-                if self.timers[*id].contains_key(&Timer::Patience) {
-                    self.fire(*id, Timer::Patience);
-                }
-            }
-            self.deliver(|(from, to, _)| {
-                !nodes.contains(&from.index()) || !nodes.contains(&to.index())
-            });
-        }
     }
 
     /// Two nodes compare what both keep.

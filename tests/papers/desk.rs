@@ -1,12 +1,10 @@
 //! Raft nodes on which nothing happens by itself.
 
-pub use crate::common::desk::node;
-
-use crate::common::desk::{DeskOf, EnvelopeOf};
+pub use crate::common::desk::{DeskOf, EnvelopeOf, get, node, put};
 use std::sync::Arc;
 use synod::base::Core;
 use synod::protocol::machine::KvOp;
-use synod::protocol::raft::{Append, Ask, Entry, KvRaft, Op, Options, Payload, Position, Timer};
+use synod::protocol::raft::{Append, Ask, Entry, KvRaft, Options, Payload, Position, Timer};
 
 pub type Message = <KvRaft as Core>::Message;
 pub type Envelope = EnvelopeOf<KvRaft>;
@@ -18,14 +16,6 @@ pub fn unprotected() -> Options {
 }
 
 impl DeskOf<KvRaft> {
-    /// Delivers messages in order until `done` is true.
-    pub fn deliver_until(&mut self, done: impl Fn(&Desk) -> bool) {
-        while !done(self) {
-            let envelope = self.in_flight.pop_front().expect("the condition holds before the end");
-            self.receive(envelope);
-        }
-    }
-
     /// Lets an election timeout pass in which nobody hears a leader.
     pub fn wait(&mut self) {
         self.pass_time(self.options.election_timeout[1]);
@@ -71,14 +61,6 @@ pub fn append(term: u64, prev: Position, commit: u64, entries: &[Arc<Entry<KvOp>
 
 pub fn ask_vote(term: u64, last: Position) -> Message {
     Message::RequestVote(Ask { term, last, transfer: false })
-}
-
-pub fn put(key: &str, value: i64) -> Op<KvOp> {
-    Op::Machine(KvOp::Put(key.into(), value))
-}
-
-pub fn get(key: &str) -> Op<KvOp> {
-    Op::Machine(KvOp::Get(key.into()))
 }
 
 /// Whether the one answer is a vote granted.

@@ -3,6 +3,17 @@
 use super::desk::{Desk, Envelope, append, at, entries, node, put, unprotected};
 use synod::protocol::raft::{Admin, Milestone, Op, Options, Reply, Timer};
 
+impl Desk {
+    /// Delivers messages in order until `done` is true.
+    fn deliver_until(&mut self, done: impl Fn(&Desk) -> bool) {
+        while !done(self) {
+            let next = self.in_flight.pop_front();
+            let (from, to, message) = next.expect("the condition holds before the end");
+            self.give(from.index(), to.index(), message);
+        }
+    }
+}
+
 /// Two clusters whose leader 0 and node 1 have C_old,new in their logs, and nobody else has: one
 /// grows from three nodes to four, where 0 and 1 are a majority of the old ones alone, and one
 /// shrinks from four to three, where they are a majority of the new ones alone.

@@ -1,9 +1,6 @@
 //! Paxos nodes on which nothing happens by itself.
 
-pub use crate::common::desk::node;
-
-use crate::common::desk::DeskOf;
-use std::collections::BTreeMap;
+pub use crate::common::desk::{DeskOf, get, node, put};
 use synod::base::RequestId;
 use synod::protocol::machine::KvOp;
 use synod::protocol::paxos::{
@@ -24,14 +21,6 @@ pub fn text(text: &str) -> Value {
 pub fn put_value(client: u32, serial: u64, value: i64) -> Value {
     let (id, op) = (RequestId { client, serial }, KvOp::Put("x".into(), value));
     Value::new(Command::Machine { id, op })
-}
-
-pub fn put(value: i64) -> Op {
-    Op::Machine(KvOp::Put("x".into(), value))
-}
-
-pub fn get() -> Op {
-    Op::Machine(KvOp::Get("x".into()))
 }
 
 pub fn prepare(ballot: Ballot) -> Message {
@@ -73,7 +62,7 @@ impl DeskOf<Paxos> {
     /// Delivers the messages from one node to another, and no others.
     pub fn pass(&mut self, from: usize, to: usize) {
         let held = self.hold(|envelope| (envelope.0, envelope.1) == (node(from), node(to)));
-        held.into_iter().for_each(|envelope| self.receive(envelope));
+        held.into_iter().for_each(|(.., message)| self.give(from, to, message));
     }
 
     /// Makes a node the leader, and delivers all messages.
@@ -81,20 +70,6 @@ impl DeskOf<Paxos> {
         self.fire(id, Timer::Election);
         self.deliver_all();
         assert_eq!(self.cores[id].leader(), Some(node(id)), "node {id} does not lead");
-    }
-
-    /// What a node proposes for each slot in the messages that are in flight.
-    pub fn proposals(&self, of: usize) -> BTreeMap<u64, String> {
-        let accepts = self.in_flight.iter().filter_map(|envelope| match envelope {
-            (from, _, Message::Accept(accept)) if *from == node(of) => Some(accept),
-            _ => None,
-        });
-        let values = accepts.flat_map(|accept| accept.values.slots_from(accept.slot));
-        values.map(|(slot, value)| (slot, value.to_string())).collect()
-    }
-
-    pub fn promised(&self, id: usize) -> String {
-        self.cores[id].promised().to_string()
     }
 
     /// What a node has accepted for a slot, as `A@1.0`.

@@ -11,6 +11,18 @@ use synod::protocol::paxos::{
     Accept, Learning, Message, Mutant, Options, Promise, Reads, Reply, Report, Timer, Value,
 };
 
+impl Desk {
+    /// What a node proposes for each slot in the messages that are in flight.
+    fn proposals(&self, of: usize) -> BTreeMap<u64, String> {
+        let accepts = self.in_flight.iter().filter_map(|envelope| match envelope {
+            (from, _, Message::Accept(accept)) if *from == node(of) => Some(accept),
+            _ => None,
+        });
+        let values = accepts.flat_map(|accept| accept.values.slots_from(accept.slot));
+        values.map(|(slot, value)| (slot, value.to_string())).collect()
+    }
+}
+
 fn heartbeat(of: usize, round: u32, chosen: u64) -> Message {
     Message::Heartbeat { ballot: ballot(round, of), chosen, lease: 0 }
 }
@@ -25,7 +37,7 @@ fn a_leader_needs_only_phase_2() {
     let mut desk = Desk::new(5, Options::default());
     desk.elect(0);
     for serial in 1..=10 {
-        desk.ask(0, 1, serial, put(serial as i64));
+        desk.ask(0, 1, serial, put("x", serial as i64));
         let kinds = desk.in_flight.iter().map(|(_, _, message)| message);
         assert_eq!(kinds.clone().count(), 4, "one message to each of the others");
         assert!(!kinds.clone().any(is_prepare));
@@ -84,7 +96,7 @@ fn a_new_leader_finishes_what_was_begun() {
             expected.iter().map(|(slot, text)| (*slot, (*text).to_owned())).collect();
         assert_eq!(desk.proposals(4), expected, "{reports:?}");
         desk.in_flight.clear();
-        desk.ask(4, 1, 1, put(5));
+        desk.ask(4, 1, 1, put("x", 5));
         let next = BTreeMap::from([(*free, "put x 5".to_owned())]);
         assert_eq!(desk.proposals(4), next, "the first free slot, {reports:?}");
     }
@@ -95,9 +107,9 @@ fn a_new_leader_finishes_what_was_begun() {
 fn nothing_is_executed_after_a_gap() {
     let mut desk = Desk::new(3, Options::default());
     desk.elect(0);
-    desk.ask(0, 1, 1, put(1));
+    desk.ask(0, 1, 1, put("x", 1));
     desk.in_flight.clear();
-    desk.ask(0, 2, 1, put(2));
+    desk.ask(0, 2, 1, put("x", 2));
     desk.deliver_all();
     assert_eq!(desk.chosen(0, 2).as_deref(), Some("put x 2"));
     assert_eq!((desk.cores[0].executed(), desk.replies.len()), (0, 0));
@@ -136,7 +148,7 @@ fn a_later_ballot_deposes() {
     assert_eq!(desk.cores[0].leader(), None);
     assert!(desk.timers[0].contains_key(&Timer::Election), "it can lead again");
     assert!(!desk.timers[0].contains_key(&Timer::Heartbeat));
-    desk.ask(0, 1, 1, put(1));
+    desk.ask(0, 1, 1, put("x", 1));
     assert!(matches!(desk.answers(1)[..], [Reply::NotLeader(None)]));
     // The response to a late heartbeat of a deposed leader names the ballot that deposed it.
     let mut desk = Desk::new(3, Options::default());
@@ -151,7 +163,7 @@ fn a_later_ballot_deposes() {
 fn followers_send_clients_to_the_leader() {
     let mut desk = Desk::new(3, Options::default());
     desk.elect(1);
-    desk.ask(0, 4, 1, put(5));
+    desk.ask(0, 4, 1, put("x", 5));
     assert!(matches!(desk.answers(4)[..], [Reply::NotLeader(Some(NodeId(1)))]));
 }
 
@@ -160,10 +172,10 @@ fn followers_send_clients_to_the_leader() {
 fn a_retried_command_is_executed_once() {
     let mut desk = Desk::new(3, Options::default());
     desk.elect(0);
-    desk.ask(0, 4, 1, put(5));
-    desk.ask(0, 4, 1, put(5));
+    desk.ask(0, 4, 1, put("x", 5));
+    desk.ask(0, 4, 1, put("x", 5));
     desk.deliver_all();
-    desk.ask(0, 4, 1, put(5));
+    desk.ask(0, 4, 1, put("x", 5));
     desk.deliver_all();
     assert_eq!(desk.cores[0].executed(), 2, "the copy under way took a slot");
     assert_eq!(desk.answers(4), [&Reply::Done(KvOutput::Ok); 3]);
@@ -177,7 +189,7 @@ fn snapshots_replace_old_slots() {
     let mut desk = Desk::new(3, options);
     desk.elect(0);
     for serial in 1..=7 {
-        desk.ask(0, 1, serial, put(serial as i64));
+        desk.ask(0, 1, serial, put("x", serial as i64));
         desk.deliver(|(_, to, _)| *to == node(2));
     }
     assert_eq!((desk.chosen(0, 6), desk.accepted(0, 6)), (None, None));
@@ -200,7 +212,7 @@ fn a_promise_brings_a_lagging_leader_up_to_date() {
     let mut desk = Desk::new(3, options);
     desk.elect(0);
     for serial in 1..=8 {
-        desk.ask(0, 1, serial, put(serial as i64));
+        desk.ask(0, 1, serial, put("x", serial as i64));
         desk.deliver(|(_, to, _)| *to == node(2));
     }
     // Node 0 is down: node 1 knows seven slots to be chosen, and has accepted the eighth.
@@ -217,12 +229,12 @@ fn an_old_snapshot_is_not_installed() {
     let options = Options { snapshot_every: 2, ..Options::default() };
     let mut desk = Desk::new(3, options);
     desk.elect(0);
-    desk.ask(0, 1, 1, put(1));
-    desk.ask(0, 1, 2, put(2));
+    desk.ask(0, 1, 1, put("x", 1));
+    desk.ask(0, 1, 2, put("x", 2));
     desk.deliver_all();
     let old = desk.answers_to(2, 0, Message::Ask { from: 1 });
     assert!(matches!(old[..], [Message::Install { .. }]));
-    desk.ask(0, 1, 3, put(3));
+    desk.ask(0, 1, 3, put("x", 3));
     desk.deliver_all();
     desk.fire(0, Timer::Heartbeat);
     desk.deliver_all();
@@ -236,7 +248,7 @@ fn leases(drift: u32, mutant: Option<Mutant>) -> Desk {
         Options { reads: Reads::Lease, lease_drift_ppm: drift, mutant, ..Options::default() };
     let mut desk = Desk::new(3, options);
     desk.elect(0);
-    desk.ask(0, 1, 1, put(5));
+    desk.ask(0, 1, 1, put("x", 5));
     desk.deliver_all();
     desk
 }
@@ -261,7 +273,7 @@ fn a_lease_lets_the_leader_answer_reads() {
             desk.clocks.fill(asked + ms(after));
             desk.in_flight.clear();
             let before = desk.replies.len();
-            desk.ask(0, 7, after, get());
+            desk.ask(0, 7, after, get("x"));
             assert_eq!(desk.in_flight.is_empty(), at_once, "{after} ms, drift {drift}");
             assert_eq!(desk.replies.len() - before, usize::from(at_once));
         }
@@ -316,7 +328,7 @@ fn a_lease_needs_enough_grants_for_its_quorums() {
         desk.fire(0, Timer::Heartbeat);
         for granted in 1..=5 {
             desk.replies.clear();
-            desk.ask(0, 7, granted as u64, get());
+            desk.ask(0, 7, granted as u64, get("x"));
             let at_once = matches!(desk.replies[..], [(_, Reply::Done(_))]);
             // With a quorum of one for phase 2, the leader's own vote is enough to answer at once.
             let holds = granted >= grants || second == 1;
@@ -333,7 +345,7 @@ fn every_node_can_count_the_votes() {
     let options = Options { learners: Learning::Everybody, ..Options::default() };
     let mut desk = Desk::new(5, options);
     desk.elect(0);
-    desk.ask(0, 1, 1, put(1));
+    desk.ask(0, 1, 1, put("x", 1));
     desk.deliver_all();
     for id in 0..5 {
         assert_eq!(desk.cores[id].executed(), 1, "node {id}");
@@ -348,8 +360,8 @@ fn a_leader_repeats_only_its_own_proposals() {
     for chosen in [false, true] {
         let mut desk = Desk::new(5, options.clone());
         desk.elect(0);
-        desk.ask(0, 1, 1, put(1));
-        desk.ask(0, 2, 1, put(2));
+        desk.ask(0, 1, 1, put("x", 1));
+        desk.ask(0, 2, 1, put("x", 2));
         desk.in_flight.clear();
         let later = put_value(7, 1, 7);
         desk.answers_to(1, 0, accepted(ballot(1, 0), 2, put_value(2, 1, 2)));
@@ -385,7 +397,7 @@ fn a_leader_calls_only_its_own_proposals_chosen() {
     for votes in [true, false] {
         let mut desk = Desk::new(5, options.clone());
         desk.elect(0);
-        desk.ask(0, 1, 1, put(1));
+        desk.ask(0, 1, 1, put("x", 1));
         // Node 4 alone accepts it, and the later ballot 2.2 never reaches node 0 or node 4.
         desk.deliver(|(_, to, _)| to.index() != 4);
         assert_eq!(desk.accepted(4, 1).as_deref(), Some("put x 1@1.0"));
@@ -412,7 +424,7 @@ fn flexible_quorums_trade_one_phase_for_the_other() {
     let options = Options { phase1_quorum: 5, phase2_quorum: 2, ..Options::default() };
     let mut desk = Desk::new(6, options);
     desk.elect(0);
-    desk.ask(0, 1, 1, put(1));
+    desk.ask(0, 1, 1, put("x", 1));
     desk.deliver(|(_, to, _)| to.index() > 1);
     assert_eq!(desk.answers(1).len(), 1, "two are enough");
     desk.fire(5, Timer::Election);
@@ -429,11 +441,11 @@ fn flexible_quorums_trade_one_phase_for_the_other() {
 fn a_cluster_can_be_small_or_large() {
     let mut alone = Desk::new(1, Options::default());
     alone.elect(0);
-    alone.ask(0, 1, 1, put(1));
+    alone.ask(0, 1, 1, put("x", 1));
     assert_eq!(alone.replies.len(), 1, "nobody else need agree");
     let mut many = Desk::new(101, Options::default());
     many.elect(7);
-    many.ask(7, 1, 1, put(1));
+    many.ask(7, 1, 1, put("x", 1));
     many.deliver(|(_, to, _)| to.index() > 57);
     assert_eq!(many.replies.len(), 1, "51 of 101 agree");
 }

@@ -92,7 +92,7 @@ fn nothing_that_arrives_makes_a_node_panic() {
                         desk.fire(to, timer);
                     }
                 }
-                1 => desk.ask(to, from as u32, number(&mut rng), put(1)),
+                1 => desk.ask(to, from as u32, number(&mut rng), put("x", 1)),
                 2 => desk.restart(to),
                 3..=5 => {
                     if let Some((from, to, message)) = desk.in_flight.pop_front() {

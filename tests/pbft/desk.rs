@@ -1,8 +1,6 @@
 //! PBFT replicas on which nothing happens by itself.
 
-pub use crate::common::desk::node;
-
-use crate::common::desk::{DeskOf, EnvelopeOf};
+pub use crate::common::desk::{DeskOf, EnvelopeOf, node, put};
 use std::sync::Arc;
 use synod::base::{Conduct, Input, RequestId, Wire};
 use synod::protocol::machine::KvOp;
@@ -12,10 +10,6 @@ use synod::protocol::pbft::{
 
 pub type Envelope = EnvelopeOf<Pbft>;
 pub type Desk = DeskOf<Pbft>;
-
-pub fn put(key: &str, value: i64) -> KvOp {
-    KvOp::Put(key.into(), value)
-}
 
 pub fn id(client: u32, serial: u64) -> RequestId {
     RequestId { client, serial }
