@@ -5,7 +5,7 @@ use super::expect::Expect;
 use super::registry;
 use crate::base::{DescribeOptions, InvalidValue, Micros, OptionInfo, Ratio, beyond_limits, join};
 use crate::sim::{
-    Action, BANDWIDTH_MAX, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_nodes,
+    Action, BANDWIDTH_MAX, Checked, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_nodes,
 };
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Map, Value, json};
@@ -223,29 +223,40 @@ impl Default for Document {
 }
 
 impl Scenario {
-    /// Reads a scenario. Its protocol's own parts (options, operations, message kinds) are
-    /// checked when it is built: see [`super::build`].
+    /// Reads a scenario and checks its script. Its options are checked when it is built: see
+    /// [`super::build`]. [`super::open`] does both, and decodes each operation only once.
     ///
     /// # Errors
     /// Where it is wrong, what was found and what was expected.
-    pub fn read(mut value: Value) -> Result<Scenario, ScenarioError> {
+    pub fn read(value: Value) -> Result<Scenario, ScenarioError> {
+        let (scenario, places) = Scenario::read_unchecked(value)?;
+        let check =
+            |entry: &ScriptEntry| registry::check_action(&scenario.protocol, &entry.0.action);
+        scenario.check_script(&places, scenario.script.iter().map(check).collect())?;
+        Ok(scenario)
+    }
+
+    /// Reads what is the same for all protocols. Also returns each entry's place in the file, since
+    /// the script is sorted by time.
+    pub(super) fn read_unchecked(mut value: Value) -> Result<(Scenario, Vec<usize>), InvalidValue> {
         if !value.is_object() {
-            return Err(ScenarioError::new("", brief(&value), "an object"));
+            return Err(InvalidValue::new("", brief(&value), "an object"));
         }
         check_objects(&value)?;
         let bandwidth = take_bandwidth(&mut value)?;
         let document: Document = read("", value)?;
         document.check()?;
         let Some(protocol) = document.protocol else {
-            return Err(ScenarioError::new("protocol", "nothing", "the name of a protocol"));
+            return Err(InvalidValue::new("protocol", "nothing", "the name of a protocol"));
         };
-        let mut script = read_script(document.script, document.nodes, &protocol)?;
+        let (mut places, mut script) = read_script(document.script)?;
         if bandwidth.is_some() {
             let limit =
                 Entry { at: Micros::ZERO, after: 0, action: Action::Bandwidth { mbps: bandwidth } };
             script.insert(0, ScriptEntry(limit));
+            places.insert(0, 0); // It is valid, so no error names it.
         }
-        Ok(Scenario {
+        let scenario = Scenario {
             version: FORMAT_VERSION,
             protocol,
             title: document.title,
@@ -261,7 +272,31 @@ impl Scenario {
             script,
             until: document.until,
             expect: document.expect,
-        })
+        };
+        Ok((scenario, places))
+    }
+
+    /// Reports the first invalid entry by its place in the file. Then checks that the nodes of each
+    /// entry exist, which depends on the earlier joins.
+    pub(super) fn check_script(
+        &self,
+        places: &[usize],
+        checked: Vec<Checked>,
+    ) -> Result<(), InvalidValue> {
+        let at = |place: &usize, invalid: InvalidValue| invalid.under(&format!("script[{place}]"));
+        let errors =
+            places.iter().zip(&checked).filter_map(|(place, it)| Some((place, it.as_ref().err()?)));
+        if let Some((place, invalid)) = errors.min_by_key(|(place, _)| **place) {
+            return Err(at(place, invalid.clone()));
+        }
+        let mut count = usize::from(self.nodes);
+        for ((ScriptEntry(entry), place), newcomer) in self.script.iter().zip(places).zip(checked) {
+            if let Action::Join {} = entry.action {
+                count = NODES_MAX.min(count + 1);
+            }
+            check_nodes(&entry.action, newcomer?, count).map_err(|invalid| at(place, invalid))?;
+        }
+        Ok(())
     }
 
     /// Reads a scenario from JSON text.
@@ -269,10 +304,13 @@ impl Scenario {
     /// # Errors
     /// As [`Scenario::read`], or with the line and column where the text is not JSON.
     pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
-        let value = serde_json::from_str(text)
-            .map_err(|error| ScenarioError::new("", error.to_string(), "a JSON document"))?;
-        Scenario::read(value)
+        Scenario::read(json_of(text)?)
     }
+}
+
+pub(super) fn json_of(text: &str) -> Result<Value, InvalidValue> {
+    serde_json::from_str(text)
+        .map_err(|error| InvalidValue::new("", error.to_string(), "a JSON document"))
 }
 
 impl Document {
@@ -355,31 +393,16 @@ fn ordered(path: &str, span: [Micros; 2]) -> Result<(), InvalidValue> {
     InvalidValue::of_range(path, span).map_or(Ok(()), Err)
 }
 
-/// Reads the script and sorts it by time. An error names an entry by its index in the file. Which
-/// nodes exist depends on the earlier joins.
+/// Reads the script and sorts it by time. Returns the places in the file, and the entries.
 fn read_script(
     script: Vec<Map<String, Value>>,
-    nodes: u16,
-    protocol: &str,
-) -> Result<Vec<ScriptEntry>, InvalidValue> {
+) -> Result<(Vec<usize>, Vec<ScriptEntry>), InvalidValue> {
     let mut entries = Vec::with_capacity(script.len());
     for (place, object) in script.into_iter().enumerate() {
-        let path = format!("script[{place}]");
-        let entry = read_entry(&path, object)?;
-        let newcomer = registry::check_action(protocol, &entry.action)
-            .map_err(|invalid| invalid.under(&path))?;
-        entries.push((place, entry, newcomer));
+        entries.push((place, ScriptEntry(read_entry(&format!("script[{place}]"), object)?)));
     }
-    entries.sort_unstable_by_key(|(place, entry, _)| (entry.at, *place));
-    let mut count = nodes;
-    for (place, entry, newcomer) in &entries {
-        if let Action::Join {} = entry.action {
-            count = count.saturating_add(1).min(NODES_MAX as u16);
-        }
-        check_nodes(&entry.action, *newcomer, usize::from(count))
-            .map_err(|invalid| invalid.under(&format!("script[{place}]")))?;
-    }
-    Ok(entries.into_iter().map(|(_, entry, _)| ScriptEntry(entry)).collect())
+    entries.sort_unstable_by_key(|(place, entry)| (entry.0.at, *place));
+    Ok(entries.into_iter().unzip())
 }
 
 fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, InvalidValue> {

@@ -12,6 +12,7 @@
 //! # Ok::<(), synod::scenario::ScenarioError>(())
 //! ```
 
+use crate::base::{InvalidValue, Micros};
 use crate::sim::Simulation;
 
 mod error;
@@ -31,7 +32,7 @@ pub use history::contradicts;
 #[cfg(feature = "hunt")]
 #[allow(deprecated)]
 pub use registry::ground;
-pub use registry::{ProtocolInfo, build, describe, protocols};
+pub use registry::{ProtocolInfo, build, describe, open, open_text, protocols};
 #[cfg(feature = "hunt")]
 pub use registry::{build_walk, least_nodes, sample_op, test_setup};
 pub use report::{Availability, Latency, Report, Verdict};
@@ -44,10 +45,17 @@ pub const BUDGET: u32 = 4_000_000;
 /// # Errors
 /// Where the scenario is wrong, or that its run is longer than `budget` events and messages.
 pub fn run(scenario: &Scenario, budget: u32) -> Result<Report, ScenarioError> {
-    let mut run = build(scenario, budget)?;
-    run.advance(scenario.until).map_err(|over| {
+    finish(build(scenario, budget)?, scenario.until)
+}
+
+/// Continues a run until its end, and reports on it.
+///
+/// # Errors
+/// When the run is longer than its budget.
+pub fn finish(mut run: Box<dyn Simulation>, until: Micros) -> Result<Report, ScenarioError> {
+    run.advance(until).map_err(|over| {
         let expected = format!("a run of at most {} events and messages", over.budget);
-        ScenarioError::new("until_ms", format!("more than that by {} ms", over.at), expected)
+        InvalidValue::new("until_ms", format!("more than that by {} ms", over.at), expected)
     })?;
     Ok(report(run.as_ref()))
 }

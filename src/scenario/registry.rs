@@ -1,12 +1,12 @@
 //! The one list of protocols, and what turns a scenario into a run of one of them.
 
 use super::error::ScenarioError;
-use super::format::{Scenario, described};
+use super::format::{Scenario, described, json_of};
 use crate::base::{
     Chance, Class, Core, Details, Draws, InvalidValue, Membership, Monitor, Named, NodeId,
     OptionInfo, Wire,
 };
-use crate::sim::{Action, Run, Script, Setup, Simulation, Step};
+use crate::sim::{Action, Checked, Run, Script, Setup, Simulation, Step};
 #[cfg(feature = "hunt")]
 use crate::{
     base::{ClientId, Pace, TestSetup},
@@ -112,13 +112,16 @@ const fn same(a: &str, b: &str) -> bool {
 }
 
 /// Builds the run of a scenario within a budget of events and messages.
-type Build = fn(&Scenario, u32) -> Result<Box<dyn Simulation>, ScenarioError>;
+type Build = fn(&Scenario, u32, CheckScript) -> Result<Box<dyn Simulation>, InvalidValue>;
+
+/// Accepts or refuses a script after it is parsed.
+type CheckScript<'a> = &'a dyn Fn(Vec<Checked>) -> Result<(), InvalidValue>;
 
 /// A protocol as scenarios know it.
 pub struct Protocol {
     name: &'static str,
     build: Build,
-    check: fn(&Action) -> Result<Option<NodeId>, InvalidValue>,
+    check: fn(&Action) -> Checked,
     info: fn() -> ProtocolInfo,
     is_there: fn() -> bool,
 }
@@ -135,7 +138,7 @@ pub struct Hunted {
 
 /// As [`Build`], for a search.
 #[cfg(feature = "hunt")]
-type BuildWalk = fn(&Scenario, u32) -> Result<Box<dyn Walk>, ScenarioError>;
+type BuildWalk = fn(&Scenario, u32) -> Result<Box<dyn Walk>, InvalidValue>;
 
 /// What a page or a tool may know of a protocol before a run.
 #[derive(Clone, Debug, Serialize)]
@@ -175,7 +178,7 @@ pub struct ProtocolInfo {
 const fn entry<C: Core>(name: &'static str) -> Protocol {
     Protocol {
         name,
-        build: build_run::<C>,
+        build: |scenario, budget, check| Ok(Box::new(start::<C>(scenario, budget, check)?)),
         check: |action| Ok(Step::<C>::parse(action)?.newcomer()),
         info: info::<C>,
         is_there: C::is_there,
@@ -186,7 +189,7 @@ const fn entry<C: Core>(name: &'static str) -> Protocol {
 const fn hunted<C: Core>(name: &'static str) -> Hunted {
     Hunted {
         name,
-        walk: |scenario, budget| Ok(Box::new(start::<C>(scenario, budget)?)),
+        walk: |scenario, budget| Ok(Box::new(start::<C>(scenario, budget, &first_invalid)?)),
         setup: C::ground,
         least: |options| C::read_options(options).map_or(1, |it| C::least_nodes(&it)),
         op: |workload, client, n, rng| {
@@ -202,25 +205,25 @@ pub fn protocols() -> impl Iterator<Item = &'static str> {
     there.map(|protocol| protocol.name)
 }
 
-fn find(name: &str) -> Result<&'static Protocol, ScenarioError> {
+fn find(name: &str) -> Result<&'static Protocol, InvalidValue> {
     let found = here().iter().find(|protocol| protocol.name == name);
     found.copied().ok_or_else(|| unknown(name))
 }
 
 #[cfg(feature = "hunt")]
-fn find_hunted(name: &str) -> Result<&'static Hunted, ScenarioError> {
+fn find_hunted(name: &str) -> Result<&'static Hunted, InvalidValue> {
     let found = hunted_here().iter().find(|protocol| protocol.name == name);
     found.copied().ok_or_else(|| unknown(name))
 }
 
-fn unknown(name: &str) -> ScenarioError {
+fn unknown(name: &str) -> InvalidValue {
     let expected = if EVERY.contains(&name) {
         let here: Vec<_> = protocols().collect();
         format!("one that this build was made for: {}", here.join(", "))
     } else {
         format!("one of {}", EVERY.join(", "))
     };
-    ScenarioError::new("protocol", format!("{name:?}"), expected)
+    InvalidValue::new("protocol", format!("{name:?}"), expected)
 }
 
 /// The description of a protocol.
@@ -240,7 +243,41 @@ pub fn describe(name: &str) -> Result<ProtocolInfo, ScenarioError> {
 /// # Errors
 /// Where the scenario does not fit its protocol.
 pub fn build(scenario: &Scenario, budget: u32) -> Result<Box<dyn Simulation>, ScenarioError> {
-    (find(&scenario.protocol)?.build)(scenario, budget)
+    Ok((find(&scenario.protocol)?.build)(scenario, budget, &first_invalid)?)
+}
+
+/// Reads a scenario and builds its run, like [`Scenario::read`] and [`build`]. It parses the script
+/// once, and the run keeps the typed steps.
+///
+/// # Errors
+/// Where the scenario is wrong.
+pub fn open(
+    document: Value,
+    budget: u32,
+) -> Result<(Scenario, Box<dyn Simulation>), ScenarioError> {
+    let (scenario, places) = Scenario::read_unchecked(document)?;
+    let check = |checked| scenario.check_script(&places, checked);
+    let run = (find(&scenario.protocol)?.build)(&scenario, budget, &check)?;
+    Ok((scenario, run))
+}
+
+/// The same for JSON text.
+///
+/// # Errors
+/// Where the scenario is wrong, or the text is not JSON.
+pub fn open_text(
+    text: &str,
+    budget: u32,
+) -> Result<(Scenario, Box<dyn Simulation>), ScenarioError> {
+    open(json_of(text)?, budget)
+}
+
+/// Refuses a script with an entry that is invalid in every run.
+fn first_invalid(script: Vec<Checked>) -> Result<(), InvalidValue> {
+    for (index, entry) in script.into_iter().enumerate() {
+        entry.map_err(|invalid| invalid.under(&format!("script[{index}]")))?;
+    }
+    Ok(())
 }
 
 /// Builds the run of a scenario for a search to walk through: see [`build`].
@@ -249,7 +286,7 @@ pub fn build(scenario: &Scenario, budget: u32) -> Result<Box<dyn Simulation>, Sc
 /// Where the scenario does not fit its protocol.
 #[cfg(feature = "hunt")]
 pub fn build_walk(scenario: &Scenario, budget: u32) -> Result<Box<dyn Walk>, ScenarioError> {
-    (find_hunted(&scenario.protocol)?.walk)(scenario, budget)
+    Ok((find_hunted(&scenario.protocol)?.walk)(scenario, budget)?)
 }
 
 /// A random test setup of a protocol: see [`Core::ground`].
@@ -306,10 +343,7 @@ pub fn sample_op(
 
 /// Checks an action without a run, and returns the node that it adds to the cluster. An unknown
 /// protocol accepts every action; [`build`] refuses its scenario.
-pub(super) fn check_action(
-    protocol: &str,
-    action: &Action,
-) -> Result<Option<NodeId>, InvalidValue> {
+pub(super) fn check_action(protocol: &str, action: &Action) -> Checked {
     find(protocol).map_or(Ok(None), |protocol| (protocol.check)(action))
 }
 
@@ -379,15 +413,14 @@ fn details<C: Core>() -> Details {
     details
 }
 
-fn build_run<C: Core>(
+/// The run of a scenario at time zero.
+fn start<C: Core>(
     scenario: &Scenario,
     budget: u32,
-) -> Result<Box<dyn Simulation>, ScenarioError> {
-    Ok(Box::new(start::<C>(scenario, budget)?))
-}
-
-/// The run of a scenario at time zero.
-fn start<C: Core>(scenario: &Scenario, budget: u32) -> Result<Run<C>, ScenarioError> {
+    check: CheckScript,
+) -> Result<Run<C>, InvalidValue> {
+    let script = Script::parse(scenario.script.iter().map(|entry| entry.0.clone()).collect());
+    check(script.checked())?;
     let nodes = usize::from(scenario.nodes);
     let mut options =
         C::read_options(scenario.options.clone()).map_err(|invalid| invalid.under("options"))?;
@@ -403,8 +436,6 @@ fn start<C: Core>(scenario: &Scenario, budget: u32) -> Result<Run<C>, ScenarioEr
             InvalidValue::new("clients.workload", format!("{name:?}"), expected)
         })?,
     };
-    let script = Script::parse(scenario.script.iter().map(|entry| entry.0.clone()).collect());
-    script.check()?;
     let setup = Setup::<C> {
         seed: scenario.seed,
         options: Arc::new(options),

@@ -36,7 +36,7 @@ pub use clock::DRIFT_PPM_MAX;
 pub use error::ActionError;
 pub use network::{Conditions, Loss};
 pub use run::{OverBudget, Run};
-pub(crate) use script::Script;
+pub(crate) use script::{Checked, Script};
 pub use setup::{Clients, Setup};
 pub use simulation::{
     Counts, MarkCode, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,

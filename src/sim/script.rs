@@ -2,7 +2,10 @@
 
 use super::action::Entry;
 use super::step::Step;
-use crate::base::{Core, InvalidValue};
+use crate::base::{Core, InvalidValue, NodeId};
+
+/// What parsing says about an entry: the node that it adds to the cluster, or why it is invalid.
+pub(crate) type Checked = Result<Option<NodeId>, InvalidValue>;
 
 #[derive(Clone)]
 pub(crate) struct Script<C: Core> {
@@ -17,14 +20,8 @@ impl<C: Core> Script<C> {
         Script { entries, steps }
     }
 
-    /// The error of the first invalid entry.
-    pub fn check(&self) -> Result<(), InvalidValue> {
-        for (index, step) in self.steps.iter().enumerate() {
-            if let Err(invalid) = step {
-                return Err(invalid.clone().under(&format!("script[{index}]")));
-            }
-        }
-        Ok(())
+    pub fn checked(&self) -> Vec<Checked> {
+        self.steps.iter().map(|step| Ok(step.as_ref().map_err(Clone::clone)?.newcomer())).collect()
     }
 
     pub fn entries(&self) -> &[Entry] {
