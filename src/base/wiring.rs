@@ -44,6 +44,28 @@ macro_rules! shown_by {
 }
 pub(crate) use shown_by;
 
+/// The items of `Core` that check and choose options. The options have `first_invalid`, and the
+/// function chooses a test setup.
+macro_rules! set_up_by {
+    ($setup:path) => {
+        fn check_options(
+            options: &Self::Options,
+            nodes: usize,
+        ) -> Result<(), $crate::base::InvalidValue> {
+            options.first_invalid(nodes).map_or(Ok(()), Err)
+        }
+
+        fn ground(
+            mutant: Option<&str>,
+            pace: $crate::base::Pace,
+            rng: &mut $crate::base::Draws,
+        ) -> $crate::base::TestSetup {
+            $setup(mutant, pace, rng)
+        }
+    };
+}
+pub(crate) use set_up_by;
+
 /// Declares the summary of a node from a list of named numbers: the function `summary`, which
 /// writes the numbers, and `SUMMARY`, which has their names in the same order.
 macro_rules! summary {

@@ -2,6 +2,7 @@
 
 use super::or_set::OrSet;
 use super::pn_counter::PnCounter;
+use crate::base::words::joined;
 use crate::base::{Draws, NodeId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -145,12 +146,11 @@ impl fmt::Display for Data {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let counters = self.counters.iter();
         let counters = counters.map(|(name, counter)| format!("{name} {}", counter.value()));
-        let sets = self.sets.iter().map(|(name, set)| {
-            let elements: Vec<&str> = set.elements().map(String::as_str).collect();
-            format!("{name} {{{}}}", elements.join(", "))
-        });
-        let all: Vec<String> = counters.chain(sets).collect();
-        f.write_str(if all.is_empty() { "nothing" } else { "" })?;
-        f.write_str(&all.join(", "))
+        let sets = self
+            .sets
+            .iter()
+            .map(|(name, set)| format!("{name} {{{}}}", joined(set.elements(), ", ")));
+        let all = joined(counters.chain(sets), ", ");
+        f.write_str(if all.is_empty() { "nothing" } else { &all })
     }
 }

@@ -4,10 +4,10 @@ use super::client::{self, Memory};
 use super::state::{Disk, Kv, Out, Timer};
 use super::view::{self, Role, View};
 use super::{Context, Invariants, Message, Milestone, Op, Options, Reply, Way};
-use crate::base::wiring::{own_types, shown_by};
+use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context as NodeContext, Core, Details, Draws, Input, InvalidValue, Judgement,
-    Membership, NodeId, Pace, RequestId, TestSetup,
+    ClientId, Context as NodeContext, Core, Details, Draws, Input, Judgement, Membership, NodeId,
+    RequestId,
 };
 use std::sync::Arc;
 
@@ -16,14 +16,11 @@ impl Core for Kv {
     type Stamp = Option<Arc<Context>>;
 
     shown_by!(view);
+    set_up_by!(super::setup::setup);
 
     const ROLES: &'static [&'static str] = Role::NAMES;
     const WORKLOADS: &'static [&'static str] = client::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;
-
-    fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.first_invalid(nodes).map_or(Ok(()), Err)
-    }
 
     fn boot(options: &Arc<Options>, disk: Disk, ctx: &mut NodeContext, out: &mut Out) -> Self {
         Kv::start(options, disk, ctx, out)
@@ -62,10 +59,6 @@ impl Core for Kv {
         _nodes: usize,
     ) -> Judgement {
         memory.judge(replies.last().map(|(_, reply)| reply))
-    }
-
-    fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-        super::setup::setup(mutant, pace, rng)
     }
 
     fn sample(workload: usize, client: ClientId, n: u64, rng: &mut Draws) -> Op {

@@ -9,8 +9,7 @@
 //! A clone shares all nodes of the tree. A change copies only the path to the changed leaf.
 
 use super::item::Item;
-use crate::base::SerializeDisplay;
-use std::fmt;
+use crate::base::{Display, SerializeDisplay};
 use std::sync::Arc;
 
 /// The number of parts into which a part is divided.
@@ -22,8 +21,11 @@ pub const DEPTH_MAX: u8 = (u64::BITS / BITS) as u8;
 /// The most items in a leaf that can still be divided.
 const LEAF_MAX: usize = 16;
 
-/// A part of the ring: the positions that begin with the same bits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, SerializeDisplay)]
+/// A part of the ring: the positions that begin with the same bits. As text, it is those bits in
+/// hexadecimal: `3f`; `-` for the whole ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, SerializeDisplay, Display)]
+#[display(if *depth == 0, "-")]
+#[display("{:.*}", usize::from(*depth), format!("{from:016x}"))]
 pub struct Part {
     /// Its first position.
     pub from: u64,
@@ -59,17 +61,6 @@ impl Part {
     /// Whether dividing the ring can give it.
     pub(super) fn is_valid(self) -> bool {
         self.depth <= DEPTH_MAX && self.from & self.rest() == 0
-    }
-}
-
-impl fmt::Display for Part {
-    /// The bits that its positions share, in hexadecimal: `3f`; `-` for the whole ring.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = format!("{:016x}", self.from);
-        match usize::from(self.depth).min(text.len()) {
-            0 => f.write_str("-"),
-            digits => f.write_str(&text[..digits]),
-        }
     }
 }
 

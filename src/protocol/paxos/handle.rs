@@ -3,10 +3,9 @@
 use super::effects::Handler;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
-use crate::base::wiring::{own_types, shown_by};
+use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
-    RequestId, TestSetup,
+    ClientId, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
 };
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
@@ -17,16 +16,13 @@ impl Core for Paxos {
     type Stamp = ();
 
     shown_by!(view);
+    set_up_by!(super::setup::setup);
 
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
     const WORKLOADS: &'static [&'static str] =
         &["register", "registers", "writes", "reads", "proposals"];
     const TIMERS: &'static [Timer] = Timer::ALL;
-
-    fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.first_invalid(nodes).map_or(Ok(()), Err)
-    }
 
     fn boot(
         options: &Arc<Options>,
@@ -88,10 +84,6 @@ impl Core for Paxos {
             Some((_, Reply::NotLeader(leader))) => Judgement::Redirect(*leader),
             Some((_, Reply::Refused(why))) => Judgement::Refused((*why).to_owned()),
         }
-    }
-
-    fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-        super::setup::setup(mutant, pace, rng)
     }
 
     fn details() -> Details {

@@ -11,10 +11,9 @@ use super::{
     Authentication, Body, Disk, Invariants, KeyRing, Keys, Message, Milestone, Note, Party, Pbft,
     Reply, Request, RoleName, Sealed, Stamp, Timer, Way,
 };
-use crate::base::wiring::{own_types, shown_by};
+use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId, Pace,
-    RequestId, Target, TestSetup,
+    ClientId, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId, Target,
 };
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use crate::protocol::validate::{Validity, ensure};
@@ -25,6 +24,7 @@ impl Core for Pbft {
     type Op = KvOp;
 
     shown_by!(view);
+    set_up_by!(super::setup::setup);
 
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = KvMachine::WORKLOADS;
@@ -32,10 +32,6 @@ impl Core for Pbft {
     const CONDUCTS: &'static [&'static str] = Way::NAMES;
     /// "The client broadcasts the request to all replicas" (section 4.1).
     const RETRY_TO_ALL: bool = true;
-
-    fn check_options(options: &Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.first_invalid(nodes).map_or(Ok(()), Err)
-    }
 
     fn prepare(options: &mut Options, seed: u64, nodes: usize) {
         options.keys = KeyRing(Some(Keys::of(seed, options.replicas(nodes), options.auth)));
@@ -103,10 +99,6 @@ impl Core for Pbft {
 
     fn result(reply: &Reply) -> serde_json::Value {
         serde_json::to_value(reply.0.body().result).unwrap_or_default()
-    }
-
-    fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-        super::setup::setup(mutant, pace, rng)
     }
 
     /// 3f + 1 for one faulty replica, and a node for each twin.

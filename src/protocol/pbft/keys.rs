@@ -6,16 +6,17 @@
 
 use super::cache::SignatureCache;
 use super::{Authentication, Digest, Party, Proof};
-use crate::base::{ClientId, Identity, NodeId};
+use crate::base::{ClientId, DebugDisplay, Display, Identity, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The keys of one run. A client's keys are made when they are first needed.
+#[derive(Display, DebugDisplay)]
+#[display("Keys of {replicas} replicas")]
 pub struct Keys {
     seed: u64,
     auth: Authentication,
@@ -214,12 +215,6 @@ impl Keys {
             lock(&self.verified).put(sender, content, bytes);
         }
         is_valid
-    }
-}
-
-impl fmt::Debug for Keys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Keys of {} replicas", self.replicas)
     }
 }
 

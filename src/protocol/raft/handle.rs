@@ -3,10 +3,10 @@
 use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
 use super::{Admin, Ask, Invariants, Message, Milestone, Op, Options, Reply, Vote};
-use crate::base::wiring::shown_by;
+use crate::base::wiring::{set_up_by, shown_by};
 use crate::base::{
     ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    Micros, NodeId, Pace, RequestId, TestSetup,
+    Micros, NodeId, RequestId,
 };
 use crate::protocol::machine::{Fact, StateMachine};
 use serde_json::Value;
@@ -26,6 +26,7 @@ impl<M: StateMachine> Core for Raft<M> {
     type Invariants = Invariants<M::Watch>;
 
     shown_by!(view);
+    set_up_by!(super::setup::setup::<M>);
 
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = M::WORKLOADS;
@@ -37,10 +38,6 @@ impl<M: StateMachine> Core for Raft<M> {
 
     fn write_options(options: &Self::Options) -> Value {
         options.written()
-    }
-
-    fn check_options(options: &Self::Options, nodes: usize) -> Result<(), InvalidValue> {
-        options.first_invalid(nodes).map_or(Ok(()), Err)
     }
 
     fn boot(
@@ -111,10 +108,6 @@ impl<M: StateMachine> Core for Raft<M> {
             Some((_, Reply::NotLeader(leader))) => Judgement::Redirect(*leader),
             Some((_, Reply::Refused(why))) => Judgement::Refused((*why).to_owned()),
         }
-    }
-
-    fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-        super::setup::setup::<M>(mutant, pace, rng)
     }
 
     fn details() -> Details {

@@ -1,10 +1,9 @@
 //! Names of replicas, and edits as text and JSON. The types of [`crate::text`] have no JSON form.
 
-use crate::base::words::joined;
+use crate::base::words::{joined, spaced};
 use crate::base::{Micros, NodeId, Schema};
 use crate::text::{Edit, ElementId, ReplicaId, Version, What};
 use serde::{Serialize, Serializer};
-use std::fmt;
 
 /// How many bits of a replica's name hold the node's number.
 const NODE_BITS: u32 = 16;
@@ -116,20 +115,14 @@ pub(super) fn version_text(version: &Version) -> String {
     format!("{{{}}}", joined(entries, ", "))
 }
 
-/// Writes edits in one line, each after a space: `+“abc”@2:14 -3@0:7`.
-pub(super) fn write_edits(f: &mut fmt::Formatter<'_>, edits: &[Edit]) -> fmt::Result {
+/// Edits in one line, each after a space: `+“abc”@2:14 -3@0:7`.
+pub(super) fn edits_text(edits: &[Edit]) -> String {
     const SHOWN: usize = 4;
-    for Edit { id, len, what } in edits.iter().take(SHOWN) {
-        match what {
-            What::Insert { text, .. } => write!(f, " +“{text}”@{}", shown_id(*id))?,
-            What::Delete { target, .. } => write!(f, " -{len}@{}", shown_id(*target))?,
-            What::Restore { .. } | What::RestoreOthers { .. } => {
-                write!(f, " ~{len}@{}", shown_id(*id))?
-            }
-        }
-    }
-    match edits.len().saturating_sub(SHOWN) {
-        0 => Ok(()),
-        rest => write!(f, " and {rest} more"),
-    }
+    let first = edits.iter().take(SHOWN).map(|Edit { id, len, what }| match what {
+        What::Insert { text, .. } => format!("+“{text}”@{}", shown_id(*id)),
+        What::Delete { target, .. } => format!("-{len}@{}", shown_id(*target)),
+        What::Restore { .. } | What::RestoreOthers { .. } => format!("~{len}@{}", shown_id(*id)),
+    });
+    let rest = edits.len().saturating_sub(SHOWN);
+    spaced(first.chain((rest > 0).then(|| format!("and {rest} more"))))
 }

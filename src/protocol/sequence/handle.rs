@@ -4,11 +4,8 @@ use super::client::{self, Memory};
 use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use super::{Invariants, Message, Milestone, Op, Options, Reply};
-use crate::base::wiring::{own_types, shown_by};
-use crate::base::{
-    ClientId, Context, Core, Details, Draws, Input, InvalidValue, Judgement, NodeId, Pace,
-    RequestId, TestSetup,
-};
+use crate::base::wiring::{own_types, set_up_by, shown_by};
+use crate::base::{ClientId, Context, Core, Details, Draws, Input, Judgement, NodeId, RequestId};
 use std::sync::Arc;
 
 impl Core for Sequence {
@@ -16,14 +13,11 @@ impl Core for Sequence {
     type Stamp = ();
 
     shown_by!(view);
+    set_up_by!(super::setup::setup);
 
     const ROLES: &'static [&'static str] = Role::NAMES;
     const WORKLOADS: &'static [&'static str] = client::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;
-
-    fn check_options(options: &Options, _nodes: usize) -> Result<(), InvalidValue> {
-        options.first_invalid().map_or(Ok(()), Err)
-    }
 
     fn boot(options: &Arc<Options>, disk: Disk, ctx: &mut Context, out: &mut Out) -> Self {
         Sequence::start(options, disk, ctx, out)
@@ -57,10 +51,6 @@ impl Core for Sequence {
         _nodes: usize,
     ) -> Judgement {
         memory.judge(replies.last().map(|(_, reply)| reply))
-    }
-
-    fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-        super::setup::setup(mutant, pace, rng)
     }
 
     fn sample(_workload: usize, client: ClientId, n: u64, rng: &mut Draws) -> Op {

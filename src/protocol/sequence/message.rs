@@ -1,19 +1,19 @@
 //! What nodes send each other.
 
-use super::edits::{shown, shown_version, version_text, write_edits};
-use crate::base::{DescribeMessages, Schema, Wire};
+use super::edits::{edits_text, shown, shown_version, version_text};
+use crate::base::{DescribeMessages, Display, Schema};
 use crate::text::{Edit, Version};
 use serde::Serialize;
-use std::fmt;
 use std::sync::Arc;
 
 /// A message between nodes. Copies share its large parts.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeMessages, Schema, Display)]
 #[schemars(rename = "SequenceMessage")]
 #[serde(rename_all = "snake_case")]
 pub enum Message {
     /// The edits that a node has just made.
     #[describe("edits")]
+    #[display("Edits{}", edits_text(_0))]
     Edits(
         #[serde(serialize_with = "shown")]
         #[schemars(with = "Vec<super::edits::EditView>")]
@@ -23,6 +23,7 @@ pub enum Message {
     ///
     /// Demers et al. 1987, anti-entropy by push and pull.
     #[describe("compare")]
+    #[display("Summary {}", version_text(_0))]
     Summary(
         #[serde(serialize_with = "shown_version")]
         #[schemars(with = "Vec<super::edits::Entry>")]
@@ -30,9 +31,11 @@ pub enum Message {
     ),
     /// The missing edits, and those that this node knows.
     #[describe("compare", reply)]
+    #[display("SummaryReply {}{}", version_text(&_0.version), edits_text(&_0.edits))]
     SummaryReply(Arc<Summary>),
     /// The edits that the answer shows to be missing.
     #[describe("repair")]
+    #[display("Repair{}", edits_text(_0))]
     Repair(
         #[serde(serialize_with = "shown")]
         #[schemars(with = "Vec<super::edits::EditView>")]
@@ -62,17 +65,5 @@ impl Message {
             Message::Summary(_) => &[],
             Message::SummaryReply(summary) => &summary.edits,
         }
-    }
-}
-
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(Message::KINDS[self.kind()])?;
-        match self {
-            Message::Edits(_) | Message::Repair(_) => {}
-            Message::Summary(version) => write!(f, " {}", version_text(version))?,
-            Message::SummaryReply(summary) => write!(f, " {}", version_text(&summary.version))?,
-        }
-        write_edits(f, self.edits())
     }
 }

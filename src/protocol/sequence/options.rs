@@ -39,7 +39,7 @@ impl Options {
     }
 
     /// The first option that is invalid.
-    pub(super) fn first_invalid(&self) -> Option<InvalidValue> {
+    pub(super) fn first_invalid(&self, _nodes: usize) -> Option<InvalidValue> {
         let span = self.anti_entropy;
         if span != Micros::ZERO && span < Micros::from_ms(1) {
             let found = span.as_ms().to_string();
