@@ -78,6 +78,7 @@ impl<M: StateMachine> Replicated<M> {
     }
 
     /// The outcome of a request that is not newer than its client's session.
+    #[cfg_attr(not(feature = "hunt"), allow(dead_code))] // not every protocol has sessions
     pub(crate) fn outcome_of_retry(&self, id: RequestId) -> Option<Outcome<M::Output>> {
         self.session(id.client)?.outcome_of_retry(id.serial)
     }

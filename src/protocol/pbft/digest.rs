@@ -1,12 +1,14 @@
 //! SHA-256 digests of values, the same on every machine.
 
-use crate::base::{DebugDisplay, SerializeDisplay, schema};
+use crate::base::{DebugDisplay, Display, SerializeDisplay, schema};
 use sha2::Digest as _;
-use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// A SHA-256 digest. JSON and text show its first eight hexadecimal digits.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, SerializeDisplay, DebugDisplay)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(SerializeDisplay, DebugDisplay, Display)]
+#[display(if *self == Digest::NULL, "null")]
+#[display("{:08x}", u32::from_be_bytes([_0[0], _0[1], _0[2], _0[3]]))]
 pub struct Digest(pub [u8; 32]);
 
 impl Digest {
@@ -33,15 +35,6 @@ impl Hash for Digest {
         for part in self.0.as_chunks::<8>().0 {
             state.write_u64(u64::from_le_bytes(*part));
         }
-    }
-}
-
-impl fmt::Display for Digest {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if *self == Digest::NULL {
-            return f.write_str("null");
-        }
-        self.0[..4].iter().try_for_each(|byte| write!(f, "{byte:02x}"))
     }
 }
 
