@@ -9,6 +9,7 @@ use crate::sim::{
 };
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Map, Value, json};
+use std::collections::BinaryHeap;
 
 /// The version of the format that this build reads and writes.
 pub const FORMAT_VERSION: u32 = 1;
@@ -397,12 +398,15 @@ fn ordered(path: &str, span: [Micros; 2]) -> Result<(), InvalidValue> {
 fn read_script(
     script: Vec<Map<String, Value>>,
 ) -> Result<(Vec<usize>, Vec<ScriptEntry>), InvalidValue> {
-    let mut entries = Vec::with_capacity(script.len());
+    // A heap needs much less code in the wasm modules than another instance of `sort`.
+    let (mut entries, mut order) = (Vec::new(), BinaryHeap::new());
     for (place, object) in script.into_iter().enumerate() {
-        entries.push((place, ScriptEntry(read_entry(&format!("script[{place}]"), object)?)));
+        let entry = read_entry(&format!("script[{place}]"), object)?;
+        order.push((entry.at, place));
+        entries.push(Some(ScriptEntry(entry)));
     }
-    entries.sort_unstable_by_key(|(place, entry)| (entry.0.at, *place));
-    Ok(entries.into_iter().unzip())
+    let order = order.into_sorted_vec().into_iter();
+    Ok(order.filter_map(|(_, place)| Some((place, entries[place].take()?))).unzip())
 }
 
 fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, InvalidValue> {

@@ -13,6 +13,7 @@ use super::world::World;
 use crate::base::{
     self, ClientId, Context, Core, Input, InvalidValue, Membership, Micros, Monitor, NodeId, Wire,
 };
+use std::collections::BinaryHeap;
 use std::fmt;
 
 /// The most nodes that a cluster can grow to.
@@ -378,9 +379,8 @@ impl<C: Core> World<C> {
             let oldest = fitting.min_by_key(|(_, f)| f.flight);
             return oldest.map(|(place, _)| place);
         }
-        let mut fitting: Vec<(u32, u32)> = fitting.map(|(place, f)| (f.flight, place)).collect();
-        fitting.sort_unstable();
-        fitting.get(pick.skip as usize).map(|(_, place)| *place)
+        let fitting: BinaryHeap<(u32, u32)> = fitting.map(|(place, f)| (f.flight, place)).collect();
+        fitting.into_sorted_vec().get(pick.skip as usize).map(|(_, place)| *place)
     }
 }
 
