@@ -28,7 +28,11 @@ export function drawStory({ player, view, current }) {
     const hint = hintNow(player, current.movedOnAt);
     const isNew = hint !== "" && isEarly;
     const isOpening = isNew && headline === current.opening;
-    if (hint && (calm || headline === current.opening)) watch = hint;
+    if (hint && (calm || headline === current.opening)) {
+      const action = announced(player.scenario);
+      watch = hint;
+      watched = action && "node" in action ? action.node : null;
+    }
     calm &&= !isOpening;
   }
   // Everyday headlines stay long enough to be seen.
@@ -56,12 +60,16 @@ export function drawStory({ player, view, current }) {
 function hintNow({ scenario, now, touched, marks }, movedOnAt) {
   if (touched || !scenario.watch) return "";
   const opens = openingOf(scenario);
-  const scripted = scenario.script?.find(
-    ({ at_ms }) => at_ms > opens && at_ms <= opens + ANNOUNCED_MS,
-  )?.at_ms;
+  const scripted = announced(scenario)?.at_ms;
   const marked = marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
   const begins = scripted ?? Math.min(marked, movedOnAt);
   return now >= opens && now < begins ? scenario.watch : "";
+}
+
+/** The action that a scenario's own sentence announces, if one is near its opening. @param {Scenario} scenario */
+function announced(scenario) {
+  const opens = openingOf(scenario);
+  return scenario.script?.find(({ at_ms }) => at_ms > opens && at_ms <= opens + ANNOUNCED_MS);
 }
 
 /** Where a scenario opens, in milliseconds. @param {Scenario} scenario */
