@@ -103,7 +103,9 @@ export interface NodeLook {
   dots: ("have" | "coming" | "no")[];
   /** On a node that misbehaves, or has misbehaved. */
   mark?: "horns" | "hollow horns";
-  /** The whole state in one spoken line. */
+  /** The whole state in a few words. */
+  state: string;
+  /** The same with the name of the node, for a screen reader. */
   spoken: string;
 }
 

@@ -170,7 +170,7 @@ export class ComparePage {
       const detail = (/** @type {NodeSummary} */ node) =>
         view.wantsDetail(node) ? player.simulation.node(node.id) : null;
       const nodes = player.frame().everyNode();
-      return nodes.map((node) => view.node(node, detail(node)).spoken.replace(`Node ${node.id}, `, ""));
+      return nodes.map((node) => view.node(node, detail(node)).state);
     });
     const ids = Array.from({ length: Math.max(...looks.map((all) => all.length)) }, (_, id) => id);
     const differing = ids.filter((id) => looks[0][id] !== looks[1][id]);

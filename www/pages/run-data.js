@@ -119,12 +119,12 @@ export function diagramData(player, state, callbacks, isSeen = () => true) {
  */
 export function nodeMenu({ player, view, stage }, id) {
   const box = stage.nodes.rectOf(id);
-  const { spoken } = view.node(player.frame().node(id), player.simulation.node(id));
+  const { state } = view.node(player.frame().node(id), player.simulation.node(id));
   return {
     x: box ? box.right - 10 : 0,
     y: box ? box.top : 0,
     title: `Node ${id}`,
-    text: spoken.replace(`Node ${id}, `, ""),
+    text: state,
   };
 }
 

@@ -35,6 +35,7 @@ export function nodeLook(node, { label, figure, spoken, role = node.role, ring =
     figure: down ? status : figure,
     ring: down ? "plain" : ring,
     dots: down ? [] : dots,
+    state: down ? status : spoken,
     spoken: `Node ${id}, ${down ? status : spoken}`,
   };
 }
