@@ -1,6 +1,7 @@
 //! How fast histories are judged, natively and on one core. The bench prints times, and fails only on a wrong verdict.
 //!
-//! If `SYNOD_PORCUPINE` names the compiled driver of benches/peers/porcupine, it also measures porcupine.
+//! If `SYNOD_PORCUPINE` names the compiled driver of benches/peers/porcupine, it also measures porcupine. With
+//! `SYNOD_BENCH_LONG` it also measures violations in 1,000,000 operations, which takes several minutes.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
 #[path = "check/jepsen.rs"]
@@ -17,6 +18,7 @@ mod whole;
 use made::{History, Load, folder, made_up};
 use peer::Peer;
 use std::time::{Duration, Instant};
+use synod::base::counted;
 use synod::check::{Call, Growing, Limits, Model, Work, check_parts, is_linearizable};
 
 /// How often each is measured; the best counts.
@@ -89,13 +91,24 @@ fn main() {
             whole::measure(name, &whole::registers(operations, values), None);
         }
     }
-    for model in models::MODELS {
-        for operations in SIZES {
-            whole::measure(model.name(), &models::history(model, operations), Some(model));
-        }
-    }
+    growth(100, false, &SIZES);
+    let is_long = std::env::var_os("SYNOD_BENCH_LONG").is_some();
+    growth(1, true, if is_long { &SIZES } else { &SIZES[..2] });
     for (name, history) in &made() {
         compare(name, history, peer.as_ref().ok());
+    }
+}
+
+/// Measures each model at each size, with unique and with repeated values.
+fn growth(keys: usize, violated: bool, sizes: &[u64]) {
+    for (model, repeats) in models::cases() {
+        let values = if repeats { ", five values" } else { "" };
+        let verdict = if violated { ", violated" } else { "" };
+        let name = format!("{} on {}{values}{verdict}", model.name(), counted(keys, "key"));
+        for &operations in sizes {
+            let shape = models::Shape { model, operations, keys, repeats, violated };
+            whole::measure(&name, &models::history(shape), Some(shape));
+        }
     }
 }
 

@@ -8,6 +8,8 @@ mod brute;
 mod ends;
 #[path = "check/forms.rs"]
 mod forms;
+#[path = "check/growth.rs"]
+mod growth;
 #[path = "check/long.rs"]
 mod long;
 #[path = "check/others.rs"]
@@ -16,6 +18,8 @@ mod others;
 mod queues;
 #[path = "check/random.rs"]
 mod random;
+#[path = "check/repeats.rs"]
+mod repeats;
 #[path = "check/runs.rs"]
 mod runs;
 #[path = "check/small.rs"]

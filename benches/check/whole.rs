@@ -1,24 +1,26 @@
-//! A file as a user has it, from its bytes to the verdict: the `history.edn` of a test with 100 keys, and ten operations
-//! under way at once on each.
+//! A file as a user has it, from its bytes to the verdict: the `history.edn` of a test with ten open operations on each key.
 
 use super::made::{History, Load, made_up};
-use super::models::PERMITS;
-use serde_json::json;
+use super::models::Shape;
+use serde_json::Value;
 use std::fmt::Write;
 use std::time::Instant;
-use synod::check::{Answer, Call, Kind, KvCall, KvResult, Terms, judge_file};
+use synod::check::{Answer, Call, KvCall, KvResult, Terms, judge_file};
 
 /// Measures the reading and judging of a history, and the most memory that this process has meanwhile.
-pub fn measure(name: &str, text: &str, model: Option<Kind>) {
-    let initial = if model == Some(Kind::Semaphore) { json!(PERMITS) } else { json!(null) };
+pub fn measure(name: &str, text: &str, shape: Option<Shape>) {
+    let initial = shape.map_or(Value::Null, Shape::initial);
+    let model = shape.map(|shape| shape.model);
+    let is_violated = shape.is_some_and(|shape| shape.violated);
     let mut terms = Terms { model, initial: &initial, ..Terms::default() };
     terms.budget.linear.steps = u64::MAX;
+    terms.linearizable_only = is_violated;
     // What it took to make the history up does not count.
     let from_now = std::fs::write("/proc/self/clear_refs", "5").is_ok();
     let start = Instant::now();
     let judged = judge_file(text.as_bytes(), &terms).expect("it is a history");
     let time = start.elapsed().as_secs_f64();
-    assert_eq!(judged.linearizable, Some(Answer::Yes));
+    assert_eq!(judged.linearizable, Some(if is_violated { Answer::No } else { Answer::Yes }));
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let most = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).filter(|_| from_now);
     println!(

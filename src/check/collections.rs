@@ -1,7 +1,10 @@
 //! Sequential specifications of lists, sets and queues.
 
+use super::append_rules::{self, Verb};
+use super::guided::Guided;
 use super::model::{Layers, Model, Timed};
-use super::queue_order;
+use super::timeline::Span;
+use super::{queue_order, queue_rules};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -105,15 +108,30 @@ impl Model for Growing {
     ) -> Layers {
         let mut added = BTreeMap::new();
         let mut reads = Vec::new();
-        let mut layers = Vec::new();
-        for (number, (op, outcome, _)) in asked.enumerate() {
+        let (mut layers, mut spans) = (Vec::new(), Vec::<Span>::new());
+        let mut repeats = Vec::new();
+        for (number, (op, outcome, span)) in asked.enumerate() {
             layers.push(None);
+            spans.push(span);
             match (op, outcome) {
-                (ListCall::Append(_, value), _) if added.insert(*value, number).is_none() => {}
+                (ListCall::Append(_, value), _) => {
+                    let first = added.entry(*value).or_insert(number);
+                    match self {
+                        _ if *first == number => {}
+                        Growing::List => return Layers::Unknown,
+                        // The add that was called first can always be the one that changes the set.
+                        Growing::Set if span.0 < spans[*first].0 => {
+                            repeats.push((std::mem::replace(first, number), *value));
+                        }
+                        Growing::Set => repeats.push((number, *value)),
+                    }
+                }
                 (ListCall::Read(_), Some(Some(read))) => reads.push((read.as_slice(), number)),
                 _ => return Layers::Unknown,
             }
         }
+        let repeats: Vec<(usize, usize)> =
+            repeats.into_iter().map(|(number, value)| (number, added[&value])).collect();
         reads.sort_by_key(|(read, _)| read.len());
         let mut before: &[i64] = &[];
         for (read, number) in reads {
@@ -141,7 +159,24 @@ impl Model for Growing {
             layers[number] = Some(2 * read.len());
             before = read;
         }
+        place_repeats(&mut layers, &spans, &repeats);
         Layers::Known(layers)
+    }
+
+    fn guided<'a>(
+        &self,
+        asked: impl Iterator<Item = Timed<'a, ListCall, Option<Vec<i64>>>>,
+    ) -> Option<Guided<'a>> {
+        let (mut operations, mut spans) = (Vec::new(), Vec::new());
+        for (op, outcome, span) in asked {
+            operations.push(match (self, op) {
+                (Growing::Set, _) => return None,
+                (_, ListCall::Append(_, value)) => (Verb::Append, std::slice::from_ref(value)),
+                (_, ListCall::Read(_)) => (Verb::Read, outcome?.as_deref()?),
+            });
+            spans.push(span);
+        }
+        Some(append_rules::guided(operations, &spans))
     }
 
     fn weight(&self, state: &Arc<[i64]>) -> usize {
@@ -151,6 +186,29 @@ impl Model for Growing {
     fn part<'a>(&self, op: &'a ListCall) -> &'a str {
         match op {
             ListCall::Append(key, _) | ListCall::Read(key) => key,
+        }
+    }
+}
+
+/// Gives each repeated add of a set its lowest possible layer: that of the first add of its value, or of an operation that
+/// returned before its call. `repeats` has each repeated add with that first add.
+fn place_repeats(layers: &mut [Option<usize>], spans: &[Span], repeats: &[(usize, usize)]) {
+    // Event `n` is the call of repeat `n`. The returns have higher numbers, so calls come first at equal times.
+    let count = repeats.len();
+    if count == 0 {
+        return;
+    }
+    let calls = repeats.iter().enumerate().map(|(n, (add, _))| (spans[*add].0.0, n));
+    let ends = spans.iter().enumerate().filter_map(|(n, (_, end))| Some(((*end)?.0, count + n)));
+    let mut events: Vec<(u64, usize)> = calls.chain(ends).collect();
+    events.sort_unstable();
+    // `None` is the last layer.
+    let higher = |one: Option<usize>, other: Option<usize>| Some(one?.max(other?));
+    let mut returned = Some(0);
+    for (_, event) in events {
+        match repeats.get(event) {
+            Some((add, first)) => layers[*add] = higher(returned, layers[*first]),
+            None => returned = higher(returned, layers[event - count]),
         }
     }
 }
@@ -225,6 +283,13 @@ impl Model for Queue {
 
     fn layers<'a>(&self, asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>) -> Layers {
         queue_order::layers(*self, &asked.collect::<Vec<_>>())
+    }
+
+    fn guided<'a>(
+        &self,
+        asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>,
+    ) -> Option<Guided<'a>> {
+        queue_rules::guided(*self, &asked.collect::<Vec<_>>())
     }
 
     /// Detects a value that was dequeued more often than it was enqueued. Also detects lost values: the queue was

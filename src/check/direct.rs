@@ -5,7 +5,7 @@
 //! fixed order. Two blocks conflict if each has an operation that returned before an operation of the other was called.
 //! It is enough to check pairs: in any longer cycle, the block with the latest call conflicts with its neighbour.
 //!
-//! Lists, sets and queues with unique values need no search either: see [`Model::layers`].
+//! Sets, and lists and queues with unique values, need no search either: see [`Model::layers`].
 
 use super::model::{Layers, Model};
 use super::sets::set_of;

@@ -1,12 +1,14 @@
 //! Parses and validates Synod's own history format (docs/HISTORY.md).
 
 use super::formats::Overrides;
+use super::packed::Packed;
 use super::reading::{Reading, kind_of};
 use super::record::{Form, Moment, Ranks, Record};
 use super::totals::Bank;
 use crate::base::InvalidValue;
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Number, Value};
+use std::borrow::Cow;
 
 /// The format version that this build reads.
 pub const HISTORY_VERSION: u32 = 1;
@@ -239,9 +241,55 @@ pub(super) fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option
     Value::deserialize(deserializer).map(Some)
 }
 
+/// A [`Document`] that needs less memory.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PackedDocument {
+    pub version: u32,
+    pub model: Kind,
+    #[serde(default)]
+    pub initial: Value,
+    #[serde(default)]
+    pub title: Option<String>,
+    #[serde(default)]
+    pub about: Option<String>,
+    #[serde(default)]
+    pub unit: String,
+    pub operations: Vec<PackedEntry>,
+}
+
+/// An [`Entry`] whose `value` and `result` may be packed.
+#[derive(Deserialize)]
+#[serde(from = "Entry")]
+pub(super) struct PackedEntry {
+    pub entry: Entry,
+    packed: [Packed; 2],
+}
+
+impl From<Entry> for PackedEntry {
+    fn from(mut entry: Entry) -> PackedEntry {
+        let values = [&mut entry.value, &mut entry.result];
+        let packed = values.map(|value| value.as_mut().map(Packed::take).unwrap_or_default());
+        PackedEntry { entry, packed }
+    }
+}
+
+impl PackedEntry {
+    fn unpacked(&self) -> Cow<'_, Entry> {
+        if self.packed.iter().all(Packed::is_empty) {
+            return Cow::Borrowed(&self.entry);
+        }
+        let mut entry = self.entry.clone();
+        for (value, packed) in [&mut entry.value, &mut entry.result].into_iter().zip(&self.packed) {
+            value.iter_mut().for_each(|value| packed.restore(value));
+        }
+        Cow::Owned(entry)
+    }
+}
+
 /// Reads the text of a document.
 pub(super) fn read(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
-    let mut document: Document = InvalidValue::read_text(text)?;
+    let mut document: PackedDocument = InvalidValue::read_text(text)?;
     if document.version != HISTORY_VERSION {
         let found = document.version.to_string();
         return Err(InvalidValue::new("version", found, HISTORY_VERSION.to_string()));
@@ -253,19 +301,19 @@ pub(super) fn read(text: &str, overrides: Overrides<'_>) -> Result<Record, Inval
 }
 
 /// Converts a document to a [`Record`].
-pub(super) fn record(document: &Document, model: Kind) -> Result<Record, InvalidValue> {
+pub(super) fn record(document: &PackedDocument, model: Kind) -> Result<Record, InvalidValue> {
     if document.operations.len() > OPERATIONS_MAX {
         let found = format!("{} of them", document.operations.len());
         let expected = format!("{OPERATIONS_MAX} at the most");
         return Err(InvalidValue::new("operations", found, expected));
     }
-    let moments = document.operations.iter();
+    let moments = document.operations.iter().map(|packed| &packed.entry);
     let moments = moments.flat_map(|entry| [Some(&entry.call), entry.end.as_ref()]);
     let ranks = Ranks::of(moments.flatten().map(Moment::of).collect());
     let reading = Reading::all(model, &document.initial, ranks, |reading| {
         for (n, entry) in document.operations.iter().enumerate() {
             let at = |invalid: InvalidValue| invalid.under(&format!("operations[{n}]"));
-            reading.take(n, entry).map_err(at)?;
+            reading.take(n, &entry.unpacked()).map_err(at)?;
         }
         Ok(())
     })?;
@@ -278,14 +326,14 @@ pub(super) fn record(document: &Document, model: Kind) -> Result<Record, Invalid
 }
 
 /// Checks that the operations of each process do not overlap.
-fn one_at_a_time(entries: &[Entry], reading: &Reading) -> Result<(), InvalidValue> {
-    let moment = |n: usize| Moment::of(&entries[n].call);
+fn one_at_a_time(entries: &[PackedEntry], reading: &Reading) -> Result<(), InvalidValue> {
+    let moment = |n: usize| Moment::of(&entries[n].entry.call);
     let mut order: Vec<usize> = (0..entries.len()).collect();
     order.sort_by_key(|n| (reading.process(*n), reading.rank(moment(*n)), *n));
     for pair in order.windows(2) {
         let [one, next] = [pair[0], pair[1]];
         // A process may continue after a timeout, even if the time of the timeout is unknown.
-        let Some(end) = entries[one].end.as_ref().map(Moment::of) else {
+        let Some(end) = entries[one].entry.end.as_ref().map(Moment::of) else {
             continue;
         };
         if reading.process(one) == reading.process(next) && moment(next) < end {

@@ -79,6 +79,38 @@ impl<'a> Reader<'a> {
         names
     }
 
+    /// Moves to the JSON value at `path`, such as `operations[3].call`. Returns its line, or else the line of the
+    /// innermost value that would contain it.
+    pub(super) fn line_of(&mut self, mut path: &str) -> usize {
+        loop {
+            self.peek();
+            let line = self.line;
+            match self.enter(path) {
+                Some(rest) => path = rest.strip_prefix('.').unwrap_or(rest),
+                None => return line,
+            }
+        }
+    }
+
+    /// Moves to the element or field with which `path` starts. Returns the rest of the path.
+    fn enter<'p>(&mut self, path: &'p str) -> Option<&'p str> {
+        if let Some((place, rest)) = path.strip_prefix('[').and_then(|it| it.split_once(']')) {
+            self.take('[').then_some(())?;
+            (0..place.parse::<usize>().ok()?).for_each(|_| self.skip());
+            return Some(rest);
+        }
+        (!path.is_empty() && self.take('{')).then_some(())?;
+        while self.peek() == Some('"') {
+            let name = self.text().ok()?;
+            self.take(':');
+            match path.strip_prefix(&*name) {
+                Some(rest) if rest.is_empty() || rest.starts_with(['.', '[']) => return Some(rest),
+                _ => self.skip(),
+            }
+        }
+        None
+    }
+
     /// Skips a value without building it.
     fn skip(&mut self) {
         let mut depth = 0;

@@ -35,8 +35,33 @@ pub(super) fn read(
     let text = text.trim_start_matches('\u{feff}');
     let text = with_lf(text);
     let text = &*without_colours(&text);
-    detect_and_read(text, Overrides { model, initial })
-        .map_err(|invalid| InvalidValue { found: shortened(&invalid.found), ..invalid })
+    detect_and_read(text, Overrides { model, initial }).map_err(|invalid| {
+        let mut found = shortened(&invalid.found);
+        let is_option = invalid.path == "initial" && !initial.is_null();
+        if let Some(line) = line_of(text, &invalid.path).filter(|_| !is_option) {
+            found = match found.contains("operations[") {
+                // After the name of another operation, the line would seem to be that one's.
+                true => format!("in line {line} {found}"),
+                false => format!("{found} (line {line})"),
+            };
+        }
+        InvalidValue { found, ..invalid }
+    })
+}
+
+/// The line of the value at a JSON path. `None` if `path` is a line already, or names nothing in this text.
+fn line_of(text: &str, path: &str) -> Option<usize> {
+    let mut reader = Reader::new(text, 1);
+    let path = match reader.peek()? {
+        _ if path.is_empty() || path.starts_with("line ") => return None,
+        // A list of operations has the same paths as a document.
+        '[' => path.strip_prefix("operations").or(path.starts_with('[').then_some(path))?,
+        '{' if path != "initial" || reader.clone().first_names().iter().any(|it| it == path) => {
+            path
+        }
+        _ => return None,
+    };
+    Some(reader.line_of(path))
 }
 
 /// Options of the user that take precedence over the file.

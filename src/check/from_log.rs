@@ -79,13 +79,13 @@ fn is_keyed(log: &Log) -> Result<bool, InvalidValue> {
     match log.operations.iter().find(|logged| !repeats_key(logged)) {
         None => Ok(true),
         // Taking the pairs as values would report a violation that is not there.
-        Some(Logged { argument, answer, end: Some(end), .. })
+        Some(logged @ Logged { argument, answer, end: Some(end), .. })
             if argument[1].is_null() && !answer.is_array() =>
         {
             let expected = format!("a result with its key: [{} value]", argument[0]);
             Err(InvalidValue::new(
                 format!("line {}", log.lines[*end]),
-                answer.to_string(),
+                logged.unpacked()[1].to_string(),
                 expected,
             ))
         }
@@ -112,12 +112,14 @@ fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sample<'a> {
 
 /// Converts an operation to an entry of a document. The caller sets its times.
 fn entry(log: &Log, logged: &Logged, keyed: bool) -> Entry {
-    let second = |value: &Value| value.get(1).cloned().unwrap_or_default();
+    let part = |value: &mut Value, n: usize| value.get_mut(n).map(Value::take);
+    let [mut argument, mut answer] = logged.unpacked();
     let (key, argument, answer) = match keyed {
-        false => (logged.key.clone(), logged.argument.clone(), logged.answer.clone()),
+        false => (logged.key.clone(), argument, answer),
         true => {
-            let key = logged.argument.get(0).cloned();
-            (key, second(&logged.argument), second(&logged.answer))
+            let key = part(&mut argument, 0);
+            let [argument, answer] = [&mut argument, &mut answer].map(|pair| part(pair, 1));
+            (key, argument.unwrap_or_default(), answer.unwrap_or_default())
         }
     };
     let verb = log.verbs[logged.verb].as_str();

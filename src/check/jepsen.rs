@@ -110,7 +110,7 @@ fn calls<O, R>(
         let verb = &log.verbs[logged.verb];
         let bad = |expected| BadLine {
             line: log.lines[logged.call],
-            found: format!(":{verb} {}", logged.argument),
+            found: format!(":{verb} {}", logged.unpacked()[0]),
             expected,
         };
         let (op, answer) = read(logged, verb).map_err(bad)?;

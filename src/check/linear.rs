@@ -101,6 +101,22 @@ pub struct Blame<S> {
     pub unwritten: Option<Unwritten<S>>,
 }
 
+impl<S> Blame<S> {
+    /// Names an operation, without an explanation.
+    fn of(operation: usize, shortest: bool) -> Blame<S> {
+        Blame {
+            operation,
+            shortest,
+            among: Vec::new(),
+            order: Vec::new(),
+            against: Vec::new(),
+            needed: true,
+            states: Vec::new(),
+            unwritten: None,
+        }
+    }
+}
+
 /// A state that a response needs, but that no client had written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unwritten<S> {
@@ -134,7 +150,7 @@ pub enum Brief {
 
 /// The verdict alone, without the search for the shortest invalid prefix. `None` if the search reached a limit.
 pub fn is_linearizable<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Option<bool> {
-    let name: Blaming<M> = |searcher, places, _| searcher.name(places, usize::MAX);
+    let name: Blaming<M> = |_, places, _| Finding::Broken(Blame::of(places[0], false));
     match brief(model, history, limits, name) {
         Brief::Linearizable => Some(true),
         Brief::Violated(..) => Some(false),
@@ -301,9 +317,6 @@ struct Shortest {
 
 const WHOLE: Cut = (Micros::NEVER, usize::MAX);
 
-/// How many steps a search makes before the other takes its turn.
-const TURN: u32 = 256;
-
 /// The steps for an explanation. The second limit applies if one response is wrong by itself.
 const EXPLAIN_STEPS: u64 = 2_000_000;
 const SHORT_EXPLAIN_STEPS: u64 = 20_000;
@@ -311,8 +324,10 @@ const SHORT_EXPLAIN_STEPS: u64 = 20_000;
 /// The memory for an explanation. The states of a large set or queue would fill any limit.
 const EXPLAIN_BYTES: usize = 64 << 20;
 
-/// The steps for finding the shortest invalid prefix. A higher limit of the user applies only to the verdict.
+/// The steps for finding the shortest invalid prefix: in all, or for each operation if that is more. A higher limit of the
+/// user applies only to the verdict.
 const SHORTER_STEPS: u64 = 20_000_000;
+const SHORTER_STEPS_EACH: u64 = 2_000;
 
 impl<'a, M: Model> Searcher<'a, M> {
     /// Judges a part; `share` parts share the steps that are left. The search for an order has at most `most` steps,
@@ -419,52 +434,16 @@ impl<'a, M: Model> Searcher<'a, M> {
                 return Search::Found(order.into_iter().map(|number| places[number]).collect());
             }
         }
+        let timed = asked.iter().map(|asked| (asked.op, asked.outcome, asked.span));
+        if let Some(guided) = self.model.guided(timed) {
+            self.left = rest;
+            return self.follow(guided, &asked, &places);
+        }
         let mut walks = vec![Walk::new(self.model, &asked, false)];
         if walks[0].has_opens() {
             walks.push(Walk::new(self.model, &asked, true));
         }
         self.search(&mut walks, &places)
-    }
-
-    fn search(&mut self, walks: &mut [Walk<'_, M>], places: &[usize]) -> Search {
-        let found = self.turns(walks, places);
-        self.measure_memory(walks);
-        found
-    }
-
-    /// Updates the peak memory use, and returns the current size of the caches in bytes.
-    fn measure_memory(&mut self, walks: &[Walk<'_, M>]) -> usize {
-        let configurations = walks.iter().map(|walk| walk.configurations()).sum();
-        let bytes = walks.iter().map(|walk| walk.bytes()).sum();
-        self.work.configurations = self.work.configurations.max(configurations);
-        self.work.bytes = self.work.bytes.max(bytes);
-        bytes
-    }
-
-    fn turns(&mut self, walks: &mut [Walk<'_, M>], places: &[usize]) -> Search {
-        loop {
-            for walk in walks.iter_mut() {
-                for _ in 0..TURN {
-                    if walk.waiting == 0 {
-                        let order = walk.order().into_iter().map(|number| places[number]);
-                        return Search::Found(order.collect());
-                    }
-                    let Some(rest) = self.left.checked_sub(walk.cost()) else {
-                        return Search::OutOfBudget;
-                    };
-                    self.left = rest;
-                    self.work.steps += 1;
-                    if !walk.step() {
-                        return Search::None(walk.furthest);
-                    }
-                }
-            }
-            self.ended = !(self.go_on)(self.work);
-            self.full = self.measure_memory(walks) > self.bytes;
-            if self.full || self.ended {
-                return Search::OutOfBudget;
-            }
-        }
     }
 
     /// Finds the shortest prefix without a valid order. Returns `None` if no operation returned. The first `furthest`
@@ -479,7 +458,7 @@ impl<'a, M: Model> Searcher<'a, M> {
         returns.sort_unstable();
         let mut bad = returns.len().checked_sub(1)?;
         let (known, asked) = self.prefix(places, WHOLE, &BTreeSet::new());
-        let mut most = SHORTER_STEPS;
+        let mut most = SHORTER_STEPS.max(SHORTER_STEPS_EACH * places.len() as u64);
         if let Some((cut, _)) = self.first_unwritten(&known, &asked) {
             bad = returns.partition_point(|end| *end < cut);
             most = EXPLAIN_STEPS;
@@ -511,16 +490,7 @@ impl<'a, M: Model> Searcher<'a, M> {
     fn name(&mut self, places: &[usize], furthest: usize) -> Finding<M::State> {
         match self.shortest(places, furthest) {
             None => Finding::Unknown,
-            Some(Shortest { cut, certain, .. }) => Finding::Broken(Blame {
-                operation: cut.1,
-                shortest: certain,
-                among: Vec::new(),
-                order: Vec::new(),
-                against: Vec::new(),
-                needed: true,
-                states: Vec::new(),
-                unwritten: None,
-            }),
+            Some(Shortest { cut, certain, .. }) => Finding::Broken(Blame::of(cut.1, certain)),
         }
     }
 
@@ -569,3 +539,4 @@ impl<'a, M: Model> Searcher<'a, M> {
 mod explain;
 #[cfg(test)]
 mod tests;
+mod turns;

@@ -2,6 +2,7 @@
 
 use super::edn::Reader;
 use super::jepsen::{BadLine, Expected};
+use super::packed::Packed;
 use serde_json::Value;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,7 +16,7 @@ pub(super) struct Logged {
     pub verb: usize,
     /// The `:key` field, if any.
     pub key: Option<Value>,
-    /// The argument.
+    /// The argument. An object in it or in the result may be empty: see [`Logged::unpacked`].
     pub argument: Value,
     /// The result, or null.
     pub answer: Value,
@@ -25,6 +26,19 @@ pub(super) struct Logged {
     pub end: Option<usize>,
     /// The outcome.
     pub outcome: Outcome,
+    /// The objects in `argument` and `answer`, once the operation has ended.
+    packed: [Packed; 2],
+}
+
+impl Logged {
+    /// The argument and the result, with the fields of their objects.
+    pub(super) fn unpacked(&self) -> [Value; 2] {
+        let mut values = [self.argument.clone(), self.answer.clone()];
+        for (value, packed) in values.iter_mut().zip(&self.packed) {
+            packed.restore(value);
+        }
+        values
+    }
 }
 
 /// The outcome of an operation.
@@ -163,6 +177,7 @@ impl Log {
                 call: at,
                 end: None,
                 outcome: Outcome::Open,
+                packed: Default::default(),
             });
             return match self.open.insert(process, self.operations.len() - 1) {
                 None => Ok(()),
@@ -186,6 +201,7 @@ impl Log {
         if logged.outcome == Outcome::Done && !repeats(&self.verbs[logged.verb]) {
             logged.answer = event.value;
         }
+        logged.packed = [&mut logged.argument, &mut logged.answer].map(Packed::take);
         Ok(())
     }
 }

@@ -11,6 +11,7 @@
 //! # Ok::<(), synod::base::InvalidValue>(())
 //! ```
 
+mod append_rules;
 mod collections;
 mod consensus;
 mod direct;
@@ -21,18 +22,22 @@ mod encoding;
 mod fenced;
 mod formats;
 mod from_log;
+mod guided;
 mod jepsen;
 mod judge;
 mod linear;
 mod log;
 mod model;
 mod objects;
+mod packed;
 mod permits;
 mod queue_order;
+mod queue_rules;
 mod reading;
 mod recognise;
 mod record;
 mod reported;
+mod retreat;
 mod sequential;
 mod sessions;
 mod sets;
@@ -47,6 +52,7 @@ pub use document::{Document, Ending, Entry, HISTORY_VERSION, Kind, OPERATIONS_MA
 pub use encoding::text_of;
 pub use fenced::{Fenced, FencedCall, FencedResult};
 pub use formats::{FORMS, TEXT_MAX};
+pub use guided::Guided;
 pub use jepsen::{BadLine, read_register_log, read_text_store};
 pub use judge::{
     Answer, BlameRecord, BreachRecord, Budget, GuaranteeJudgement, Judgement, KeyJudgement,

@@ -1,5 +1,6 @@
 //! Sequential specifications: how an object responds to one operation at a time.
 
+use super::guided::Guided;
 use crate::base::Micros;
 use std::fmt::Debug;
 
@@ -76,6 +77,17 @@ pub trait Model {
         Self: 'a,
     {
         Layers::Unknown
+    }
+
+    /// A search for the operations on one part that is faster than the general one, if the model has such a search.
+    fn guided<'a>(
+        &self,
+        _asked: impl Iterator<Item = Timed<'a, Self::Op, Self::Outcome>>,
+    ) -> Option<Guided<'a>>
+    where
+        Self: 'a,
+    {
+        None
     }
 
     /// Whether simple counting proves that the operations on one part have no valid order.

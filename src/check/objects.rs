@@ -1,6 +1,8 @@
 //! More sequential specifications: a store of texts that grow, and a lock with a queue.
 
-use super::model::Model;
+use super::append_rules::{self, Verb};
+use super::guided::Guided;
+use super::model::{Model, Timed};
 use crate::base::ClientId;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -58,6 +60,22 @@ impl Model for TextStore {
 
     fn is_silent(&self, op: &TextCall) -> bool {
         !self.is_read(op)
+    }
+
+    fn guided<'a>(
+        &self,
+        asked: impl Iterator<Item = Timed<'a, TextCall, Option<String>>>,
+    ) -> Option<Guided<'a>> {
+        let (mut operations, mut spans) = (Vec::new(), Vec::new());
+        for (op, outcome, span) in asked {
+            operations.push(match op {
+                TextCall::Get(_) => (Verb::Read, outcome?.as_ref()?.as_bytes()),
+                TextCall::Put(_, text) => (Verb::Write, text.as_bytes()),
+                TextCall::Append(_, text) => (Verb::Append, text.as_bytes()),
+            });
+            spans.push(span);
+        }
+        Some(append_rules::guided(operations, &spans))
     }
 
     fn weight(&self, state: &Arc<str>) -> usize {

@@ -1,6 +1,6 @@
 //! Reads Synod's own format with one operation per line: JSON Lines or CSV.
 
-use super::document::{self, Document, Entry, HISTORY_VERSION, Kind};
+use super::document::{self, HISTORY_VERSION, Kind, PackedDocument, PackedEntry};
 use super::formats::Overrides;
 use super::recognise::{Features, Sample, first_mismatch, recognise};
 use super::record::Record;
@@ -125,7 +125,7 @@ fn entries(
     text: &str,
     names: &[String],
     header: u64,
-) -> Result<(Vec<Entry>, Vec<u64>), InvalidValue> {
+) -> Result<(Vec<PackedEntry>, Vec<u64>), InvalidValue> {
     // The CSV reader's position is the end of the previous row, so add the empty lines after it.
     let empty = |at: &csv::Position| {
         let rest = text.get(at.byte() as usize..).unwrap_or_default();
@@ -186,7 +186,7 @@ fn value(name: &str, cell: &str) -> Value {
     }
 }
 
-fn sign(entry: &Entry) -> Sample<'_> {
+fn sign(PackedEntry { entry, .. }: &PackedEntry) -> Sample<'_> {
     let [given, answer] =
         [&entry.value, &entry.result].map(|it| it.as_ref().unwrap_or(&Value::Null));
     (&entry.op, given, answer)
@@ -194,7 +194,7 @@ fn sign(entry: &Entry) -> Sample<'_> {
 
 fn judged(
     head: Head,
-    operations: Vec<Entry>,
+    operations: Vec<PackedEntry>,
     overrides: Overrides<'_>,
 ) -> Result<Record, InvalidValue> {
     let version = head.version.unwrap_or(HISTORY_VERSION);
@@ -202,7 +202,7 @@ fn judged(
         let expected = HISTORY_VERSION.to_string();
         return Err(InvalidValue::new("version", version.to_string(), expected));
     }
-    let mut features = Features::of(operations.iter().map(|entry| entry.op.as_str()).collect());
+    let mut features = Features::of(operations.iter().map(|it| it.entry.op.as_str()).collect());
     for (verb, given, answer) in operations.iter().map(sign) {
         features.see(verb, given, answer);
     }
@@ -215,7 +215,7 @@ fn judged(
             }
         })?,
     };
-    let document = Document {
+    let document = PackedDocument {
         version,
         model,
         initial: match overrides.initial {

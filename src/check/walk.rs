@@ -18,6 +18,7 @@
 
 use super::done::{Done, Key, Minimal, SetId};
 use super::model::Model;
+use super::retreat::Retreat;
 use super::timeline::{END, Span, Timeline};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -123,6 +124,7 @@ pub(super) struct Walk<'a, M: Model> {
     pub furthest: u32,
     /// Roughly how many bytes the configurations take.
     bytes: usize,
+    retreat: Retreat,
     pub watch: Option<Watch<M::State>>,
 }
 
@@ -170,6 +172,7 @@ impl<'a, M: Model> Walk<'a, M> {
             unseen: false,
             furthest: 0,
             bytes: 0,
+            retreat: Retreat::default(),
             watch: None,
             timeline,
         };
@@ -204,6 +207,24 @@ impl<'a, M: Model> Walk<'a, M> {
     /// Roughly how many bytes the memory of configurations takes.
     pub(super) fn bytes(&self) -> usize {
         self.bytes + self.done.shared_bytes()
+    }
+
+    /// Frees the part of the cache that the search has left behind: see [`Retreat`].
+    pub(super) fn trim(&mut self, limit: usize) {
+        let Some(line) = self.retreat.line(self.done.low() as usize, self.bytes, limit) else {
+            return;
+        };
+        let (model, bytes) = (self.model, &mut self.bytes);
+        let first = ((line as u32, Box::default()), 0, false, model.init());
+        for (config, minimal) in &self.seen.split_off(&first) {
+            let heap = model.weight(&config.3) + size_of_val(minimal.sets());
+            *bytes = bytes.saturating_sub(Self::size(config) + heap);
+        }
+    }
+
+    /// The size of a cache entry, without the heap memory of its state and its pending operations.
+    fn size(config: &Config<M::State>) -> usize {
+        size_of::<(Config<M::State>, Minimal)>() + size_of_val::<[u32]>(&config.0.1)
     }
 
     /// The cost of the next step. See [`Done::cost`].
@@ -378,7 +399,7 @@ impl<'a, M: Model> Walk<'a, M> {
     fn is_new(&mut self) -> bool {
         let config = (self.done.key(), self.reach(), self.unseen, self.state.clone());
         let (done, open) = (&self.done, self.done.open());
-        let size = size_of::<(Config<M::State>, Minimal)>() + size_of_val::<[u32]>(&config.0.1);
+        let size = Self::size(&config);
         match self.seen.entry(config) {
             Entry::Vacant(free) => {
                 self.bytes += size + self.model.weight(&self.state) + size_of::<SetId>();

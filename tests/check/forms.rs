@@ -263,32 +263,84 @@ fn an_error_names_its_json_path() {
     let other = |model: &str| document(model, json!([entry]));
     let version = json!({ "version": 2, "model": "register", "operations": [] });
     for (value, said) in [
-        (json!({}), "version: found nothing, expected this field"),
-        (version, "version: found 2, expected 1"),
+        (json!({}), "version: found nothing (line 1), expected this field"),
+        (version, "version: found 2 (line 1), expected 1"),
         (json!(5), "line 1: found 5, expected a history as JSON"),
         (json!({ "protocol": "raft" }), ": found a scenario, expected a history: run"),
-        (other("heap"), "model: found `heap`, expected one of"),
-        (other("map"), "operations[0].key: found nothing, expected a key"),
-        (other("fifo_lock"), "operations[0].op: found `read`, expected join, enter, try or leave"),
-        (other("append_list"), "operations[0].result: found 1, expected a list"),
+        (other("heap"), "model: found `heap` (line 1), expected one of"),
+        (other("map"), "operations[0].key: found nothing (line 1), expected a key"),
+        (other("fifo_lock"), "operations[0].op: found `read` (line 1), expected join, enter"),
+        (other("append_list"), "operations[0].result: found 1 (line 1), expected a list"),
         (
             with("return", json!(4)),
-            "operations[0].return: found 4, before its call, expected 5 or later",
+            "operations[0].return: found 4, before its call (line 1), expected 5 or later",
         ),
-        (with("call", json!("soon")), "operations[0].call: found \"soon\", expected a"),
+        (with("call", json!("soon")), "operations[0].call: found \"soon\" (line 1), expected a"),
         (
             with("process", json!([])),
-            "operations[0].process: found a list, expected a text or a number",
+            "operations[0].process: found a list (line 1), expected a text or a number",
         ),
-        (with("status", json!("maybe")), "operations[0].status: found `maybe`, expected one of"),
+        (
+            with("status", json!("maybe")),
+            "operations[0].status: found `maybe` (line 1), expected one of",
+        ),
         (
             with("extra", json!(1)),
-            "operations[0].extra: found an unknown field `extra`, expected one of",
+            "operations[0].extra: found an unknown field `extra` (line 1), expected one of",
         ),
-        (with("op", json!("write")), "operations[0].value: found nothing, expected a value"),
+        (
+            with("op", json!("write")),
+            "operations[0].value: found nothing (line 1), expected a value",
+        ),
     ] {
         let invalid = judge(&value).expect_err(said).to_string();
         assert!(invalid.starts_with(said), "{invalid}\n{said}");
+    }
+}
+
+#[test]
+fn an_error_in_json_names_its_line() {
+    let operations = r#"[
+        {"process": "a ] \" }", "op": "write", "value": {"call": [1, {}]}, "call": 0, "return": 1},
+        {
+            "process": 2, "op": "read",
+            "call": 5,
+            "return": 6,
+            "result": 1
+        }]"#;
+    let document =
+        format!("{{\n\"version\": 1, \"model\": \"register\", \"operations\": {operations}}}");
+    for (right, wrong, found, line) in [
+        ("\"return\": 6", "\"return\": 4", "4, before its call", 6),
+        ("\"call\": 5", "\"call\": true", "true", 5),
+        ("\"result\"", "\"a.b\"", "an unknown field `a.b`", 7),
+        // A missing field has the line of its object.
+        ("\"result\"", "\"key\"", "nothing", 3),
+    ] {
+        for (text, line) in [(operations, line), (document.as_str(), line + 1)] {
+            for line_end in ["\n", "\r\n", "\r"] {
+                let text = text.replace(right, wrong).replace('\n', line_end);
+                let invalid = judge_text(&text, Budget::default()).expect_err(wrong);
+                assert_eq!(invalid.found, format!("{found} (line {line})"), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn objects_keep_their_fields_in_every_form() {
+    let log = |read: &str| {
+        let write = "0 :invoke :write [7 {:a 1}]\n0 :ok :write [7 {:a 1}]\n";
+        let text = format!("{write}1 :invoke :read [7 nil]\n1 :ok :read [7 {read}]\n");
+        judge_text(&text, Budget::default()).expect("a log").linearizable
+    };
+    assert_eq!([log("{:a 1}"), log("{:a 2}")], [Some(Answer::Yes), Some(Answer::No)]);
+    for (read, expected) in [(json!({ "a": "é" }), BOTH), (json!({ "a": "è" }), NEITHER)] {
+        let operations = json!([
+            { "process": 1, "op": "write", "value": { "a": "é" }, "call": 0, "return": 5 },
+            { "process": 2, "op": "read", "call": 7, "return": 9, "result": read },
+        ]);
+        assert_eq!(verdict("register", operations), expected);
     }
 }
 
@@ -302,18 +354,21 @@ fn operations_that_do_not_go_together_are_told() {
     let said = judge(&twice).expect_err("an id twice").to_string();
     assert_eq!(
         said,
-        "operations[1].id: found the id of operations[0], expected one that no other operation has"
+        "operations[1].id: found in line 1 the id of operations[0], expected one that no other operation has"
     );
     let at_once = document(
         "register",
         json!([entry, { "process": 1, "op": "read", "call": 5, "return": 9, "result": 1 }]),
     );
     let said = judge(&at_once).expect_err("two at once").to_string();
-    assert!(said.starts_with("operations[1].call: found a call at 5 by process 1"), "{said}");
+    assert!(
+        said.starts_with("operations[1].call: found in line 1 a call at 5 by process 1"),
+        "{said}"
+    );
     let silent =
         document("register", json!([{ "process": 1, "op": "read", "call": 5, "return": 6 }]));
     let said = judge(&silent).expect_err("no answer").to_string();
-    assert_eq!(said, "operations[0].result: found nothing, expected the response");
+    assert_eq!(said, "operations[0].result: found nothing (line 1), expected the response");
 }
 
 #[test]
@@ -336,7 +391,7 @@ fn reports_are_read_without_trust() {
     let said = judge(&report(json!({ "return_ms": 1 }))).expect_err("back in time").to_string();
     assert_eq!(
         said,
-        "history[0].return_ms: found 1, before its call, expected the time of the call or later"
+        "history[0].return_ms: found 1, before its call (line 1), expected the time of the call or later"
     );
     let said = judge(&report(json!({ "id": 2 }))).expect_err("twice").to_string();
     assert!(said.starts_with("history[1].id: found 2, which client 1 has used"), "{said}");

@@ -80,7 +80,8 @@ fn what_a_report_says_of_its_model_counts() {
     let named = json!({ "history": history, "model": "heap" }).to_string();
     let said = judge_text(&named, Budget::default()).expect_err("no such model");
     assert!(
-        said.to_string().starts_with("model: found \"heap\", expected key_value or consensus"),
+        said.to_string()
+            .starts_with("model: found \"heap\" (line 1), expected key_value or consensus"),
         "{said}"
     );
 }

@@ -83,7 +83,7 @@ test("what is pasted is judged, and what is wrong with it said", async ({ page }
   await page.getByRole("button", { name: "Judge it" }).click();
   await expect(title(page)).toHaveText("This history cannot be judged");
   await expect(page.locator("#histories .story p")).toHaveText(
-    "operations[0].return: found 1, before its call, expected 5 or later.",
+    "operations[0].return: found 1, before its call (line 1), expected 5 or later.",
   );
   await expect(page.locator(".history-formats")).toContainText("Supported formats: a history as JSON");
 });

@@ -67,7 +67,9 @@ impl Checker<'_> {
         const NAMED: usize = 4;
         let key = &noun(key);
         if !against.is_empty() {
-            let named = against.iter().take(NAMED);
+            // If the set is not minimal, its latest responses are the most likely to matter.
+            let skipped = if needed { 0 } else { against.len().saturating_sub(NAMED) };
+            let named = against.iter().skip(skipped).take(NAMED);
             let places: Vec<usize> = named.copied().chain([operation]).collect();
             let mut others = self.describe_each(&places);
             let described = others.pop().unwrap_or_default();

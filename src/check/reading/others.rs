@@ -11,10 +11,41 @@ use crate::check::record::Calls;
 use crate::check::totals::{Balances, BankCall, CounterCall, Issued};
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::fmt::Write;
 
 /// An integer to calculate with. It may be a string, because JavaScript numbers cannot hold all 64-bit integers.
 fn amount(value: &Value) -> Option<i64> {
     super::whole(value).or_else(|| value.as_str()?.parse().ok())
+}
+
+/// The summary and the description of a bank's read.
+fn balances(read: &Value) -> Result<(Balances, String), InvalidValue> {
+    let mut balances = Balances { total: 0, least: i64::MAX };
+    let mut words = String::new();
+    let mut add = |account: &str, has: &Value| {
+        let wrong =
+            || InvalidValue::new(format!("result.{account}"), kind_of(has), "a whole number");
+        let balance = amount(has).ok_or_else(wrong)?;
+        balances.total += i128::from(balance);
+        balances.least = balances.least.min(balance);
+        let comma = if words.is_empty() { "" } else { ", " };
+        words.extend([comma, account, ": "]);
+        let _ = write!(words, "{has}");
+        Ok::<(), InvalidValue>(())
+    };
+    match read {
+        Value::Object(all) => all.iter().try_for_each(|(account, has)| add(account, has))?,
+        Value::Array(all) => {
+            all.iter().enumerate().try_for_each(|(account, has)| add(&account.to_string(), has))?;
+        }
+        other => {
+            let expected = "an object or a list with the balance of each account";
+            return Err(InvalidValue::new("result", kind_of(other), expected));
+        }
+    }
+    let _ = write!(words, " (in all {})", balances.total);
+    words.shrink_to_fit();
+    Ok((balances, words))
 }
 
 impl Reading {
@@ -270,31 +301,10 @@ impl Reading {
                 Ok((words, completed.then(|| "ok".to_owned())))
             }
             "read" => {
-                let read: Vec<(String, &Value)> = match answer(entry, completed)? {
-                    None => return Ok((entry.op.clone(), None)),
-                    Some(Value::Object(all)) => all.keys().cloned().zip(all.values()).collect(),
-                    Some(Value::Array(all)) => (0..).map(|n: u32| n.to_string()).zip(all).collect(),
-                    Some(other) => {
-                        let expected = "an object or a list with the balance of each account";
-                        return Err(InvalidValue::new("result", kind_of(other), expected));
-                    }
+                let Some(read) = answer(entry, completed)? else {
+                    return Ok((entry.op.clone(), None));
                 };
-                let mut balances = Balances { total: 0, least: i64::MAX };
-                for (account, balance) in &read {
-                    let wrong = || {
-                        let path = format!("result.{account}");
-                        InvalidValue::new(path, kind_of(balance), "a whole number")
-                    };
-                    let balance = amount(balance).ok_or_else(wrong)?;
-                    balances.total += i128::from(balance);
-                    balances.least = balances.least.min(balance);
-                }
-                let response = read.iter().map(|(account, has)| format!("{account}: {has}"));
-                let response = format!(
-                    "{} (in all {})",
-                    response.collect::<Vec<_>>().join(", "),
-                    balances.total
-                );
+                let (balances, response) = balances(read)?;
                 if let (Calls::Bank(total, calls), true) = (&mut self.calls, timing.counts) {
                     total.get_or_insert(balances.total);
                     calls.push(timing.call(BankCall, Some(balances)));

@@ -45,7 +45,7 @@ pub fn command() -> Command {
             "The initial value of each register, or the permits of a semaphore, as JSON",
         ))
         .arg(number("timeout", "SECONDS", "The time limit for all searches on one file [default: 60]"))
-        .arg(number("memory", "MB", "The memory limit of a search [default: 1024]"))
+        .arg(number("memory", "MB", "The memory limit of a search [default: 1024; 256 for sequential consistency]"))
         .arg(flag("linearizable", "Judges linearizability alone, and not sequential consistency"))
 }
 
@@ -190,7 +190,10 @@ fn judged(args: &ArgMatches, bytes: &[u8]) -> Result<Judgement, InvalidValue> {
         ..Terms::default()
     };
     terms.budget.linear = Limits { steps: u64::MAX, bytes: memory << 20 };
-    terms.budget.sequential.bytes = memory << 20;
+    // The verdict does not depend on this search, so it gets more memory only on request.
+    if number_of(args, "memory").is_some() {
+        terms.budget.sequential.bytes = memory << 20;
+    }
     let judged = judge_file(bytes, &terms);
     progress.clear();
     judged

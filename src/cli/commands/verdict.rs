@@ -45,6 +45,9 @@ pub fn words(name: &str, judgement: &Judgement) -> String {
         if let Some(blame) = &key.blame {
             let (key, at) = (noun("key", &key.key), position_text(judgement, blame.operation));
             text += &format!("  {}\n", printable(&format!("{key}, {at}: {}", blame.text)));
+            if !blame.shortest {
+                text += "  The first wrong response may be earlier: the search for it reached a limit.\n";
+            }
         }
     }
     if judgement.linearizable == Some(Answer::Unknown) {
