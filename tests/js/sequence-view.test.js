@@ -75,7 +75,7 @@ test("the excerpt of a long text holds the position of the edit, which deleted l
   const piece = { node: 0, deleted: false, fresh: false, carets: [] };
   const all = [
     { ...piece, text: "abcde" },
-    { ...piece, text: "XXXXXXXX", deleted: true },
+    { ...piece, text: "YYYYYYYY", deleted: true },
     { ...piece, text: "fghijklmno", carets: [1] },
   ];
   const around = (/** @type {number} */ at, most = 6) => {
@@ -87,5 +87,5 @@ test("the excerpt of a long text holds the position of the edit, which deleted l
   assert.equal(around(5), "…XX|fghi…");
   assert.equal(around(9), "…hijklm…");
   assert.equal(around(15), "…jklmno");
-  assert.equal(around(9, 40), "abcdeXXXXXXXX|fghijklmno");
+  assert.equal(around(9, 40), "abcdeYYYYYYYY|fghijklmno");
 });
