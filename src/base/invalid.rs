@@ -3,13 +3,16 @@
 
 use super::locate::Located;
 use super::time::Micros;
+use serde::Serialize;
 use serde::de::{self, DeserializeOwned};
 use serde_json::Value;
 use std::fmt;
 
-/// An error for an invalid value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InvalidValue {
+/// The error for invalid input: where it is wrong, what was found there, and what was expected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "ScenarioError"))]
+pub struct Invalid<const INPUT: u8> {
     /// The JSON path, such as `script[3].node`; empty for the value itself.
     pub path: String,
     /// What was found there.
@@ -18,20 +21,34 @@ pub struct InvalidValue {
     pub expected: String,
 }
 
+// `INPUT` keeps these three apart for the compiler: a program may implement `From` for each of them.
+const VALUE: u8 = 0;
+const SCENARIO: u8 = 1;
+const ACTION: u8 = 2;
+
+/// An invalid value. All checks return this.
+pub type InvalidValue = Invalid<VALUE>;
+/// An invalid value in a scenario.
+pub type ScenarioError = Invalid<SCENARIO>;
+/// An invalid value in an action.
+pub type ActionError = Invalid<ACTION>;
+
 /// The former name of [`InvalidValue`].
 #[deprecated(note = "use `InvalidValue`")]
 pub type Misfit = InvalidValue;
 
-impl InvalidValue {
+impl<const INPUT: u8> Invalid<INPUT> {
     /// The value at `path` is `found`, and `expected` was expected.
     pub fn new(
         path: impl Into<String>,
         found: impl Into<String>,
         expected: impl Into<String>,
-    ) -> InvalidValue {
-        InvalidValue { path: path.into(), found: found.into(), expected: expected.into() }
+    ) -> Self {
+        Invalid { path: path.into(), found: found.into(), expected: expected.into() }
     }
+}
 
+impl InvalidValue {
     /// The error for a whole number at `path` that is less than `least` or more than `greatest`.
     pub fn of_number<N: PartialOrd + fmt::Display>(
         path: &str,
@@ -86,15 +103,15 @@ impl InvalidValue {
     }
 
     /// Reads a `T` inside of another reader, which has looked at the value first. The place is
-    /// kept in the error's text, where [`InvalidValue::read`] finds it.
+    /// kept in the error's text, where [`Self::read`] finds it.
     ///
     /// # Errors
-    /// As [`InvalidValue::read`].
+    /// As [`Self::read`].
     pub fn read_within<T: DeserializeOwned, E: de::Error>(value: Value) -> Result<T, E> {
         InvalidValue::read(value).map_err(|invalid| E::custom(invalid.packed()))
     }
 
-    /// The same as the text of another reader's error, in which [`InvalidValue::read`] finds it.
+    /// The same as the text of another reader's error, in which [`Self::read`] finds it.
     pub fn packed(&self) -> String {
         let InvalidValue { path, found, expected } = self;
         format!("{PACKED}{path}{PACKED}{found}{PACKED}{expected}")
@@ -104,14 +121,27 @@ impl InvalidValue {
 /// Separates the parts of a packed error. No JSON path and no message of a reader contains it.
 const PACKED: char = '\u{1f}';
 
-impl fmt::Display for InvalidValue {
+impl<const INPUT: u8> fmt::Display for Invalid<INPUT> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let InvalidValue { path, found, expected } = self;
-        write!(f, "{path}: found {found}, expected {expected}")
+        let Invalid { path, found, expected } = self;
+        let place = if INPUT == SCENARIO && path.is_empty() { "the scenario" } else { path };
+        write!(f, "{place}: found {found}, expected {expected}")
     }
 }
 
-impl std::error::Error for InvalidValue {}
+impl<const INPUT: u8> std::error::Error for Invalid<INPUT> {}
+
+impl From<InvalidValue> for ScenarioError {
+    fn from(Invalid { path, found, expected }: InvalidValue) -> Self {
+        Invalid { path, found, expected }
+    }
+}
+
+impl From<InvalidValue> for ActionError {
+    fn from(Invalid { path, found, expected }: InvalidValue) -> Self {
+        Invalid { path, found, expected }
+    }
+}
 
 /// Puts `inner` behind `parent` in a JSON path.
 pub fn join(parent: &str, inner: &str) -> String {

@@ -44,7 +44,7 @@ pub use describe::{
 pub use digest::Digest;
 #[allow(deprecated)]
 pub use invalid::Misfit;
-pub use invalid::{InvalidValue, join};
+pub use invalid::{ActionError, Invalid, InvalidValue, ScenarioError, join};
 #[cfg(feature = "kv")]
 pub(crate) use locate::unexpected;
 pub use monitor::{Monitor, Violation};

@@ -1,12 +1,14 @@
 //! The scenario's format: the one JSON document that a run is a function of.
 
-use super::error::{ScenarioError, read};
 use super::expect::Expect;
 use super::registry;
-use crate::base::{DescribeOptions, InvalidValue, Micros, OptionInfo, Ratio, beyond_limits, join};
+use crate::base::{
+    DescribeOptions, InvalidValue, Micros, OptionInfo, Ratio, ScenarioError, beyond_limits, join,
+};
 use crate::sim::{
     Action, BANDWIDTH_MAX, Checked, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_nodes,
 };
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Map, Value, json};
 use std::collections::BinaryHeap;
@@ -483,4 +485,9 @@ impl schemars::JsonSchema for ScriptEntry {
         }
         schema
     }
+}
+
+/// Reads a `T` from `value`, which stands at `parent` in the scenario.
+fn read<T: DeserializeOwned>(parent: &str, value: Value) -> Result<T, InvalidValue> {
+    InvalidValue::read(value).map_err(|invalid| invalid.under(parent))
 }

@@ -15,7 +15,6 @@
 use crate::base::{InvalidValue, Micros};
 use crate::sim::Simulation;
 
-mod error;
 mod expect;
 mod format;
 mod history;
@@ -24,7 +23,7 @@ pub mod parts;
 mod registry;
 mod report;
 
-pub use error::ScenarioError;
+pub use crate::base::ScenarioError;
 pub use expect::{Expect, ExpectMilestone, ExpectNode, ExpectResult, ExpectTally};
 pub use format::{FORMAT_VERSION, Network, Scenario, ScriptEntry, action_object, read_action};
 #[cfg(feature = "hunt")]

@@ -1,10 +1,9 @@
 //! The one list of protocols, and what turns a scenario into a run of one of them.
 
-use super::error::ScenarioError;
 use super::format::{Scenario, described, json_of};
 use crate::base::{
     Chance, Class, Core, Details, Draws, InvalidValue, Membership, Monitor, Named, NodeId,
-    OptionInfo, Wire,
+    OptionInfo, ScenarioError, Wire,
 };
 use crate::sim::{Action, Checked, Run, Script, Setup, Simulation, Step};
 #[cfg(feature = "hunt")]

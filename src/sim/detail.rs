@@ -1,7 +1,6 @@
 //! A run as the page sees it, without the protocol's types: frames, details and records.
 
 use super::action::{Action, Entry};
-use super::error::ActionError;
 use super::flying::Flying;
 use super::forger::conducts;
 use super::network::Loss;
@@ -14,7 +13,9 @@ use super::simulation::{
 };
 use super::trace::{Body, Event, EventKind, Flight, NONE, Peer, Place};
 use super::traffic::Traffic;
-use crate::base::{Class, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, Wire};
+use crate::base::{
+    ActionError, Class, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, Wire,
+};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -2,7 +2,6 @@
 //! To go back, a run replays from the nearest keyframe.
 
 use super::action::{Action, Entry};
-use super::error::ActionError;
 use super::keyframes::Keyframes;
 use super::script::Script;
 use super::setup::Setup;
@@ -10,7 +9,7 @@ use super::spacetime::Overview;
 use super::step::Step;
 use super::trace::Trace;
 use super::world::World;
-use crate::base::{Core, Micros};
+use crate::base::{ActionError, Core, Micros};
 use std::fmt;
 use std::sync::Arc;
 

@@ -1,10 +1,9 @@
 //! A run without the types of its protocol, and the plain records that it returns.
 
 use super::action::{Action, Entry};
-use super::error::ActionError;
 use super::run::OverBudget;
 use super::traffic::Traffic;
-use crate::base::{Class, ClientId, Micros, NodeId};
+use crate::base::{ActionError, Class, ClientId, Micros, NodeId};
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeMap;

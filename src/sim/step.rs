@@ -3,10 +3,11 @@
 use super::action::{Action, Pick};
 use super::client::CLIENTS_MAX;
 use super::clock::DRIFT_PPM_MAX;
-use super::error::ActionError;
 use super::forger::conducts;
 use super::node::timer_name;
-use crate::base::{self, ClientId, Core, InvalidValue, Membership, Micros, NodeId, Wire};
+use crate::base::{
+    self, ActionError, ClientId, Core, InvalidValue, Membership, Micros, NodeId, Wire,
+};
 use std::collections::BTreeSet;
 
 /// The greatest seed: what a JavaScript number holds exactly.

@@ -1,6 +1,5 @@
 //! The hunt, as the page's workers drive it.
 
-use super::runs::read_scenario;
 use super::wrong::thrown;
 use super::{plain, to_js};
 use crate::base::Micros;
@@ -165,4 +164,9 @@ fn read<T: DeserializeOwned>(value: JsValue) -> Result<T, JsValue> {
             read.map_err(ScenarioError::from)
         })
         .map_err(|error| thrown(&error))
+}
+
+fn read_scenario(scenario: JsValue) -> Result<Scenario, JsValue> {
+    let document = plain::read(scenario, "plain objects, lists and values");
+    document.and_then(Scenario::read).map_err(|error| thrown(&error))
 }

@@ -3,7 +3,7 @@
 use super::wrong::{Wrong, thrown};
 use super::{plain, to_js};
 use crate::scenario::{self, BUDGET, Scenario, ScenarioError};
-use crate::sim::{ActionError, OverBudget};
+use crate::sim::{ActionError, OverBudget, Simulation};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -33,8 +33,8 @@ pub fn describe(protocol: &str) -> Result<JsValue, JsValue> {
 pub fn run(
     #[wasm_bindgen(unchecked_param_type = "Partial<Scenario>")] scenario: JsValue,
 ) -> Result<JsReport, JsValue> {
-    let scenario = read_scenario(scenario)?;
-    let report = scenario::run(&scenario, BUDGET).map_err(|error| thrown(&error))?;
+    let (scenario, run) = open_scenario(scenario)?;
+    let report = scenario::finish(run, scenario.until).map_err(|error| thrown(&error))?;
     Ok(to_js(&report)?.into())
 }
 
@@ -51,9 +51,9 @@ extern "C" {
     pub type JsReport;
 }
 
-pub(super) fn read_scenario(scenario: JsValue) -> Result<Scenario, JsValue> {
+pub(super) fn open_scenario(scenario: JsValue) -> Result<(Scenario, Box<dyn Simulation>), JsValue> {
     plain::read(scenario, "plain objects, lists and values")
-        .and_then(Scenario::read)
+        .and_then(|document| scenario::open(document, BUDGET))
         .map_err(|error| thrown(&error))
 }
 

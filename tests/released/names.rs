@@ -126,3 +126,22 @@ mod text_lab_position {
 mod text_lab_rga {
     pub use synod::text::lab::rga::Rga;
 }
+
+/// A program may convert each released error into its own, which needs them to be different types.
+#[test]
+fn released_errors_convert_apart() {
+    #[derive(Debug, PartialEq)]
+    struct Own(&'static str);
+    impl From<scenario::ScenarioError> for Own {
+        fn from(_: scenario::ScenarioError) -> Own {
+            Own("scenario")
+        }
+    }
+    impl From<sim::ActionError> for Own {
+        fn from(_: sim::ActionError) -> Own {
+            Own("action")
+        }
+    }
+    assert_eq!(Own::from(sim::ActionError::new("node", "9", "a node")), Own("action"));
+    assert_eq!(scenario::describe("gossip").err().map(Own::from), Some(Own("scenario")));
+}

@@ -8,8 +8,8 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use std::path::{Path, PathBuf};
 use synod::check::text_of;
 use synod::hunt::Breach;
-use synod::scenario::{BUDGET, Report, Scenario, Verdict, build, report};
-use synod::sim::Action;
+use synod::scenario::{BUDGET, Report, Scenario, Verdict, open_text, report};
+use synod::sim::{Action, Simulation};
 
 pub fn command() -> Command {
     Command::new("run")
@@ -35,13 +35,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         return Ok(Exit::Unreadable);
     };
     protect_json(args, "trace")?;
-    let scenario = read_scenario(file)?;
+    let (scenario, mut run) = open_scenario(file)?;
     let name = name_of(file);
     let at = |error: &dyn std::fmt::Display| format!("{name}: {error}");
     if let Some(to) = path_of(args, "trace") {
         protect_input(to, file)?;
     }
-    let mut run = build(&scenario, BUDGET).map_err(|error| at(&error))?;
     let is_whole = run.advance(scenario.until).is_ok();
     if let Some(to) = path_of(args, "trace") {
         let lines = match args.get_flag("shiviz") {
@@ -99,12 +98,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     Ok(Exit::Good)
 }
 
-fn read_scenario(file: &Path) -> Result<Scenario, String> {
+fn open_scenario(file: &Path) -> Result<(Scenario, Box<dyn Simulation>), String> {
     let bytes = read(file)?;
     let name = name_of(file);
     let text = text_of(&bytes).map_err(|invalid| format!("{name}: {invalid}"))?;
-    let scenario = Scenario::parse(text.trim_start_matches('\u{feff}'));
-    scenario.map_err(|error| match text.contains("\"protocol\"") {
+    let opened = open_text(text.trim_start_matches('\u{feff}'), BUDGET);
+    opened.map_err(|error| match text.contains("\"protocol\"") {
         true => format!("{name}: {error}"),
         false => format!("{name}: this is not a scenario. For a history, use `synod check`."),
     })
