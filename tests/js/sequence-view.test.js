@@ -83,8 +83,8 @@ test("the excerpt of a long text holds the position of the edit, which deleted l
     const texts = shown.map(({ text, carets }) => (carets.length > 0 ? `|${text}` : text));
     return `${before ? "…" : ""}${texts.join("")}${after ? "…" : ""}`;
   };
-  assert.equal(around(0), "abcdeX…");
-  assert.equal(around(5), "…XX|fghi…");
+  assert.equal(around(0), "abcdeY…");
+  assert.equal(around(5), "…YY|fghi…");
   assert.equal(around(9), "…hijklm…");
   assert.equal(around(15), "…jklmno");
   assert.equal(around(9, 40), "abcdeYYYYYYYY|fghijklmno");
