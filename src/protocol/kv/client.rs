@@ -1,7 +1,7 @@
 //! A client: what it remembers of each key, how it handles responses, and the built-in workloads.
 
 use super::{
-    Basis, Context, Delete, Found, FoundVersion, Item, Key, Op, Put, Reply, Resolver, Value,
+    Basis, Context, Delete, Found, FoundVersion, Item, Op, Put, Reply, Resolver, Value, position_of,
 };
 use crate::base::{ClientId, Draws, Judgement};
 use crate::protocol::machine::registers::fresh_value;
@@ -11,7 +11,8 @@ use std::sync::Arc;
 /// What a client remembers of each key: what it has read or written last.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
-    keys: Arc<BTreeMap<Key, Known>>,
+    /// By the key's position on the ring, which compares faster than its text. Keys may share a position.
+    keys: Arc<BTreeMap<u64, Vec<Known>>>,
 }
 
 #[derive(Clone, Debug)]
@@ -24,13 +25,19 @@ struct Known {
 impl Memory {
     /// The context of `key`, if the client has read or written it.
     pub fn context(&self, key: &str) -> Option<&Arc<Context>> {
-        self.keys.get(key).map(|known| &known.context)
+        self.known(key).map(|known| &known.context)
+    }
+
+    fn known(&self, key: &str) -> Option<&Known> {
+        self.keys.get(&position_of(key))?.iter().find(|known| *known.context.key == *key)
     }
 
     fn learn(&mut self, context: &Arc<Context>, values: Option<&Arc<[Value]>>) {
-        let new = || Known { context: Arc::clone(context), values: Arc::default() };
-        let known =
-            Arc::make_mut(&mut self.keys).entry(Arc::clone(&context.key)).or_insert_with(new);
+        let here = Arc::make_mut(&mut self.keys).entry(position_of(&context.key)).or_default();
+        let Some(known) = here.iter_mut().find(|known| known.context.key == context.key) else {
+            let values = values.cloned().unwrap_or_default();
+            return here.push(Known { context: Arc::clone(context), values });
+        };
         known.context = Arc::clone(context);
         if let Some(values) = values {
             known.values = Arc::clone(values);
@@ -113,7 +120,7 @@ pub(super) fn workload(
     };
     if workload == 1 {
         // Reads and writes alternate, so that each write follows a read.
-        let Some(known) = memory.keys.get("cart").filter(|_| !n.is_multiple_of(2)) else {
+        let Some(known) = memory.known("cart").filter(|_| !n.is_multiple_of(2)) else {
             return Op::Get("cart".into());
         };
         let new = Value::Text(format!("c{client}-{}", n / 2 + 1).into());
