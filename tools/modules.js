@@ -17,7 +17,7 @@ const PROFILES = {
   quick: { out: join(target, "serve", "pkg"), flags: "" },
   module: {
     out: "www/pkg",
-    flags: "-C llvm-args=-inline-threshold=90 -C target-feature=+simd128 -C no-vectorize-loops",
+    flags: "-C llvm-args=-inline-threshold=85 -C target-feature=+simd128 -C no-vectorize-loops",
   },
 };
 

@@ -7,12 +7,11 @@
 use super::budget::Target;
 use super::coverage::Seen;
 use super::manual::STEP_TIME;
-use super::swarm::workload_name;
 use super::trial::{Breach, EVENTS_MAX, Trial};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace, TestSetup};
 use crate::scenario::{
     FORMAT_VERSION, Network, Scenario, ScenarioError, ScriptEntry, build_walk, contradicts,
-    sample_op,
+    sample_op, workload_name,
 };
 use crate::sim::{Action, Choice, Clients, Walk};
 use serde_json::Value;

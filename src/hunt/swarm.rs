@@ -3,7 +3,7 @@
 
 use super::budget::{Budget, Target};
 use crate::base::{Chance, Draws, Hardships, Micros, NodeId, Pace, Ratio, TestSetup};
-use crate::scenario::{FORMAT_VERSION, Network, Scenario, ScriptEntry, sample_op};
+use crate::scenario::{FORMAT_VERSION, Network, Scenario, ScriptEntry, sample_op, workload_name};
 use crate::sim::{Action, Clients, Entry};
 use serde_json::Value;
 
@@ -464,12 +464,6 @@ impl Generator<'_> {
         };
         Draft { scenario, answer_within }
     }
-}
-
-/// The name of the workload with this index.
-pub(super) fn workload_name(protocol: &str, workload: usize) -> Option<String> {
-    let info = crate::scenario::describe(protocol).ok()?;
-    info.workloads.get(workload).cloned()
 }
 
 fn ratio(millionths: u32) -> Ratio {

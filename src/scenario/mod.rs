@@ -31,6 +31,8 @@ pub use history::contradicts;
 #[cfg(feature = "hunt")]
 #[allow(deprecated)]
 pub use registry::ground;
+#[cfg(feature = "hunt")]
+pub(crate) use registry::workload_name;
 pub use registry::{ProtocolInfo, build, describe, open, open_text, protocols};
 #[cfg(feature = "hunt")]
 pub use registry::{build_walk, least_nodes, sample_op, test_setup};

@@ -130,6 +130,7 @@ pub struct Protocol {
 pub struct Hunted {
     name: &'static str,
     walk: BuildWalk,
+    workloads: &'static [&'static str],
     setup: fn(Option<&str>, Pace, &mut Draws) -> TestSetup,
     least: fn(Value) -> usize,
     op: fn(usize, ClientId, u64, &mut Draws) -> Value,
@@ -189,6 +190,7 @@ const fn hunted<C: Core>(name: &'static str) -> Hunted {
     Hunted {
         name,
         walk: |scenario, budget| Ok(Box::new(start::<C>(scenario, budget, &first_invalid)?)),
+        workloads: C::WORKLOADS,
         setup: C::ground,
         least: |options| C::read_options(options).map_or(1, |it| C::least_nodes(&it)),
         op: |workload, client, n, rng| {
@@ -322,6 +324,12 @@ pub fn ground(
 #[cfg(feature = "hunt")]
 pub fn least_nodes(scenario: &Scenario) -> usize {
     find_hunted(&scenario.protocol).map_or(1, |it| (it.least)(scenario.options.clone()))
+}
+
+/// The name of a protocol's workload with this index.
+#[cfg(feature = "hunt")]
+pub(crate) fn workload_name(protocol: &str, workload: usize) -> Option<String> {
+    find_hunted(protocol).ok()?.workloads.get(workload).map(|name| (*name).to_owned())
 }
 
 /// An operation that somebody may ask for in a hunt: the `n`-th of `client` under the workload of
