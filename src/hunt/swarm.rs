@@ -414,6 +414,14 @@ impl Generator<'_> {
         }
     }
 
+    /// How long earlier requests can delay the last one. Each may get a lease that its client never
+    /// ends, and a lease lasts at most the setup's `tail`.
+    fn queue_time(&self) -> Micros {
+        let is_request = |entry: &&Entry| matches!(entry.action, Action::Request { .. });
+        let requests = self.script.iter().filter(is_request).count() as u64;
+        Micros(self.setup.tail.0 * requests * u64::from(self.setup.of_time))
+    }
+
     fn finish(mut self) -> Draft {
         let network = self.network();
         let mut answer_within = self.setup.patience;
@@ -424,7 +432,7 @@ impl Generator<'_> {
         } else if self.target.mutant.is_none() && self.rng.coin() {
             // Mutants skip this check, because a response may depend on the missing rule.
             self.heal(&network);
-            (answer_within, attempts) = (HEALED, 200);
+            (answer_within, attempts) = (HEALED + self.queue_time(), 1_000);
         }
         if answer_within > Micros::ZERO {
             until = self.script.last().map_or(until, |last| last.at + answer_within);
@@ -481,6 +489,7 @@ fn pairs(nodes: u64) -> impl Iterator<Item = (NodeId, NodeId)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::hunt::{Breach, try_out};
 
     /// The names of the actions in the first runs of a hunt, except for runs that check liveness.
     fn action_names(budget: Budget) -> Vec<&'static str> {
@@ -494,6 +503,18 @@ mod tests {
         names.sort_unstable();
         names.dedup();
         names
+    }
+
+    /// In this run the last request waits for a lock behind a dozen clients that never release it.
+    #[test]
+    fn a_long_queue_is_no_violation() {
+        let target = Target::new("locks", None, Budget::default()).expect("it is there");
+        let Draft { scenario, answer_within } = draft(&target, 1, 3_847);
+        assert_eq!(try_out(&scenario, answer_within, None).expect("it is valid").breach, None);
+        let mut short = scenario.clone();
+        short.until = short.script.last().expect("it has a last request").0.at + HEALED;
+        let trial = try_out(&short, HEALED, None).expect("it is valid");
+        assert_eq!(trial.breach, Some(Breach::Silence), "the queue takes longer than that");
     }
 
     #[test]
