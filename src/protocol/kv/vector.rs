@@ -159,17 +159,14 @@ impl VersionVector {
     /// Merges without a new list, if this vector has an entry for each actor of `other`. Most merges
     /// are of this kind. If it returns false, the entries up to the first missing one are merged.
     fn merge_in_place(&mut self, other: &VersionVector) -> bool {
-        let mut place = 0;
-        for (actor, counter) in &other.entries {
-            while self.entries.get(place).is_some_and(|own| own.0 < *actor) {
-                place += 1;
+        let mut entries = self.entries.iter_mut();
+        other.iter().all(|(actor, counter)| match entries.find(|own| own.0 >= actor) {
+            Some(own) if own.0 == actor => {
+                own.1 = own.1.max(counter);
+                true
             }
-            match self.entries.get_mut(place) {
-                Some(own) if own.0 == *actor => own.1 = own.1.max(*counter),
-                _ => return false,
-            }
-        }
-        true
+            _ => false,
+        })
     }
 
     /// All writes that either vector knows: the greater of each two counters.
@@ -197,19 +194,27 @@ impl VersionVector {
     /// Calls `see` for each actor that one of the vectors names, with its counter in this vector and in
     /// `other`.
     fn each_actor(&self, other: &VersionVector, mut see: impl FnMut(Actor, u64, u64)) {
-        let (mut own, mut others) = (&self.entries[..], &other.entries[..]);
-        loop {
-            let next = match (own.first(), others.first()) {
-                (Some(a), Some(b)) if a.0 == b.0 => (a.0, a.1, b.1),
-                (Some(a), Some(b)) if b.0 < a.0 => (b.0, 0, b.1),
-                (Some(a), _) => (a.0, a.1, 0),
-                (None, Some(b)) => (b.0, 0, b.1),
-                (None, None) => return,
-            };
-            own = &own[usize::from(own.first().is_some_and(|entry| entry.0 == next.0))..];
-            others = &others[usize::from(others.first().is_some_and(|entry| entry.0 == next.0))..];
-            see(next.0, next.1, next.2);
+        // Most vectors name the same actors.
+        let mut same = 0;
+        for (a, b) in self.iter().zip(other.iter()).take_while(|(a, b)| a.0 == b.0) {
+            see(a.0, a.1, b.1);
+            same += 1;
         }
+        let (mut own, mut others) = (&self.entries[same..], &other.entries[same..]);
+        while let ([a, own_rest @ ..], [b, other_rest @ ..]) = (own, others) {
+            if a.0 == b.0 {
+                see(a.0, a.1, b.1);
+                (own, others) = (own_rest, other_rest);
+            } else if a.0 < b.0 {
+                see(a.0, a.1, 0);
+                own = own_rest;
+            } else {
+                see(b.0, 0, b.1);
+                others = other_rest;
+            }
+        }
+        own.iter().for_each(|(actor, counter)| see(*actor, *counter, 0));
+        others.iter().for_each(|(actor, counter)| see(*actor, 0, *counter));
     }
 
     /// Whether this vector knows all that `other` knows.
