@@ -70,7 +70,7 @@ export const faults = {
       seed,
       // PBFT doubles this timeout for each view that fails. The run must be long enough to pass all faulty primaries.
       options: protocol === "pbft" ? { view_timeout_ms: 100 } : {},
-      clients: { count: 3, think_ms: [20, 40], timeout_ms: 200, attempts: 1000 },
+      clients: { count: 3, think_ms: [70, 110], timeout_ms: 200, attempts: 1000 },
       script: [
         ...(protocol === "pbft" ? [] : [FIRST_LEADER]),
         { at_ms: FIRST_PARTS_MS, do: "partition", groups: [ids.slice(0, quorum), ids.slice(quorum)] },
