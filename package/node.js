@@ -1,11 +1,11 @@
 // The package in Node: the wasm modules are files beside it.
 import { readFileSync } from "node:fs";
 import { built } from "./built.js";
-import { runner } from "./runs.js";
 
 const pkg = built("../www/pkg/");
 const { check, checkFile, initSync: startCheck } = await import("../www/pkg/check.js");
 const { TextReplica, initSync: startText } = await import("../www/pkg/text.js");
+const { runner } = await import("./runs.js");
 
 const wasm = (/** @type {string} */ name) => ({ module: readFileSync(new URL(`${name}_bg.wasm`, pkg)) });
 startCheck(wasm("check"));
