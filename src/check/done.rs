@@ -193,7 +193,7 @@ mod tests {
         let mut stack: Vec<(u32, Option<SetId>)> = Vec::new();
         let (mut returned, mut open) = (BTreeSet::new(), BTreeSet::new());
         let mut last = (done.open(), (BTreeSet::new(), BTreeSet::new()));
-        for _ in 0..10_000 {
+        for _ in 0..50_000 {
             let far = if rng.between(0, 9) == 0 { u32::MAX } else { 0 };
             match rng.between(0, 4) {
                 0 | 1 => {

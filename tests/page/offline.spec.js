@@ -59,6 +59,7 @@ test("each page opens without a network after one visit", async ({ page, context
   for (const name of [...protocols, ...others]) {
     await page.goto("about:blank");
     await page.goto(`./#/${name}`);
+    await page.reload();
     await page.waitForFunction(
       ([page, isOther]) =>
         isOther ? document.getElementById(page)?.firstElementChild : window.synod?.player?.sim,
