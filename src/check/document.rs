@@ -16,12 +16,15 @@ pub const HISTORY_VERSION: u32 = 1;
 /// The most operations that a history may have.
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
+/// A history with its operations as they stand in the file.
+pub type Document = DocumentOf<Entry>;
+
 /// A history of operations on one object.
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[cfg_attr(not(target_arch = "wasm32"), schemars(rename = "History"))]
 #[serde(deny_unknown_fields)]
-pub struct Document {
+pub struct DocumentOf<E> {
     /// The format version: 1.
     pub version: u32,
     /// The type of the object.
@@ -39,7 +42,7 @@ pub struct Document {
     #[serde(default)]
     pub unit: String,
     /// The operations.
-    pub operations: Vec<Entry>,
+    pub operations: Vec<E>,
 }
 
 /// The type of an object.
@@ -242,21 +245,7 @@ pub(super) fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option
 }
 
 /// A [`Document`] that needs less memory.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct PackedDocument {
-    pub version: u32,
-    pub model: Kind,
-    #[serde(default)]
-    pub initial: Value,
-    #[serde(default)]
-    pub title: Option<String>,
-    #[serde(default)]
-    pub about: Option<String>,
-    #[serde(default)]
-    pub unit: String,
-    pub operations: Vec<PackedEntry>,
-}
+pub(super) type PackedDocument = DocumentOf<PackedEntry>;
 
 /// An [`Entry`] whose `value` and `result` may be packed.
 #[derive(Deserialize)]

@@ -54,11 +54,13 @@ fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, 
     let pairs = bytes.chunks_exact(2);
     let whole = pairs.remainder().is_empty();
     let units = pairs.map(|pair| unit([pair[0], pair[1]]));
-    let text: Result<String, _> = char::decode_utf16(units).collect();
-    match text {
-        Ok(text) if whole => Ok(Cow::Owned(text)),
-        _ => Err(InvalidValue::new("", "incomplete UTF-16", EXPECTED)),
+    let mut chars = char::decode_utf16(units).peekable();
+    let text: String = std::iter::from_fn(|| chars.next_if(Result::is_ok)?.ok()).collect();
+    if whole && chars.next().is_none() {
+        return Ok(Cow::Owned(text));
     }
+    let line = 1 + text.replace("\r\n", "\n").matches(['\n', '\r']).count();
+    Err(InvalidValue::new(format!("line {line}"), "incomplete UTF-16", EXPECTED))
 }
 
 #[cfg(test)]
@@ -85,6 +87,7 @@ mod tests {
         assert!(old.starts_with("line 2: found the byte E9, as in Windows-1252"), "{old}");
         assert!(error(b"\xff\xfe\0\0a\0\0\0").contains("UTF-32"));
         assert!(error(b"a\rb\r\n\xe9").starts_with("line 3"));
+        assert!(error(b"\xff\xfea\0\n\0\0\xd8b\0").starts_with("line 2: found incomplete UTF-16"));
         assert!(error(b"\x1f\x8b\x08").contains("packed"));
         assert!(error(b"\x7fELF\x02\0\xd0").contains("binary data"));
     }

@@ -107,7 +107,10 @@ impl Log {
         loop {
             reader.tags()?;
             match reader.peek() {
-                Some('{') => log.take(map(&mut reader)?)?,
+                Some('{') => {
+                    let start = reader.line();
+                    log.take(map(&mut reader).map_err(|bad| begun_in(start, bad))?)?;
+                }
                 None if end.is_none() => return Ok(log),
                 Some(sign) if Some(sign) == end => {
                     reader.take(sign);
@@ -125,7 +128,8 @@ impl Log {
     pub(super) fn of_lines(text: &str) -> Result<Log, BadLine> {
         let mut log = Log::default();
         for (number, line) in (1..).zip(text.lines()) {
-            if let Some(event) = event(line, number)? {
+            // Files that were joined may each have a byte-order mark.
+            if let Some(event) = event(line.trim_start_matches('\u{feff}'), number)? {
                 log.take(event)?;
             }
         }
@@ -192,10 +196,13 @@ impl Log {
             return wrong(quoted(), AS_CALLED);
         }
         logged.end = Some(at);
+        // Some tests put the reason in place of the value. The repeated argument is no reason.
+        let timed_out =
+            is_timeout(&event.error) || event.value != logged.argument && is_timeout(&event.value);
         logged.outcome = match &*event.stage {
             "ok" => Outcome::Done,
             // An operation that timed out may still take effect.
-            "fail" if !is_timeout(&event.error) && !is_timeout(&event.value) => Outcome::Failed,
+            "fail" if !timed_out => Outcome::Failed,
             _ => Outcome::Open,
         };
         if logged.outcome == Outcome::Done && !repeats(&self.verbs[logged.verb]) {
@@ -237,14 +244,16 @@ fn matches_invocation(logged: &Logged, verb: &str, end: &Event<'_>) -> bool {
         && (may_differ || same(&end.value, &logged.argument))
 }
 
-/// Whether a reason is a client timeout: `:timed-out`, `:timeout`, `[:timeout "n1"]`.
+/// Whether a reason names a timeout: `:timed-out`, `[:net-timeout "n1"]`, `{:type :timeout}`, `"Read timed out"`.
 fn is_timeout(reason: &Value) -> bool {
     match reason {
-        Value::String(text) => {
-            let rest = text.trim_start_matches([':', '[']).strip_prefix("time");
-            rest.is_some_and(|it| it.trim_start_matches(['d', '-', '_', ' ']).starts_with("out"))
-        }
+        Value::String(text) => text
+            .to_lowercase()
+            .split("time")
+            .skip(1)
+            .any(|rest| rest.trim_start_matches(['d', '-', '_', ' ']).starts_with("out")),
         Value::Array(parts) => parts.first().is_some_and(is_timeout),
+        Value::Object(fields) => fields.values().any(is_timeout),
         _ => false,
     }
 }
@@ -261,6 +270,14 @@ fn is_transaction(event: &Event<'_>) -> bool {
         value.as_array().is_some_and(|steps| !steps.is_empty() && steps.iter().all(step))
     };
     event.verb == "txn" || has_steps(&event.value) || has_steps(&event.value[1])
+}
+
+/// Names the first line of an operation in its error. A missing bracket or quote is noticed only much later.
+fn begun_in(start: usize, mut bad: BadLine) -> BadLine {
+    if bad.line != start {
+        bad.found += &format!(" in the operation that begins in line {start}");
+    }
+    bad
 }
 
 /// Reads an event that is written as a map.

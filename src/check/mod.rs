@@ -48,7 +48,7 @@ mod walk;
 
 pub use collections::{AppendList, Growing, ListCall, Queue, QueueCall};
 pub use consensus::Consensus;
-pub use document::{Document, Ending, Entry, HISTORY_VERSION, Kind, OPERATIONS_MAX};
+pub use document::{Document, DocumentOf, Ending, Entry, HISTORY_VERSION, Kind, OPERATIONS_MAX};
 pub use encoding::text_of;
 pub use fenced::{Fenced, FencedCall, FencedResult};
 pub use formats::{FORMS, TEXT_MAX};

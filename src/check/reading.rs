@@ -146,7 +146,7 @@ impl Reading {
     /// Interns a JSON value and returns its index.
     fn value(&mut self, value: &Value) -> i64 {
         let next = self.values.len() as i64;
-        let number = *match whole(value) {
+        let number = *match whole(value).or_else(|| long_integer(value)) {
             Some(whole) => self.integers.entry(whole).or_insert(next),
             None => self.others.entry(value.to_string()).or_insert(next),
         };
@@ -383,6 +383,13 @@ impl Timing {
     fn call<O, R>(self, op: O, result: Option<R>) -> Call<O, R> {
         Call { client: self.client, op, called: self.called, returned: self.returned.zip(result) }
     }
+}
+
+/// An integer that is written as a text because JavaScript's numbers cannot hold it.
+fn long_integer(value: &Value) -> Option<i64> {
+    let text = value.as_str()?;
+    let number: i64 = text.parse().ok()?;
+    (number.unsigned_abs() >= 1 << 53 && number.to_string() == text).then_some(number)
 }
 
 /// The result of an operation. It is required if the operation completed.

@@ -133,12 +133,14 @@ fn entries(
     };
     let line_of = |at: Option<&csv::Position>| header + at.map_or(0, |at| at.line() + empty(at));
     let (mut entries, mut lines) = (Vec::new(), Vec::new());
+    let mut last = None;
     for row in rows.records() {
         let row = row.map_err(|error| {
             let line = line_of(error.position());
             InvalidValue::new(format!("line {line}"), error.to_string(), "a row of a table")
         })?;
         let line = line_of(row.position());
+        last = row.position().map(|at| (line, at.byte() as usize));
         if row.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
             let expected = format!(
                 "{}, as in the header: quote a value that contains the separator",
@@ -167,6 +169,14 @@ fn entries(
         let entry = InvalidValue::read(Value::Object(fields));
         entries.push(entry.map_err(|invalid| in_line(line, invalid))?);
         lines.push(line);
+    }
+    // The CSV reader takes the rest of the file as one cell if a quote stays open.
+    if let Some((line, start)) = last
+        && let Some(row) = text.get(start..).map(str::trim)
+        && row.contains('\n')
+        && row.matches('"').count() % 2 == 1
+    {
+        return Err(InvalidValue::new(format!("line {line}"), "an open quote", "a closing quote"));
     }
     Ok((entries, lines))
 }

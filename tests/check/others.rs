@@ -381,6 +381,9 @@ fn only_a_timeout_lets_a_failed_write_take_effect() {
         (":timeout", Answer::Yes),
         (":timed-out", Answer::Yes),
         ("[:timeout 5]", Answer::Yes),
+        (":net-timeout", Answer::Yes),
+        ("\"Read timed out\"", Answer::Yes),
+        ("{:type :timeout}", Answer::Yes),
         (":timestamp-conflict", Answer::No),
         ("[:time-travel 5]", Answer::No),
     ] {
@@ -396,6 +399,40 @@ fn only_a_timeout_lets_a_failed_write_take_effect() {
             assert_eq!(judged(&text).linearizable, Some(expected), "{text}");
         }
     }
+}
+
+#[test]
+fn a_value_that_reads_like_a_timeout_is_only_a_value() {
+    let log = "0 :invoke :write \"timeout\"\n0 :fail :write \"timeout\" :conflict\n\
+        1 :invoke :read nil\n1 :ok :read \"timeout\"";
+    assert_eq!(judged(log).linearizable, Some(Answer::No));
+}
+
+#[test]
+fn an_open_quote_or_bracket_is_refused_with_its_line() {
+    let table = "op,value,call,return,result,process\nwrite,1,0,1,,\"Ada\nread,,4,5,7,Bo\n";
+    assert!(refused(table).starts_with("line 2: found an open quote"), "{}", refused(table));
+    assert_eq!(judged(&table.replace("Ada", "A\nda\"")).linearizable, Some(Answer::No));
+    let (call, end) = (":type :invoke :f :read", ":type :ok :f :read");
+    let maps = format!("{{:process 0 {call}\n{{:process 0 {end}}}\n{{:process 0 {call}}}\n");
+    assert!(refused(&maps).contains("begins in line 1"), "{}", refused(&maps));
+}
+
+#[test]
+fn joined_files_may_each_have_a_byte_order_mark() {
+    let file = "\u{feff}0 :invoke :write 1\n0 :ok :write 1\n";
+    assert_eq!(judged(&file.repeat(2)).operations.len(), 2);
+}
+
+#[test]
+fn a_64_bit_value_equals_its_text() {
+    let verdict = |written: &str, read: &str| {
+        let write = format!("0 :invoke :write {written}\n0 :ok :write {written}\n");
+        judged(&format!("{write}0 :invoke :read nil\n0 :ok :read \"{read}\"")).linearizable
+    };
+    assert_eq!(verdict("9007199254740993", "9007199254740993"), Some(Answer::Yes));
+    assert_eq!(verdict("9007199254740993", "9007199254740992"), Some(Answer::No));
+    assert_eq!(verdict("4", "4"), Some(Answer::No));
 }
 
 #[test]
