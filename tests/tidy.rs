@@ -186,7 +186,11 @@ fn the_fields_words_are_used() {
         ("befall", "allowed faults", &[]),
         ("deed", "action", &[".deed", "deed:", "LockCall", "let deed = match"]),
         ("deeds", "actions", &[]),
-        ("told", "notified, received", &["told:", "told(", "*told", "as told", "leader told"]),
+        (
+            "told",
+            "notified, received",
+            &["told:", "told(", "*told", "changes as told", "leader told"],
+        ),
         ("patience", "timeout", &[".patience", "patience:", "::patience", "\"patience\""]),
         ("ground", "test setup", &["ground(", "::ground", ".ground", "ground:", "`ground`"]),
         ("hands", "callbacks", &["hands ", "hands`", ".hands", "get hands"]),

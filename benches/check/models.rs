@@ -37,7 +37,7 @@ const VALUES: u64 = 5;
 /// About this many operations on a list or a large set are reads. A read lists all members, so reads make the file long.
 const LONG_READS: u64 = 4;
 
-/// What a history is like.
+/// The parameters of a generated history.
 #[derive(Clone, Copy, Debug)]
 pub struct Shape {
     pub model: Kind,

@@ -1,4 +1,4 @@
-//! The attributes that say what stands for a value: `#[json(…)]`, `#[hash(…)]` and `#[identity(…)]`.
+//! The attributes that define how a value is serialized, hashed and compared: `#[json(…)]`, `#[hash(…)]` and `#[identity(…)]`.
 
 use crate::marks::until_comma;
 use crate::text::{all_arms, arms, field_names, pattern};

@@ -199,8 +199,8 @@ impl<C: Core> World<C> {
     fn crash(&mut self, node: NodeId, disk_lost: bool, event: u32, trace: &mut Trace<C>) {
         let slot = &mut self.nodes[node.index()];
         if let Life::Up(core) = &slot.life {
-            slot.last_glance.clear();
-            core.glance(&mut slot.last_glance);
+            slot.last_summary.clear();
+            core.glance(&mut slot.last_summary);
             let nothing = Life::Down(C::Disk::default());
             if let Life::Up(core) = std::mem::replace(&mut slot.life, nothing) {
                 slot.life = Life::Down(core.into_disk());

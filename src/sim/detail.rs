@@ -96,7 +96,7 @@ impl<C: Core> Simulation for Run<C> {
             let start = out.len();
             match slot.core() {
                 Some(core) => core.glance(out),
-                None => out.extend_from_slice(&slot.last_glance),
+                None => out.extend_from_slice(&slot.last_summary),
             }
             out.resize(start + C::GLANCE.len(), 0.0);
         }

@@ -39,7 +39,7 @@ pub(super) struct Slot<C: Core> {
     /// The ways in which it misbehaves.
     pub conduct: Conduct,
     /// The summary of the node when it crashed.
-    pub last_glance: Vec<f64>,
+    pub last_summary: Vec<f64>,
     /// Whether it was a member from the start.
     pub founder: bool,
 }
@@ -55,7 +55,7 @@ impl<C: Core> Slot<C> {
             rng: Context::rng_of(seed, id),
             inbox: Vec::new(),
             conduct: Conduct::HONEST,
-            last_glance: Vec::new(),
+            last_summary: Vec::new(),
             founder,
         }
     }

@@ -317,7 +317,7 @@ impl<C: Core> Walk for Run<C> {
             let start = columns.len();
             match slot.core() {
                 Some(core) => core.glance(&mut columns),
-                None => columns.extend_from_slice(&slot.last_glance),
+                None => columns.extend_from_slice(&slot.last_summary),
             }
             columns.resize(start + width, 0.0);
         }

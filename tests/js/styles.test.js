@@ -1,4 +1,4 @@
-// The style sheets share a few paddings, so that like things look alike.
+// The style sheets share a few paddings, so that similar elements look the same.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";

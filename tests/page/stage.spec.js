@@ -117,7 +117,7 @@ function unreadable() {
     const words = walk.currentNode.textContent?.trim();
     const element = /** @type {Element} */ (walk.currentNode.parentElement);
     if (!words || element.closest(".hidden, title, .stamp") || !element.checkVisibility()) continue;
-    // What a drawing is scaled by counts, and so does what the view enlarges.
+    // Include the scale of the drawing and the zoom of the view.
     const scale =
       element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom;
     const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;

@@ -130,7 +130,7 @@ export class RunPage {
     this.storyVersion = this.seen = -1;
     /** @type {Map<string, ProtocolState>} */
     this.protocolStates = new Map();
-    this.current = this.seatOf(protocol);
+    this.current = this.stateOf(protocol);
     this.player.adopt(branches);
     this.callbacks = new Callbacks(this);
     this.stage = new Stage(byId("stage"), this.callbacks);
@@ -217,7 +217,7 @@ export class RunPage {
   }
 
   /** @param {string} protocol */
-  seatOf(protocol) {
+  stateOf(protocol) {
     const current = this.protocolStates.get(protocol) ?? new ProtocolState(protocol, this);
     this.protocolStates.set(protocol, current);
     return current;
@@ -228,7 +228,7 @@ export class RunPage {
     if (protocol === this.info.name) return;
     this.current.rest();
     this.state.set({ faces: { ...this.shown.faces, [this.info.name]: this.shown.face } });
-    this.current = this.seatOf(protocol);
+    this.current = this.stateOf(protocol);
     this.settle();
   }
 

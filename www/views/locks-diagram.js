@@ -14,8 +14,8 @@ const TABS = Object.entries({ locks: "Locks and waits", log: "Log" });
 const BESIDE = 560;
 
 /**
- * What is left out where the room is short, as classes in css/locks.css: each form leaves out more than the one before.
- * With it, how high the graph of waits is at the most.
+ * The forms of the diagram, from the fullest to the shortest. Each has its classes in css/locks.css, and the maximum
+ * height of the wait-for graph.
  * @type {[without: string, height: number][]}
  */
 const FORMS = [

@@ -22,7 +22,7 @@ import { said } from "./words.js";
 
 /** The newest slots that are drawn. */
 const SLOTS = 40;
-/** How many of the newest ballots are drawn, by the room that there is. */
+/** The numbers of ballots to try, until the table fits. */
 const BALLOTS = [Infinity, 8, 7, 6, 5, 4, 3];
 
 /** @param {HTMLElement} host @param {DiagramData<PaxosView>} data */

@@ -21,9 +21,9 @@ const SIZES = [32, 26, 21, 18, 15];
 const [WIDE, HIGH] = [0.61, 1.75];
 /** Beside the texts, and below them, stands what they are. */
 const [SIDE, KEY] = [110, 64];
-/** The tabs take so much of the height. */
+/** The height of the tabs. */
 const TABS_HIGH = 46;
-/** Among so many events the last edit is looked for. */
+/** How many recent events are searched for the last edit. */
 const RECENT = 160;
 
 /** Whether the key stands below the texts, and how many letters of each are shown. @typedef {{ key: boolean, letters: number }} Form */

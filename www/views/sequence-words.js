@@ -57,7 +57,7 @@ export function excerpt(all, at, most) {
   const letters = all.map(({ text }) => [...text]);
   const deleted = all.flatMap((piece, k) => letters[k].map(() => piece.deleted));
   const place = [...deleted.keys()].filter((k) => !deleted[k])[at] ?? deleted.length;
-  // What was written at the position follows it, so more of the stretch does.
+  // Inserted text follows the position, so show more after it than before it.
   const from = Math.max(0, Math.min(place - Math.floor(most / 3), deleted.length - most));
   const to = from + most;
   let end = 0;

@@ -363,7 +363,7 @@ impl Invariants {
 fn report_lost(found: &mut Vec<Violation>, Site { node, slot, .. }: Site, request: RequestId) {
     let RequestId { client, serial } = request;
     let text = format!(
-        "Client {client} was told that its operation {serial} is done as slot {slot}, but another \
+        "Client {client} was notified that its operation {serial} is done as slot {slot}, but another \
          value is chosen or learnt there"
     );
     report(found, NOTHING_LOST, &[node], text);

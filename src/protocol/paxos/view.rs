@@ -196,8 +196,8 @@ fn slots(paxos: &Paxos) -> Vec<SlotView> {
 }
 
 summary! {
-    /// The ballot is the node's own, if it works on one, else the one that it has promised. The
-    /// leader is -1 if there is none, and a round is 0 if there is no ballot.
+    /// Shows the node's own ballot while it runs one, and otherwise the ballot that it has promised.
+    /// Leader -1 means no leader, and round 0 means no ballot.
     fn summary(paxos: &Paxos) {
         let [first, second] = paxos.own_quorums();
         let (ballot, votes, needed) = match &paxos.proposer.attempt {

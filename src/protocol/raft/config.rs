@@ -99,7 +99,7 @@ fn insert(set: &mut Vec<NodeId>, node: NodeId) {
     }
 }
 
-/// A heading with its nodes, or nothing if there are none.
+/// Formats a heading and its nodes. An empty list gives an empty string.
 fn list(heading: &str, nodes: &[NodeId]) -> String {
     if nodes.is_empty() { String::new() } else { format!("{heading} {}", joined(nodes, ",")) }
 }

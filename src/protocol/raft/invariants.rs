@@ -329,7 +329,7 @@ impl LogMonitor {
         if let Some((of, (request, decided))) = lower.rev().find(|(_, (_, decided))| lacks(decided))
         {
             let text = format!(
-                "Client {} was told that its operation {} is done, but node {node}, the leader of term \
+                "Client {} was notified that its operation {} is done, but node {node}, the leader of term \
                  {term}, does not have it as entry {}",
                 request.client, request.serial, decided.index
             );

@@ -114,7 +114,7 @@ export const free = {
       seed,
       nodes: protocol === "pbft" ? 4 : 5,
       ...varied,
-      // Signatures take ten times as long to compute as MACs, and the first chart would be late.
+      // Signatures take much longer to compute than MACs, and the first chart would be late.
       options: { ...(protocol === "pbft" && { auth: "macs" }), ...varied.options },
       clients: { count: CLIENTS, ...varied.clients },
       script: fault === "crash" ? [{ at_ms: END_MS / 4, do: "crash", node: 0 }] : [],
