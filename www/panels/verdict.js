@@ -18,7 +18,7 @@ export function drawVerdict(run) {
   const now = violations.filter((violation) => violation.event < position);
   const [first] = now.length ? now : violations;
   if (first) {
-    const more = violations.length > 1 ? `and ${counted(violations.length - 1, "more violation")}` : "";
+    const more = violations.length > 1 ? `${counted(violations.length - 1, "more violation")}.` : "";
     const words = brokenWords(first.invariant);
     return html`<span class="broken"
         >✕
