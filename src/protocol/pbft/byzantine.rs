@@ -5,6 +5,7 @@
 use super::conduct::{Held, Liar, Way};
 use super::outbox::Outbox;
 use super::plan::Plan;
+use super::receive::ValidInput;
 use super::{
     Answer, Authentication, Body, Certificate, Checkpoint, Claim, Digest, Message, Milestone, Note,
     Party, Pbft, Phase, PrePrepare, Replicas, Reply, Request, Sealed, State, Timer, ViewChange,
@@ -32,8 +33,20 @@ impl Outbox<'_> {
         Some(Faulty { replica, liar, out: self.effects })
     }
 
+    /// Shows an input to the replica's liar, if it has one. Returns true if the input is only for
+    /// the liar. Otherwise the replica processes it next, as a correct one does.
+    #[inline]
+    pub fn is_taken_by_liar(&mut self, replica: &mut Pbft, input: &ValidInput) -> bool {
+        if let ValidInput::Conduct(conduct) = *input {
+            replica.disk.faulty |= !conduct.is_honest();
+            self.set_conduct(replica, conduct);
+            return true;
+        }
+        self.faulty(replica).is_some_and(|mut faulty| faulty.take(input))
+    }
+
     /// The replica misbehaves in these ways from now on, or no longer.
-    pub fn set_conduct(&mut self, replica: &Pbft, conduct: Conduct) {
+    fn set_conduct(&mut self, replica: &Pbft, conduct: Conduct) {
         if conduct.is_honest() {
             let held = self.liar.take().map(|liar| liar.held).unwrap_or_default();
             held.into_iter().for_each(|(_, held)| send_now(held, self.effects));
@@ -47,34 +60,6 @@ impl Outbox<'_> {
             for to in replica.others.iter() {
                 self.effects.send(*to, Message::Note(Arc::clone(&whisper)));
             }
-        }
-    }
-
-    /// Another faulty replica looks for allies.
-    pub fn on_whisper(&mut self, replica: &Pbft, from: NodeId, back: bool) {
-        let Some(liar) = self.liar.as_mut().filter(|liar| liar.does(Way::Collude)) else {
-            return self.ignore("a message for liars only");
-        };
-        liar.allies.add(from);
-        if !back {
-            let note = Note::Whisper { back: true };
-            let sealed = Arc::new(replica.seal_for(Party::Replica(from), note));
-            for node in replica.nodes_of(from) {
-                self.effects.send(node, Message::Note(Arc::clone(&sealed)));
-            }
-        }
-    }
-
-    /// Sends what has been held back long enough.
-    pub fn send_held(&mut self, now: Micros) {
-        let Some(liar) = &mut self.liar else { return };
-        while liar.held.front().is_some_and(|(until, _)| *until <= now)
-            && let Some((_, held)) = liar.held.pop_front()
-        {
-            send_now(held, self.effects);
-        }
-        if let Some((until, _)) = liar.held.front() {
-            self.effects.set_timer(Timer::Late, until.since(now));
         }
     }
 
@@ -257,15 +242,57 @@ impl Faulty<'_> {
         self.liar.held.push_back((self.replica.now + after, held));
     }
 
-    // Messages that arrive.
+    /// Sends what has been held back long enough.
+    fn send_held(&mut self) {
+        let (held, now) = (&mut self.liar.held, self.replica.now);
+        while held.front().is_some_and(|(until, _)| *until <= now)
+            && let Some((_, due)) = held.pop_front()
+        {
+            send_now(due, self.out);
+        }
+        if let Some((until, _)) = held.front() {
+            self.out.set_timer(Timer::Late, until.since(now));
+        }
+    }
 
-    /// Reacts to a message before the replica does.
-    pub fn on_message(&mut self, message: &Message) {
+    // Inputs.
+
+    /// Reacts to an input before the replica does. Returns true if the input is only for the liar.
+    fn take(&mut self, input: &ValidInput) -> bool {
+        match input {
+            ValidInput::Message(message) => return self.take_message(message),
+            ValidInput::Request(request) => self.reply_early(request),
+            ValidInput::Timer(Timer::Late) => self.send_held(),
+            _ => {}
+        }
+        matches!(input, ValidInput::Timer(Timer::Late))
+    }
+
+    fn take_message(&mut self, message: &Message) -> bool {
         self.remember(message);
         match message {
             Message::Relay(request) if self.replica.is_primary() => self.reply_early(request),
             Message::PrePrepare(sealed) => self.on_pre_prepare(sealed.sender(), sealed.body()),
+            Message::Note(sealed) if self.does(Way::Collude) => {
+                if let Note::Whisper { back } = *sealed.body() {
+                    self.on_whisper(sealed.sender(), back);
+                    return true;
+                }
+            }
             _ => {}
+        }
+        false
+    }
+
+    /// Another faulty replica looks for allies.
+    fn on_whisper(&mut self, from: NodeId, back: bool) {
+        self.liar.allies.add(from);
+        if !back {
+            let note = Note::Whisper { back: true };
+            let sealed = Arc::new(self.replica.seal_for(Party::Replica(from), note));
+            for node in self.replica.nodes_of(from) {
+                self.out.send(node, Message::Note(Arc::clone(&sealed)));
+            }
         }
     }
 
@@ -359,7 +386,7 @@ impl Faulty<'_> {
     // Clients.
 
     /// Sends a client a wrong reply before the replicas have agreed on anything.
-    pub fn reply_early(&mut self, request: &Request) {
+    fn reply_early(&mut self, request: &Request) {
         if self.does(Way::WrongReply) {
             let result = self.replica.machine().query(request.op());
             let (view, id) = (self.replica.disk.view, request.id());

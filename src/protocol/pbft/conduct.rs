@@ -39,7 +39,7 @@ pub enum Way {
     /// what the view changes show.
     #[describe("hides the requests that it prepared")]
     LieViewChange,
-    /// It announces checkpoints of a state that nobody else has, and hands that state out.
+    /// It announces checkpoints of a state that nobody else has, and sends that state to others.
     #[describe("announces false checkpoints")]
     FalseCheckpoint,
     /// It tells clients a wrong result, before the replicas have agreed on anything.

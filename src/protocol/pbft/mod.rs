@@ -50,6 +50,7 @@ mod options;
 mod outbox;
 mod plan;
 mod proof;
+mod receive;
 mod refusals;
 mod replicas;
 mod request;
