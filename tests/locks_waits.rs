@@ -8,7 +8,7 @@ fn asks(at_ms: u64, client: u64, op: Value) -> Value {
     json!({ "at_ms": at_ms, "do": "request", "client": client, "op": op })
 }
 
-/// Three nodes, of which node 0 leads first, and what hands do.
+/// Three nodes, of which node 0 leads first, and a script.
 fn runs(options: &Value, mut script: Vec<Value>) -> Report {
     script.push(json!({ "at_ms": 60, "do": "timeout", "node": 0, "timer": "election" }));
     script.sort_by_key(|entry| entry["at_ms"].as_u64());

@@ -1,6 +1,6 @@
 //! The detector of deadlocks against one that looks at every edge of the whole graph.
 
-use super::desk::Desk;
+use super::fixture::Fixture;
 use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, ClientId, Draws};
 use synod::protocol::locks::{Fact, LockTable, Options, Victim};
@@ -39,23 +39,23 @@ fn is_stuck(edges: &BTreeMap<ClientId, BTreeSet<ClientId>>, client: ClientId) ->
 }
 
 /// One of the things that clients do, at random.
-fn act(desk: &mut Desk, rng: &mut Draws, clients: u64, locks: u64) -> ClientId {
+fn act(fixture: &mut Fixture, rng: &mut Draws, clients: u64, locks: u64) -> ClientId {
     let client = rng.between(0, clients - 1) as ClientId;
     let lock = rng.between(0, locks - 1);
     let shared = if rng.between(0, 2) == 0 { r#", {"mode": "shared"}"# } else { "" };
     // One that waits mostly goes on waiting.
-    let waits = desk.table().wait_of(client).map(|wait| wait.serial);
+    let waits = fixture.table().wait_of(client).map(|wait| wait.serial);
     match (rng.between(0, 19), waits) {
         (0, Some(serial)) => {
-            desk.propose(&synod::protocol::locks::LockOp::EndWait { client, serial })
+            fixture.propose(&synod::protocol::locks::LockOp::EndWait { client, serial })
         }
-        (1, _) => desk.expire(client),
+        (1, _) => fixture.expire(client),
         (_, Some(_)) => {}
         (2..8, None) => {
-            desk.ask(client, &format!(r#"{{"release": ["l{lock}"]}}"#));
+            fixture.ask(client, &format!(r#"{{"release": ["l{lock}"]}}"#));
         }
         _ => {
-            desk.ask(client, &format!(r#"{{"acquire": ["l{lock}"{shared}]}}"#));
+            fixture.ask(client, &format!(r#"{{"acquire": ["l{lock}"{shared}]}}"#));
         }
     }
     client
@@ -67,14 +67,14 @@ fn finds_a_circle_where_there_is_one_and_nowhere_else() {
     for seed in 0..300 {
         let mut rng = Draws::new(Chance::from_seed(seed));
         let options = Options { detect: false, ..Options::default() };
-        let mut desk = Desk::new(options);
+        let mut fixture = Fixture::new(options);
         let (clients, locks) = (rng.between(2, 12), rng.between(1, 8));
         for _ in 0..60 {
-            let client = act(&mut desk, &mut rng, clients, locks);
-            let edges = edges(desk.table());
+            let client = act(&mut fixture, &mut rng, clients, locks);
+            let edges = edges(fixture.table());
             let stuck: Vec<_> = edges.keys().filter(|one| is_stuck(&edges, **one)).collect();
             // The search assumes that every cycle contains the client from which it starts.
-            let cycle = desk.table().cycle_from(client);
+            let cycle = fixture.table().cycle_from(client);
             if is_stuck(&edges, client) {
                 let cycle = cycle.unwrap_or_else(|| panic!("seed {seed}: {edges:?}"));
                 assert_eq!(cycle[0], client);
@@ -103,14 +103,14 @@ fn no_circle_outlives_a_request_and_every_victim_is_on_one() {
         let mut rng = Draws::new(Chance::from_seed(seed).of(1));
         let victim = [Victim::Youngest, Victim::FewestLocks, Victim::Requester];
         let options = Options { victim: victim[rng.between(0, 2) as usize], ..Options::default() };
-        let mut desk = Desk::new(options);
+        let mut fixture = Fixture::new(options);
         let (clients, locks) = (rng.between(2, 12), rng.between(1, 8));
         for _ in 0..150 {
-            act(&mut desk, &mut rng, clients, locks);
-            let edges = edges(desk.table());
+            act(&mut fixture, &mut rng, clients, locks);
+            let edges = edges(fixture.table());
             let stuck = edges.keys().find(|client| is_stuck(&edges, **client));
             assert_eq!(stuck, None, "seed {seed}: {edges:?}");
-            for fact in desk.facts.drain(..) {
+            for fact in fixture.facts.drain(..) {
                 if let Fact::Deadlock { cycle, victim } = fact {
                     assert!(cycle.len() > 1 && cycle.contains(&victim));
                     victims += 1;
@@ -127,36 +127,36 @@ fn a_victim_loses_its_wait_and_nothing_else() {
         [(Victim::Youngest, 2), (Victim::FewestLocks, 1), (Victim::Requester, 0)]
     {
         let options = Options { victim: policy, ..Options::default() };
-        let mut desk = Desk::new(options);
-        desk.granted(0, r#"{"acquire": ["a"]}"#);
-        desk.granted(0, r#"{"acquire": ["a0"]}"#);
-        desk.granted(1, r#"{"acquire": ["b"]}"#);
-        desk.granted(2, r#"{"acquire": ["c"]}"#);
-        desk.granted(2, r#"{"acquire": ["c0"]}"#);
-        assert_eq!(desk.response(1, r#"{"acquire": ["c"]}"#), "waits");
-        assert_eq!(desk.response(2, r#"{"acquire": ["a"]}"#), "waits");
-        assert_eq!(desk.response(0, r#"{"acquire": ["b"]}"#), "waits");
-        let (victim, error) = desk.answers.pop().expect("somebody is refused");
+        let mut fixture = Fixture::new(options);
+        fixture.granted(0, r#"{"acquire": ["a"]}"#);
+        fixture.granted(0, r#"{"acquire": ["a0"]}"#);
+        fixture.granted(1, r#"{"acquire": ["b"]}"#);
+        fixture.granted(2, r#"{"acquire": ["c"]}"#);
+        fixture.granted(2, r#"{"acquire": ["c0"]}"#);
+        assert_eq!(fixture.response(1, r#"{"acquire": ["c"]}"#), "waits");
+        assert_eq!(fixture.response(2, r#"{"acquire": ["a"]}"#), "waits");
+        assert_eq!(fixture.response(0, r#"{"acquire": ["b"]}"#), "waits");
+        let (victim, error) = fixture.answers.pop().expect("somebody is refused");
         assert_eq!(victim, expected, "{policy:?}");
-        assert_eq!(super::desk::json(&error), r#"{"refused":{"deadlock":[0,1,2]}}"#);
-        assert!(desk.answers.is_empty());
-        let waiting = (0..3).filter(|client| desk.table().wait_of(*client).is_some());
+        assert_eq!(super::fixture::json(&error), r#"{"refused":{"deadlock":[0,1,2]}}"#);
+        assert!(fixture.answers.is_empty());
+        let waiting = (0..3).filter(|client| fixture.table().wait_of(*client).is_some());
         assert_eq!(waiting.count(), 2);
-        let holds = |client| desk.table().session(client).map(|session| session.holds.len());
+        let holds = |client| fixture.table().session(client).map(|session| session.holds.len());
         assert_eq!([holds(0), holds(1), holds(2)], [Some(2), Some(1), Some(2)]);
     }
 }
 
 #[test]
 fn a_long_queue_costs_the_search_nothing_and_is_named_where_it_matters() {
-    let mut desk = Desk::new(Options::default());
-    desk.granted(0, r#"{"acquire": ["a", {"mode": "shared"}]}"#);
-    desk.granted(1, r#"{"acquire": ["b"]}"#);
+    let mut fixture = Fixture::new(Options::default());
+    fixture.granted(0, r#"{"acquire": ["a", {"mode": "shared"}]}"#);
+    fixture.granted(1, r#"{"acquire": ["b"]}"#);
     // Client 2 wants a alone; client 1 could share it with 0, but must not overtake 2.
-    assert_eq!(desk.response(2, r#"{"acquire": ["a"]}"#), "waits");
-    assert_eq!(desk.response(1, r#"{"acquire": ["a", {"mode": "shared"}]}"#), "waits");
-    assert_eq!(desk.response(0, r#"{"acquire": ["b"]}"#), "waits");
-    let cycle = desk.facts.iter().find_map(|fact| match fact {
+    assert_eq!(fixture.response(2, r#"{"acquire": ["a"]}"#), "waits");
+    assert_eq!(fixture.response(1, r#"{"acquire": ["a", {"mode": "shared"}]}"#), "waits");
+    assert_eq!(fixture.response(0, r#"{"acquire": ["b"]}"#), "waits");
+    let cycle = fixture.facts.iter().find_map(|fact| match fact {
         Fact::Deadlock { cycle, .. } => Some(cycle.to_vec()),
         _ => None,
     });

@@ -24,6 +24,7 @@
 //! locks. A client has one request at a time. An upgraded lock stays exclusive until it is
 //! released.
 
+mod broken;
 mod client;
 mod clocks;
 mod fact;

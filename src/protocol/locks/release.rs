@@ -1,9 +1,8 @@
 //! Releasing locks: at the holder's request, or when its session expires.
 
 use super::table::{LockTable, Step};
-use super::{Error, Fact, LockOp, LockOutput, Mutant, Session, WaitEnd};
-use crate::base::{ClientId, RequestId};
-use crate::protocol::machine::Answer;
+use super::{Error, Fact, Hold, LockOutput, Mutant, Session, WaitEnd};
+use crate::base::ClientId;
 use std::sync::Arc;
 
 impl LockTable {
@@ -14,28 +13,31 @@ impl LockTable {
         name: &Arc<str>,
         token: Option<u64>,
     ) -> Result<LockOutput, Error> {
-        let unchecked = step.options.is(Mutant::ReleaseUnchecked);
-        let expired = self.session(client).is_some_and(|session| session.expired);
-        if expired && !unchecked {
-            return Err(Error::Expired);
-        }
-        let lock = self.lock(name).ok_or(Error::NotHeld)?;
-        let holder = lock.holders.first().map_or(client, |hold| hold.client);
         // Only the holder may release a lock, and only with the right token. A late request or
         // another client's request must not free the current holder's lock.
-        let hold = match lock.hold_of(client) {
-            Some(hold) => *hold,
-            None if unchecked => *lock.hold_of(holder).ok_or(Error::NotHeld)?,
-            None => return Err(Error::NotHolder { holder }),
+        let hold = match step.options.is(Mutant::ReleaseUnchecked) {
+            true => self.any_hold(client, name)?,
+            false => self.own_hold(client, name, token)?,
         };
-        if !unchecked && token.is_some_and(|token| token != hold.token) {
-            return Err(Error::OtherToken { token: hold.token });
-        }
-        // With the mutant, the client may have no session.
+        // A client without a session has none to renew.
         let _ = self.renew_session(step, client);
         let left = hold.count - 1;
         self.release_hold(step, name, hold.client, left, Some(client));
         Ok(LockOutput::Released { lock: Arc::clone(name), left })
+    }
+
+    /// The client's hold on a lock, if its session is alive and the token is the hold's.
+    fn own_hold(&self, client: ClientId, name: &str, token: Option<u64>) -> Result<Hold, Error> {
+        if self.session(client).is_some_and(|session| session.expired) {
+            return Err(Error::Expired);
+        }
+        let lock = self.lock(name).ok_or(Error::NotHeld)?;
+        let holder = lock.holders.first().map_or(client, |hold| hold.client);
+        let hold = *lock.hold_of(client).ok_or(Error::NotHolder { holder })?;
+        match token {
+            Some(token) if token != hold.token => Err(Error::OtherToken { token: hold.token }),
+            _ => Ok(hold),
+        }
     }
 
     /// Lowers a client's hold count to `left`. At zero, the lock goes to the next waiters.
@@ -83,24 +85,5 @@ impl LockTable {
         for name in std::mem::take(&mut session.holds) {
             self.release_hold(step, &name, client, 0, None);
         }
-    }
-
-    /// For the mutant: each replica first ends the sessions that are over by its own clock.
-    pub(super) fn execute_by_own_clock(
-        &mut self,
-        step: &mut Step,
-        id: RequestId,
-        op: &LockOp,
-    ) -> Answer<LockOutput> {
-        let holders = self.sessions().filter(|(_, it)| !it.expired && !it.holds.is_empty());
-        let due = holders.filter(|(client, it)| self.mutant.of(*client) + it.ttl < step.now);
-        let mut due: Vec<ClientId> = due.map(|(client, _)| client).collect();
-        due.sort_unstable();
-        due.into_iter().for_each(|client| self.expire(step, client));
-        let answer = self.execute(step, id, op);
-        for (client, _) in self.sessions.iter().filter(|(_, it)| it.renewed == step.index) {
-            self.mutant.note(*client, step.now);
-        }
-        answer
     }
 }

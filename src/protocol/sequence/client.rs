@@ -34,9 +34,12 @@ impl Memory {
 pub(super) const WORKLOADS: &[&str] = &["typing", "one_place", "revising"];
 
 /// The words that clients type. Each client starts at a different word.
-const WORDS: &str = "every harbour keeps a lamp for late ships, and nobody asks which of them came \
-    first. Tides write over sand; we read what remains. ";
-const WORD_COUNT: u64 = 24;
+#[rustfmt::skip]
+const WORDS: [&str; 24] = [
+    "every ", "harbour ", "keeps ", "a ", "lamp ", "for ", "late ", "ships, ", "and ", "nobody ",
+    "asks ", "which ", "of ", "them ", "came ", "first. ", "Tides ", "write ", "over ", "sand; ",
+    "we ", "read ", "what ", "remains. ",
+];
 
 /// `typing`: writes words at a cursor, deletes some letters, and sometimes moves the cursor.
 /// `one_place`: all clients write at the start. `revising`: deletes and undoes as much as it
@@ -50,8 +53,8 @@ pub(super) fn workload(
 ) -> Op {
     let part = rng.between(0, 99);
     let place = rng.between(0, u64::from(memory.len)) as u32;
-    let word = (u64::from(client) * 5 + n) % WORD_COUNT;
-    let text = WORDS.split_inclusive(' ').nth(word as usize).unwrap_or_default().into();
+    let word = (u64::from(client) * 5 + n) % WORDS.len() as u64;
+    let text = WORDS[word as usize].into();
     let typed = Op::Insert(Insert { at: None, text });
     let erased = Op::Delete(Delete { at: None, len: 1 + part as u32 % 6 });
     match (workload, part) {

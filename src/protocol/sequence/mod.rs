@@ -24,6 +24,7 @@
 //! removed. If a client retries at another node, both nodes may apply its edit. No node loses its
 //! disk twice within one microsecond of its clock.
 
+mod broken;
 mod client;
 mod edit;
 mod edits;

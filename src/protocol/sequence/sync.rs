@@ -1,6 +1,7 @@
 //! Replication. A node applies edits as they arrive, and finds lost ones by comparing version
 //! vectors (Demers et al. 1987, anti-entropy by push and pull).
 
+use super::broken::renumbered;
 use super::state::{Out, Sequence, Timer};
 use super::{Change, Message, Milestone, Mutant, Summary, Way};
 use crate::base::NodeId;
@@ -78,8 +79,11 @@ impl Sequence {
     fn receive_edits(&mut self, from: NodeId, way: Way, edits: &[Edit], out: &mut Out) {
         // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
         // duplicate by its id.
-        let edits =
-            if self.options.is(Mutant::AppliedTwice) { &self.renumbered(edits) } else { edits };
+        let edits = if self.options.is(Mutant::AppliedTwice) {
+            &renumbered(edits, &self.known)
+        } else {
+            edits
+        };
         let is_known = |edit: &Edit| {
             let end = edit.id.seq.saturating_add(edit.len);
             end <= self.known.of(edit.id.replica)
@@ -109,18 +113,5 @@ impl Sequence {
             changes: patches.iter().map(Change::of).collect(),
             waiting,
         });
-    }
-
-    /// For the mutant: renumbers edits so that duplicates look new.
-    fn renumbered(&self, edits: &[Edit]) -> Vec<Edit> {
-        let mut counts = self.known.clone();
-        let mut renumbered = edits.to_vec();
-        for edit in &mut renumbered {
-            let author = edit.id.replica;
-            edit.id.seq = edit.id.seq.max(counts.of(author));
-            let next = edit.id.seq.saturating_add(edit.len);
-            counts.set(author, next);
-        }
-        renumbered
     }
 }

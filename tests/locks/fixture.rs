@@ -1,4 +1,4 @@
-//! A table of locks on a desk: commands are applied one by one, and nothing else happens.
+//! A lock table without a cluster: a test applies commands one by one, and nothing else happens.
 
 use std::collections::BTreeMap;
 use synod::base::{ClientId, Micros, RequestId};
@@ -6,7 +6,7 @@ use synod::protocol::locks::{Fact, LockOp, LockOutput, LockTable, Options};
 use synod::protocol::machine::{INTERNAL, Outcome, Replicated, StateMachine, Step};
 
 #[derive(Default)]
-pub struct Desk {
+pub struct Fixture {
     pub options: Options,
     pub state: Replicated<LockTable>,
     pub index: u64,
@@ -25,9 +25,9 @@ pub fn json(output: &LockOutput) -> String {
     serde_json::to_string(output).expect("JSON")
 }
 
-impl Desk {
-    pub fn new(options: Options) -> Desk {
-        Desk { options, ..Desk::default() }
+impl Fixture {
+    pub fn new(options: Options) -> Fixture {
+        Fixture { options, ..Fixture::default() }
     }
 
     pub fn table(&self) -> &LockTable {
