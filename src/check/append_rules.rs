@@ -9,7 +9,7 @@
 //! - Any other update waits until its return. It then makes the value unread, or it counts as overwritten by the last
 //!   write, if it was open at that time.
 
-use super::guided::{Guided, Lanes, Moves, NEVER, Rules, Standing, State};
+use super::guided::{Guided, Lanes, Moves, NEVER, Reached, Rules, State};
 use super::timeline::Span;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -156,11 +156,11 @@ impl Rules for Appends<'_> {
         &mut self.lanes
     }
 
-    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Standing {
+    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Reached {
         let [all] = &self.lanes;
         let read_by = all.deadline(READS, NEVER);
         if read_by == NEVER {
-            return Standing::Finished;
+            return Reached::Finished;
         }
         let deadline = all.deadline(UPDATES, read_by);
         let [from, to, length, covered] = state;
@@ -169,7 +169,7 @@ impl Rules for Appends<'_> {
             Some(read) => _ = moves.accepts(&[read], [from, to, length, covered & !OVERWRITTEN]),
             None => self.offer_updates(state, [deadline, read_by], moves),
         }
-        Standing::Before(deadline)
+        Reached::Before(deadline)
     }
 
     /// An overwritten update comes directly before the write that overwrote it.

@@ -1,6 +1,7 @@
 //! Sequential specifications of lists, sets and queues.
 
 use super::append_rules::{self, Verb};
+use super::drains;
 use super::guided::Guided;
 use super::model::{Layers, Model, Timed};
 use super::timeline::Span;
@@ -228,7 +229,19 @@ pub enum QueueCall {
     /// Puts a value in.
     Enqueue(String, i64),
     /// Takes a value out.
-    Dequeue(String),
+    Dequeue {
+        /// The name of the queue.
+        queue: String,
+        /// Whether it comes after the previous call of the history, as the values of one drain do.
+        follows: bool,
+    },
+}
+
+impl QueueCall {
+    /// A dequeue that is not part of a drain.
+    pub fn dequeue(queue: String) -> QueueCall {
+        QueueCall::Dequeue { queue, follows: false }
+    }
 }
 
 impl Model for Queue {
@@ -259,14 +272,14 @@ impl Model for Queue {
                 };
                 Some(([&held[..at], &[*value], &held[at..]].concat().into(), gone))
             }
-            (QueueCall::Dequeue(_), Some(None)) => (held.len() == gone).then(|| self.init()),
-            (QueueCall::Dequeue(_), Some(Some(value))) => match self {
+            (QueueCall::Dequeue { .. }, Some(None)) => (held.len() == gone).then(|| self.init()),
+            (QueueCall::Dequeue { .. }, Some(Some(value))) => match self {
                 Queue::InOrder => (held.first() == Some(value)).then(|| without(0)),
                 Queue::Unordered if held.len() == gone => None,
                 Queue::Unordered => held.binary_search(value).ok().map(without),
             },
-            (QueueCall::Dequeue(_), None) if held.len() == gone => Some(state.clone()),
-            (QueueCall::Dequeue(_), None) => Some(match self {
+            (QueueCall::Dequeue { .. }, None) if held.len() == gone => Some(state.clone()),
+            (QueueCall::Dequeue { .. }, None) => Some(match self {
                 Queue::InOrder => without(0),
                 Queue::Unordered => (Arc::clone(held), gone + 1),
             }),
@@ -293,14 +306,17 @@ impl Model for Queue {
     }
 
     /// Detects a value that was dequeued more often than it was enqueued. Also detects lost values: the queue was
-    /// empty, and more values are missing than dequeues without a response can explain.
+    /// empty, and more values are missing than dequeues without a response can explain. In a FIFO queue it
+    /// detects a drain whose values are in the wrong order.
     fn miscounts<'a>(
         &self,
         asked: impl Iterator<Item = Timed<'a, QueueCall, Option<i64>>>,
     ) -> bool {
         let asked: Vec<_> = asked.collect();
+        let is_misordered = matches!(self, Queue::InOrder) && drains::misordered(&asked).is_some();
         // A lost value is still missing the last time that a dequeue finds the queue empty.
-        let empty = asked.iter().filter(|it| matches!(it, (QueueCall::Dequeue(_), Some(None), _)));
+        let empty =
+            asked.iter().filter(|it| matches!(it, (QueueCall::Dequeue { .. }, Some(None), _)));
         let empty =
             empty.filter_map(|(_, _, (called, returned))| Some((*called, (*returned)?))).max();
         // For each value, enqueues minus dequeues: in total, and at least when the queue was empty.
@@ -313,9 +329,9 @@ impl Model for Queue {
                 i64::from(empty.zip(returned).is_some_and(|((start, _), at)| at < start));
             let (value, in_total, by_then) = match (op, outcome) {
                 (QueueCall::Enqueue(_, value), _) => (value, 1, had_ended),
-                (QueueCall::Dequeue(_), Some(Some(value))) => (value, -1, -had_begun),
-                (QueueCall::Dequeue(_), Some(None)) => continue,
-                (QueueCall::Dequeue(_), None) => {
+                (QueueCall::Dequeue { .. }, Some(Some(value))) => (value, -1, -had_begun),
+                (QueueCall::Dequeue { .. }, Some(None)) => continue,
+                (QueueCall::Dequeue { .. }, None) => {
                     unknown += had_begun;
                     continue;
                 }
@@ -323,7 +339,8 @@ impl Model for Queue {
             *total.entry(*value).or_insert(0) += in_total;
             *left.entry(*value).or_insert(0) += by_then;
         }
-        total.values().any(|count| *count < 0)
+        is_misordered
+            || total.values().any(|count| *count < 0)
             || left.values().filter(|count| **count > 0).sum::<i64>() > unknown
     }
 
@@ -333,7 +350,7 @@ impl Model for Queue {
 
     fn part<'a>(&self, op: &'a QueueCall) -> &'a str {
         match op {
-            QueueCall::Enqueue(key, _) | QueueCall::Dequeue(key) => key,
+            QueueCall::Enqueue(key, _) | QueueCall::Dequeue { queue: key, .. } => key,
         }
     }
 }
@@ -371,7 +388,7 @@ mod tests {
             calls.iter().try_fold(model.init(), step).is_some()
         };
         let put = |value| (QueueCall::Enqueue("q".into(), value), None);
-        let take = |answer| (QueueCall::Dequeue("q".into()), answer);
+        let take = |answer| (QueueCall::dequeue("q".into()), answer);
         let two = [put(7), put(3)];
         let then = |more: &[_]| [&two[..], more].concat();
         assert!(after(Queue::InOrder, &then(&[take(Some(Some(7)))])));

@@ -193,9 +193,11 @@ mod tests {
         let mut stack: Vec<(u32, Option<SetId>)> = Vec::new();
         let (mut returned, mut open) = (BTreeSet::new(), BTreeSet::new());
         let mut last = (done.open(), (BTreeSet::new(), BTreeSet::new()));
-        for _ in 0..50_000 {
+        for step in 0..50_000 {
             let far = if rng.between(0, 9) == 0 { u32::MAX } else { 0 };
-            match rng.between(0, 4) {
+            // The sets grow and shrink in turn, so that the same set is reached in several ways.
+            let is_growing = step / 500 % 2 == 0;
+            match rng.between(0, if is_growing { 4 } else { 7 }) {
                 0 | 1 => {
                     let rank = done.low + rng.between(0, 3) as u32;
                     if returned.insert(rank) {

@@ -16,6 +16,9 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
     let refused = |what: &str| Err(InvalidValue::new("", what, EXPECTED));
     match bytes {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => refused("a text in UTF-32"),
+        [1..=0x7f, 0, 0, 0, 1..=0x7f, 0, 0, 0, ..] | [0, 0, 0, 1..=0x7f, 0, 0, 0, 1..=0x7f, ..] => {
+            refused("a text in UTF-32")
+        }
         [0x1f, 0x8b, ..] | [b'P', b'K', 3, 4, ..] | [0x28, 0xb5, 0x2f, 0xfd, ..] => {
             let expected = "a text: unpack the file first";
             Err(InvalidValue::new("", "a packed file", expected))
@@ -86,6 +89,8 @@ mod tests {
         let old = error(b"{\n\"key\": \"\xe9\"}");
         assert!(old.starts_with("line 2: found the byte E9, as in Windows-1252"), "{old}");
         assert!(error(b"\xff\xfe\0\0a\0\0\0").contains("UTF-32"));
+        assert!(error(b"{\0\0\0:\0\0\0").contains("UTF-32"));
+        assert!(error(b"\0\0\0{\0\0\0:").contains("UTF-32"));
         assert!(error(b"a\rb\r\n\xe9").starts_with("line 3"));
         assert!(error(b"\xff\xfea\0\n\0\0\xd8b\0").starts_with("line 2: found incomplete UTF-16"));
         assert!(error(b"\x1f\x8b\x08").contains("packed"));

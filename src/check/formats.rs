@@ -128,16 +128,16 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Record, Inval
         && let Ok(log) = Log::of_lines(text)
         && !log.operations.is_empty()
     {
-        return from_log::record(&log, Written::Lines, overrides);
+        return from_log::record(log, (text, Written::Lines), overrides);
     }
     if start.is_json() && !is_list && has("message") && !has("process") {
         let log = Log::of_messages(text)?;
         if !log.operations.is_empty() {
-            return from_log::record(&log, Written::Lines, overrides);
+            return from_log::record(log, (text, Written::Messages), overrides);
         }
     }
     if !names.is_empty() && (!start.is_json() || has("type") && !has("client")) {
-        return from_log::record(&Log::of_maps(text)?, Written::Maps, overrides);
+        return from_log::record(Log::of_maps(text)?, (text, Written::Maps), overrides);
     }
     if has("op") && has("process") || has("model") && !is_list && start.peek().is_some() {
         return table::read_json(text, is_list, overrides);
@@ -158,7 +158,7 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Record, Inval
     }
     let log = Log::of_lines(text)?;
     if !log.operations.is_empty() {
-        return from_log::record(&log, Written::Lines, overrides);
+        return from_log::record(log, (text, Written::Lines), overrides);
     }
     if is_list {
         let history = InvalidValue::read_text(text)

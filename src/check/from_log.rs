@@ -2,6 +2,7 @@
 
 use super::document::{Ending, Entry, Kind, OPERATIONS_MAX};
 use super::formats::Overrides;
+use super::jepsen::BadLine;
 use super::log::{Log, Logged, Outcome};
 use super::reading::Reading;
 use super::recognise::{Features, Sample, first_mismatch, recognise};
@@ -16,14 +17,30 @@ pub(super) enum Written {
     Lines,
     /// In maps.
     Maps,
+    /// In lines of JSON, each with a line of the log as its `message`.
+    Messages,
 }
 
-/// Converts a log. Infers the model unless the user has chosen one.
+impl Written {
+    fn parse(self, text: &str) -> Result<Log, BadLine> {
+        match self {
+            Written::Lines => Log::of_lines(text),
+            Written::Maps => Log::of_maps(text),
+            Written::Messages => Log::of_messages(text),
+        }
+    }
+}
+
+/// The memory of converted operations is freed in pieces of this many.
+const FREED_AT_ONCE: usize = 1 << 14;
+
+/// Converts a log that was parsed from `text`. Infers the model unless the user has chosen one.
 pub(super) fn record(
-    log: &Log,
-    written: Written,
+    parsed: Log,
+    (text, written): (&str, Written),
     overrides: Overrides<'_>,
 ) -> Result<Record, InvalidValue> {
+    let log = &parsed;
     if log.operations.len() > OPERATIONS_MAX {
         let found = format!("{} operations", log.operations.len());
         return Err(InvalidValue::new("", found, format!("{OPERATIONS_MAX} at the most")));
@@ -41,26 +58,44 @@ pub(super) fn record(
     };
     // If a line has several events, event numbers serve as times instead of line numbers.
     let in_lines = log.lines.is_sorted_by(|one, next| one < next);
-    let moment = |at: usize| if in_lines { log.lines[at] } else { at + 1 };
+    // A conversion consumes the log. The rare second one parses the text again.
+    let mut parsed = Some(parsed);
     let reading = Reading::all(model, overrides.initial, Ranks::Given, |reading| {
-        for (n, logged) in log.operations.iter().enumerate() {
-            let mut entry = entry(log, logged, keyed);
-            entry.call = moment(logged.call).into();
-            entry.end = logged.end.map(|end| moment(end).into());
-            let line = log.lines[logged.end.unwrap_or(logged.call)];
-            let at =
-                |invalid: InvalidValue| InvalidValue { path: format!("line {line}"), ..invalid };
-            reading.take(n, &entry).map_err(at)?;
-        }
-        Ok(())
+        let log = parsed.take().map_or_else(|| written.parse(text), Ok)?;
+        convert(log, (keyed, in_lines), reading)
     })?;
     let form = match (written, model) {
-        (Written::Lines, Kind::CasRegister) if !keyed => Form::RegisterLog,
-        (Written::Lines, _) => Form::Log,
+        (Written::Lines | Written::Messages, Kind::CasRegister) if !keyed => Form::RegisterLog,
+        (Written::Lines | Written::Messages, _) => Form::Log,
         (Written::Maps, Kind::TextStore) => Form::TextLog,
         (Written::Maps, _) => Form::Operations,
     };
     Ok(reading.finish(form, if in_lines { "line" } else { "" }.to_owned()))
+}
+
+/// Converts all operations, and frees their memory meanwhile. So a long history is never in memory twice.
+fn convert(
+    mut log: Log,
+    (keyed, in_lines): (bool, bool),
+    reading: &mut Reading,
+) -> Result<(), InvalidValue> {
+    let mut remaining = std::mem::take(&mut log.operations);
+    remaining.reverse();
+    let moment = |at: usize| if in_lines { log.lines[at] } else { at + 1 };
+    let count = remaining.len();
+    while let Some(logged) = remaining.pop() {
+        let (call, end) = (logged.call, logged.end);
+        let mut entry = entry(&log, logged, keyed);
+        entry.call = moment(call).into();
+        entry.end = end.map(|end| moment(end).into());
+        let line = log.lines[end.unwrap_or(call)];
+        let at = |invalid: InvalidValue| InvalidValue { path: format!("line {line}"), ..invalid };
+        reading.take(count - remaining.len() - 1, &entry).map_err(at)?;
+        if remaining.len().is_multiple_of(FREED_AT_ONCE) {
+            remaining.shrink_to_fit();
+        }
+    }
+    Ok(())
 }
 
 /// Whether every argument is a pair of a key and a value, as in Jepsen's independent tests: `[7 nil]` reads key 7, and
@@ -111,11 +146,11 @@ fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sample<'a> {
 }
 
 /// Converts an operation to an entry of a document. The caller sets its times.
-fn entry(log: &Log, logged: &Logged, keyed: bool) -> Entry {
+fn entry(log: &Log, mut logged: Logged, keyed: bool) -> Entry {
     let part = |value: &mut Value, n: usize| value.get_mut(n).map(Value::take);
-    let [mut argument, mut answer] = logged.unpacked();
+    let [mut argument, mut answer] = logged.take_values();
     let (key, argument, answer) = match keyed {
-        false => (logged.key.clone(), argument, answer),
+        false => (logged.key.take(), argument, answer),
         true => {
             let key = part(&mut argument, 0);
             let [argument, answer] = [&mut argument, &mut answer].map(|pair| part(pair, 1));

@@ -7,7 +7,7 @@
 //! The cache holds a 96-bit fingerprint of each configuration that failed. Only configurations with equally many ordered
 //! operations are compared.
 
-use super::retreat::Retreat;
+use super::eviction::Eviction;
 use super::timeline::Span;
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -121,14 +121,14 @@ pub(super) trait Rules {
     fn lanes(&mut self) -> &mut [Lanes];
 
     /// Offers the moves from a configuration, best first, until the search accepts one.
-    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Standing;
+    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Reached;
 
     /// The valid order, given the operations of all moves. Each has the state after its move.
     fn order(&self, taken: &[(u32, State)]) -> Vec<usize>;
 }
 
 /// How far a configuration has got.
-pub(super) enum Standing {
+pub(super) enum Reached {
     /// The returns before this time have a valid order.
     Before(u64),
     /// The remaining operations cannot fail.
@@ -142,14 +142,16 @@ pub(super) struct Moves<'a> {
     failed: &'a BTreeSet<u128>,
     taken: &'a mut Vec<(u32, State)>,
     /// The fingerprint of the operations in `taken`.
-    print: u128,
+    fingerprint: u128,
 }
 
 impl Moves<'_> {
     /// Offers to order some operations, which leads to `state`. Returns whether the search accepts that.
     pub(super) fn accepts(&mut self, operations: &[usize], state: State) -> bool {
-        let print = operations.iter().fold(self.print, |all, n| all ^ scramble(*n as u128));
-        let is_new = !self.failed.contains(&key(self.taken.len() + operations.len(), print, state));
+        let fingerprint =
+            operations.iter().fold(self.fingerprint, |all, n| all ^ scramble(*n as u128));
+        let is_new =
+            !self.failed.contains(&key(self.taken.len() + operations.len(), fingerprint, state));
         if is_new {
             self.taken.extend(operations.iter().map(|n| (*n as u32, state)));
         }
@@ -167,9 +169,9 @@ fn scramble(number: u128) -> u128 {
 }
 
 /// The cache key of a configuration. Keys sort by depth.
-fn key(depth: usize, print: u128, state: State) -> u128 {
+fn key(depth: usize, fingerprint: u128, state: State) -> u128 {
     let state = state.iter().fold(0, |all, part| (all << 32) | u128::from(*part));
-    ((depth as u128) << 96) | (scramble(print.wrapping_add(scramble(!state))) >> 32)
+    ((depth as u128) << 96) | (scramble(fingerprint.wrapping_add(scramble(!state))) >> 32)
 }
 
 /// The result of one step.
@@ -188,9 +190,9 @@ pub struct Guided<'a> {
     taken: Vec<(u32, State)>,
     /// The length of `taken` before each move.
     moves: Vec<u32>,
-    print: u128,
+    fingerprint: u128,
     failed: BTreeSet<u128>,
-    retreat: Retreat,
+    eviction: Eviction,
     furthest: u64,
 }
 
@@ -201,9 +203,9 @@ impl<'a> Guided<'a> {
             start,
             taken: Vec::new(),
             moves: Vec::new(),
-            print: 0,
+            fingerprint: 0,
             failed: BTreeSet::new(),
-            retreat: Retreat::default(),
+            eviction: Eviction::default(),
             furthest: 0,
         }
     }
@@ -217,9 +219,9 @@ impl<'a> Guided<'a> {
         self.failed.len() * ENTRY_BYTES
     }
 
-    /// Frees the part of the cache that the search has left behind: see [`Retreat`].
+    /// Frees the part of the cache that the search has left behind: see [`Eviction`].
     pub(super) fn trim(&mut self, limit: usize) {
-        if let Some(depth) = self.retreat.line(self.taken.len(), self.bytes(), limit) {
+        if let Some(depth) = self.eviction.depth_to_evict(self.taken.len(), self.bytes(), limit) {
             self.failed.split_off(&((depth as u128) << 96));
         }
     }
@@ -234,26 +236,27 @@ impl<'a> Guided<'a> {
     pub(super) fn step(&mut self) -> Progress {
         let depth = self.taken.len();
         let state = self.taken.last().map_or(self.start, |(_, state)| *state);
-        let mut moves = Moves { failed: &self.failed, taken: &mut self.taken, print: self.print };
+        let mut moves =
+            Moves { failed: &self.failed, taken: &mut self.taken, fingerprint: self.fingerprint };
         match self.rules.offer(state, &mut moves) {
-            Standing::Before(time) => self.furthest = self.furthest.max(time),
-            Standing::Finished => return Progress::Found(self.rules.order(&self.taken)),
-            Standing::TooWide => return Progress::TooWide,
+            Reached::Before(time) => self.furthest = self.furthest.max(time),
+            Reached::Finished => return Progress::Found(self.rules.order(&self.taken)),
+            Reached::TooWide => return Progress::TooWide,
         }
         if self.taken.len() > depth {
             self.moves.push(depth as u32);
             for (n, _) in &self.taken[depth..] {
-                self.print ^= scramble(u128::from(*n));
+                self.fingerprint ^= scramble(u128::from(*n));
                 self.rules.lanes().iter_mut().for_each(|lanes| lanes.remove(*n as usize));
             }
             return Progress::Searching;
         }
-        self.failed.insert(key(depth, self.print, state));
+        self.failed.insert(key(depth, self.fingerprint, state));
         let Some(before) = self.moves.pop() else {
             return Progress::Failed(self.furthest);
         };
         for (n, _) in self.taken.drain(before as usize..).rev() {
-            self.print ^= scramble(u128::from(n));
+            self.fingerprint ^= scramble(u128::from(n));
             self.rules.lanes().iter_mut().for_each(|lanes| lanes.restore(n as usize));
         }
         Progress::Searching

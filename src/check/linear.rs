@@ -7,7 +7,7 @@
 use self::explain::Explained;
 use super::direct::{Decision, decide};
 use super::model::Model;
-use super::walk::{SearchOp, Walk};
+use super::walk::SearchOp;
 use crate::base::{ClientId, Micros};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -439,11 +439,7 @@ impl<'a, M: Model> Searcher<'a, M> {
             self.left = rest;
             return self.follow(guided, &asked, &places);
         }
-        let mut walks = vec![Walk::new(self.model, &asked, false)];
-        if walks[0].has_opens() {
-            walks.push(Walk::new(self.model, &asked, true));
-        }
-        self.search(&mut walks, &places)
+        self.search_in_general(&asked, &places)
     }
 
     /// Finds the shortest prefix without a valid order. Returns `None` if no operation returned. The first `furthest`

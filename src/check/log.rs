@@ -33,7 +33,12 @@ pub(super) struct Logged {
 impl Logged {
     /// The argument and the result, with the fields of their objects.
     pub(super) fn unpacked(&self) -> [Value; 2] {
-        let mut values = [self.argument.clone(), self.answer.clone()];
+        self.clone().take_values()
+    }
+
+    /// Like [`Logged::unpacked`], but leaves nulls behind.
+    pub(super) fn take_values(&mut self) -> [Value; 2] {
+        let mut values = [self.argument.take(), self.answer.take()];
         for (value, packed) in values.iter_mut().zip(&self.packed) {
             packed.restore(value);
         }
@@ -333,6 +338,10 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     let stage = stage.trim_start_matches(':');
     let mut rest = Reader::in_log(&line[*end..], number);
     let value = match rest.peek() {
+        // Jepsen always writes the result, so this log was cut off. Reading `nil` could change the verdict.
+        None if stage == "ok" && matches!(*verb, ":read" | ":get" | ":dequeue" | ":generate") => {
+            return Err(wrong("a result, which may be nil"));
+        }
         None => Value::Null,
         Some(_) => match rest.value(0) {
             Ok(value) => value,

@@ -54,14 +54,14 @@ fn partners(operations: &[Operation<'_>]) -> Result<Vec<Option<usize>>, Layers> 
     for (n, operation) in operations.iter().enumerate() {
         match operation {
             (QueueCall::Enqueue(_, value), ..) if enqueues.insert(*value, n).is_none() => {}
-            (QueueCall::Dequeue(_), Some(_), _) => {}
-            (QueueCall::Dequeue(_), None, (called, None)) => pending.push((called.0, n)),
+            (QueueCall::Dequeue { .. }, Some(_), _) => {}
+            (QueueCall::Dequeue { .. }, None, (called, None)) => pending.push((called.0, n)),
             _ => return Err(Layers::Unknown),
         }
     }
     let mut partner = vec![None; operations.len()];
     for (n, operation) in operations.iter().enumerate() {
-        if let (QueueCall::Dequeue(_), Some(Some(value)), _) = operation {
+        if let (QueueCall::Dequeue { .. }, Some(Some(value)), _) = operation {
             let enqueue = enqueues.remove(value).ok_or(Layers::Broken)?;
             (partner[enqueue], partner[n]) = (Some(n), Some(enqueue));
         }

@@ -12,7 +12,7 @@
 //! A pending dequeue takes a value only if no open dequeue with a response can take it.
 
 use super::collections::{Queue, QueueCall};
-use super::guided::{Guided, Lanes, Moves, NEVER, Rules, Standing, State};
+use super::guided::{Guided, Lanes, Moves, NEVER, Reached, Rules, State};
 use super::model::Timed;
 use std::collections::BTreeMap;
 
@@ -35,10 +35,10 @@ pub(super) fn guided<'a>(
     for (op, outcome, span) in operations {
         let (kind, value) = match (op, outcome) {
             (QueueCall::Enqueue(_, value), _) => (ENQUEUES, Some(*value)),
-            (QueueCall::Dequeue(_), Some(Some(value))) => (DEQUEUES, Some(*value)),
-            (QueueCall::Dequeue(_), Some(None)) => (EMPTY, None),
-            (QueueCall::Dequeue(_), None) if span.1.is_none() => (PENDING, None),
-            (QueueCall::Dequeue(_), None) => return None,
+            (QueueCall::Dequeue { .. }, Some(Some(value))) => (DEQUEUES, Some(*value)),
+            (QueueCall::Dequeue { .. }, Some(None)) => (EMPTY, None),
+            (QueueCall::Dequeue { .. }, None) if span.1.is_none() => (PENDING, None),
+            (QueueCall::Dequeue { .. }, None) => return None,
         };
         let next = numbers.len() + 1;
         values.push(value.map_or(0, |value| *numbers.entry(value).or_insert(next)));
@@ -152,29 +152,29 @@ impl Rules for Pairs {
         &mut self.lanes
     }
 
-    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Standing {
+    fn offer(&self, state: State, moves: &mut Moves<'_>) -> Reached {
         let all = &self.lanes[0];
         let now = (u64::from(state[0]) << 32) | u64::from(state[1]);
         let due = all.first_to_return(DEQUEUES, NEVER);
         let deadline = all.deadline(EMPTY, due.map_or(NEVER, |n| all.end(n)));
         if deadline == NEVER {
-            return Standing::Finished;
+            return Reached::Finished;
         }
         if let Some(empty) = all.called_by(EMPTY, deadline).next() {
             let start = all.call(empty).max(now);
             // If the queue can be empty without another pair, no other move is better.
             if all.deadline(ENQUEUES, start) == start {
                 self.accepts(&[empty], now, moves);
-                return Standing::Before(deadline);
+                return Reached::Before(deadline);
             }
             let (times, dequeues) = (self.times(start, deadline), self.open(DEQUEUES, deadline));
             if times.len() > TIMES_MAX {
-                return Standing::TooWide;
+                return Reached::TooWide;
             }
             for mut pairs in times.into_iter().filter_map(|time| self.emptying(&dequeues, time)) {
                 pairs.push(empty);
                 if self.accepts(&pairs, now, moves) {
-                    return Standing::Before(deadline);
+                    return Reached::Before(deadline);
                 }
             }
         }
@@ -187,7 +187,7 @@ impl Rules for Pairs {
                 }
             }
         }
-        Standing::Before(deadline)
+        Reached::Before(deadline)
     }
 
     /// Gives each operation its earliest possible time, and sorts by that.

@@ -48,7 +48,7 @@ impl Reading {
         model: Kind,
         initial: &Value,
         ranks: Ranks,
-        each: impl Fn(&mut Reading) -> Result<(), InvalidValue>,
+        mut each: impl FnMut(&mut Reading) -> Result<(), InvalidValue>,
     ) -> Result<Reading, InvalidValue> {
         let mut reading = Reading::new(model, initial, ranks, false)?;
         each(&mut reading)?;

@@ -73,6 +73,8 @@ const PLACE: &str = "operations[";
 /// Makes the line number the path of an error, and moves the field name into `found`.
 fn in_line(number: u64, invalid: InvalidValue) -> InvalidValue {
     let InvalidValue { path, found, expected } = invalid;
+    // The JSON parser has seen this line alone.
+    let found = found.replace(" at line 1 column ", " at column ");
     let says_all = path.is_empty() || path.starts_with("line") || found.contains(&path);
     let found = match found.split_once(", ") {
         _ if says_all => found,

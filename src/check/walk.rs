@@ -17,8 +17,8 @@
 //! The search first tries the operations that enable the earliest return.
 
 use super::done::{Done, Key, Minimal, SetId};
+use super::eviction::Eviction;
 use super::model::Model;
-use super::retreat::Retreat;
 use super::timeline::{END, Span, Timeline};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -124,7 +124,7 @@ pub(super) struct Walk<'a, M: Model> {
     pub furthest: u32,
     /// Roughly how many bytes the configurations take.
     bytes: usize,
-    retreat: Retreat,
+    eviction: Eviction,
     pub watch: Option<Watch<M::State>>,
 }
 
@@ -172,7 +172,7 @@ impl<'a, M: Model> Walk<'a, M> {
             unseen: false,
             furthest: 0,
             bytes: 0,
-            retreat: Retreat::default(),
+            eviction: Eviction::default(),
             watch: None,
             timeline,
         };
@@ -209,9 +209,10 @@ impl<'a, M: Model> Walk<'a, M> {
         self.bytes + self.done.shared_bytes()
     }
 
-    /// Frees the part of the cache that the search has left behind: see [`Retreat`].
+    /// Frees the part of the cache that the search has left behind: see [`Eviction`].
     pub(super) fn trim(&mut self, limit: usize) {
-        let Some(line) = self.retreat.line(self.done.low() as usize, self.bytes, limit) else {
+        let Some(line) = self.eviction.depth_to_evict(self.done.low() as usize, self.bytes, limit)
+        else {
             return;
         };
         let (model, bytes) = (self.model, &mut self.bytes);

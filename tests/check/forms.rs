@@ -199,7 +199,7 @@ fn a_byte_order_mark_does_no_harm_and_long_errors_are_cut() {
 }
 
 #[test]
-fn blamed_answers_that_read_the_same_are_told_apart() {
+fn blamed_answers_that_read_the_same_are_distinguished() {
     let read = |call: u32, result: u32| json!({ "process": "C", "op": "read", "call": call, "return": call + 5, "result": result });
     let mut back = document(
         "register",
@@ -345,7 +345,7 @@ fn objects_keep_their_fields_in_every_form() {
 }
 
 #[test]
-fn operations_that_do_not_go_together_are_told() {
+fn operations_of_different_models_are_refused() {
     let entry = json!({ "process": 1, "op": "read", "call": 5, "return": 6, "result": 1 });
     let mut named = entry.clone();
     named["id"] = json!(7);

@@ -226,7 +226,7 @@ fn a_text_is_no_number() {
 
 /// Time ends all searches together, and linearizability can be asked for alone.
 #[test]
-fn searches_end_when_they_are_told_to() {
+fn the_caller_can_end_a_search() {
     // Equal values leave it to a search, and each read needs another write.
     let writes = (0..900).map(|n| format!("{n}\t:invoke\t:write\t{}\n", n % 3));
     let reads = (0..900).map(|n| format!("900\t:invoke\t:read\tnil\n900\t:ok\t:read\t{}\n", n % 3));
@@ -468,4 +468,42 @@ fn a_first_read_of_an_unwritten_value_suggests_an_initial_value() {
         let text = &judged.keys[0].blame.as_ref().expect("0 was not written").text;
         assert_eq!(*text, format!("Nobody ever wrote 0, but process 1’s read returned 0.{end}"));
     }
+}
+
+#[test]
+fn a_drain_of_a_fifo_queue_keeps_the_order() {
+    let judged = |model, operations: &str| {
+        let terms = Terms { model: Some(model), ..Terms::default() };
+        judge(operations.as_bytes(), &terms).expect("a history")
+    };
+    let three = "1 enqueue 4 4 | 1 enqueue 5 5 | 1 enqueue 6 6";
+    let drained = |values: &str| log(&format!("{three} | 2 drain nil [{values}]"));
+    assert_eq!(judged(Kind::FifoQueue, &drained("4 5 6")).linearizable, Some(Answer::Yes));
+    assert_eq!(judged(Kind::Queue, &drained("4 6 5")).linearizable, Some(Answer::Yes));
+    let wrong = judged(Kind::FifoQueue, &drained("4 6 5"));
+    let blame = wrong.keys[0].blame.as_ref().expect("a violation");
+    assert!(
+        blame.text.ends_with("5 had been enqueued before 6, so it must leave first."),
+        "{}",
+        blame.text
+    );
+
+    let concurrent = "0 :invoke :enqueue 4\n1 :invoke :enqueue 5\n0 :ok :enqueue 4\n1 :ok :enqueue 5\n\
+        2 :invoke :drain nil\n2 :ok :drain [5 4]\n";
+    assert_eq!(judged(Kind::FifoQueue, concurrent).linearizable, Some(Answer::Yes));
+    let repeated = log("1 enqueue 4 4 | 1 enqueue 5 5 | 1 enqueue 4 4 | 2 drain nil [4 5 4]");
+    assert_eq!(judged(Kind::FifoQueue, &repeated).linearizable, Some(Answer::Yes));
+}
+
+#[test]
+fn a_log_that_was_cut_off_before_a_result_is_refused() {
+    let message = refused("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read");
+    assert!(message.starts_with("line 4") && message.contains("a result"), "{message}");
+}
+
+#[test]
+fn an_error_in_json_lines_names_one_line() {
+    let valid = r#"{"process": 0, "op": "write", "value": 1, "call": 0}"#;
+    let message = refused(&format!("{valid}\n{valid}\n{{\"op\" 1}}\n"));
+    assert!(message.starts_with("line 3") && !message.contains("line 1"), "{message}");
 }

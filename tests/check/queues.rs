@@ -17,7 +17,7 @@ fn history(
             queue.push_back(n as i64);
             (QueueCall::Enqueue("q".into(), n as i64), None)
         } else {
-            (QueueCall::Dequeue("q".into()), queue.pop_front())
+            (QueueCall::dequeue("q".into()), queue.pop_front())
         };
         let called = Micros(n + rng.between(0, overlap));
         let returned = Micros(n + overlap + rng.between(0, overlap));

@@ -139,20 +139,20 @@ impl Made for Queue {
     fn ask(rng: &mut Draws, _: u32) -> QueueCall {
         match rng.between(0, 1) {
             0 => QueueCall::Enqueue(key(rng), rng.between(0, 2) as i64),
-            _ => QueueCall::Dequeue(key(rng)),
+            _ => QueueCall::dequeue(key(rng)),
         }
     }
 
     fn reply(&self, (held, _): &Self::State, op: &QueueCall) -> Option<i64> {
         match op {
             QueueCall::Enqueue(..) => None,
-            QueueCall::Dequeue(_) => held.first().copied(),
+            QueueCall::Dequeue { .. } => held.first().copied(),
         }
     }
 
     fn guess(rng: &mut Draws, op: &QueueCall) -> Option<i64> {
         let value = rng.between(0, 2) as i64;
-        matches!(op, QueueCall::Dequeue(_)).then_some(value)
+        matches!(op, QueueCall::Dequeue { .. }).then_some(value)
     }
 }
 

@@ -73,7 +73,7 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64, ask: fn(&mut Draws) -> M::Op
 fn queues_agree_with_trying_every_order() {
     let ask = |rng: &mut Draws| match rng.between(0, 5) {
         value @ 0..=2 => QueueCall::Enqueue("q".into(), value as i64 % 2),
-        _ => QueueCall::Dequeue("q".into()),
+        _ => QueueCall::dequeue("q".into()),
     };
     agrees(&Queue::InOrder, 1, ask);
     agrees(&Queue::Unordered, 2, ask);
@@ -111,7 +111,7 @@ fn an_empty_queue_may_need_the_operation_that_returns_later() {
         returned: Some((Micros(returned), answer)),
     };
     let put = |value, span| call(QueueCall::Enqueue("q".into(), value), None, span);
-    let take = |answer, span| call(QueueCall::Dequeue("q".into()), answer, span);
+    let take = |answer, span| call(QueueCall::dequeue("q".into()), answer, span);
     let (long, empty) = (take(Some(1), [0, 100]), take(None, [2, 100]));
     let dequeue = [put(1, [0, 1]), put(1, [10, 20]), put(2, [30, 40]), take(Some(1), [50, 60])];
     let enqueue = [put(1, [0, 100]), put(2, [10, 20]), put(1, [50, 60]), take(Some(2), [200, 201])];

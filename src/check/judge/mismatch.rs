@@ -2,6 +2,7 @@
 
 use super::Checker;
 use crate::check::collections::{Growing, ListCall, Queue, QueueCall};
+use crate::check::drains;
 use crate::check::linear::{Blame, Call};
 use std::collections::BTreeMap;
 
@@ -77,11 +78,11 @@ impl Checker<'_> {
                     count.by_then += usize::from(called <= end);
                     count.before += usize::from(returned.is_some_and(|(at, _)| *at < last.called));
                 }
-                (QueueCall::Dequeue(_), Some((_, Some(value)))) => {
+                (QueueCall::Dequeue { .. }, Some((_, Some(value)))) => {
                     counts.entry(*value).or_default().seen += 1;
                 }
-                (QueueCall::Dequeue(_), None) => has_pending = true,
-                (QueueCall::Dequeue(_), Some((_, None))) => {}
+                (QueueCall::Dequeue { .. }, None) => has_pending = true,
+                (QueueCall::Dequeue { .. }, Some((_, None))) => {}
             }
         }
         let Some(taken) = answer else {
@@ -116,6 +117,17 @@ impl Checker<'_> {
             return None;
         };
         let prefix = || blame.among.iter().map(|place| &calls[*place]);
+        let timed = prefix().map(|Call { op, called, returned, .. }| {
+            let (at, outcome) = returned.as_ref().map(|(at, outcome)| (*at, outcome)).unzip();
+            (op, outcome, (*called, at))
+        });
+        let misordered = drains::misordered(&timed.collect::<Vec<_>>());
+        if let Some((newer, older)) = misordered.filter(|(_, older)| *older == taken) {
+            let [newer, older] = [newer, older].map(|value| self.record.value(value));
+            return Some(format!(
+                "{older} had been enqueued before {newer}, so it must leave first"
+            ));
+        }
         let own = prefix()
             .filter(|call| matches!(call.op, QueueCall::Enqueue(_, value) if value == taken));
         let enqueued = own.map(|call| call.called).min()?;
@@ -125,10 +137,10 @@ impl Checker<'_> {
                 (QueueCall::Enqueue(_, value), Some((at, _))) if *at < enqueued => {
                     counts.entry(*value).or_default().before += 1;
                 }
-                (QueueCall::Dequeue(_), Some((_, Some(value)))) => {
+                (QueueCall::Dequeue { .. }, Some((_, Some(value)))) => {
                     counts.entry(*value).or_default().seen += 1;
                 }
-                (QueueCall::Dequeue(_), None) => return None,
+                (QueueCall::Dequeue { .. }, None) => return None,
                 _ => {}
             }
         }

@@ -3,6 +3,7 @@
 use super::super::model::{KvCall, KvResult};
 use super::*;
 use crate::base::{Chance, Draws};
+use crate::check::walk::Walk;
 
 type KvHistory = Vec<Call<KvCall, KvResult>>;
 

@@ -8,7 +8,30 @@ use crate::check::walk::{SearchOp, Walk};
 /// How many steps a search makes before the limits of memory and time are checked, and another search takes its turn.
 const TURN: u64 = 256;
 
+/// The steps of the first general search before the second one starts. Most histories need no more.
+const HEAD_START: u64 = 32 * TURN;
+
 impl<M: Model> Searcher<'_, M> {
+    /// Runs the general search. With pending operations there are two, which try them in different orders.
+    pub(super) fn search_in_general(
+        &mut self,
+        asked: &[SearchOp<'_, M>],
+        places: &[usize],
+    ) -> Search {
+        let mut walks = vec![Walk::new(self.model, asked, false)];
+        if walks[0].has_opens() {
+            let later = self.left.saturating_sub(HEAD_START);
+            self.left -= later;
+            let found = self.search(&mut walks, places);
+            self.left += later;
+            if self.ended || !matches!(found, Search::OutOfBudget) {
+                return found;
+            }
+            walks.push(Walk::new(self.model, asked, true));
+        }
+        self.search(&mut walks, places)
+    }
+
     /// Runs general searches in turns, until one of them ends.
     pub(super) fn search(&mut self, walks: &mut [Walk<'_, M>], places: &[usize]) -> Search {
         let found = self.turns(walks, places);

@@ -192,10 +192,10 @@ impl Reading {
                 let taken = answer(entry, completed)?;
                 let response = taken.map(|taken| self.words(taken));
                 let taken = taken.map(|taken| self.optional_value(taken));
-                self.queued(timing, QueueCall::Dequeue(key.to_owned()), taken);
+                self.queued(timing, QueueCall::dequeue(key.to_owned()), taken);
                 Ok((entry.op.clone(), response))
             }
-            // A drain becomes one concurrent dequeue for each value, and one that finds the queue empty.
+            // A drain becomes one dequeue for each value, and one that finds the queue empty.
             "drain" => {
                 let taken = match answer(entry, completed)? {
                     None | Some(Value::Null) => &Vec::new(),
@@ -206,12 +206,12 @@ impl Reading {
                 };
                 let response: Vec<String> = taken.iter().map(|value| self.words(value)).collect();
                 let taken: Vec<i64> = taken.iter().map(|value| self.value(value)).collect();
-                for value in taken {
-                    let op = QueueCall::Dequeue(key.to_owned());
+                for (n, value) in taken.into_iter().enumerate() {
+                    let op = QueueCall::Dequeue { queue: key.to_owned(), follows: n > 0 };
                     self.queued(timing, op, Some(Some(value)));
                 }
                 match completed {
-                    true => self.queued(timing, QueueCall::Dequeue(key.to_owned()), Some(None)),
+                    true => self.queued(timing, QueueCall::dequeue(key.to_owned()), Some(None)),
                     false => self.open_drains.push((timing, key.to_owned(), self.operations.len())),
                 }
                 Ok((entry.op.clone(), completed.then(|| format!("[{}]", response.join(" ")))))
@@ -242,7 +242,7 @@ impl Reading {
             let taken = count(|call| matches!(call.returned, Some((_, Some(_)))));
             if timing.counts {
                 let left = put_in.saturating_sub(taken);
-                let dequeue = || timing.call(QueueCall::Dequeue(key.clone()), None);
+                let dequeue = || timing.call(QueueCall::dequeue(key.clone()), None);
                 calls.extend(std::iter::repeat_with(dequeue).take(left));
                 self.places.resize(calls.len(), place);
             }

@@ -13,27 +13,32 @@ const KEPT_AHEAD: usize = 1_000;
 
 /// What a search has forgotten.
 #[derive(Default)]
-pub(super) struct Retreat {
+pub(super) struct Eviction {
     /// The greatest depth so far, or the depth from which the cache was last dropped.
-    edge: usize,
+    frontier: usize,
     has_forgotten: bool,
     has_returned: bool,
 }
 
-impl Retreat {
+impl Eviction {
     /// The depth from which to drop the cache now, if any. `depth` counts the ordered operations, and `bytes` is the
     /// size of the cache.
-    pub(super) fn line(&mut self, depth: usize, bytes: usize, limit: usize) -> Option<usize> {
-        if depth > self.edge {
-            self.edge = depth;
+    pub(super) fn depth_to_evict(
+        &mut self,
+        depth: usize,
+        bytes: usize,
+        limit: usize,
+    ) -> Option<usize> {
+        if depth > self.frontier {
+            self.frontier = depth;
             self.has_returned |= self.has_forgotten;
         }
         let is_large = bytes > KEPT_BYTES.min(limit / 2);
-        if self.has_returned || !is_large || depth + 2 * KEPT_AHEAD > self.edge {
+        if self.has_returned || !is_large || depth + 2 * KEPT_AHEAD > self.frontier {
             return None;
         }
-        self.edge = depth + KEPT_AHEAD;
+        self.frontier = depth + KEPT_AHEAD;
         self.has_forgotten = true;
-        Some(self.edge)
+        Some(self.frontier)
     }
 }
