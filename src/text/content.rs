@@ -109,6 +109,7 @@ impl Content {
     }
 
     /// The `len` scalars from `at` on.
+    #[inline]
     pub fn slice(&self, at: u32, len: u32) -> &str {
         let start = self.offset(at);
         if self.ascii {

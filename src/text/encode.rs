@@ -1,6 +1,7 @@
 //! Encodes and decodes changes and documents. The first byte names the format and its version, and a checksum
 //! ends each message. The decoder validates all input: invalid bytes give an error, never a panic.
 
+mod bits;
 mod bytes;
 mod column;
 mod compress;
@@ -8,6 +9,7 @@ mod cuts;
 mod document;
 mod earlier;
 mod open;
+mod starts;
 mod update;
 mod visible;
 mod weave;

@@ -116,6 +116,11 @@ impl Agent {
     /// The runs of operations in `[start, end)`, cut to that range.
     pub fn pieces(&self, me: u32, start: u32, end: u32) -> Pieces<'_> {
         let index = if start < end { self.run_at(start) } else { 0 };
+        self.pieces_from(index, me, start, end)
+    }
+
+    /// The same without a search, if the caller knows the index of the run that holds `start`.
+    pub fn pieces_from(&self, index: usize, me: u32, start: u32, end: u32) -> Pieces<'_> {
         Pieces { agent: self, me, index, at: start, end: end.min(self.next) }
     }
 }

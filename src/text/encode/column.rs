@@ -7,12 +7,14 @@
 //! Numbers are a column of bytes and the bits that did not fit there: see [`short`].
 
 use super::super::Error;
+use super::bits::{BitWriter, Bits};
 use super::bytes::{Reader, put};
+use std::hint::select_unpredictable;
 
 /// The longest code word in bits. The decoder's lookup table is indexed by this many bits.
 const LONGEST: u32 = 11;
 const LANES: usize = 4;
-/// How many code words always fit into a lane's bit buffer.
+/// How many code words are read or written at once.
 const READY: usize = 5;
 
 /// Smaller numbers are stored as plain bytes.
@@ -21,11 +23,10 @@ const PLAIN: u32 = 32;
 /// Splits a number into a byte, which encodes its leading bits and its size, and the count of the remaining
 /// bits.
 fn short(n: u32) -> (u8, u32) {
-    if n < PLAIN {
-        return (n as u8, 0);
-    }
-    let more = u32::BITS - n.leading_zeros() - 4;
-    ((PLAIN + (more - 2) * 8 + (n >> more & 7)) as u8, more)
+    let more = (n | PLAIN).ilog2() - 3;
+    let large = (PLAIN + (more - 2) * 8 + (n >> more & 7), more);
+    let (first, more) = select_unpredictable(n < PLAIN, (n, 0), large);
+    (first as u8, more)
 }
 
 /// The inverse of [`short`]: for each byte its smallest number and the count of the remaining bits.
@@ -43,101 +44,6 @@ const FIRSTS: [(u32, u32); 256] = {
     }
     firsts
 };
-
-/// Writes bits, the first one highest.
-#[derive(Default)]
-struct Bits {
-    bytes: Vec<u8>,
-    /// Bits that do not fill a byte yet.
-    rest: u64,
-    len: u32,
-}
-
-impl Bits {
-    /// Adds `len` bits, at most 32.
-    fn put(&mut self, bits: u32, len: u32) {
-        self.rest = self.rest << len | u64::from(bits);
-        self.len += len;
-        if self.len >= 32 {
-            self.len -= 32;
-            self.bytes.extend(((self.rest >> self.len) as u32).to_be_bytes());
-        }
-    }
-
-    fn end(mut self) -> Vec<u8> {
-        let whole = self.len.div_ceil(8);
-        let last = (self.rest << (64 - self.len).min(63)).to_be_bytes();
-        self.bytes.extend(&last[..whole as usize]);
-        self.bytes
-    }
-}
-
-/// Reads bits. Reading past the end gives zeros.
-#[derive(Clone, Copy, Default)]
-struct Lane<'a> {
-    bytes: &'a [u8],
-    at: usize,
-    /// The next bits, the first one highest.
-    next: u64,
-    /// How many bits are buffered.
-    len: u32,
-}
-
-impl<'a> Lane<'a> {
-    fn new(bytes: &'a [u8]) -> Lane<'a> {
-        Lane { bytes, ..Lane::default() }
-    }
-
-    /// Buffers at least 56 bits.
-    #[inline(always)]
-    fn fill(&mut self) {
-        let eight = match self.bytes.get(self.at..self.at + 8) {
-            Some(eight) => eight.try_into().unwrap_or_default(),
-            None => self.last(),
-        };
-        self.next |= u64::from_be_bytes(eight) >> self.len;
-        self.at += (63 - self.len as usize) / 8;
-        self.len |= 56;
-    }
-
-    #[cold]
-    fn last(&self) -> [u8; 8] {
-        let rest = self.bytes.get(self.at..).unwrap_or_default();
-        let mut eight = [0; 8];
-        eight[..rest.len()].copy_from_slice(rest);
-        eight
-    }
-
-    #[inline(always)]
-    fn skip(&mut self, len: u32) {
-        self.next <<= len;
-        self.len -= len;
-    }
-
-    /// Takes the next `len` bits, at most 32.
-    #[inline(always)]
-    fn take(&mut self, len: u32) -> u32 {
-        if self.len < len {
-            self.fill();
-        }
-        let bits = self.next >> 1 >> (u64::BITS - 1 - len);
-        self.skip(len);
-        bits as u32
-    }
-
-    /// Takes the byte whose code word comes next.
-    #[inline(always)]
-    fn word(&mut self, table: &[u16; 1 << LONGEST]) -> u8 {
-        let found = table[(self.next >> (u64::BITS - LONGEST)) as usize];
-        self.skip(u32::from(found & 15));
-        (found >> 4) as u8
-    }
-
-    /// How many bytes were read, including a partly read one.
-    fn taken(&self) -> usize {
-        (self.at * 8 - self.len as usize).div_ceil(8)
-    }
-}
 
 /// The length of each byte's code word. Frequent bytes get short words, and unused bytes get 0.
 fn lengths(mut counts: [u32; 256]) -> [u8; 256] {
@@ -231,7 +137,7 @@ fn read_lengths(reader: &mut Reader<'_>) -> Result<[u8; 256], Error> {
     Ok(lengths)
 }
 
-/// The lookup table. An entry is the decoded byte times 16, plus the length of its code word.
+/// The lookup table. An entry is the decoded byte times 256, plus the length of its code word.
 fn table(lengths: &[u8; 256]) -> Result<[u16; 1 << LONGEST], Error> {
     const WRONG: Error = Error::Corrupt("the code of a column");
     let mut table = [0; 1 << LONGEST];
@@ -240,7 +146,7 @@ fn table(lengths: &[u8; 256]) -> Result<[u16; 1 << LONGEST], Error> {
         let len = lengths[byte as usize];
         let room = LONGEST.checked_sub(len.into()).ok_or(WRONG)?;
         let own = table.get_mut(at..at + (1 << room)).ok_or(WRONG)?;
-        own.fill(u16::from(byte) << 4 | u16::from(len));
+        own.fill(u16::from(byte) << 8 | u16::from(len));
         at += 1 << room;
     }
     // Only a single word leaves a gap, which is read as that word.
@@ -264,20 +170,28 @@ pub(super) fn put_bytes(out: &mut Vec<u8>, bytes: &[u8]) {
         }
         let lengths = lengths(counts);
         put_lengths(out, &lengths);
-        let mut words = [(0, 0); 256];
+        let mut words = [(0_u32, 0); 256];
         let mut next = 0;
         for byte in in_order(&lengths) {
             let len = u32::from(lengths[byte as usize]);
             words[byte as usize] = (next >> (LONGEST - len), len);
             next += 1 << (LONGEST - len);
         }
-        for lane in bytes.chunks(bytes.len().div_ceil(LANES)) {
-            let mut bits = Bits::default();
-            for &byte in lane {
-                let (word, len) = words[byte as usize];
-                bits.put(word, len);
+        let quarter = bytes.len().div_ceil(LANES);
+        let mut bits = BitWriter::new(2 * quarter);
+        for lane in bytes.chunks(quarter) {
+            let join = |(all, total): (u64, u32), byte: &u8| {
+                let (word, len) = words[*byte as usize];
+                (all << len | u64::from(word), total + len)
+            };
+            let (groups, rest) = lane.as_chunks::<READY>();
+            for group in groups {
+                let (all, total) = group.iter().fold((0, 0), join);
+                bits.put(all, total);
             }
-            let lane = bits.end();
+            let (all, total) = rest.iter().fold((0, 0), join);
+            bits.put(all, total);
+            let lane = bits.take();
             put(out, lane.len() as u64);
             out.extend(lane);
         }
@@ -304,10 +218,10 @@ pub(super) fn bytes(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     }
     let table = table(&read_lengths(reader)?)?;
     let mut bytes = vec![0; len];
-    let mut lanes = [Lane::default(); LANES];
+    let mut lanes = [Bits::default(); LANES];
     for lane in &mut lanes {
         let len = reader.count(1)?;
-        *lane = Lane::new(reader.take(len)?);
+        *lane = Bits::new(reader.take(len)?);
     }
     let mut quarters = bytes.chunks_mut(len.div_ceil(LANES));
     let quarters = [(); LANES].map(|()| quarters.next().unwrap_or_default());
@@ -317,52 +231,63 @@ pub(super) fn bytes(reader: &mut Reader<'_>) -> Result<Vec<u8>, Error> {
     let heads = heads.zip(b.0.as_chunks_mut::<READY>().0);
     let heads = heads.zip(c.0.as_chunks_mut::<READY>().0);
     for (((a, b), c), d) in heads.zip(d.0.as_chunks_mut::<READY>().0) {
-        lanes.iter_mut().for_each(Lane::fill);
-        for at in 0..READY {
-            a[at] = lanes[0].word(&table);
-            b[at] = lanes[1].word(&table);
-            c[at] = lanes[2].word(&table);
-            d[at] = lanes[3].word(&table);
-        }
+        decode(&mut lanes[0], &table, a);
+        decode(&mut lanes[1], &table, b);
+        decode(&mut lanes[2], &table, c);
+        decode(&mut lanes[3], &table, d);
     }
     for (lane, rest) in lanes.iter_mut().zip([a.1, b.1, c.1, d.1]) {
-        for byte in rest {
-            lane.fill();
-            *byte = lane.word(&table);
-        }
+        rest.chunks_mut(1).for_each(|byte| decode(lane, &table, byte));
     }
-    match lanes.iter().all(|lane| lane.taken() <= lane.bytes.len()) {
-        true => Ok(bytes),
-        false => Err(Error::Truncated),
+    match lanes.iter().any(Bits::is_overrun) {
+        true => Err(Error::Truncated),
+        false => Ok(bytes),
     }
+}
+
+/// Reads as many code words as `bytes` has room for, at most [`READY`].
+#[inline(always)]
+fn decode(lane: &mut Bits<'_>, table: &[u16; 1 << LONGEST], bytes: &mut [u8]) {
+    // The shifts move this lowest bit up by the length of all words.
+    let mut next = lane.peek() | 1;
+    for byte in bytes {
+        let found = table[(next >> (u64::BITS - LONGEST)) as usize];
+        next = next.wrapping_shl(found.into());
+        *byte = (found >> 8) as u8;
+    }
+    lane.skip(next.trailing_zeros());
 }
 
 /// Writes a column of numbers.
 pub(super) fn put_numbers(out: &mut Vec<u8>, numbers: &[u32]) {
-    let mut bits = Bits::default();
-    let mut firsts = Vec::with_capacity(numbers.len());
-    for &n in numbers {
-        let (first, more) = short(n);
-        firsts.push(first);
-        if more > 0 {
-            bits.put(n & ((1 << more) - 1), more);
-        }
+    let mut bits = BitWriter::new(4 * numbers.len());
+    let mut firsts = vec![0; numbers.len()];
+    for (&n, first) in numbers.iter().zip(&mut firsts) {
+        let more;
+        (*first, more) = short(n);
+        bits.put((n & ((1 << more) - 1)).into(), more);
     }
     put_bytes(out, &firsts);
-    out.extend(bits.end());
+    out.extend(bits.take());
 }
 
 /// Reads what [`put_numbers`] wrote.
 pub(super) fn numbers(reader: &mut Reader<'_>) -> Result<Vec<u32>, Error> {
     let firsts = bytes(reader)?;
-    let mut bits = Lane::new(reader.0);
-    let mut numbers = Vec::with_capacity(firsts.len());
-    for first in firsts {
+    let mut bits = Bits::new(reader.0);
+    let mut numbers = vec![0; firsts.len()];
+    for (number, first) in numbers.iter_mut().zip(firsts) {
         let (n, more) = FIRSTS[usize::from(first)];
-        numbers.push(n | bits.take(more));
+        *number = n | bits.take(more);
     }
     reader.take(bits.taken())?;
     Ok(numbers)
+}
+
+/// Passes over what [`put_numbers`] wrote.
+pub(super) fn skip_numbers(reader: &mut Reader<'_>) -> Result<(), Error> {
+    let more = bytes(reader)?.into_iter().map(|first| FIRSTS[usize::from(first)].1 as usize);
+    reader.take(more.sum::<usize>().div_ceil(8)).map(drop)
 }
 
 #[cfg(test)]

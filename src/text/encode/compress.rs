@@ -13,7 +13,7 @@ const MOST: usize = 255;
 /// A length of this or more is stored in two parts.
 const LONG: usize = 15;
 /// How many earlier positions are searched for a match.
-const TRIES: usize = 8;
+const TRIES: usize = 6;
 /// A match that saves this many bits is taken without checking the next position for a better one.
 const ENOUGH: usize = 60;
 /// How many positions at the end of a long match are indexed.
@@ -127,48 +127,45 @@ impl Match {
 struct Places<'a> {
     bytes: &'a [u8],
     /// Positions start at 1, so 0 means an empty list.
-    heads: Vec<u32>,
+    heads: Box<[u32; 1 << LISTS]>,
     /// For each position, the previous one in its chain.
     before: Vec<u32>,
+    /// The earlier positions are in the chains, or were passed over.
+    listed: usize,
 }
 
 impl Places<'_> {
     /// The last places before one that was reached earlier.
     fn new(bytes: &[u8], reached: usize) -> Places<'_> {
-        let mut places =
-            Places { bytes, heads: vec![0; 1 << LISTS], before: Vec::with_capacity(bytes.len()) };
-        places.before.resize(reached.saturating_sub(WINDOW), 0);
+        let heads = vec![0; 1 << LISTS].try_into().expect("it has that length");
+        let listed = reached.saturating_sub(WINDOW);
+        let mut places = Places { bytes, heads, before: vec![0; bytes.len()], listed };
         places.list(reached);
         places
     }
 
-    fn word(&self, at: usize) -> u32 {
-        let four = self.bytes.get(at..at + 4);
-        let four = four.and_then(|four| four.first_chunk());
-        u32::from_le_bytes(*four.unwrap_or(&[0; 4]))
-    }
-
     /// Adds all earlier positions to the chains.
     fn list(&mut self, end: usize) {
-        for at in self.before.len()..end {
-            let list = self.word(at).wrapping_mul(0x9E37_79B1) >> (32 - LISTS);
-            let head = &mut self.heads[list as usize];
-            self.before.push(*head);
-            *head = at as u32 + 1;
+        let end = end.min(self.bytes.len().saturating_sub(LEAST - 1));
+        let Some(bytes) = self.bytes.get(self.listed..end + LEAST - 1) else { return };
+        let before = self.before.iter_mut().skip(self.listed);
+        for ((four, before), at) in bytes.windows(LEAST).zip(before).zip(self.listed as u32 + 1..) {
+            let word = u32::from_le_bytes([four[0], four[1], four[2], four[3]]);
+            let list = word.wrapping_mul(0x9E37_79B1) >> (32 - LISTS);
+            *before = std::mem::replace(&mut self.heads[list as usize], at);
         }
+        self.listed = self.listed.max(end);
     }
 
     /// Indexes only the end of a long match. The rest is already indexed at its source.
     fn pass(&mut self, end: usize) {
-        let listed = self.before.len().max(end.saturating_sub(PASSED));
-        self.before.resize(listed, 0);
+        self.listed = self.listed.max(end.saturating_sub(PASSED));
     }
 
     /// The best match at `at`, if it saves more than `least` bits.
     fn find(&mut self, at: usize, least: usize) -> Option<Match> {
         self.list(at + 1);
         let here = &self.bytes[at..self.bytes.len().min(at + MOST)];
-        let start = self.word(at);
         let mut best = Match { back: 0, len: LEAST - 1, saved: least };
         let mut from = at;
         for _ in 0..TRIES {
@@ -179,13 +176,13 @@ impl Places<'_> {
             if best.len >= here.len() {
                 break;
             }
-            if self.bytes[from + best.len] != here[best.len] || self.word(from) != start {
+            if self.bytes[from + best.len] != here[best.len] {
                 continue;
             }
             let (len, back) = (same(here, &self.bytes[from..]), at - from);
             // A literal takes about 5 bits.
             let saved = (5 * len).saturating_sub(6 + back.ilog2() as usize);
-            if saved > best.saved {
+            if saved > best.saved && len >= LEAST {
                 best = Match { back, len, saved };
             }
         }

@@ -21,6 +21,7 @@ use super::super::tree::Tree;
 use super::bytes::{Reader, put, seal, unseal, zigzag};
 use super::column::{bytes, numbers, put_bytes, put_numbers};
 use super::compress::{Compressed, expand};
+use super::starts::Starts;
 use super::visible::Visible;
 
 pub(super) const DOCUMENT: u8 = 0xD3;
@@ -127,7 +128,7 @@ impl Columns {
 
     pub fn read(mut reader: Reader<'_>) -> Result<Columns, Error> {
         let text = expand(&mut reader)?;
-        Visible::read(&mut reader)?; // The history determines these ranges.
+        Visible::skip(&mut reader)?; // The history determines these ranges.
         let names = (0..reader.count(8)?).map(|_| reader.word().map(ReplicaId));
         let mut columns = Columns {
             names: names.collect::<Result<_, _>>()?,
@@ -183,10 +184,14 @@ struct Written {
 struct Writing {
     /// How many of its operations are in the columns.
     known: u32,
+    /// The index of the run that was written last.
+    run: usize,
     /// How many scalars of its content are in the columns.
     scalars: u32,
     cursor: Cursor,
     own: Vec<Written>,
+    /// The first sequence number of each of `own`.
+    starts: Starts,
 }
 
 /// The state before the last entry. The next save writes that entry again, because it may have grown.
@@ -225,6 +230,9 @@ impl Writer {
     pub fn write(&mut self, log: &Log, tree: &Tree) -> Vec<u8> {
         self.replicas.resize_with(log.agents.len(), Writing::default);
         self.go_back();
+        if self.turns.is_empty() {
+            self.reserve(log);
+        }
         // The last turn may have grown.
         self.turns.pop();
         for &(number, upto) in &log.arrivals[self.turns.len()..] {
@@ -233,6 +241,15 @@ impl Writer {
         self.write_turns(log);
         let visible = self.visible(tree);
         self.columns.write(&mut self.compressed, &visible)
+    }
+
+    /// Makes room for the whole log, so that the first save does not copy growing lists.
+    fn reserve(&mut self, log: &Log) {
+        self.turns.reserve(log.arrivals.len());
+        for (replica, agent) in self.replicas.iter_mut().zip(&log.agents) {
+            let insertions = agent.runs.iter().filter(|run| matches!(run.op, Op::Insert { .. }));
+            replica.own.reserve(insertions.count());
+        }
     }
 
     fn visible(&self, tree: &Tree) -> Visible {
@@ -260,7 +277,10 @@ impl Writer {
         // A replica's inserted text is contiguous in its content.
         let start = self.replicas[number as usize].scalars;
         let mut end = start;
-        for piece in agent.pieces(number, known, upto) {
+        let last = self.replicas[number as usize].run;
+        let first = last + usize::from(agent.run_end(last) <= known);
+        for (run, piece) in (first..).zip(agent.pieces_from(first, number, known, upto)) {
+            self.replicas[number as usize].run = run;
             if piece.seq + piece.len == upto {
                 self.mark = Some(self.here(number, piece.seq));
             }
@@ -299,7 +319,9 @@ impl Writer {
         };
         let replica = &mut self.replicas[mark.number as usize];
         (replica.known, replica.cursor) = (mark.known, mark.cursor);
-        replica.own.truncate(mark.own);
+        for written in replica.own.drain(mark.own..).rev() {
+            replica.starts.pop(written.seq);
+        }
         self.elements = mark.elements;
         self.columns.heads.truncate(mark.heads);
         self.columns.lengths.truncate(mark.lengths);
@@ -332,11 +354,8 @@ impl Writer {
 
     /// The insertion that made an element.
     fn written(&self, id: Id) -> &Written {
-        let own = &self.replicas[id.agent as usize].own;
-        match own.last() {
-            Some(last) if last.seq <= id.seq => last,
-            _ => &own[own.partition_point(|w| w.seq <= id.seq) - 1],
-        }
+        let replica = &self.replicas[id.agent as usize];
+        &replica.own[replica.starts.run_of(id.seq) as usize]
     }
 
     fn place(&self, id: Id) -> u32 {
@@ -399,6 +418,7 @@ impl Writer {
             self.columns.others.push(self.elements + 1 - right_place);
         }
         let replica = &mut self.replicas[number as usize];
+        replica.starts.push(piece.seq);
         replica.own.push(Written {
             seq: piece.seq,
             len: piece.len,
@@ -430,8 +450,9 @@ impl Writer {
         let mut rest = len;
         while rest > 0 {
             let id = Id { seq: target.seq - (len - rest), ..target };
-            let n = (id.seq - self.written(id).seq + 1).min(rest);
-            let place = self.place(id);
+            let written = self.written(id);
+            let n = (id.seq - written.seq + 1).min(rest);
+            let place = written.start + (id.seq - written.seq) + 1;
             let from = self.replicas[number as usize].cursor.place;
             if from == place {
                 self.columns.entry(Kind::BackspaceHere, n);

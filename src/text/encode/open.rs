@@ -11,6 +11,7 @@ use super::super::{Error, ME, Replica};
 use super::bytes::{Reader, unseal, unzigzag};
 use super::document::{Columns, Cursor, DOCUMENT, Kind, LONG, element};
 use super::earlier;
+use super::starts::Starts;
 use super::weave::{Deletion, Origin, Typed, left_of, odd, weave};
 use std::slice::Iter;
 
@@ -33,8 +34,7 @@ pub(in super::super) fn open(bytes: &[u8], name: ReplicaId) -> Result<Replica, E
         now: Author::default(),
         fresh: true,
         typed: Vec::new(),
-        starts: Vec::new(),
-        pages: Vec::with_capacity(columns.text.len() / PAGE as usize + 1),
+        starts: Starts::default(),
         deletions: Vec::new(),
         odd: false,
         restores: Vec::new(),
@@ -65,9 +65,6 @@ struct Author {
     inserted: u32,
 }
 
-/// The number of elements per entry of the page index.
-const PAGE: u32 = 16;
-
 struct Opening<'a> {
     log: &'a mut Log,
     authors: Vec<Author>,
@@ -77,9 +74,7 @@ struct Opening<'a> {
     fresh: bool,
     typed: Vec<Typed>,
     /// The first element of each insertion.
-    starts: Vec<u32>,
-    /// Which insertion made every `PAGE`-th element.
-    pages: Vec<u32>,
+    starts: Starts,
     deletions: Vec<Deletion>,
     /// Whether any insertion is [`odd`].
     odd: bool,
@@ -113,12 +108,13 @@ impl Opening<'_> {
                 return Err(Error::Corrupt("a name that appears twice"));
             }
             self.authors.push(Author { number, ..Author::default() });
+            self.log.agents[number as usize].runs.reserve(columns.heads.len() / names);
         }
         // Kinds below 4 are insertions.
         let insertions = columns.heads.iter().filter(|&&head| head & 4 == 0).count();
         self.typed.reserve_exact(insertions);
-        self.starts.reserve_exact(insertions);
         self.deletions.reserve_exact(columns.heads.len() - insertions);
+        self.log.arrivals.reserve_exact(columns.turns.len());
         let mut skipped = columns.skipped.iter();
         let mut last = names.saturating_sub(1);
         for &entries in &columns.turns {
@@ -227,9 +223,7 @@ impl Opening<'_> {
 
     /// The insertion that made an element. The element must exist.
     fn home(&self, element: u32) -> u32 {
-        let page = self.pages[(element / PAGE) as usize];
-        let behind = self.starts[page as usize + 1..].iter();
-        page + behind.take_while(|&&start| start <= element).count() as u32
+        self.starts.run_of(element)
     }
 
     fn origin(&self, place: u32) -> Origin {
@@ -240,6 +234,7 @@ impl Opening<'_> {
     }
 
     /// Records a deletion of `len` consecutive elements. All must belong to one insertion.
+    #[inline]
     fn targets(&mut self, first: u32, len: u32) -> Result<Id, Error> {
         if first >= self.elements {
             return Err(Error::Corrupt("a deletion of what cannot be"));
@@ -321,12 +316,11 @@ impl Opening<'_> {
         (next, (left.home, 2 * offset + 2))
     }
 
+    #[inline]
     fn add(&mut self, len: u32, left: Origin, right: Origin, (parent, slot): (u32, u32)) {
-        let home = self.typed.len() as u32;
         let start = self.elements;
         self.elements += len;
         self.starts.push(start);
-        self.pages.resize(self.elements.div_ceil(PAGE) as usize, home);
         let id = |origin: Origin| match origin {
             Origin::EDGE => Id::EDGE,
             origin => self.typed[origin.home as usize].id(origin.element),
@@ -365,9 +359,10 @@ impl Opening<'_> {
             self.log.agents[author.number as usize].content = content;
             return Ok(plain);
         }
-        for typed in &self.typed {
-            let own = &mut self.log.agents[typed.agent as usize].content;
-            own.push(content.slice(typed.start, typed.len), typed.len);
+        for turn in self.typed.chunk_by(|one, next| one.agent == next.agent) {
+            let (start, len) = (turn[0].start, turn[turn.len() - 1].end() - turn[0].start);
+            let own = &mut self.log.agents[turn[0].agent as usize].content;
+            own.push(content.slice(start, len), len);
         }
         Ok(plain)
     }

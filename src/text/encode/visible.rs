@@ -4,7 +4,7 @@
 use super::super::Error;
 use super::super::content::Content;
 use super::bytes::{Reader, unzigzag, zigzag};
-use super::column::{numbers, put_numbers};
+use super::column::{numbers, put_numbers, skip_numbers};
 
 /// Ranges of scalars, in document order.
 #[derive(Clone, Debug, Default)]
@@ -36,6 +36,11 @@ impl Visible {
 
     pub fn read(reader: &mut Reader<'_>) -> Result<Visible, Error> {
         Ok(Visible { gaps: numbers(reader)?, lengths: numbers(reader)?, end: 0 })
+    }
+
+    pub fn skip(reader: &mut Reader<'_>) -> Result<(), Error> {
+        skip_numbers(reader)?;
+        skip_numbers(reader)
     }
 
     /// Copies the ranges out of `inserted`. Together they cannot be longer than it is.

@@ -327,6 +327,7 @@ impl Weaver<'_> {
         }
     }
 
+    #[inline]
     fn place(&mut self, home: u32, from: u32) {
         let mut to = std::mem::replace(&mut self.low[home as usize], from);
         if from == to {
