@@ -454,7 +454,14 @@ impl<C: Core> Run<C> {
                 let reply = &self.trace.replies[reply as usize];
                 json!({ "op": op(reply.request), "result": exact(C::result(&reply.reply)) })
             }
-            EventKind::Action(number, _) => to_value(&self.trace.actions[number as usize]),
+            EventKind::Action(number, done) => {
+                let mut action = to_value(&self.trace.actions[number as usize]);
+                let fields = action.as_object_mut().and_then(|it| it.values_mut().next());
+                if let (Some(Value::Object(fields)), false) = (fields, done) {
+                    fields.insert("no_effect".to_owned(), Value::Bool(true));
+                }
+                action
+            }
             _ => Value::Null,
         }
     }

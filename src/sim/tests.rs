@@ -416,7 +416,9 @@ fn an_impossible_action_is_refused_to_a_user_and_recorded_in_a_script() {
     let mut run = run(3, &[(5, Restart { node: ONE })]);
     run.advance(ms(6)).expect("within budget");
     let noted = run.events(0, run.length());
-    assert!(noted.iter().any(|event| event.text.ends_with("(no effect)")));
+    let restart = noted.iter().find(|event| event.name == "restart").expect("it is recorded");
+    assert!(restart.text.ends_with("(no effect)"));
+    assert_eq!(restart.data["restart"]["no_effect"], true);
     let length = run.script().len();
     for (action, path) in [
         (Crash { node: NodeId(3) }, "node"),

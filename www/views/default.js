@@ -74,13 +74,10 @@ export function defaultView({ name, roles, kinds, requests, details }) {
 const inTurn = (names, looks) =>
   Object.fromEntries(names.map((name, place) => [name, looks[place % looks.length]]));
 
-/** How the trace ends the text of an action that changed nothing, such as the crash of a node that is down. */
-const NO_EFFECT = "(no effect)";
-
 /** Whether a node reports a fact, crashes or restarts. @param {TraceEvent} event */
-const isNews = ({ kind, name, text }) =>
+const isNews = ({ kind, name, data }) =>
   kind === "milestone" ||
-  (kind === "action" && ["crash", "restart"].includes(name) && !text.endsWith(NO_EFFECT));
+  (kind === "action" && ["crash", "restart"].includes(name) && !Object(data?.[name]).no_effect);
 
 /**
  * The event for the headline. A decision or a change stays longer than a step on the way. If the nodes report nothing,
