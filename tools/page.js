@@ -12,7 +12,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { basename, extname, join, resolve } from "node:path";
+import { basename, extname, join, relative, resolve } from "node:path";
 import { writeServiceWorker } from "./offline.js";
 import { isMain } from "./run.js";
 
@@ -21,14 +21,8 @@ const SCENARIOS = "tests/scenarios";
 const AS_THEY_ARE = ["theme.js", "old-browser.js"];
 /** The interpreter of nodes that are written in Python. */
 const PYTHON = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
-const ENTRIES = [
-  "www/main.js",
-  "www/hunt-worker.js",
-  "www/check-worker.js",
-  "www/experiments-worker.js",
-  "www/panels/new-build.js",
-  "www/style.css",
-];
+const ENTRIES = ["www/main.js", "www/panels/new-build.js", "www/style.css"];
+const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-worker.js"];
 
 /**
  * @param {string} out the folder to make
@@ -38,21 +32,11 @@ const ENTRIES = [
 export async function makePage(out, pkg, { fresh = false } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
   rmSync(next, { recursive: true, force: true });
-  await build({
-    entryPoints: ENTRIES,
-    outdir: next,
-    bundle: true,
-    splitting: true,
-    format: "esm",
-    target: "es2022",
-    minify: true,
-    sourcemap: true,
-    legalComments: "linked",
-    external: ["./pkg/*"],
-    loader: { ".woff2": "file" },
-    logLevel: "silent",
-  });
-  await buildNodesWorker(next, pkg);
+  await Promise.all([
+    bundle(ENTRIES, next, [oneStartChunk]),
+    bundle(WORKERS, next),
+    buildNodesWorker(next, pkg),
+  ]);
   const bundled = new Set([".js", ".css", ".ts"]);
   cpSync("www", next, {
     recursive: true,
@@ -63,11 +47,61 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
   cpSync("exercises", join(next, "exercises"), { recursive: true });
   cpSync("exercises/free", join(next, "lessons/custom"), { recursive: true }); // ready runs with code of their own
   cpSync("exercises/free/points.json", join(next, "points/custom.json"));
+  joinLessons(join(next, "lessons"));
   cpSync(PYTHON, join(next, basename(PYTHON)));
   await copyModules(pkg, join(next, "pkg"));
   await writeServiceWorker(next, fresh);
   rmSync(out, { recursive: true, force: true });
   renameSync(next, out);
+}
+
+/** @param {string[]} entryPoints @param {string} outdir @param {import("esbuild").Plugin[]} [plugins] */
+const bundle = (entryPoints, outdir, plugins = []) =>
+  build({
+    entryPoints,
+    outdir,
+    outbase: "www",
+    bundle: true,
+    splitting: true,
+    format: "esm",
+    target: "es2022",
+    minify: true,
+    sourcemap: true,
+    legalComments: "linked",
+    external: ["./pkg/*"],
+    loader: { ".woff2": "file" },
+    logLevel: "silent",
+    plugins,
+  });
+
+/**
+ * esbuild makes a chunk for each set of entry points that share code. So the page would start with some 40 small requests.
+ * Here each lazy module also imports all that main.js imports, which is loaded by then. That code becomes one chunk.
+ * @type {import("esbuild").Plugin}
+ */
+const oneStartChunk = {
+  name: "one start chunk",
+  setup(builder) {
+    const imports = [...readFileSync("www/main.js", "utf8").matchAll(/^import [^;]* from (".*");$/gm)];
+    const start = imports.map(([, path]) => `import ${path};`).join("\n");
+    builder.onResolve({ filter: /^\./ }, ({ kind, path, resolveDir }) =>
+      kind === "dynamic-import" ? { path: relative("www", join(resolveDir, path)), namespace: "lazy" } : null,
+    );
+    builder.onLoad({ filter: /./, namespace: "lazy" }, ({ path }) => ({
+      contents: `${start}\nexport * from ${JSON.stringify(`./${path}`)};`,
+      resolveDir: "www",
+    }));
+  },
+};
+
+/** Writes the ready scenarios of each protocol into one file, `all.json`, so that one request fetches them. @param {string} lessons */
+function joinLessons(lessons) {
+  for (const protocol of readdirSync(lessons)) {
+    const read = (/** @type {string} */ name) =>
+      JSON.parse(readFileSync(join(lessons, protocol, `${name}.json`), "utf8"));
+    const all = read("index").map((/** @type {string} */ name) => ({ name, scenario: read(name) }));
+    writeFileSync(join(lessons, protocol, "all.json"), JSON.stringify(all));
+  }
 }
 
 /**

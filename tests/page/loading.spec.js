@@ -40,6 +40,15 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
+test("a run opens with few requests", async ({ page }) => {
+  /** @type {string[]} */
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await page.goto("./#/raft");
+  await page.waitForFunction(() => window.synod?.player?.sim);
+  expect(requests.length, requests.join("\n")).toBeLessThan(20);
+});
+
 test("a view is fetched with its protocol, and the page says so if that fails", async ({ page }) => {
   await page.route(/\/kv-\w+\.js$/, (route) => route.abort());
   await page.goto("./#/raft");

@@ -59,8 +59,43 @@ function followStory(run) {
  * @param {1 | -1} way
  */
 export function toHeadline(run, way) {
-  const { player } = run;
+  const { player, current } = run;
   player.pause();
+  const here = placeOf(player);
+  const last = current.pressed.at(-1);
+  const isWhereItLed = last && Object.entries(here).every(([name, n]) => Object(last.to)[name] === n);
+  if (!isWhereItLed) current.pressed = [];
+  // Going back undoes the last step forwards. A search backwards could stop in between.
+  if (way < 0 && isWhereItLed) {
+    current.pressed.pop();
+    returnTo(player, last.from);
+  } else {
+    search(run, way);
+    const to = placeOf(player);
+    if (way > 0 && (to.position > here.position || to.now > here.now))
+      current.pressed.push({ from: here, to });
+  }
+  player.frame();
+  drawStory(run);
+  followStory(run);
+  player.changed();
+}
+
+/** A moment of a run. @typedef {{ histories: number, position: number, now: number }} Place */
+
+/** @param {Player} player @returns {Place} */
+const placeOf = ({ histories, position, now }) => ({ histories, position, now });
+
+/** @param {Player} player @param {Place} place */
+function returnTo(player, { position, now }) {
+  player.seek(now);
+  // More may happen in the same moment.
+  if (player.position !== position && position > 0) player.seekEvent(position - 1);
+}
+
+/** Looks for the next headline, or the one before. @param {RunPage} run @param {1 | -1} way */
+function search(run, way) {
+  const { player } = run;
   /** The headline of the moment that the player has come to; "" for everyday work. */
   const now = () => {
     player.frame();
@@ -93,9 +128,6 @@ export function toHeadline(run, way) {
     player.seekEvent(position - 1);
     break;
   }
-  now();
-  followStory(run);
-  player.changed();
 }
 
 /**

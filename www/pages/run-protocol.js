@@ -46,6 +46,8 @@ export class ProtocolState {
     this.opening = "";
     /** When another headline first took its place, in virtual milliseconds. */
     this.movedOnAt = Infinity;
+    /** The steps from headline to headline that led to the moment shown. @type {Record<"from" | "to", import("./run-beats.js").Place>[]} */
+    this.pressed = [];
     /** Whether it was playing when it was left. */
     this.resumes = false;
   }
@@ -71,18 +73,12 @@ export class ProtocolState {
       }
     };
     const { name: protocol } = this.info;
-    /** @type {[string[], Record<string, Partial<Lesson>>]} */
-    const [names, points] = await Promise.all([
-      read(`lessons/${protocol}/index`),
-      read(`points/${protocol}`),
-    ]);
-    this.lessons = await Promise.all(
-      names.map(async (name) => {
-        const scenario = await read(`lessons/${protocol}/${name}`);
-        const { answer = "", rules = [] } = points[name] ?? {};
-        return { name, scenario, answer, rules };
-      }),
-    );
+    /** @type {[Pick<Lesson, "name" | "scenario">[], Record<string, Partial<Lesson>>]} */
+    const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
+    this.lessons = all.map(({ name, scenario }) => {
+      const { answer = "", rules = [] } = points[name] ?? {};
+      return { name, scenario, answer, rules };
+    });
     this.player.changed();
   }
 
