@@ -455,13 +455,16 @@ export class RunPage {
     // The opening is shown before any time passes, or playback could skip its lead-in.
     const frame = this.current.opens ? player.frame() : player.tick(realNow);
     if (player.dead) return;
-    if (face.isShown) face.draw();
-    else if (shown.face !== "own") stage.draw(frame, realNow, shown, (id) => player.simulation.node(id));
-    this.flashes.follow(player);
-    if (player.playing || (stage.isMoving && shown.face !== "own" && !face.isShown)) this.redraw();
     player.judge(realNow);
     this.doom.follow();
-    this.timeline.draw(player, this.doom.doom);
+    const isSteady = player.playing && realNow - this.panelsAt <= PANEL_MS;
+    // The timeline measures its room. After the stage has changed, that would lay the page out twice in each frame.
+    if (!isSteady || this.timeline.hasMoved(player.now)) this.timeline.draw(player, this.doom.doom);
+    if (face.isShown) face.draw();
+    else if (shown.face !== "own")
+      stage.draw(frame, realNow, shown, (id) => player.simulation.node(id), isSteady);
+    this.flashes.follow(player);
+    if (player.playing || (stage.isMoving && shown.face !== "own" && !face.isShown)) this.redraw();
     const { version, playing } = player;
     // What is passed over quickly is looked at as often.
     const pace = Math.max(1, player.haste / 3);

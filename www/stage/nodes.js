@@ -78,10 +78,10 @@ export class NodeLayer {
     const roomy = r >= ROOMY;
     // No letters are smaller than the names, if the node has room for them.
     const size = Math.max(9, Math.min(NAME_SIZE, r * 1.2), Math.min(16, r * 0.45));
-    // Where the words do not fit inside, their number does.
+    // Where the words do not fit inside, their number does, if they have one.
     const inner = r - (look.ring === "double" ? 5 : 1);
     const fits = roomy && widthOf(look.figure) < 1.85 * inner;
-    const figure = fits ? look.figure : (/\S*\d\S*/.exec(look.figure)?.[0] ?? look.figure);
+    const figure = fits ? look.figure : (/\S*\d\S*/.exec(look.figure)?.[0] ?? "–");
     const [x, y] = [seat.labelX - seat.x, seat.labelY - seat.y];
     // The button is the circle alone: its name says more than the words drawn beside it.
     return svg`<g class=${kind} transform="translate(${seat.x} ${seat.y})"
@@ -114,6 +114,8 @@ export class NodeLayer {
   /** Lets something at a node be seen for a moment. @param {number} id @param {import("./flashes.js").Flash} kind */
   flash(id, kind) {
     const group = this.hitOf(id)?.parentElement;
+    // A busy node decides many times a second. One animation at a time shows that.
+    if (kind === "chosen" && group?.querySelector(".flash.chosen")) return;
     // Where the ring is not shown, nothing would end it.
     if (!group || group.getClientRects().length === 0) return;
     const r = this.ring.radius;

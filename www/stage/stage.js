@@ -77,11 +77,18 @@ export class Stage {
    * @param {number} realNow
    * @param {{ marked: number, message: number }} selected a node and a message
    * @param {(id: number) => NodeDetail} detailOf
+   * @param {boolean} [isSteady] whether only time has moved. Measuring the room during an animation lays out the page twice.
    */
-  draw(frame, realNow, selected, detailOf) {
+  draw(frame, realNow, selected, detailOf, isSteady = false) {
     const { view } = this;
     if (!view) return;
-    this.fit(frame);
+    if (
+      !isSteady ||
+      this.shape === "" ||
+      this.ring.nodes.length !== frame.nodes ||
+      this.ring.clients.length !== frame.clients
+    )
+      this.fit(frame);
     // Where there is no room yet, nothing has its place.
     if (this.ring.nodes.length !== frame.nodes) return;
     let changed = false;

@@ -62,6 +62,11 @@ export class Timeline {
     return PAD + ((this.width - 2 * PAD) * ms) / this.span;
   }
 
+  /** Whether the handle would be drawn visibly elsewhere at this moment. @param {number} ms */
+  hasMoved(ms) {
+    return Math.abs(this.x(ms) - this.x(this.now)) >= 0.25;
+  }
+
   /**
    * @param {Player} player
    * @param {NoReturn | null} doom how often a violation comes where the run is left at an event and goes on at random
