@@ -1,5 +1,5 @@
 // The worker in which somebody's code runs, with a simulator of its own. It is bundled into one file, since nothing can be
-// fetched from within: www/nodes/sandbox.js hands it all it needs.
+// fetched from within: www/nodes/sandbox.js gives it all it needs.
 
 import { runCheck } from "./exercises/checks.js";
 import { hunt } from "./exercises/hunt.js";

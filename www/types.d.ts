@@ -260,6 +260,8 @@ export interface DiagramCallbacks {
   act: (action: Action) => boolean;
   go: (event: number) => void;
   play: () => void;
+  /** Goes on to the end of the request that was just made, and stops there. */
+  awaitResponse: () => void;
   openDialog: (label: string, content: (close: () => void, redraw: () => void) => unknown) => void;
   /** What was done so far and will be, in the order of time. */
   script: ScriptEntry[];

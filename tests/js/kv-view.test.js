@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { describe, initSync, run, Simulation } from "../../www/pkg/kv.js";
 import { kv, valueOf } from "../../www/views/kv.js";
 import { promise } from "../../www/views/kv-counts.js";
-import { compare, Story, unread, versionsOf } from "../../www/views/kv-events.js";
+import { compare, KeyEvents, unread, versionsOf } from "../../www/views/kv-events.js";
 import { columnsOf } from "../../www/views/kv-graph.js";
 import { difference } from "../../www/views/kv-headline.js";
 import { linesOf } from "../../www/views/kv-lines.js";
@@ -38,11 +38,11 @@ function nodeOf(sim, id) {
 function at(name, ms) {
   const sim = new Simulation(lesson(name));
   sim.seek_ms(ms);
-  const story = new Story();
+  const events = new KeyEvents();
   const { position } = sim;
-  story.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
+  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
   const nodes = momentOf(info, sim).nodes.map(({ id }) => nodeOf(sim, id));
-  return { sim, story, position, nodes };
+  return { sim, events, position, nodes };
 }
 
 /** What the page says of a run as it stands. @param {Simulation} sim */
@@ -110,8 +110,8 @@ test("a deletion, a newcomer and a split are called what they are", () => {
 });
 
 test("a resolver learns what its read has missed", () => {
-  const { sim, story, position } = at("two-themes", 700);
-  const read = lastConflict(story, "config", position);
+  const { sim, events, position } = at("two-themes", 700);
+  const read = lastConflict(events, "config", position);
   assert.ok(read);
   const nodes = () => [0, 1].map((id) => nodeOf(sim, id));
   assert.deepEqual(missedBy(read.item, nodes(), "config"), []);
@@ -141,8 +141,8 @@ test("every fact has its words", () => {
 });
 
 test("the exercise's conflict is read, and what a resolver returns replaces both versions", () => {
-  const { sim, story, position } = at("two-themes", 700);
-  const read = lastConflict(story, "config", position);
+  const { sim, events, position } = at("two-themes", 700);
+  const read = lastConflict(events, "config", position);
   assert.ok(read);
   assert.deepEqual(
     givenOf(read.item).map(({ value }) => value),
@@ -160,8 +160,8 @@ test("the exercise's conflict is read, and what a resolver returns replaces both
 });
 
 test("a version stands right of what its writer had read", () => {
-  const { story, nodes, position } = at("what-came-before", 900);
-  const { versions, heads } = versionsOf(story.of("text", position), nodes, "text");
+  const { events, nodes, position } = at("what-came-before", 900);
+  const { versions, heads } = versionsOf(events.of("text", position), nodes, "text");
   const words = (/** @type {string} */ id) => versions.find((version) => version.id === id)?.value;
   assert.deepEqual([...heads.keys()].map(words).sort(), ["draft, mended", "final"]);
   assert.deepEqual([...unread(versions)].map(words).sort(), ["draft, mended", "final"]);
@@ -172,12 +172,12 @@ test("a version stands right of what its writer had read", () => {
 });
 
 test("the cone of an event is what led to it and what it led to", () => {
-  const { story, position } = at("what-came-before", 1000);
-  const points = story.of("text", position);
+  const { events, position } = at("what-came-before", 1000);
+  const points = events.of("text", position);
   const place = (/** @type {string} */ words) => points.findIndex(({ text }) => text.includes(words));
   const [draft, final, mended] = ["= draft as", "= final as", "mended as"].map(place);
   /** How one of them stands to another. @param {number} one @param {number} other */
-  const side = (one, other) => story.cone(points, points[other]).get(points[one]);
+  const side = (one, other) => events.cone(points, points[other]).get(points[one]);
   assert.equal(side(final, final), "here");
   assert.equal(side(draft, final), "past", "by way of two clients' reads");
   // Node 0 had stored the final text before it took the mended draft; that its writer had not read it is
@@ -209,17 +209,17 @@ test("what came before by way of another key, or of a line that is not drawn, ca
     until_ms: 200,
   });
   sim.seek_ms(150);
-  const story = new Story();
+  const events = new KeyEvents();
   const { position } = sim;
-  story.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
-  const { points } = story;
+  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
+  const { points } = events;
   const [first, second, third] = ["first", "second", "third"].map(
     (value) => points.filter(({ kind, fact }) => kind === "wrote" && fact.version.value === value)[0],
   );
-  const cone = story.cone(points, second);
+  const cone = events.cone(points, second);
   assert.equal(cone.get(first), "past");
   assert.equal(cone.get(third), "concurrent");
-  assert.equal(story.cone(points, first).get(second), "future");
+  assert.equal(events.cone(points, first).get(second), "future");
 });
 
 test("what is refused is the headline, with its reason", () => {
@@ -231,7 +231,7 @@ test("what is refused is the headline, with its reason", () => {
 });
 
 test("a key may hold blanks", () => {
-  const story = new Story();
+  const events = new KeyEvents();
   const asked = [
     { put: ["item 7", 7] },
     { put: ["item", 7] },
@@ -241,10 +241,10 @@ test("a key may hold blanks", () => {
     { delete: ["item 7"] },
   ];
   asked.forEach((op, id) =>
-    story.take(/** @type {any} */ ({ id, at_ms: id, kind: "request", client: 0, data: { op } })),
+    events.take(/** @type {any} */ ({ id, at_ms: id, kind: "request", client: 0, data: { op } })),
   );
   assert.deepEqual(
-    story.of("item 7", asked.length).map(({ id }) => id),
+    events.of("item 7", asked.length).map(({ id }) => id),
     [0, 3, 5],
   );
 });

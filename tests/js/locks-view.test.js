@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/locks.js";
 import { stillClients } from "../../www/lib/clients.js";
 import { circleWords } from "../../www/views/locks-headline.js";
-import { leaseOf, parting, speaker, Story } from "../../www/views/locks-story.js";
+import { leaseOf, parting, speaker, LockEvents } from "../../www/views/locks-events.js";
 import { strangers } from "../../www/views/locks-table.js";
 import { waitsOf } from "../../www/views/locks-waits.js";
 import { asks, locks } from "../../www/views/locks.js";
@@ -19,16 +19,16 @@ const lesson = (/** @type {string} */ name) => JSON.parse(readFileSync(`www/less
 /**
  * What a diagram is drawn from, at a moment.
  * @param {Simulation} sim
- * @param {Story} story
+ * @param {LockEvents} events
  */
-function dataOf(sim, story) {
+function dataOf(sim, events) {
   const nodes = momentOf(info, sim).nodes.map(({ id }) => /** @type {any} */ (sim.node(id)));
   const { position } = sim;
-  story.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
+  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
   const options = sim.scenario().options ?? {};
   const data = /** @type {any} */ ({ nodes, position, now: sim.now_ms, callbacks: { options } });
-  const node = /** @type {import("../../www/views/locks-story.js").LocksNode} */ (speaker(nodes));
-  return { data, story, node, beliefs: story.beliefs(position), options };
+  const node = /** @type {import("../../www/views/locks-events.js").LocksNode} */ (speaker(nodes));
+  return { data, events, node, beliefs: events.beliefs(position), options };
 }
 
 /**
@@ -39,7 +39,7 @@ function dataOf(sim, story) {
 function at(name, ms) {
   const sim = new Simulation(lesson(`${name}.json`));
   sim.seek_ms(ms);
-  return { sim, ...dataOf(sim, new Story()) };
+  return { sim, ...dataOf(sim, new LockEvents()) };
 }
 
 /** What the page says of the moment that a run is at. @param {Simulation} sim */
@@ -66,10 +66,10 @@ test("what is typed in becomes an operation that the core takes", () => {
 for (const file of lessons)
   test(`every moment of ${file} has its words`, () => {
     const sim = new Simulation(lesson(file));
-    const story = new Story();
+    const events = new LockEvents();
     for (const state of momentsOf(info, sim, file === "herd.json" ? 41 : 11)) {
       holdWords(locks, state, file);
-      const of = dataOf(sim, story);
+      const of = dataOf(sim, events);
       if (!of.node) continue;
       for (const [lock, clients] of strangers(of)) {
         for (const client of clients) {
@@ -97,7 +97,7 @@ test("a holder that slept believes what the service no longer does, until it is 
   assert.equal(parting("a", 0, false, belief, left, true), "client 0 still thinks it holds a");
   const after = at("sleeper", 1500);
   assert.equal(strangers(after).size, 0, "it received token 2");
-  const refused = after.story.last("write_refused", after.sim.position)?.fact;
+  const refused = after.events.last("write_refused", after.sim.position)?.fact;
   assert.deepEqual([refused?.client, refused?.token, refused?.newest], [0, 1, 2]);
 });
 
@@ -125,7 +125,7 @@ test("what a client believes is counted by its own clock", () => {
   const scenario = lesson("handover.json");
   const sim = new Simulation({ ...scenario, script: [...scenario.script] });
   sim.seek_ms(260);
-  const of = dataOf(sim, new Story());
+  const of = dataOf(sim, new LockEvents());
   const [client, belief] = [...of.beliefs].find(([, { from }]) => from !== null) ?? [-1, undefined];
   assert.ok(belief?.from != null);
   const now = belief.from + 400;

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/pages/run-rules.js";
 import { loadView, viewOf } from "../../www/views/index.js";
-import { parseLine, Story, violatedNumber } from "../../www/views/pbft-story.js";
+import { parseLine, PhaseMessages, violatedNumber } from "../../www/views/pbft-messages.js";
 import { Frame } from "../../www/stage/frame.js";
 import { momentOf } from "./moments.js";
 
@@ -37,7 +37,7 @@ test("lines of the trace are read as what they say", () => {
 function walk(scenario) {
   const sim = new Simulation(scenario);
   const frame = new Frame(info.glance, info.roles, info.conducts);
-  const story = new Story(info.details.refusals);
+  const messages = new PhaseMessages(info.details.refusals);
   const says = () => pbft.headline(momentOf(info, sim));
   return {
     sim,
@@ -55,8 +55,8 @@ function walk(scenario) {
         flights: () => frame.everyFlight(),
         message: (/** @type {number} */ id) => sim.message(id),
       });
-      story.read(data);
-      return story.pick(data);
+      messages.read(data);
+      return messages.pick(data);
     },
   };
 }
@@ -189,7 +189,7 @@ test("liars who do the same are named together, and a client waits for as many a
   }
 });
 
-test("the story of a number is all of its messages, and no other", () => {
+test("the diagram of a number has all of its messages, and no other", () => {
   const script = [0, 1].map((k) => ({ at_ms: 100 + 200 * k, do: "request", op: { put: ["x", k] } }));
   const { sim, picked } = walk({ protocol: "pbft", nodes: 4, script });
   for (const [at, number] of [

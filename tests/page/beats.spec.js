@@ -134,6 +134,42 @@ test("six presses of a clicker tell how PBFT changes its view, and the inspector
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
 });
 
+test("Page Up goes back through the very moments at which Page Down stopped", async ({ page }) => {
+  await openLesson(page, "pbft", "silent-primary", 0);
+  const stops = async (/** @type {string} */ key) => {
+    const all = [await now(page)];
+    for (let press = 0; press < 8; press++) {
+      await page.keyboard.press(key);
+      all.push(await now(page));
+    }
+    return all;
+  };
+  const down = await stops("PageDown");
+  expect(new Set(down).size).toBeGreaterThan(6);
+  expect(await stops("PageUp")).toEqual(down.reverse());
+});
+
+for (const [protocol, lesson, harm] of [
+  ["kv", "quorums-meet", "Stale read: client 1 reads word as nothing"],
+  ["locks", "new-leader-waits", "The sessions of clients 0 and 1 have expired"],
+])
+  test(`without its rule, a headline of ${lesson} names the harm`, async ({ page }) => {
+    await openLesson(page, protocol, lesson);
+    const headlines = (/** @type {number} */ turned) =>
+      page.evaluate((rule) => {
+        const { page: run, player } = window.synod;
+        run.openLesson(run.lesson, rule);
+        const seen = [];
+        while (!player.isOver && seen.length < 60) {
+          document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+          seen.push(String(document.querySelector("#headline")?.textContent));
+        }
+        return seen;
+      }, turned);
+    expect(await headlines(0)).toContain(harm);
+    expect((await headlines(-1)).join()).not.toMatch(/Stale|expired/);
+  });
+
 test("what a story has reported twice is passed over, and time does not wait there", async ({ page }) => {
   await open(page, "./#/locks?lesson=handover");
   await page.evaluate(() => window.synod.player.pause());

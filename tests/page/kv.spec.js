@@ -157,9 +157,6 @@ test("a conflict that nobody has read is read first", async ({ page }) => {
   await open(page, "two-themes", 400);
   await page.getByRole("button", { name: "Resolve…" }).click();
   await page.getByRole("button", { name: "Read it" }).click();
-  await page.waitForFunction(() => window.synod.player.now > 440);
-  await page.evaluate(() => window.synod.player.pause());
-  await page.getByRole("button", { name: "Resolve…" }).click();
   await expect(page.getByRole("dialog")).toContainText("read 2 versions");
   await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(3);
 });
@@ -179,12 +176,6 @@ test("a resolver whose read is out of date is notified, and reads again", async 
   await page.getByRole("button", { name: "Resolve…" }).click();
   await expect(page.getByRole("dialog")).toContainText("That client has not read “theme dim”");
   await page.getByRole("button", { name: "Read it again" }).click();
-  await page.waitForFunction(() => {
-    const { simulation: sim } = window.synod;
-    return sim.trace(0, sim.position).some((/** @type {any} */ e) => /→.*theme dim/.test(e.text));
-  });
-  await page.evaluate(() => window.synod.player.pause());
-  await page.getByRole("button", { name: "Resolve…" }).click();
   await expect(page.getByRole("dialog")).not.toContainText("has not read");
   await page.getByRole("button", { name: "Keep theme dim" }).click();
   await page.waitForFunction(() =>

@@ -45,7 +45,7 @@ test("opens on a running cluster, with a headline and what to watch for", async 
   await open(page);
   await expect(page.locator("[data-node]")).toHaveCount(5);
   await expect(page.locator("#headline")).toContainText("Node 3");
-  await expect(page.locator("#watch")).toContainText("about to crash");
+  await expect(page.locator("#watch")).toContainText("crash before it can commit");
   const first = await page.evaluate(() => window.synod.player.now);
   await page.waitForFunction((then) => window.synod.player.now > then, first);
 });
@@ -457,7 +457,7 @@ test("who turns to another page while scenarios are on their way stays there", a
   /** @type {() => void} */
   let release = () => {};
   const released = new Promise((go) => (release = () => go(undefined)));
-  await page.route("**/lessons/raft/index.json", async (route) => {
+  await page.route("**/lessons/raft/all.json", async (route) => {
     await released;
     await route.continue();
   });
@@ -485,7 +485,7 @@ for (const arrives of [true, false])
     /** @type {() => void} */
     let release = () => {};
     const released = new Promise((go) => (release = () => go(undefined)));
-    await page.route("**/lessons/raft/index.json", async (route) => {
+    await page.route("**/lessons/raft/all.json", async (route) => {
       await released;
       await route.continue();
     });

@@ -59,6 +59,21 @@ for (const protocol of PROTOCOLS)
     expect(await share(page)).toBeGreaterThanOrEqual(0.6);
   });
 
+test("in a lecture nobody has to scroll through the many versions of a key", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLesson(page, "kv", "fast-and-stale");
+  await page.keyboard.press("F");
+  await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    run.show("own");
+    run.openLesson(run.lesson, 0);
+    player.pause();
+    player.seek(1950);
+  });
+  await expect(page.locator("#diagram")).toContainText("older versions not shown");
+  await expect.poll(() => page.evaluate(unreadable)).toEqual([]);
+});
+
 test("in a lecture the letters are large also on a ring of seven nodes", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openLesson(page, "raft", "log-repair");

@@ -33,7 +33,7 @@ export class Commands {
     this.own = [];
   }
 
-  /** Hands a node what it has sent to itself. @param {(text: string) => void} take */
+  /** Gives a node what it has sent to itself. @param {(text: string) => void} take */
   deliverOwn(take) {
     for (let count = 0; this.own.length > 0; count++) {
       if (count > COMMANDS_MOST) throw new Error("a node goes on sending messages to itself without end");

@@ -4,6 +4,7 @@ import { brokenWords, violationWords } from "../lib/broken.js";
 import { stillClients } from "../lib/clients.js";
 import { inMs, peerName } from "../lib/format.js";
 import { openDialog } from "../panels/dialog.js";
+import { toResponse } from "./run-news.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
@@ -106,6 +107,7 @@ export function diagramData(player, state, callbacks, isSeen = () => true) {
       script: scenario.script ?? [],
       tallies: () => simulation.tallies(),
       play: () => player.play(),
+      awaitResponse: () => toResponse(player),
       openDialog,
       ...callbacks,
     },

@@ -34,3 +34,20 @@ export function toNews(player, way) {
   }
   return false;
 }
+
+/** Goes to just after the end of the latest request: its response, its refusal, or its client's timeout. @param {Player} player */
+export function toResponse(player) {
+  const eventsFrom = (/** @type {number} */ from) =>
+    player.guard(() => player.simulation.trace(from, player.position)) ?? [];
+  const asked = eventsFrom(Math.max(0, player.position - BACK_EVENTS)).findLast(
+    ({ kind }) => kind === "request",
+  );
+  const ends = (/** @type {TraceEvent} */ { kind, client }) =>
+    ["answer", "refused", "give_up"].includes(kind) && client === asked?.client;
+  player.pause();
+  for (let n = 0; n < STEPS_MOST; n++) {
+    const from = player.position;
+    if (!player.guard(() => player.simulation.step()) || eventsFrom(from).some(ends)) break;
+  }
+  player.jumped();
+}

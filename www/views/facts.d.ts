@@ -8,7 +8,7 @@ export type KvFacts = {
   took: { item: StoredItem; sent: StoredItem };
   conflict: { item: StoredItem };
   overtaken: { key: string; lost: string; winner: string };
-  acknowledged: { request: RequestId; key: string; copies: number };
+  acknowledged: { request: RequestId; key: string; write: string; copies: number };
   answered: { request: RequestId; key: string; item: StoredItem | null; values: unknown[]; copies: number };
   quorum_missed: { request: RequestId; key: string; have: number; need: number };
   repaired: { key: string; to: number };

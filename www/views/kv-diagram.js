@@ -2,8 +2,9 @@
 
 import { html, nothing, render } from "../lib/dom.js";
 import { choice } from "../lib/fields.js";
+import { isPresented } from "./fit.js";
 import { drawCounts } from "./kv-counts.js";
-import { byName, Story } from "./kv-events.js";
+import { byName, KeyEvents } from "./kv-events.js";
 import { drawGraph } from "./kv-graph.js";
 import { drawLines } from "./kv-lines.js";
 import { openResolver } from "./kv-resolve.js";
@@ -13,7 +14,7 @@ import { drawTabs, shownTab } from "./tabs.js";
 
 /**
  * What a diagram is drawn from, and in how much room.
- * @typedef {{ data: DiagramData<KvView>, story: Story, key: string, choose: (key: string) => void, width: number, height: number }} Of
+ * @typedef {{ data: DiagramData<KvView>, events: KeyEvents, key: string, choose: (key: string) => void, width: number, height: number, presented?: boolean }} Of
  */
 
 /** By tab. @type {Record<string, (of: Of) => unknown>} */
@@ -28,7 +29,7 @@ const DIAGRAMS = {
 /** @type {import("./tabs.js").Tabs} */
 const TABS = Object.keys(DIAGRAMS).map((name) => [name, name]);
 
-const story = new Story();
+const events = new KeyEvents();
 /** What was drawn last. An open dialog reads it. @type {DiagramData<KvView>} */
 let latest;
 
@@ -36,7 +37,7 @@ let latest;
 function keysOf({ nodes, position }) {
   const kept = keptKeys(nodes);
   const names = new Set(kept.map(({ key }) => key));
-  for (const { key } of story.of(null, position)) if (key !== "") names.add(key);
+  for (const { key } of events.of(null, position)) if (key !== "") names.add(key);
   const conflicts = new Set(kept.filter(({ conflict }) => conflict).map(({ key }) => key));
   return { names: [...names].sort(byName), conflicts };
 }
@@ -45,16 +46,16 @@ function keysOf({ nodes, position }) {
 export function drawKv(host, data) {
   const tab = shownTab(TABS, data);
   latest = data;
-  story.read(data);
+  events.read(data);
   const { names, conflicts } = keysOf(data);
   const chosen = names.find((name) => name === data.choices.key);
-  const last = story.of(null, data.position).findLast((point) => point.key !== "");
+  const last = events.of(null, data.position).findLast((point) => point.key !== "");
   const key = chosen || names.find((name) => conflicts.has(name)) || last?.key || names[0] || "";
   const width = Math.max(200, host.clientWidth - 2);
   const height = Math.max(96, host.clientHeight - 74);
   const choose = (/** @type {string} */ name) => data.callbacks.choose({ key: name });
   const isOfKey = tab !== "Counts" && tab !== "Ring";
-  const resolve = () => openResolver(key, story, () => latest);
+  const resolve = () => openResolver(key, events, () => latest);
   const keys = names.map((name) => [name, conflicts.has(name) ? `${name} (conflict)` : name]);
   const bar = html`<div class="kv-bar">
     <label> Key ${choice("Key to show", key, /** @type {[string, string][]} */ (keys), choose)} </label>
@@ -65,7 +66,7 @@ export function drawKv(host, data) {
     ${
       key === "" && isOfKey
         ? html`<p class="note">Nothing is stored.</p>`
-        : DIAGRAMS[tab]({ data, story, key, choose, width, height })
+        : DIAGRAMS[tab]({ data, events, key, choose, width, height, presented: isPresented(host) })
     }`,
     host,
   );

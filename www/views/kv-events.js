@@ -37,7 +37,7 @@ const LOOK_BACK = 6000;
 const AT_ONCE = 3000;
 
 /** What of a run concerns its keys, kept between two drawings. */
-export class Story extends Follower {
+export class KeyEvents extends Follower {
   constructor() {
     super(LOOK_BACK, AT_ONCE);
     /** @type {Point[]} in order */

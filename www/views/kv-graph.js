@@ -3,7 +3,7 @@
 
 import { toneOf } from "../lib/color.js";
 import { html, svg } from "../lib/dom.js";
-import { listed, nodesListed, shortened } from "../lib/format.js";
+import { counted, listed, nodesListed, shortened } from "../lib/format.js";
 import { originOf, shortName, unread, valueWords, versionsOf } from "./kv-events.js";
 
 /** @typedef {import("./kv-events.js").Version} Version */
@@ -25,8 +25,8 @@ export function columnsOf(versions) {
 }
 
 /** @param {import("./kv-diagram.js").Of} of */
-export function drawGraph({ story, key, width, height, data }) {
-  const points = story.of(key, data.position);
+export function drawGraph({ events, key, width, height, data, presented }) {
+  const points = events.of(key, data.position);
   const { versions, heads } = versionsOf(points, data.nodes, key);
   if (versions.length === 0) return html`<p class="note">Nothing has been written to this key yet.</p>`;
   const columns = columnsOf(versions);
@@ -34,9 +34,15 @@ export function drawGraph({ story, key, width, height, data }) {
   const last = Math.max(...columns.values());
   const first = Math.max(0, last + 1 - fit);
   /** The versions of each column that has room, from top to bottom. */
-  const stacks = Array.from({ length: last + 1 - first }, (_, k) =>
+  const whole = Array.from({ length: last + 1 - first }, (_, k) =>
     versions.filter(({ id }) => columns.get(id) === first + k),
   );
+  // A lecturer cannot scroll, so the presentation view keeps the newest versions that fit.
+  const room = presented ? Math.max(1, Math.floor((height - 6) / (CHIP.h + GAP.y))) : Infinity;
+  const stacks = whole.map((stack) => stack.slice(-room));
+  const hidden = whole.flat().length - stacks.flat().length;
+  const omitted = first > 0 ? "earlier versions at the left are left out" : "";
+  const note = hidden > 0 ? `${counted(hidden, "older version")} not shown` : omitted;
   const rows = Math.max(...stacks.map((stack) => stack.length));
   const tall = Math.max(height, rows * (CHIP.h + GAP.y) + 6);
   const chips = stacks.flatMap((stack, column) =>
@@ -53,8 +59,8 @@ export function drawGraph({ story, key, width, height, data }) {
   const label = graphWords(versions, heads, open);
   return html`<div class="kv-scroll" style=${`height: ${height}px`}>
     <svg class="kv-graph" width=${width} height=${tall} role="img" aria-label=${label}>
-      ${first > 0 ? svg`<text class="faint" x="2" y="10">earlier versions at the left are left out</text>` : ""}
-      ${edges} ${chips.map((chip) => drawChip(chip, heads.get(chip.version.id), open))}
+      ${note ? svg`<text class="faint" x="2" y="10">${note}</text>` : ""} ${edges}
+      ${chips.map((chip) => drawChip(chip, heads.get(chip.version.id), open))}
     </svg>
   </div>`;
 }

@@ -28,7 +28,7 @@ export function kvHeadline(stage) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
     const result = event && tell(/** @type {never} */ (event.fact[name]), Number(event.node), state);
-    if (result) return { node: event.node, ...result, step: name, calm: isKnown(event, recent) };
+    if (result) return { node: event.node, step: name, ...result, calm: isKnown(event, recent) };
   }
   return atRest(state, up);
 }
@@ -203,7 +203,7 @@ const news = {
     headline: `A read repairs ${key} at node ${to}`,
     watch: `Node ${to} did not have all versions. Now it gets the missing ones.`,
   }),
-  answered: ({ key, item, values: result, copies, request }, node, { options }) => {
+  answered: ({ key, item, values: result, copies, request }, node, { options, recent }) => {
     const made = item?.conflict && result.length === 1 && MADE[options.resolver];
     const found = values(item?.versions ?? []);
     const read = made
@@ -211,6 +211,15 @@ const news = {
       : item && result.length === 0
         ? "nothing, because it was deleted"
         : found;
+    const missed = missedWrite(recent, key, request.client, item);
+    if (missed)
+      return {
+        node: null,
+        watched: node,
+        step: "stale read",
+        headline: `Stale read: client ${request.client} reads ${key} as ${read}`,
+        watch: `The store had confirmed the write of ${quoted(missed.value)} before this read began. Node ${node} answers with the data of ${counted(copies, "node")}, without that write.`,
+      };
     const conflict = made ? ` They hold ${found}, and a read returns ${made}.` : " The client has to choose.";
     return {
       node: null,
@@ -235,6 +244,24 @@ const news = {
     watch: `The write gets the number ${fullName(dot)}. ${replaced(item, version.read, options.resolver)}`,
   }),
 };
+
+/**
+ * The latest write to a key, if it was confirmed before a client began its read, and that read has not found it.
+ * @param {TraceEvent[]} recent
+ * @param {string} key
+ * @param {number} reader
+ * @param {Item | null | undefined} found
+ */
+function missedWrite(recent, key, reader, found) {
+  const factsOf = (/** @type {TraceEvent} */ { fact }) => /** @type {Partial<Facts>} */ (fact ?? {});
+  const answer = recent.findLastIndex((event) => factsOf(event).answered?.request.client === reader);
+  const before = recent.slice(0, answer);
+  const latest = before.map(factsOf).findLast(({ wrote }) => wrote?.item.key === key)?.wrote?.version;
+  if (!latest || latest.value === null || found?.versions.some(({ id }) => id === latest.id)) return null;
+  const confirmed = before.findIndex((event) => factsOf(event).acknowledged?.write === latest.id);
+  const began = before.findLastIndex(({ kind, client }) => kind === "request" && client === reader);
+  return confirmed >= 0 && confirmed < began ? latest : null;
+}
 
 /** What a write has replaced where it was taken. @param {Item} now @param {string[]} read @param {string} resolver */
 function replaced(now, read, resolver) {

@@ -38,8 +38,8 @@ export function linesOf(nodes, recent, room) {
 }
 
 /** @param {import("./kv-diagram.js").Of} of */
-export function drawLines({ story, key, width, height, data }) {
-  const all = story.of(key, data.position);
+export function drawLines({ events, key, width, height, data }) {
+  const all = events.of(key, data.position);
   const across = width - LEFT - 16;
   const step = Math.max(STEP.least, Math.min(STEP.most, across / (all.length + 1)));
   const fit = Math.max(4, Math.floor(across / step));
@@ -54,7 +54,7 @@ export function drawLines({ story, key, width, height, data }) {
   const { pointed = -1 } = data.choices;
   const at = points.findIndex(({ id }) => id === pointed);
   // What one knows of this key may have come by way of another, or of a line that is not drawn.
-  const cone = at >= 0 ? story.cone(story.of(null, data.position), points[at]) : null;
+  const cone = at >= 0 ? events.cone(events.of(null, data.position), points[at]) : null;
   const point = (/** @type {number} */ place) => {
     const id = place < 0 ? -1 : points[place].id;
     data.callbacks.choose({ pointed: id });
@@ -86,7 +86,7 @@ export function drawLines({ story, key, width, height, data }) {
           <path d=${`M${LEFT} ${yOf(place)}H${width - 4}`} />
         </g>`,
       )}
-      ${story.sources(points).map((from, k) => (from < 0 ? "" : arrow(from, k)))}
+      ${events.sources(points).map((from, k) => (from < 0 ? "" : arrow(from, k)))}
       ${points.map((each, k) => mark(each, k))}
     </svg>
     <p class="note kv-caption" aria-live="polite">

@@ -51,13 +51,13 @@ let [[code]] = READY;
 
 /**
  * The last read that has found a key in conflict, as its client knows it.
- * @param {import("./kv-events.js").Story} story
+ * @param {import("./kv-events.js").KeyEvents} events
  * @param {string} key
  * @param {number} position
  * @returns {{ client: number, at: number, item: Item } | null}
  */
-export function lastConflict(story, key, position) {
-  const last = story
+export function lastConflict(events, key, position) {
+  const last = events
     .of(key, position)
     .findLast(({ kind, fact }) => kind === "answered" && fact.item?.conflict);
   if (last?.kind !== "answered" || !last.fact.item) return null;
@@ -126,11 +126,11 @@ export function putOf(key, value, item) {
 /**
  * Opens the dialog in which a conflict of `key` is resolved.
  * @param {string} key
- * @param {import("./kv-events.js").Story} story
+ * @param {import("./kv-events.js").KeyEvents} events
  * @param {() => DiagramData<KvView>} latest how things stand, whenever it is asked
  */
-export function openResolver(key, story, latest) {
-  let [error, running] = ["", false];
+export function openResolver(key, events, latest) {
+  let [error, running, hasRead] = ["", false, false];
   const { callbacks } = latest();
   callbacks.openDialog(`Resolve ${key}`, (close, redraw) => {
     /** Has a client ask for something; closes where that can be done. */
@@ -140,21 +140,24 @@ export function openResolver(key, story, latest) {
       callbacks.play();
       return true;
     };
-    const readIt = () => ask({ op: { get: key } });
+    const readIt = () => {
+      hasRead = callbacks.act({ do: "request", op: { get: key } });
+      if (hasRead) callbacks.awaitResponse();
+    };
     const { position, nodes } = latest();
-    const read = lastConflict(story, key, position);
+    const read = lastConflict(events, key, position);
     if (!read)
       return html`<h1>Resolve “${key}”</h1>
         <p class="soft">
           Only a client that has read all versions can merge them. No client has read this conflict yet.
         </p>
         <div class="actions"><button class="primary" @click=${readIt}>Read it</button></div>
-        <p class="note">Open this dialog again when the response has arrived.</p>`;
+        ${hasRead ? html`<p class="note" role="status">That read has not returned several versions.</p>` : ""}`;
     const { client, at, item } = read;
     /** Writes a value in place of what was read. */
     const write = (/** @type {unknown} */ value) => {
       // It is the reader who writes, unless it waits for something else by now.
-      const last = story.of(null, latest().position).findLast(({ place }) => place === `c${client}`);
+      const last = events.of(null, latest().position).findLast(({ place }) => place === `c${client}`);
       return ask({ ...(last?.kind === "heard" ? { client } : {}), op: putOf(key, value, item) });
     };
     const run = async () => {

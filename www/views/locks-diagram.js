@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from "../lib/dom.js";
 import { drawFitting } from "./fit.js";
-import { speaker, Story } from "./locks-story.js";
+import { speaker, LockEvents } from "./locks-events.js";
 import { drawTable } from "./locks-table.js";
 import { drawWaits } from "./locks-waits.js";
 import { drawLogs } from "./raft-log.js";
@@ -27,15 +27,15 @@ const FORMS = [
   ["no-help no-leases no-past no-beliefs", 124],
 ];
 
-const story = new Story();
+const events = new LockEvents();
 
-/** @param {HTMLElement} host @param {DiagramData<import("./locks-story.js").LocksNode["view"]>} data */
+/** @param {HTMLElement} host @param {DiagramData<import("./locks-events.js").LocksNode["view"]>} data */
 export function drawLocks(host, data) {
   const tab = shownTab(TABS, data);
   const { callbacks } = data;
-  story.read(data);
+  events.read(data);
   const node = speaker(data.nodes);
-  const beliefs = story.beliefs(data.position, callbacks.options.mutant === "lease_from_answer");
+  const beliefs = events.beliefs(data.position, callbacks.options.mutant === "lease_from_answer");
   const beside = host.clientWidth >= BESIDE;
   const width = Math.max(200, beside ? host.clientWidth * 0.46 : host.clientWidth - 2);
   const height = Math.max(150, Math.min(width, beside ? host.clientHeight - 90 : host.clientHeight * 0.4));
@@ -43,8 +43,8 @@ export function drawLocks(host, data) {
     if (tab === "log") return nothing;
     if (!node) return html`<p class="note">Every node is down, so there is no lock table.</p>`;
     return html`<div class=${`locks-both ${beside ? "beside" : ""} ${without}`}>
-      ${drawTable({ data, story, node, beliefs })}
-      ${drawWaits({ data, story, node, beliefs, width, height: Math.min(height, most) })}
+      ${drawTable({ data, events, node, beliefs })}
+      ${drawWaits({ data, events, node, beliefs, width, height: Math.min(height, most) })}
     </div>`;
   };
   const crash = () => node && callbacks.act({ do: "crash", node: node.id });

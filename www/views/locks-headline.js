@@ -2,7 +2,7 @@
 // or a fault is the news, Raft's words stand.
 
 import { capital, counted, listed } from "../lib/format.js";
-import { lockFact } from "./locks-story.js";
+import { lockFact } from "./locks-events.js";
 import { raftHeadline } from "./raft-headline.js";
 import { said } from "./words.js";
 
@@ -21,7 +21,7 @@ const FRESH_MS = [
   { queued: 90 },
 ];
 
-/** @param {StageState<import("./locks-story.js").LocksNode["view"]>} state @returns {Headline} */
+/** @param {StageState<import("./locks-events.js").LocksNode["view"]>} state @returns {Headline} */
 export function locksHeadline(state) {
   const { nodes, recent, now, options = {}, still = new Set() } = state;
   // The mutant is a rule of the lock manager. Raft has all its rules.
@@ -40,9 +40,25 @@ export function locksHeadline(state) {
     if (!reported) continue;
     const words = news[/** @type {keyof typeof news} */ (reported.name)];
     const story = words(/** @type {never} */ (reported.fact), view.machine, options);
-    if (story) return { ...story, node: null, step: reported.name };
+    if (story) return { ...story, ...expiredTogether(facts, reported), node: null, step: reported.name };
   }
   return standing(view.machine, beneath, still);
+}
+
+/**
+ * One headline for sessions that expired at the same moment. Otherwise only the last would be named.
+ * @param {{ name: string, age: number, fact: unknown }[]} facts
+ * @param {{ name: string, age: number }} last
+ */
+function expiredTogether(facts, last) {
+  const together = facts.filter(({ name, age }) => name === "expired" && age === last.age);
+  if (last.name !== "expired" || together.length < 2) return {};
+  const clients = together.map(({ fact }) => /** @type {Facts["expired"]} */ (fact).client);
+  const whose = clients.length > 4 ? `${clients.length} clients` : `clients ${listed(clients)}`;
+  return {
+    headline: `The sessions of ${whose} have expired`,
+    watch: "Any lock that they held goes to the next client. They may not know that yet.",
+  };
 }
 
 /**
@@ -54,7 +70,7 @@ function lastTakenOver({ term, log: { entries, snapshot } }) {
   return older?.index ?? (snapshot && snapshot.term < term ? snapshot.index : 0);
 }
 
-/** @typedef {import("./locks-story.js").Facts} Facts */
+/** @typedef {import("./locks-events.js").Facts} Facts */
 
 /** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline | null }} */
 const news = {

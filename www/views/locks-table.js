@@ -3,7 +3,7 @@
 import { html, nothing } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { byName } from "./kv-events.js";
-import { leaseOf, parting } from "./locks-story.js";
+import { leaseOf, parting } from "./locks-events.js";
 import { more, region } from "./parts.js";
 
 /** How many locks, holders of one, and clients of a queue are shown. */
@@ -14,7 +14,7 @@ const QUEUE = 12;
 const NEWEST = 3;
 
 /** @typedef {import("../pkg/types.js").LockView} Lock */
-/** @typedef {import("./locks-story.js").Of} Of */
+/** @typedef {import("./locks-events.js").Of} Of */
 
 /** Who believes to hold a lock and does not: by name of the lock. @param {Of} of */
 export function strangers({ node, beliefs }) {
@@ -105,7 +105,7 @@ function holderRow(of, lock, { client, mode, count, token }) {
 }
 
 /**
- * @param {import("./locks-story.js").Left} left
+ * @param {import("./locks-events.js").Left} left
  * @param {boolean} knows whether the client has heard of its grant
  * @param {boolean} counts whether there is a leader, who looks at the clock
  */
@@ -171,13 +171,13 @@ function queueRow({ data, beliefs }, lock) {
 }
 
 /** @param {Of} of */
-function resources({ node, story, data }) {
+function resources({ node, events, data }) {
   const { resources: all } = node.view.machine;
   if (all.length === 0) return nothing;
   return html`<h3 class="locks-head">Protected resources</h3>
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map(({ name, value, token }) => {
-        const refused = story.last("write_refused", data.position, (fact) => fact.resource === name)?.fact;
+        const refused = events.last("write_refused", data.position, (fact) => fact.resource === name)?.fact;
         return html`<li>
           <b class="lock-name">${name}</b>
           <div class="lock-body">

@@ -6,7 +6,7 @@ import { circleWords } from "./locks-headline.js";
 import { pausing } from "./locks-table.js";
 import { more } from "./parts.js";
 
-/** @typedef {import("./locks-story.js").Of} Of */
+/** @typedef {import("./locks-events.js").Of} Of */
 /** @typedef {{ from: number, to: number, lock: string, holds: boolean, lit: boolean, ended: boolean }} Edge */
 
 /** How many clients are drawn, and for how long a broken circle stays lit, in virtual milliseconds. */
@@ -16,9 +16,9 @@ const R = 12;
 const ROW = 64;
 
 /** The waits as they stand, with the circle that there is, or the one that was broken just now. @param {Of} of */
-export function waitsOf({ node, story, data: { position, now } }) {
+export function waitsOf({ node, events, data: { position, now } }) {
   const { waits, deadlock } = node.view.machine;
-  const last = story.last("deadlock", position);
+  const last = events.last("deadlock", position);
   const broken = !deadlock && last && now - last.at < LIT_MS ? last.fact : null;
   const cycle = deadlock ?? broken?.cycle ?? [];
   const victim = broken?.victim ?? null;
@@ -33,7 +33,7 @@ export function waitsOf({ node, story, data: { position, now } }) {
   if (victim !== null && !edges.some(({ from, to }) => from === victim && to === next(victim))) {
     const isIt = (/** @type {{ client: number, why: string }} */ { client, why }) =>
       client === victim && why === "deadlock";
-    const lock = story.last("wait_ended", position, isIt)?.fact.lock ?? "";
+    const lock = events.last("wait_ended", position, isIt)?.fact.lock ?? "";
     edges.push({ from: victim, to: next(victim), lock, holds: true, lit: true, ended: true });
   }
   return { edges, cycle, victim };
@@ -41,9 +41,9 @@ export function waitsOf({ node, story, data: { position, now } }) {
 
 /** @param {Of & { width: number, height: number }} of */
 export function drawWaits(of) {
-  const { node, story, data, width } = of;
+  const { node, events, data, width } = of;
   const { edges, cycle, victim } = waitsOf(of);
-  const last = story.last("deadlock", data.position)?.fact;
+  const last = events.last("deadlock", data.position)?.fact;
   // A cycle in its own order, then a holder and those behind it in theirs.
   const clients = [...new Set([...cycle, ...edges.flatMap(({ from, to }) => [to, from])])];
   const note = last

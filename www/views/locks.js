@@ -5,7 +5,7 @@ import { drawLocks } from "./locks-diagram.js";
 import { locksHeadline } from "./locks-headline.js";
 import { raft } from "./raft.js";
 
-/** @typedef {import("./locks-story.js").LocksNode} LocksNode */
+/** @typedef {import("./locks-events.js").LocksNode} LocksNode */
 
 /** @type {OwnView} */
 export const locks = {

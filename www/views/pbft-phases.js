@@ -3,11 +3,11 @@
 
 import { html, nothing, render, svg } from "../lib/dom.js";
 import { region } from "./parts.js";
-import { highest, Story, violatedNumber } from "./pbft-story.js";
+import { highest, PhaseMessages, violatedNumber } from "./pbft-messages.js";
 import { liarWords, nameOf } from "./pbft-words.js";
 
-/** @typedef {import("./pbft-story.js").Said} Said */
-/** @typedef {import("./pbft-story.js").Picked} Picked */
+/** @typedef {import("./pbft-messages.js").Said} Said */
+/** @typedef {import("./pbft-messages.js").Picked} Picked */
 
 /** Width of the names, and where the phases and the whole end. */
 const NAMES = 44;
@@ -25,23 +25,23 @@ const LINE = { least: 12, most: 54 };
 /** Cells of a replica's window shown at the most. */
 const CELLS_MOST = 20;
 
-/** @type {Story | undefined} */
-let story;
+/** @type {PhaseMessages | undefined} */
+let messages;
 
 /** @param {HTMLElement} host @param {DiagramData<PbftView>} data @param {import("../types.js").Details} [details] */
 export function drawPhases(host, data, details) {
-  story ??= new Story(details?.refusals ?? []);
+  messages ??= new PhaseMessages(details?.refusals ?? []);
   const { choices, histories, callbacks } = data;
   const chosen = choices.number?.histories === histories ? choices.number.seq : undefined;
-  story.read(data);
-  const picked = story.pick(data, chosen ?? violatedNumber(data));
+  messages.read(data);
+  const picked = messages.pick(data, chosen ?? violatedNumber(data));
   const width = Math.max(WIDTH.least, Math.min(WIDTH.most, host.clientWidth - 1));
   const logs = windowOf(data.nodes, width);
   // As high as there is room for, at the width that it will have.
   const room = (width * (host.clientHeight - KEY)) / Math.max(width, Math.min(MOST, host.clientWidth));
   const rows = rowsOf(data, picked.said, room);
   const height = HEAD + rows.length * rows[0].height;
-  const last = highest("seq", story.said, 1);
+  const last = highest("seq", messages.said, 1);
   /** @param {string} sign @param {string} label @param {number} number that it shows */
   const link = (sign, label, number) => {
     const exists = number >= 1 && number <= last;

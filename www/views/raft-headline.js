@@ -100,7 +100,7 @@ function twoLeaders(state, leaders) {
   if (ids.length > 1)
     return {
       node: ids[0],
-      headline: `Nodes ${listed(ids)} ${ids.length === 2 ? "both" : "all"} lead term ${newer.epoch}`,
+      headline: `Nodes ${listed([...ids].sort((a, b) => a - b))} ${ids.length === 2 ? "both" : "all"} lead term ${newer.epoch}`,
       watch: "A term must never have two leaders: they can commit different entries.",
     };
   const stepsDown =

@@ -59,7 +59,7 @@ function actionWords(how, changes) {
   if (how === "undo") return `undoes an edit: ${changed(changes)}`;
   const [{ at, deleted, text }] = changes;
   return how === "insert"
-    ? `writes ${quoted(text, QUOTED)} at position ${at}`
+    ? `writes ${text === " " ? "a space" : quoted(text, QUOTED)} at position ${at}`
     : `deletes ${counted(deleted, "letter")} at position ${at}`;
 }
 

@@ -7,7 +7,7 @@ export const said = (...sentences) => sentences.flatMap((sentence) => sentence |
 
 /** `Node 3 has`, `Nodes 1 and 2 have`. @param {{ id: number }[]} nodes @param {string} one the verb for one @param {string} many */
 export const subject = (nodes, one, many) =>
-  `${capital(nodesListed(nodes.map(({ id }) => id)))} ${nodes.length === 1 ? one : many}`;
+  `${capital(nodesListed(nodes.map(({ id }) => id).sort((a, b) => a - b)))} ${nodes.length === 1 ? one : many}`;
 
 /** `slot 3`, `slots 3 and 4`, `slots 3 to 7`. @param {[one: string, many: string]} noun @param {number} first @param {number} last */
 export function stretch([one, many], first, last) {

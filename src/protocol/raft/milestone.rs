@@ -22,7 +22,7 @@ pub enum Milestone<F = NoFact> {
     },
     /// It stands for election (section 5.2).
     #[describe(Leadership)]
-    #[predicate(if *transfer, "asks for votes in term {term}, as the leader told it to")]
+    #[predicate(if *transfer, "asks for votes in term {term}, at the leader's request")]
     #[predicate("asks for votes in term {term}")]
     Campaigned {
         /// The term of the election.

@@ -125,13 +125,13 @@ export const rules = {
       return `After 40 requests to CRDT replicas, ${RULES[rule].outcome(crdt)}, while Raft grants ${raft} of the same requests.`;
     },
     ({ value }) => {
-      const extra = value("crdt", 20, "excess");
+      const extra = value("crdt", 40, "excess");
       return extra > 0
-        ? `Of 20 requests, the CRDT grants ${figure(extra)} too many, because each replica checks its own copy and does not know what the others grant.`
-        : "Of 20 requests, the CRDT grants no more than the limit allows, because each replica learned of the earlier grants in time.";
+        ? `The CRDT grants ${figure(extra)} too many, because each replica checks its own copy and does not know what the others grant.`
+        : "The CRDT grants no more than the limit allows, because each replica learned of the earlier grants in time.";
     },
     ({ value }) =>
-      `Ordering the requests takes time: the median response takes ${figure(value("raft", 10, "latency"))} ms with Raft and ${figure(value("crdt", 10, "latency"))} ms with the CRDT, whose replicas respond without asking each other.`,
+      `Ordering the requests takes time: the median response takes ${figure(value("raft", 40, "latency"))} ms with Raft and ${figure(value("crdt", 40, "latency"))} ms with the CRDT, whose replicas respond without asking each other.`,
   ],
   practice: [
     "Use a CRDT if each change is fine whatever others do at the same time: counts, shopping carts, texts.",

@@ -149,7 +149,8 @@ export const scaling = {
         return `${figure(value(series, nodes, "slowest"))} ms with ${nodes}`;
       });
       const when = failure === "crash" ? "When the leader crashes" : "Without faults";
-      return `${when}, the slowest response takes ${raft} Raft nodes and ${pbft} PBFT replicas.`;
+      const largest = "These are the largest clusters that answered every request.";
+      return `${when}, the slowest response takes ${raft} Raft nodes and ${pbft} PBFT replicas. ${largest}`;
     },
   ],
   practice: [

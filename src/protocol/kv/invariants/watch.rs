@@ -16,6 +16,9 @@ numbered!(pub(super) PROPERTIES {
     DELETED = "finality of deletion",
 });
 
+/// A retry is looked for among this many earlier and later writes.
+const RETRY_WITHIN: Number = 256;
+
 /// How many deletions the checker remembers for each key.
 const DELETIONS_MAX: usize = 64;
 
@@ -45,7 +48,14 @@ impl Watch<'_> {
 
     fn name(&self, write: Number) -> String {
         let WriteId { node, request, .. } = self.all.oracle.id(write);
-        format!("client {}'s write {} (accepted by node {node})", request.client, request.serial)
+        let name = format!("client {}'s write {}", request.client, request.serial);
+        // Another node may have accepted the client's retry as a write of its own.
+        let mut near = write.saturating_sub(RETRY_WITHIN)..write.saturating_add(RETRY_WITHIN);
+        let is_retry = |other| {
+            other != write
+                && self.all.oracle.write(other).is_some_and(|it| it.id.request == request)
+        };
+        if near.any(is_retry) { format!("node {node}'s copy of {name}") } else { name }
     }
 
     /// A coordinator has accepted a write.

@@ -29,7 +29,7 @@ import { Follower } from "./follow.js";
  * @property {boolean} paused
  */
 
-/** What the diagrams are drawn from. @typedef {{ data: DiagramData, story: Story, node: LocksNode, beliefs: Map<number, Belief> }} Of */
+/** What the diagrams are drawn from. @typedef {{ data: DiagramData, events: LockEvents, node: LocksNode, beliefs: Map<number, Belief> }} Of */
 
 /** How far back is looked, in events. */
 const LOOK_BACK = 12_000;
@@ -43,7 +43,7 @@ export function lockFact({ kind, fact }) {
 }
 
 /** What of a run concerns locks and clients, kept between two drawings. */
-export class Story extends Follower {
+export class LockEvents extends Follower {
   constructor() {
     super(LOOK_BACK);
     /** @type {Point[]} in order */

@@ -105,7 +105,7 @@ export function violatedNumber({ violation, trace }) {
  */
 
 /** Remembers what was said, as far as it was read, and reads on from there. */
-export class Story extends Follower {
+export class PhaseMessages extends Follower {
   /** @param {string[]} refusals the reasons for which something is refused, and not merely passed over */
   constructor(refusals) {
     super(READ_MOST);
