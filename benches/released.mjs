@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const [LEAST_SPEED, ROUNDS] = [0.95, 7];
+const [LEAST_SPEED, ROUNDS] = [0.95, 15];
 const earlier = process.env.SYNOD_RELEASED;
 if (!earlier) {
   console.log("Set SYNOD_RELEASED to the folder www/pkg of an earlier build to compare the modules with it.");

@@ -4,6 +4,8 @@
 
 #[path = "hunt/liveness.rs"]
 mod liveness;
+#[path = "common/seeds.rs"]
+mod seeds;
 #[path = "hunt/short.rs"]
 mod short;
 

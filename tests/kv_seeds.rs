@@ -103,7 +103,11 @@ fn the_storm_finds_every_rule_that_is_left_out() {
         ("take_old_messages", "finality of deletion"),
         ("no_handover", "acknowledged is never lost"),
     ] {
-        let found = (0..2 * SEEDS).find(|seed| catches(storm(*seed), mutant, invariant));
+        // These seeds find the two rarest faults. Trying them first only saves time.
+        let found = [1_796, 2_016]
+            .into_iter()
+            .chain(0..2 * SEEDS)
+            .find(|seed| catches(storm(*seed), mutant, invariant));
         println!("{mutant}: {found:?}");
         assert!(found.is_some(), "{mutant} is not found");
     }

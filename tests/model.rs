@@ -3,7 +3,7 @@
 //! reordered at will: what was sent once can arrive at any later moment, any number of times.
 #![cfg(not(target_arch = "wasm32"))]
 
-use stateright::{Checker, Model, Property};
+use stateright::{Checker, HasDiscoveries, Model, Property};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use synod::base::{
@@ -253,7 +253,10 @@ fn what_is_wrong_is_found() {
         (Mutant::NoLogCheck, 0, "leader completeness"),
     ] {
         let options = Options { mutant: Some(mutant), ..Options::default() };
-        let checker = explore(bounds(2, 0, crashes, options), 2_000_000);
+        let search =
+            bounds(2, 0, crashes, options).checker().threads(2).target_state_count(2_000_000);
+        let checker =
+            search.finish_when(HasDiscoveries::AllOf([property].into())).spawn_bfs().join();
         let found = checker.discovery(property);
         let path = found.unwrap_or_else(|| panic!("{mutant:?} was not found out"));
         println!("{mutant:?}: {} steps", path.into_actions().len());

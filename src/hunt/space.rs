@@ -471,6 +471,11 @@ mod tests {
         let short = shorter(&long, property, &mut |_| true).expect("there is a shorter one");
         assert_eq!(short.script.len(), shortest);
         assert_eq!(shorter(&short, property, &mut |_| true), None);
-        assert_eq!(shorter(&long, "another property", &mut |_| true), None);
+        // To find nothing, the search tries every order, so this run has only one needless crash.
+        let needed = found.scenario.script.iter().map(|entry| entry.0.action.clone());
+        let actions = [Action::Crash { node }, Action::Restart { node }].into_iter().chain(needed);
+        let longer = manual_scenario(&found.scenario, actions);
+        assert!(shorter(&longer, property, &mut |_| true).is_some());
+        assert_eq!(shorter(&longer, "another property", &mut |_| true), None);
     }
 }

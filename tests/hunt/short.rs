@@ -111,19 +111,23 @@ fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
 /// Each seed gives another counterexample to every mutant.
 #[test]
 fn shrinking_matches_the_exhaustive_search() {
+    // Each mutant with its shortest counterexample, and whether only the long tests search for it again.
     let mutants = [
-        "shared_ballots",
-        "half_quorum",
-        "keeps_own_value",
-        "promise_not_persisted",
-        "counts_values",
-        "stale_promises",
-        "accept_below_promise",
+        ("shared_ballots", 6, false),
+        ("half_quorum", 5, false),
+        ("keeps_own_value", 7, false),
+        ("promise_not_persisted", 7, true),
+        ("counts_values", 7, false),
+        ("stale_promises", 8, true),
+        ("accept_below_promise", 5, false),
     ];
-    each(mutants, |mutant| {
-        let search = order("paxos", Some(mutant), Strategy::Exhaustive, 0);
-        let found = first(&search, u64::MAX).expect("it is within the bounds");
-        let shortest = found.scenario.script.len();
+    let is_long_test = !super::seeds::seeds(0).is_empty();
+    each(mutants, |(mutant, shortest, is_slow)| {
+        if is_long_test || !is_slow {
+            let search = order("paxos", Some(mutant), Strategy::Exhaustive, 0);
+            let found = first(&search, u64::MAX).expect("it is within the bounds");
+            assert_eq!(found.scenario.script.len(), shortest, "{mutant}");
+        }
         for seed in hunts() {
             let length = length(&small("paxos", mutant, seed, shortest));
             assert!(length <= shortest, "{mutant} {seed}: {length}, and {shortest} by search");
