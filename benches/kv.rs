@@ -43,7 +43,7 @@ impl Cluster {
         self.nodes[to].handle(input, &mut ctx, &mut self.out);
     }
 
-    /// Hands an input to a node, and delivers all that follows from it. Counts the messages, the
+    /// Passes an input to a node, and delivers all that follows from it. Counts the messages, the
     /// bytes that they would take as text, and the keys that they carry.
     fn settle(&mut self, to: usize, input: Input<Kv>) -> (u64, u64, u64) {
         let (mut messages, mut bytes, mut keys) = (0, 0, 0);

@@ -176,27 +176,28 @@ fn nothing_is_left_unfinished() {
     none(&lines_with(&marks));
 }
 
+/// Each word, what to say instead, and the uses that stay: released names and ordinary English.
+#[rustfmt::skip]
+const WORDS: [(&str, &str, &[&str]); 10] = [
+    ("luck", "random numbers, random seed", &["fn luck_of"]),
+    ("misfit", "invalid value", &["pub type Misfit", "Misfit;", "Misfit,"]),
+    ("befall", "allowed faults", &[]),
+    ("deed", "action", &[".deed", "deed:", "LockCall", "let deed = match", "pub type LockDeed"]),
+    ("deeds", "actions", &[]),
+    ("told", "notified, received",
+     &["pub type Told", "told:", "told(", "*told", "changes as told"]),
+    ("patience", "timeout",
+     &[".patience", "patience:", "::patience", "\"patience\"", "patience_ms", "Timer::Patience", "    Patience,"]),
+    ("ground", "test setup",
+     &["ground(", "::ground", ".ground", "ground:", "`ground`", "pub type Ground", "Ground;", "Ground,"]),
+    ("hands", "callbacks", &["hands`", ".hands", "get hands"]),
+    ("glance", "summary",
+     &["fn glance(&self", ".glance", "::glance", "glance:", "\"glance\"", "GLANCE", "pub type NodeGlance"]),
+];
+
 /// docs/ARCHITECTURE.md explains the released names that keep other words.
 #[test]
 fn the_fields_words_are_used() {
-    // Each word, what to say instead, and the uses that stay: released names and ordinary English.
-    let words: [(&str, &str, &[&str]); 11] = [
-        ("luck", "random numbers, random seed", &[]),
-        ("misfit", "invalid value", &[]),
-        ("befall", "allowed faults", &[]),
-        ("deed", "action", &[".deed", "deed:", "LockCall", "let deed = match"]),
-        ("deeds", "actions", &[]),
-        (
-            "told",
-            "notified, received",
-            &["told:", "told(", "*told", "changes as told", "leader told"],
-        ),
-        ("patience", "timeout", &[".patience", "patience:", "::patience", "\"patience\""]),
-        ("ground", "test setup", &["ground(", "::ground", ".ground", "ground:", "`ground`"]),
-        ("hands", "callbacks", &["hands ", "hands`", ".hands", "get hands"]),
-        ("glance", "summary", &["fn glance(&self", ".glance", "::glance", "glance:", "\"glance\""]),
-        ("NodeGlance", "NodeSummary", &[]),
-    ];
     let explains = ["tests/released", "tests/tidy.rs", "docs/ARCHITECTURE.md"];
     let mut wrong = Vec::new();
     for (path, text) in files_under("", &["rs", "js", "mjs", "ts", "css", "html", "md"]) {
@@ -204,18 +205,40 @@ fn the_fields_words_are_used() {
             continue;
         }
         for (number, line) in numbered(&text) {
-            for part in line.split(|c: char| !c.is_alphanumeric() && c != '_') {
-                if let Some((word, better, kept)) = words.iter().find(|(word, ..)| *word == part)
-                    // In JSON the field has its released name, and so it has in the page.
-                    && (*word != "glance" || path.ends_with(".rs"))
-                    && !kept.iter().any(|kept| line.contains(kept))
-                {
+            let parts = words_in(line);
+            for (word, better, kept) in
+                WORDS.iter().filter(|(word, ..)| parts.iter().any(|it| it == word))
+            {
+                // In JSON the field has its released name, and so it has in the page.
+                let is_kept = *word == "glance" && !path.ends_with(".rs")
+                    || *word == "hands" && is_verb(line)
+                    || kept.iter().any(|kept| line.contains(kept));
+                if !is_kept {
                     wrong.push(format!("{path}:{number}: {word}; better: {better}"));
                 }
             }
         }
     }
     none(&wrong);
+}
+
+/// The words of a line in lower case, also those within names such as `luck_of` and `NodeGlance`.
+fn words_in(line: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    for sign in line.chars() {
+        if sign.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(sign);
+    }
+    spaced.split(|sign: char| !sign.is_alphanumeric()).map(str::to_lowercase).collect()
+}
+
+/// Whether "hands" is the verb of a hand-over or a hand-in.
+fn is_verb(line: &str) -> bool {
+    let words = words_in(line);
+    let mut rest = words.iter().skip_while(|word| *word != "hands");
+    rest.any(|word| ["over", "in"].contains(&word.as_str()))
 }
 
 #[test]

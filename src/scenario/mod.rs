@@ -1,8 +1,8 @@
 //! Scenarios and reports: the public formats, and the one registry of protocols.
 //!
 //! A run is a value: [`run`] turns a scenario into its report, and [`build`] into a
-//! [`Simulation`] to be walked by hand. docs/SCENARIO.md documents the
-//! format.
+//! [`Simulation`] to be walked by hand. [`open_text`] goes from a text to
+//! a simulation in one step, and parses the script only once. docs/SCENARIO.md documents the format.
 //!
 //! ```
 //! use synod::scenario::{BUDGET, Scenario, Verdict, run};

@@ -96,7 +96,7 @@ impl WebTextLab {
         Ok((first..self.changes.len() as u32).collect())
     }
 
-    /// Hands a change to a replica. What is unknown is ignored.
+    /// Passes a change to a replica. What is unknown is ignored.
     pub fn deliver(&mut self, at: usize, change: usize) {
         if let (Some(replica), Some(change)) = (self.replicas.get_mut(at), self.changes.get(change))
         {

@@ -35,7 +35,7 @@ fn foreign_key(desk: &Desk, id: usize) -> String {
     keys.find(|key| !replicas(desk, key).contains(&id)).expect("there is one")
 }
 
-/// Section 4.5: who keeps no copy hands the request on to the first of those who do and who seem to
+/// Section 4.5: who keeps no copy forwards the request to the first of those who do and who seem to
 /// be up.
 #[test]
 fn requests_are_handed_on_to_a_replica() {

@@ -1,5 +1,5 @@
 //! How much memory is in use, and was at most.
-#![allow(unsafe_code)] // an allocator is nothing else; this one hands everything on to the system's
+#![allow(unsafe_code)] // an allocator is nothing else; this one passes everything on to the system's
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};

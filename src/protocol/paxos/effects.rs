@@ -34,7 +34,7 @@ impl Handler<'_, '_> {
         self.set_election_timer();
     }
 
-    /// Hands a message to the role that it is for.
+    /// Passes a message to the role that it is for.
     pub(super) fn on_message(&mut self, from: NodeId, message: Message) {
         if let Some(reason) = self.node.reason_to_ignore(from, &message) {
             return self.out.ignore(reason);
