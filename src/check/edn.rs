@@ -149,7 +149,19 @@ impl<'a> Reader<'a> {
     }
 
     /// Skips spaces, commas and comments, and returns the next character.
+    #[inline]
     pub(super) fn peek(&mut self) -> Option<char> {
+        loop {
+            match *self.text.as_bytes().get(self.at)? {
+                b' ' | b',' => self.at += 1,
+                byte @ (b'!'..=b':' | b'<'..=b'~') => return Some(byte.into()),
+                _ => return self.peek_past_any_space(),
+            }
+        }
+    }
+
+    /// The same for line ends, comments and characters outside ASCII, which are rarer.
+    fn peek_past_any_space(&mut self) -> Option<char> {
         loop {
             let next = self.rest().chars().next()?;
             if next == ';' {
@@ -218,7 +230,10 @@ impl<'a> Reader<'a> {
         let rest = self.rest();
         let is_sign = |sign| matches!(sign, '(' | ')' | '[' | ']' | '{' | '}' | '"' | ',' | ';');
         let ends = |sign: char| is_sign(sign) || sign.is_whitespace();
-        let word = &rest[..rest.find(ends).unwrap_or(rest.len())];
+        // Most words have only such bytes, which need no decoding.
+        let is_plain = |byte: &u8| matches!(byte, b'-'..=b':' | b'a'..=b'z');
+        let plain = rest.bytes().take_while(is_plain).count();
+        let word = &rest[..rest[plain..].find(ends).map_or(rest.len(), |end| plain + end)];
         self.at += word.len();
         word
     }
