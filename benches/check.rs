@@ -21,6 +21,11 @@ use std::time::{Duration, Instant};
 use synod::base::counted;
 use synod::check::{Call, Growing, Limits, Model, Work, check_parts, is_linearizable};
 
+/// The allocator of `synod check`.
+#[cfg(feature = "cli")]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// How often each is measured; the best counts.
 const ROUNDS: usize = 5;
 

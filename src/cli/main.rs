@@ -4,6 +4,11 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod commands;
 
+/// A long history is millions of small allocations. With the system's allocator it takes half as long again.
+#[cfg(not(target_arch = "wasm32"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
     commands::main()
