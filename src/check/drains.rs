@@ -4,9 +4,10 @@
 //! their order. With unique values it misses nothing: a longer chain of conflicts always contains such a pair.
 
 use super::collections::QueueCall;
+use super::linear::Call;
 use super::model::Timed;
 use crate::base::Micros;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Two values of one drain, in its order, although the second was enqueued before the first.
 pub(super) fn misordered(operations: &[Timed<'_, QueueCall, Option<i64>>]) -> Option<(i64, i64)> {
@@ -34,6 +35,36 @@ pub(super) fn misordered(operations: &[Timed<'_, QueueCall, Option<i64>>]) -> Op
         newest = newest.max(Some((*first_call, *value)));
     }
     None
+}
+
+/// Whether `order`, which a search found for the calls at `places`, shows that they are linearizable. Where values
+/// repeat, [`misordered`] can miss a violation. So the order itself must keep the order of each drain.
+pub(super) fn is_proof(
+    calls: &[Call<QueueCall, Option<i64>>],
+    places: &[usize],
+    order: &[usize],
+) -> bool {
+    let value_at = |place: usize| calls[place].returned.and_then(|(_, value)| value);
+    // For each later value of a drain, the place of the drain's first one.
+    let mut firsts = BTreeMap::new();
+    for &place in places {
+        if matches!(calls[place].op, QueueCall::Dequeue { follows: true, .. }) {
+            let first = *firsts.entry(place - 1).or_insert(place - 1);
+            firsts.insert(place, first);
+        }
+    }
+    let mut enqueued = BTreeSet::new();
+    let is_repeat = |place: &usize| matches!(calls[*place].op, QueueCall::Enqueue(_, value) if !enqueued.insert(value));
+    if firsts.is_empty() || !places.iter().any(is_repeat) {
+        return true;
+    }
+    let mut next = BTreeMap::new();
+    order.iter().all(|place| {
+        let Some(&first) = firsts.get(place) else { return true };
+        let expected = next.entry(first).or_insert(first);
+        *expected += 1;
+        value_at(*expected - 1) == value_at(*place)
+    })
 }
 
 /// For each value, the calls of its enqueues in order. Each has the latest return among the enqueues up to it.

@@ -1,7 +1,8 @@
 //! The checker's entry point: from a file to verdicts, orders and explanations.
 
-use super::collections::Growing;
+use super::collections::{Growing, Queue};
 use super::document::Kind;
+use super::drains;
 use super::encoding::text_of;
 use super::formats;
 use super::linear::{
@@ -246,7 +247,7 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
                 }
             };
             let mismatch = |blame: &Blame<_>| checker.mismatch_in_read(*model, calls, blame);
-            checker.check_with(model, calls, words, &mismatch)
+            checker.check_with(model, calls, words, &mismatch, &|_, _| true)
         }
         Calls::Texts(calls) => checker.check(&Calls::TEXT, calls, |text| format!("“{text}”")),
         Calls::Locks(calls) => checker.check(&Calls::LOCK, calls, |lock| lock.words(&name)),
@@ -259,15 +260,7 @@ fn judge(record: Record, terms: &Terms<'_>) -> Judgement {
         }),
         Calls::Permits(model, calls) => checker.check(model, calls, |held| held.words(&name)),
         Calls::Counters(calls) => checker.check(&Calls::COUNTER, calls, i64::to_string),
-        Calls::Queues(model, calls) => {
-            let words = |state: &_| queue_words(&record, state);
-            let mismatch = |blame: &Blame<_>| {
-                checker
-                    .mismatch_in_queue(calls, blame)
-                    .or_else(|| checker.overtaken(*model, calls, blame))
-            };
-            checker.check_with(model, calls, words, &mismatch)
-        }
+        Calls::Queues(model, calls) => checker.queues(model, calls),
         Calls::Ids(calls) => checker.check(&Calls::IDS, calls, |_| "given out".to_owned()),
         Calls::Bank(total, calls) => {
             let total = total.unwrap_or_default();
@@ -327,19 +320,26 @@ impl Checker<'_> {
         calls: &History<M>,
         words: impl Fn(&M::State) -> String,
     ) -> Found {
-        self.check_with(model, calls, words, &|_| None)
+        self.check_with(model, calls, words, &|_| None, &|_, _| true)
     }
 
     /// Like [`Checker::check`]. `mismatch` may replace the general explanation with one that is specific to the model.
+    /// `is_proof` gets the calls of a key and the order that was found. If it refuses them, the verdict is unknown.
     fn check_with<M: Model>(
         &self,
         model: &M,
         calls: &History<M>,
         words: impl Fn(&M::State) -> String,
         mismatch: &dyn Fn(&Blame<M::State>) -> Option<String>,
+        is_proof: &dyn Fn(&[usize], &[usize]) -> bool,
     ) -> Found {
         let Terms { budget, go_on, .. } = *self.terms;
-        let (parts, work) = check_parts_while(model, calls, budget.linear, go_on);
+        let (mut parts, work) = check_parts_while(model, calls, budget.linear, go_on);
+        for part in &mut parts {
+            if matches!(&part.finding, Finding::Ordered(order) if !is_proof(&part.places, order)) {
+                part.finding = Finding::Unknown;
+            }
+        }
         let is = |part: &PartVerdict<M::State>, which: Answer| answer(&part.finding) == which;
         let linearizable = if parts.iter().any(|part| is(part, Answer::No)) {
             Answer::No
@@ -368,6 +368,17 @@ impl Checker<'_> {
             sessions: None,
             work: work.into(),
         }
+    }
+
+    fn queues(&self, model: &Queue, calls: &History<Queue>) -> Found {
+        let words = |state: &_| queue_words(self.record, state);
+        let mismatch = |blame: &Blame<_>| {
+            self.mismatch_in_queue(calls, blame).or_else(|| self.overtaken(*model, calls, blame))
+        };
+        let is_proof = |places: &[usize], order: &[usize]| {
+            matches!(model, Queue::Unordered) || drains::is_proof(calls, places, order)
+        };
+        self.check_with(model, calls, words, &mismatch, &is_proof)
     }
 
     fn shown(&self, calls: impl IntoIterator<Item = usize>) -> Vec<usize> {

@@ -90,6 +90,9 @@ pub(super) const AS_CALLED: Expected = "the same operation and argument as in th
 const STAGES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 const STAGE: Expected = ":invoke, :ok, :fail or :info";
 
+/// The operations whose `:ok` has a result. A lone colon is what a cut leaves of a name.
+const WITH_RESULT: [&str; 6] = [":read", ":get", ":dequeue", ":drain", ":generate", ":"];
+
 /// The error for a transaction.
 pub(super) const TRANSACTIONS: Expected =
     "operations on one key each: transactions are not judged yet";
@@ -339,7 +342,7 @@ fn event(line: &str, number: usize) -> Result<Option<Event<'_>>, BadLine> {
     let mut rest = Reader::in_log(&line[*end..], number);
     let value = match rest.peek() {
         // Jepsen always writes the result, so this log was cut off. Reading `nil` could change the verdict.
-        None if stage == "ok" && matches!(*verb, ":read" | ":get" | ":dequeue" | ":generate") => {
+        None if stage == "ok" && WITH_RESULT.contains(verb) => {
             return Err(wrong("a result, which may be nil"));
         }
         None => Value::Null,

@@ -313,7 +313,7 @@ impl<'a, M: Model> Search<'a, M> {
         std::mem::replace(&mut self.since[thread], self.time)
     }
 
-    fn eviction(&mut self, thread: usize, since: u64) {
+    fn retreat(&mut self, thread: usize, since: u64) {
         self.done[thread] -= 1;
         self.since[thread] = since;
         self.waiting += usize::from(thread < self.clients);
@@ -424,9 +424,9 @@ impl<'a, M: Model> Search<'a, M> {
     fn backtrack(&mut self) -> Option<Vec<(usize, bool)>> {
         let choice = self.taken.pop()?;
         for (thread, since) in choice.followed.iter().rev() {
-            self.eviction(*thread, *since);
+            self.retreat(*thread, *since);
         }
-        self.eviction(choice.thread, choice.since);
+        self.retreat(choice.thread, choice.since);
         self.states[choice.part] = choice.state;
         self.wrote[choice.part] = choice.wrote;
         Some(choice.rest)

@@ -493,12 +493,18 @@ fn a_drain_of_a_fifo_queue_keeps_the_order() {
     assert_eq!(judged(Kind::FifoQueue, concurrent).linearizable, Some(Answer::Yes));
     let repeated = log("1 enqueue 4 4 | 1 enqueue 5 5 | 1 enqueue 4 4 | 2 drain nil [4 5 4]");
     assert_eq!(judged(Kind::FifoQueue, &repeated).linearizable, Some(Answer::Yes));
+    // No pair of values shows this violation: one 4 came before 5, and one after it.
+    let hidden = log("1 enqueue 4 4 | 1 enqueue 5 5 | 1 enqueue 4 4 | 2 drain nil [4 4 5]");
+    assert_ne!(judged(Kind::FifoQueue, &hidden).linearizable, Some(Answer::Yes));
 }
 
 #[test]
 fn a_log_that_was_cut_off_before_a_result_is_refused() {
     let message = refused("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read");
     assert!(message.starts_with("line 4") && message.contains("a result"), "{message}");
+    for end in ["0 :ok :drain", "0 :ok :"] {
+        assert!(refused(&format!("0 :invoke :drain nil\n{end}")).contains("a result"), "{end}");
+    }
 }
 
 #[test]
