@@ -150,7 +150,7 @@ test("Page Up goes back through the very moments at which Page Down stopped", as
 });
 
 for (const [protocol, lesson, harm] of [
-  ["kv", "quorums-meet", "Stale read: client 1 reads word as nothing"],
+  ["kv", "quorums-meet", "Stale read: client 1 reads “word” and gets nothing"],
   ["locks", "new-leader-waits", "The sessions of clients 0 and 1 have expired"],
 ])
   test(`without its rule, a headline of ${lesson} names the harm`, async ({ page }) => {

@@ -159,6 +159,8 @@ test("a conflict that nobody has read is read first", async ({ page }) => {
   await page.getByRole("button", { name: "Read it" }).click();
   await expect(page.getByRole("dialog")).toContainText("read 2 versions");
   await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(3);
+  await page.getByRole("button", { name: "Keep theme light" }).click();
+  await expect(page.locator("#headline")).toContainText("resolves the conflict of config with “theme light”");
 });
 
 test("a resolver whose read is out of date is notified, and reads again", async ({ page }) => {

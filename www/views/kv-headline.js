@@ -24,6 +24,8 @@ export function kvHeadline(stage) {
   const refused = recent.findLast((event) => event.kind === "refused" && now - event.at_ms < REFUSED_MS);
   if (refused) return refusal(refused);
   const fresh = recent.filter((event) => event.kind === "milestone" && now - event.at_ms < FRESH_MS);
+  const resolved = fresh.map((event) => resolution(event, state)).findLast(Boolean);
+  if (resolved) return resolved;
   for (const [name, tell] of Object.entries(news)) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
@@ -38,6 +40,19 @@ function refusal({ client, name, text }) {
   return {
     headline: `The store refuses client ${client}'s request`,
     watch: `${text.replace(name, () => shortened(name, 30))}. Nothing has changed.`,
+  };
+}
+
+/** A write that replaces several versions with one. @param {TraceEvent} event @param {State} state */
+function resolution({ fact, node }, { options }) {
+  const { wrote } = /** @type {Partial<Facts>} */ (fact ?? {});
+  if (!wrote || wrote.item.conflict || wrote.version.read.length < 2 || options.mutant) return undefined;
+  const { item, version } = wrote;
+  return {
+    node,
+    step: "resolved",
+    headline: `Node ${node} resolves the conflict of ${item.key} with ${quoted(version.value)}`,
+    watch: `The client had read ${counted(version.read.length, "version")}, so its write replaces them.`,
   };
 }
 
@@ -212,14 +227,18 @@ const news = {
         ? "nothing, because it was deleted"
         : found;
     const missed = missedWrite(recent, key, request.client, item);
-    if (missed)
+    if (missed) {
+      const isLater = (/** @type {Version} */ { id }) => originOf(id).at_ms >= originOf(missed.id).at_ms;
+      const why =
+        options.resolver === "lww" && item?.versions.some(isLater)
+          ? "That write has lost to a value with a later timestamp."
+          : `Node ${node} answers with the data of ${counted(copies, "node")}, without that write.`;
       return {
-        node: null,
-        watched: node,
         step: "stale read",
-        headline: `Stale read: client ${request.client} reads ${key} as ${read}`,
-        watch: `The store had confirmed the write of ${quoted(missed.value)} before this read began. Node ${node} answers with the data of ${counted(copies, "node")}, without that write.`,
+        headline: `Stale read: client ${request.client} reads “${key}” and gets ${read}`,
+        watch: `The store had confirmed the write of ${quoted(missed.value)} before this read began. ${why}`,
       };
+    }
     const conflict = made ? ` They hold ${found}, and a read returns ${made}.` : " The client has to choose.";
     return {
       node: null,

@@ -226,7 +226,7 @@ function standing(table, beneath, still) {
   const waits =
     waiting === 1
       ? `, and client ${first.client} waits${first.upgrade ? " to be the only holder" : ""}`
-      : `, and ${waiting} wait`;
+      : `, and ${waiting} clients wait`;
   const others = table.lock_count - 1;
   const lost = table.sessions.find(({ client, expired }) => expired && still.has(client));
   const sentences = said(
