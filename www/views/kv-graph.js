@@ -12,6 +12,8 @@ import { originOf, shortName, unread, valueWords, versionsOf } from "./kv-events
 const GAP = { x: 26, y: 8 };
 /** The size of a version. */
 const CHIP = { w: 158, h: 46 };
+/** The room for a note above the versions. */
+const NOTE_HEIGHT = 14;
 /** How much of a value has room in it, in letters. */
 const LETTERS = 19;
 
@@ -38,18 +40,19 @@ export function drawGraph({ events, key, width, height, data, presented }) {
     versions.filter(({ id }) => columns.get(id) === first + k),
   );
   // A lecturer cannot scroll, so the presentation view keeps the newest versions that fit.
-  const room = presented ? Math.max(1, Math.floor((height - 6) / (CHIP.h + GAP.y))) : Infinity;
+  const room = presented ? Math.max(1, Math.floor((height - NOTE_HEIGHT) / (CHIP.h + GAP.y))) : Infinity;
   const stacks = whole.map((stack) => stack.slice(-room));
   const hidden = whole.flat().length - stacks.flat().length;
   const omitted = first > 0 ? "earlier versions at the left are left out" : "";
   const note = hidden > 0 ? `${counted(hidden, "older version")} not shown` : omitted;
   const rows = Math.max(...stacks.map((stack) => stack.length));
-  const tall = Math.max(height, rows * (CHIP.h + GAP.y) + 6);
+  const top = note ? NOTE_HEIGHT : 0;
+  const tall = Math.max(height, top + rows * (CHIP.h + GAP.y));
   const chips = stacks.flatMap((stack, column) =>
     stack.map((version, k) => ({
       version,
       x: 2 + column * (CHIP.w + GAP.x),
-      y: (tall / stack.length) * (k + 0.5) - CHIP.h / 2,
+      y: top + ((tall - top) / stack.length) * (k + 0.5) - CHIP.h / 2,
     })),
   );
   const edges = chips.flatMap((to) =>
