@@ -223,7 +223,7 @@ holdClaims("raft", [
   },
   {
     lesson: true,
-    says: /Entries (\d+) and \d+ are not committed yet/,
+    says: /entries (\d+) and \d+, and crash before it can commit them/,
     holds: ({ run }, index) => {
       const crash = run.scenario.script.find((/** @type {any} */ action) => action.do === "crash");
       const before = milestones(run, "committed", -1, crash.at_ms);
