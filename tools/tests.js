@@ -100,13 +100,13 @@ export async function test(kinds) {
     for (const key of /** @type {const} */ (["passed", "failed", "skipped"])) total[key] += counts[key];
     if (code !== 0) say(`${what}: failed`);
   };
-  // The page's tests have time limits, so they have the machine to themselves. The other kinds run side by side.
+  // The page's tests have time limits, so they wait until nothing compiles. The other kinds run side by side.
   const built = needsBuild ? build() : Promise.resolve();
   const linted = lints ? lint(built) : Promise.resolve([]);
   // The lints and these tests may both install with apt, which allows only one at a time.
   const inChrome = Promise.all([built, linted]).then(() => take("wasm"));
-  await Promise.all([take("native"), built.then(() => take("js")), inChrome]);
-  await take("page");
+  const onPage = Promise.all([take("native"), inChrome]).then(() => take("page"));
+  await Promise.all([built.then(() => take("js")), onPage]);
   await Promise.all([take("packages"), take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
   const failedLints = await linted;
