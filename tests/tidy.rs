@@ -182,7 +182,7 @@ const WORDS: [(&str, &str, &[&str]); 10] = [
     ("luck", "random numbers, random seed", &["fn luck_of"]),
     ("misfit", "invalid value", &["pub type Misfit", "Misfit;", "Misfit,"]),
     ("befall", "allowed faults", &[]),
-    ("deed", "action", &[".deed", "deed:", "LockCall", "let deed = match", "pub type LockDeed"]),
+    ("deed", "action", &[".deed", "deed:", "LockCall", "pub type LockDeed"]),
     ("deeds", "actions", &[]),
     ("told", "notified, received",
      &["pub type Told", "told:", "told(", "*told", "changes as told"]),

@@ -286,7 +286,7 @@ impl Reading {
         key: &str,
         timing: Timing,
     ) -> Result<Descriptions, InvalidValue> {
-        let deed = match entry.op.as_str() {
+        let action = match entry.op.as_str() {
             "join" => LockAction::Join,
             "enter" => LockAction::Enter,
             "try" => LockAction::Try,
@@ -298,7 +298,7 @@ impl Reading {
             (None, Some(_)) => Some(true),
             (Some(result), Some(_)) => Some(boolean(result)?),
         };
-        let op = LockCall { client: timing.client, lock: key.to_owned(), deed };
+        let op = LockCall { client: timing.client, lock: key.to_owned(), deed: action };
         if let (Calls::Locks(calls), true) = (&mut self.calls, timing.counts) {
             calls.push(timing.call(op, done));
         }
