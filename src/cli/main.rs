@@ -4,7 +4,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod commands;
 
-/// A long history is millions of small allocations. With the system's allocator it takes half as long again.
+/// A long history is millions of small allocations. The system's allocator is slower at those.
 #[cfg(not(target_arch = "wasm32"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,4 +1,4 @@
-//! Finds the run that contains a number, in constant time. A binary search would take a third of saving and opening.
+//! Finds the run that contains a number, in constant time. Saving and opening do that for every operation.
 
 /// The starts of consecutive runs, as one bit for each number.
 #[derive(Clone, Debug, Default)]
