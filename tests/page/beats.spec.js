@@ -1,7 +1,7 @@
 // Playback waits at each new headline, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { openLesson, seek } from "./runs.js";
+import { openLesson, seek, withoutPauses } from "./runs.js";
 
 /** @param {import("@playwright/test").Page} page @param {string} address */
 async function open(page, address) {
@@ -236,7 +236,7 @@ test("playback stops at a stale read also if the end comes before the next check
 });
 
 test("time in which nothing happens is passed over, and that is seen", async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
+  await withoutPauses(page);
   await open(page, "./#/raft?lesson=quiet-election");
   await expect(page.locator("#stamp")).toContainText(/\d+ ms later/);
   // Another protocol has passed over nothing.

@@ -1,6 +1,6 @@
 // Two-phase commit has no code of its own on the page: this is the default view, used as a person would.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -50,8 +50,7 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
   test(`the page can be read by everybody (${colorScheme})`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await open(page, "coordinator-returns", 250);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => [id, nodes[0].html])).toEqual([]);
+    expect(await barriersIn(page)).toEqual([]);
   });
 
 test("a message of a user's own code is labelled with its type", async ({ page }) => {

@@ -16,7 +16,16 @@ const STOPS = 120;
 /** Goes to something by the Tab key. @param {Page} page @param {Locator} target */
 async function tabTo(page, target) {
   await expect(target).toBeVisible();
-  const isThere = () => target.evaluate((element) => element === document.activeElement);
+  // A locator would search the whole page again after each key.
+  let found = await target.elementHandle();
+  const isThere = async () => {
+    const is = await found.evaluate((element) =>
+      element.isConnected ? element === document.activeElement : null,
+    );
+    if (is !== null) return is;
+    found = await target.elementHandle();
+    return isThere();
+  };
   for (let stop = 0; stop < STOPS; stop++) {
     if (await isThere()) return;
     await page.keyboard.press("Tab");

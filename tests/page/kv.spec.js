@@ -1,10 +1,11 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
-import { failOnErrors, openLesson } from "./runs.js";
+import { barriersIn } from "./barriers.js";
+import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
 
 failOnErrors();
+test.beforeEach(({ page }) => withoutPauses(page));
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
 const open = (page, lesson, ms) => openLesson(page, "kv", lesson, ms);
@@ -281,13 +282,11 @@ for (const colorScheme of /** @type {("light" | "dark")[]} */ (["light", "dark"]
     await open(page, "two-themes", 700);
     for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
       await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
-      const { violations } = await axe(page).analyze();
-      expect(violations.map((each) => `${tab}: ${each.id} ${each.nodes[0].html}`)).toEqual([]);
+      expect(await barriersIn(page), tab).toEqual([]);
     }
     await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
     await page.getByRole("button", { name: "Resolve…" }).click();
-    const { violations } = await axe(page).include("dialog").analyze();
-    expect(violations.map((each) => `${each.id} ${each.nodes[0].html}`)).toEqual([]);
+    expect(await barriersIn(page, "dialog")).toEqual([]);
   });
 
 test("on a phone the diagrams have room, and nothing is wider than the screen", async ({ page }) => {

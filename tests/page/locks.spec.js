@@ -1,7 +1,7 @@
 // The lock manager's page, used as a person would: make a deadlock and see its victim, crash the leader
 // while a hundred wait, put a holder to sleep.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -180,8 +180,7 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
     await open(page, "deadlock", 725);
     for (const name of ["Locks and waits", "Log"]) {
       await tab(page, name);
-      const { violations } = await axe(page).analyze();
-      expect(violations.map(({ id, nodes }) => [id, nodes[0].html])).toEqual([]);
+      expect(await barriersIn(page)).toEqual([]);
     }
   });
 

@@ -1,6 +1,6 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -153,7 +153,6 @@ test("a run of Paxos can be read by everybody", async ({ page }) => {
   for (const lesson of ["two-proposers", "leader-gap"]) {
     await open(page, lesson);
     await page.evaluate(() => window.synod.player.seek(150));
-    const { violations } = await axe(page).analyze();
-    expect(violations.map((violation) => `${violation.id}: ${violation.help}`)).toEqual([]);
+    expect(await barriersIn(page)).toEqual([]);
   }
 });

@@ -1,6 +1,6 @@
 // PBFT on the page, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -135,7 +135,6 @@ test("is accessible, light and dark, wide and narrow", async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await open(page, "two-liars", 128);
     await page.waitForFunction(() => document.querySelector("#inspector .facts"));
-    const { violations } = await axe(page).analyze();
-    expect(violations.map((each) => `${each.id}: ${each.nodes[0]?.html}`)).toEqual([]);
+    expect(await barriersIn(page)).toEqual([]);
   }
 });

@@ -16,6 +16,11 @@ export function failOnErrors() {
   return errors;
 }
 
+/** Switches off the pauses at new headlines, before the page is opened. @param {import("@playwright/test").Page} page */
+export const withoutPauses = (page) =>
+  // A sandboxed frame has no storage.
+  page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-pace", "none"));
+
 /**
  * Opens a ready scenario, or the first one, and holds it: at a moment, or where it opens. The protocol's diagram and the ring
  * are both there to be used.

@@ -1,7 +1,7 @@
 // The replicated text's page, used as a person would: type at two nodes at once, cut one off and bring it
 // back, look at deleted letters and version vectors, leave a rule out.
 import { expect, test } from "@playwright/test";
-import { axe } from "./barriers.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -82,8 +82,7 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
     await open(page, "five-typists", 2600);
     for (const name of ["Vectors", "Texts"]) {
       await tab(page, name);
-      const { violations } = await axe(page).analyze();
-      expect(violations.map(({ id, nodes }) => [id, nodes[0].html])).toEqual([]);
+      expect(await barriersIn(page)).toEqual([]);
     }
   });
 
