@@ -2,6 +2,7 @@
 
 import { expect, test } from "@playwright/test";
 import { failOnErrors, openLesson } from "./runs.js";
+import { openTab } from "./tabs.js";
 
 failOnErrors();
 
@@ -52,3 +53,13 @@ for (const [name, field] of Object.entries({ playlist: ".playlist-title input", 
     await page.evaluate((name) => window.synod[name].draw(), name);
     await expect(page.locator(field)).toHaveValue("Ada");
   });
+
+test("a text that finishes opening does not take the focus from a field", async ({ context }) => {
+  const page = await openTab(context);
+  await page.evaluate(async () => {
+    const opening = window.synod.editor.open({ doc: "other", beside: false });
+    document.getElementById("my-name")?.focus();
+    await opening;
+  });
+  await expect(page.locator("#my-name")).toBeFocused();
+});

@@ -127,6 +127,7 @@ export class EditorPage {
     this.draw();
     const left = this.left.get(name);
     this.left.delete(name);
+    const focused = document.activeElement;
     await text.open(left);
     if (this.text !== text) return; // Another text was asked for meanwhile.
     const { file, title } = this.arriving.get(name) ?? {};
@@ -142,7 +143,9 @@ export class EditorPage {
       revert: (version, seen) => askToRestore(this, version, seen),
       askName: askForVersionName,
     });
-    this.view?.focus();
+    const { activeElement } = document;
+    const hasEnteredField = activeElement !== focused && activeElement instanceof HTMLInputElement;
+    if (!hasEnteredField) this.view?.focus();
     this.stir();
     if (!beside) await this.markUsed();
     await this.listDocuments();
