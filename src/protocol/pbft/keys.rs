@@ -8,11 +8,16 @@ use super::cache::SignatureCache;
 use super::{Authentication, Digest, Party, Proof};
 use crate::base::{ClientId, DebugDisplay, Display, Identity, NodeId};
 use ed25519_dalek::{Signature, Signer, SigningKey};
-use hmac::{Hmac, KeyInit, Mac};
+use hmac::KeyInit;
+use hmac::block_api::HmacCore;
+use hmac::digest::block_api::{Buffer, FixedOutputCore};
 use sha2::Sha256;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// An HMAC that has hashed its key. Without the buffer that `hmac::Hmac` adds, a MAC takes a quarter less time.
+type MacKey = HmacCore<Sha256>;
 
 /// The keys of one run. A client's keys are made when they are first needed.
 #[derive(Display, DebugDisplay)]
@@ -23,8 +28,8 @@ pub struct Keys {
     secret: Digest,
     replicas: usize,
     signing: Vec<SigningKey>,
-    /// The key that replicas i and j share, at `i * replicas + j`, as a MAC that has hashed it.
-    shared: Vec<Hmac<Sha256>>,
+    /// The key that replicas i and j share, at `i * replicas + j`.
+    shared: Vec<MacKey>,
     clients: Mutex<BTreeMap<ClientId, Arc<ClientKeys>>>,
     verified: Mutex<SignatureCache>,
 }
@@ -32,7 +37,7 @@ pub struct Keys {
 struct ClientKeys {
     signing: Option<SigningKey>,
     /// The keys that the client shares with the replicas, in their order.
-    shared: Vec<Hmac<Sha256>>,
+    shared: Vec<MacKey>,
 }
 
 /// The keys of at most so many clients are kept.
@@ -96,12 +101,12 @@ impl Keys {
     }
 
     /// The keys that a party shares with the replicas, in their order.
-    fn shared_keys(&self, party: Party) -> Vec<Hmac<Sha256>> {
-        let shared_key = |replica: Party| -> Hmac<Sha256> {
+    fn shared_keys(&self, party: Party) -> Vec<MacKey> {
+        let shared_key = |replica: Party| -> MacKey {
             let key = ("share", self.secret, party.min(replica), party.max(replica));
             // An HMAC key may have any length, so this never fails.
-            Hmac::new_from_slice(&Digest::of(&key).0)
-                .unwrap_or_else(|_| Hmac::new(&Default::default()))
+            MacKey::new_from_slice(&Digest::of(&key).0)
+                .unwrap_or_else(|_| MacKey::new(&Default::default()))
         };
         self.parties().map(shared_key).collect()
     }
@@ -127,7 +132,7 @@ impl Keys {
 
     /// Proves to all replicas that `signer` sends `content`.
     pub(super) fn prove(&self, signer: Party, content: &Digest) -> Proof {
-        let authenticator = |keys: &[Hmac<Sha256>]| {
+        let authenticator = |keys: &[MacKey]| {
             Proof::Authenticator(keys.iter().map(|key| mac(key, content)).collect())
         };
         match (self.auth, signer) {
@@ -224,10 +229,9 @@ fn lock<T>(cache: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 /// The first 128 bits of the HMAC.
-fn mac(key: &Hmac<Sha256>, content: &Digest) -> u128 {
-    let mut mac = key.clone();
-    mac.update(&content.0);
-    let code = mac.finalize().into_bytes();
+fn mac(key: &MacKey, content: &Digest) -> u128 {
+    let mut code = Default::default();
+    key.clone().finalize_fixed_core(&mut Buffer::<MacKey>::new(&content.0), &mut code);
     code.first_chunk().map_or(0, |half| u128::from_le_bytes(*half))
 }
 
@@ -240,6 +244,7 @@ pub struct KeyRing(pub(super) Option<Arc<Keys>>);
 #[cfg(test)]
 mod tests {
     use super::*;
+    use hmac::{Hmac, Mac};
 
     #[test]
     fn the_same_content_gets_the_same_signature() {
@@ -302,5 +307,14 @@ mod tests {
         mac.update(b"what do ya want for nothing?");
         let code = mac.finalize().into_bytes();
         assert_eq!(code[..8], hex("5bdcc146bf60754e")[..]);
+    }
+
+    #[test]
+    fn a_mac_is_the_first_half_of_the_standard_hmac() {
+        let content = Digest::of(&"content");
+        let standard = Hmac::<Sha256>::new_from_slice(b"key").expect("any length");
+        let expected = standard.chain_update(content.0).finalize().into_bytes();
+        let key = MacKey::new_from_slice(b"key").expect("any length");
+        assert_eq!(mac(&key, &content).to_le_bytes(), expected[..16]);
     }
 }
