@@ -47,9 +47,14 @@ impl Content {
     }
 
     /// Appends `text`, which is `chars` scalars long.
+    #[inline]
     pub fn push(&mut self, text: &str, chars: u32) {
         let start = self.text.len();
-        self.text.push_str(text);
+        match text.as_bytes() {
+            // A keystroke. In wasm, copying a slice costs more than all the rest of this function.
+            &[byte] => self.text.push(char::from(byte)),
+            _ => self.text.push_str(text),
+        }
         if self.ascii && chars as usize == text.len() {
             self.chars += chars;
         } else {

@@ -53,6 +53,7 @@ mod oplog;
 mod order;
 mod remote;
 mod revert;
+mod sort;
 mod tree;
 mod undo;
 
@@ -162,6 +163,7 @@ impl Replica {
     }
 
     /// The same with indexes in UTF-16 code units, as an editor in a browser counts.
+    #[inline]
     pub fn replace_utf16(&mut self, index: usize, len: usize, text: &str) -> Result<(), Error> {
         let end = index.saturating_add(len);
         if end > self.len_utf16() {
@@ -172,8 +174,12 @@ impl Replica {
         self.replace(from, to - from, text)
     }
 
-    /// How many scalars are before a UTF-16 index.
+    /// How many scalars are before a UTF-16 index, which is within the text.
+    #[inline]
     fn chars_at(&mut self, utf16: usize) -> Result<usize, Error> {
+        if self.tree.total().wide == 0 {
+            return Ok(utf16);
+        }
         let found = self.tree.chars_at_utf16(utf16 as u32, &self.log.agents);
         match found {
             Some(chars) => Ok(chars as usize),

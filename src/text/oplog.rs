@@ -74,6 +74,7 @@ impl Agent {
     }
 
     /// Adds `n` operations at the end, into the last run where they continue it.
+    #[inline]
     pub fn push(&mut self, me: u32, n: u32, op: Op) {
         let seq = self.next;
         self.next += n;
@@ -263,6 +264,7 @@ impl Log {
     }
 
     /// Adds `n` operations of `agent`.
+    #[inline]
     pub fn push(&mut self, agent: u32, n: u32, op: Op) {
         let entry = &mut self.agents[agent as usize];
         entry.push(agent, n, op);
@@ -270,6 +272,7 @@ impl Log {
     }
 
     /// Records the arrival of the last operations of `agent`.
+    #[inline]
     pub fn arrive(&mut self, agent: u32) {
         let next = self.next(agent);
         match self.arrivals.last_mut() {

@@ -168,11 +168,13 @@ impl Tree {
         self.total
     }
 
+    #[inline]
     pub fn span(&self, place: Place) -> &Span {
         &self.leaves[place.leaf as usize].spans[place.index as usize]
     }
 
     /// The element at a place.
+    #[inline]
     pub fn id(&self, place: Place) -> Id {
         self.span(place).id(place.offset)
     }
@@ -201,6 +203,7 @@ impl Tree {
     }
 
     /// The next element after a place, deleted ones included.
+    #[inline]
     pub fn after(&self, place: Place) -> Option<Place> {
         if place.offset + 1 < self.span(place).len {
             return Some(Place { offset: place.offset + 1, ..place });
@@ -343,6 +346,7 @@ impl Tree {
     }
 
     /// The same, if it is in the leaf last asked for.
+    #[inline]
     fn visible_near(&mut self, index: u32) -> Option<Place> {
         let (leaf, at, mut start) = self.near?;
         let spans = self.leaves[leaf as usize].spans();

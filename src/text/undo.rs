@@ -33,6 +33,7 @@ pub(super) struct Steps {
 
 impl Steps {
     /// Records the operations from `start` on as a new step, or extends the last step if it is not sealed.
+    #[inline]
     pub fn record(&mut self, log: &Log, start: u32) {
         let agent = &log.agents[ME as usize];
         if agent.next == start {

@@ -6,10 +6,10 @@
 //! only express FugueMax's order, so a document cannot impose another one. The only remaining check is that
 //! each right origin is valid (`order::possible`).
 
-use super::super::Error;
 use super::super::id::{Id, NONE, ReplicaId};
 use super::super::oplog::Log;
 use super::super::tree::Span;
+use super::super::{Error, sort};
 use super::cuts::Cuts;
 pub(super) use super::cuts::Deletion;
 use std::collections::BTreeMap;
@@ -299,7 +299,7 @@ impl Weaver<'_> {
             let goes_on = self.key(typed, next)?;
             sorted.retain(|(key, _)| (*key < goes_on) == (side == Side::Before));
         }
-        sorted.sort_unstable();
+        sort::by_key(&mut sorted, |sibling| sibling);
         let visits = sorted.iter().map(|&(_, home)| Task::Visit(home));
         self.tasks.extend(visits);
         Ok(())

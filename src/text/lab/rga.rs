@@ -15,8 +15,7 @@
 //! sorted by timestamp. The counters of two concurrent writers grow alike, so their letters alternate.
 
 use super::{Body, Change, Origin, Row, Sequence, Side, bytes_of, check_range, site_name};
-use crate::text::{Error, ReplicaId};
-use std::collections::BTreeMap;
+use crate::text::{Error, ReplicaId, sort};
 
 /// A Lamport timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -194,11 +193,10 @@ impl Sequence for Rga {
     }
 
     fn rows(&self) -> Vec<Row> {
-        let stamps = self.nodes.iter().map(|node| node.stamp);
-        let places: BTreeMap<Stamp, usize> = stamps.zip(0..).collect();
+        let find = sort::lookup(&self.nodes, |node| node.stamp);
         let bytes = |stamp: Stamp| bytes_of(stamp.counter.into()) + bytes_of(stamp.site.0);
         let row = |node: &Node| {
-            let left = node.left.and_then(|left| places.get(&left).copied());
+            let left = node.left.and_then(&find);
             Row {
                 letter: node.letter,
                 site: node.stamp.site,
