@@ -3,6 +3,9 @@
 //! `scenario` runs a protocol, `check` judges histories, and `text` merges what several people write; each begins with
 //! an example. Take what you need: `default-features = false, features = ["check"]`.
 
+// wasm-pack compiles every test, but the unit tests run only natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 // So that what the derives make finds its types in this crate too.
 extern crate self as synod;
 

@@ -2,6 +2,8 @@
 //! counterexample without changing its violation.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "common/allocator.rs"]
+mod allocator;
 #[path = "hunt/liveness.rs"]
 mod liveness;
 #[path = "common/seeds.rs"]

@@ -3,6 +3,9 @@
 //! number of times, or never.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "common/allocator.rs"]
+mod allocator;
+
 use stateright::{Checker, HasDiscoveries, Model, Property};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};

@@ -9,7 +9,7 @@ const CLIPPY = ["clippy", "--quiet"];
 const OF_RUST = [
   ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
   ["Clippy", "cargo", [...CLIPPY, "--all-targets"]],
-  ["Clippy, for wasm", "cargo", [...CLIPPY, "--lib", "--tests", "--target", "wasm32-unknown-unknown"]],
+  ["Clippy, for wasm", "cargo", [...CLIPPY, "--lib", "--test", "web", "--target", "wasm32-unknown-unknown"]],
   ["Docs", "cargo", ["doc", "--quiet", "--no-deps"], { RUSTDOCFLAGS: "-D warnings" }],
 ];
 /** @type {Check[]} */

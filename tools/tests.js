@@ -14,14 +14,27 @@ const LONG_RUNS = "32000";
 /** Unit tests need a second compilation of the library. Optimising it takes longer than they run without. */
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
-/** @type {Record<string, { what: string, run: (step: Step) => Promise<{ code: number | null, output: string }> }>} */
+/**
+ * @typedef {object} Kind
+ * @property {string} what
+ * @property {(step: Step, onCompiled: () => void) => Promise<{ code: number | null, output: string }>} run
+ *   may call `onCompiled` as soon as it has nothing left to compile
+ */
+
+/** @type {Record<string, Kind>} */
 const KINDS = {
   native: {
     what: "Native tests",
-    async run(step) {
+    async run(step, onCompiled) {
       const test = (/** @type {string[]} */ ...args) =>
         step.output("cargo", ["test", "--no-fail-fast", ...args]);
-      const parts = [await test("--test", "*"), await test("--doc"), await test("--lib", ...UNOPTIMISED)];
+      // An error here shows again in the next command.
+      await test("--test", "*", "--no-run");
+      // Many tests use one core only, so the other kinds compile while they run.
+      const integration = test("--test", "*");
+      const others = [await test("--lib", ...UNOPTIMISED), await test("--doc")];
+      onCompiled();
+      const parts = [await integration, ...others];
       const failed = parts.some(({ code }) => code !== 0);
       return { code: Number(failed), output: parts.map(({ output }) => output).join("") };
     },
@@ -90,10 +103,10 @@ export async function test(kinds) {
   await needRust({ wasm: needsBuild || wanted.includes("wasm") });
   const steps = new Steps(wanted.length);
   const total = { passed: 0, failed: 0, skipped: 0 };
-  const take = async (/** @type {string} */ kind) => {
+  const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
     if (!wanted.includes(kind)) return;
     const { what, run } = KINDS[kind];
-    const { code, output } = await steps.take(what, run);
+    const { code, output } = await steps.take(what, (step) => run(step, onCompiled));
     if (code !== 0 || process.env.CI) process.stdout.write(output);
     const counts = countTests(output);
     if (code !== 0) counts.failed ||= 1;
@@ -105,8 +118,11 @@ export async function test(kinds) {
   const linted = lints ? lint(built) : Promise.resolve([]);
   // The lints and these tests may both install with apt, which allows only one at a time.
   const inChrome = Promise.all([built, linted]).then(() => take("wasm"));
-  const onPage = Promise.all([take("native"), inChrome]).then(() => take("page"));
-  await Promise.all([built.then(() => take("js")), onPage]);
+  let onCompiled = () => {};
+  const compiled = new Promise((resolve) => (onCompiled = () => resolve(null)));
+  const native = take("native", onCompiled);
+  const onPage = Promise.all([Promise.race([compiled, native]), inChrome]).then(() => take("page"));
+  await Promise.all([native, built.then(() => take("js")), onPage]);
   await Promise.all([take("packages"), take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
   const failedLints = await linted;
