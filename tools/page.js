@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { basename, extname, join, relative, resolve } from "node:path";
 import { writeServiceWorker } from "./offline.js";
-import { isMain } from "./run.js";
+import { Failure, isMain } from "./run.js";
 
 const SCENARIOS = "tests/scenarios";
 /** Scripts that are not bundled: they run before the modules, and also in old browsers. */
@@ -36,7 +36,10 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
     bundle(ENTRIES, next, [oneStartChunk]),
     bundle(WORKERS, next),
     buildNodesWorker(next, pkg),
-  ]);
+  ]).catch((error) => {
+    // esbuild lists the errors in the sources, each with its file and line.
+    throw error.errors ? new Failure(error.message) : error;
+  });
   const bundled = new Set([".js", ".css", ".ts"]);
   cpSync("www", next, {
     recursive: true,

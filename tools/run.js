@@ -94,7 +94,7 @@ export class Step {
     const { code, output } = await this.output(command, args, options);
     if (code === 0) return;
     process.stderr.write(output);
-    throw new Failure(`${command} ${args[0] ?? ""} failed (status ${code})`);
+    throw new Failure(`${command} ${args[0] ?? ""} failed (status ${code})`, { cause: output });
   }
 
   /**

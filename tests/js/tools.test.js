@@ -5,7 +5,9 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import test from "node:test";
+import { causeOf } from "../../tools/live.js";
 import { needChromium, needRust, reaches } from "../../tools/needs.js";
+import { Rebuilds } from "../../tools/rebuilds.js";
 import { progressIn } from "../../tools/run.js";
 import { occupant, serveFolder } from "../../tools/serve.js";
 import { countTests } from "../../tools/tests.js";
@@ -156,4 +158,33 @@ test("a file is reported each time that it is saved, also when an editor replace
   }
   stop();
   rmSync(root, { recursive: true });
+});
+
+test("a file that is saved during the first build is built after it", async () => {
+  /** @type {string[][]} */
+  const built = [];
+  const rebuilds = new Rebuilds(async (paths) => built.push(paths) > 0);
+  rebuilds.add("a.rs");
+  await rebuilds.run();
+  assert.deepEqual(built, []);
+  await rebuilds.start();
+  assert.deepEqual(built, [["a.rs"]]);
+});
+
+test("a file whose build has failed is built again with the next saved file", async () => {
+  /** @type {string[][]} */
+  const built = [];
+  const rebuilds = new Rebuilds(async (paths) => built.push(paths) > 1);
+  await rebuilds.start();
+  for (const path of ["a.rs", "b.css", "c.css"]) {
+    rebuilds.add(path);
+    await rebuilds.run();
+  }
+  assert.deepEqual(built, [["a.rs"], ["a.rs", "b.css"], ["c.css"]]);
+});
+
+test("a failed build of Rust is reported with its file and line", () => {
+  const cause = "   Compiling synod\nerror[E0425]: cannot find value `x`\n  --> src/lib.rs:3:9\n   |\n";
+  assert.equal(causeOf(new Error("cargo failed", { cause })), "src/lib.rs:3:9: cannot find value `x`");
+  assert.equal(causeOf(new Error("cargo failed", { cause: "killed" })), "cargo failed");
 });

@@ -1,6 +1,6 @@
 // What the page does where its code does not arrive, where the browser is too old, and where there is a new build.
 import { expect, test } from "@playwright/test";
-import { EVENTS, HEAD } from "../../tools/live.js";
+import { EVENTS, HEAD, Pages } from "../../tools/live.js";
 import { serveFolder } from "../../tools/serve.js";
 
 test("a page whose code cannot be fetched says so, and a reload brings it with the run that was open", async ({
@@ -138,6 +138,22 @@ test("tabs share one stream of builds, also if main.js throws, and a good build 
   await expect.poll(() => open.length).toBe(2);
   notify("style");
   await expect(second.locator("#notices")).toBeEmpty();
+});
+
+test("a tab waits for the first build, and tabs that open after a failed build show its error", async ({
+  context,
+}) => {
+  process.env.PORT = "0";
+  const pages = new Pages();
+  const address = await serveFolder("dist", { head: HEAD, first: pages.respond.bind(pages) });
+  const [first, second] = [await context.newPage(), await context.newPage()];
+  await first.goto(`${address}#/learn`);
+  await expect(first.locator("body")).toContainText("Synod is being built");
+  pages.isBuilt = true;
+  pages.notify({ kind: "failed", words: "A brace is missing." });
+  await expect(first.locator("#notices")).toContainText("A brace is missing.");
+  await second.goto(`${address}#/learn`);
+  await expect(second.locator("#notices")).toContainText("A brace is missing.");
 });
 
 test("a page that somebody works in offers a new build, and one that nobody has touched takes it", async ({

@@ -49,10 +49,16 @@ function replaceStyles() {
 // A browser opens only six connections to a host. So one tab holds the stream until it closes, and forwards each event.
 const tabs = new BroadcastChannel(NAME);
 tabs.addEventListener("message", ({ data }) => onBuild(data));
+// A new tab asks whether the last build has failed.
+const newTabs = new BroadcastChannel(`${NAME}-new-tabs`);
+newTabs.postMessage(null);
 void navigator.locks.request(NAME, () => {
+  /** @type {Build | undefined} */
+  let last;
+  newTabs.addEventListener("message", () => last?.kind === "failed" && tabs.postMessage(last));
   const address = document.querySelector(`meta[name="${NAME}"]`)?.getAttribute("content") ?? "";
   new EventSource(address).addEventListener("message", ({ data }) => {
-    const build = JSON.parse(data);
+    const build = (last = JSON.parse(data));
     tabs.postMessage(build);
     onBuild(build);
   });
