@@ -70,20 +70,7 @@ impl Memory {
 /// The response to a read that has found `item`: the values after the resolver has merged them, and
 /// the context of all versions.
 pub(super) fn found(resolver: Resolver, item: &Item) -> Found {
-    let values = item.values();
-    let values: Arc<[Value]> = match resolver {
-        Resolver::Union if values.len() > 1 => {
-            [Value::set(values.into_iter().flat_map(Value::members).cloned())].into()
-        }
-        Resolver::Max => {
-            let numbers = values.iter().filter(|value| matches!(value, Value::Number(_)));
-            let greatest = numbers.max().or(values.iter().max());
-            greatest.map(|value| (*value).clone()).into_iter().collect()
-        }
-        Resolver::Siblings | Resolver::Lww | Resolver::Union => {
-            values.iter().map(|value| (*value).clone()).collect()
-        }
-    };
+    let values = resolved(resolver, item);
     // If there is a value, a client cannot choose a deletion.
     let siblings = item.siblings();
     let versions = siblings.iter().enumerate().map(|(place, version)| FoundVersion {
@@ -96,6 +83,30 @@ pub(super) fn found(resolver: Resolver, item: &Item) -> Found {
         versions.retain(|version| version.value.is_some());
     }
     Found { versions, context: Arc::new(item.context()), conflict: values.len() > 1, values }
+}
+
+/// The values of an item after the resolver has merged them.
+fn resolved(resolver: Resolver, item: &Item) -> Arc<[Value]> {
+    // Most items have one version.
+    if item.siblings().len() == 1
+        && let Some(value) = item.siblings().iter().find_map(|version| version.value())
+    {
+        return Arc::new([value.clone()]);
+    }
+    let values = item.values();
+    match resolver {
+        Resolver::Union if values.len() > 1 => {
+            [Value::set(values.into_iter().flat_map(Value::members).cloned())].into()
+        }
+        Resolver::Max => {
+            let numbers = values.iter().filter(|value| matches!(value, Value::Number(_)));
+            let greatest = numbers.max().or(values.iter().max());
+            greatest.map(|value| (*value).clone()).into_iter().collect()
+        }
+        Resolver::Siblings | Resolver::Lww | Resolver::Union => {
+            values.iter().map(|value| (*value).clone()).collect()
+        }
+    }
 }
 
 /// The built-in workloads.

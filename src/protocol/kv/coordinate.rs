@@ -32,7 +32,8 @@ impl Kv {
         if let Some(why) = Refusal::of(key, op.value(), context.as_deref()) {
             return out.reply(*id, Reply::Refused(why));
         }
-        let targets = self.targets(position_of(key));
+        let position = position_of(key);
+        let targets = self.targets(position);
         let Some((first, _)) = targets.first().copied() else {
             return out.reply(*id, Reply::AskAnother);
         };
@@ -47,9 +48,10 @@ impl Kv {
             let forward = Forward { hops: hops + 1, ..request.clone() };
             return out.send(to, Message::Forward(Arc::new(forward)));
         }
+        let own = self.disk.store.get(position, key).map(Arc::clone);
         match op {
-            Op::Get(_) => self.start_read(*id, key, targets, out),
-            _ => self.start_write(request, key, targets, out),
+            Op::Get(_) => self.start_read(*id, key, own, targets, out),
+            _ => self.start_write(request, key, own, targets, out),
         }
     }
 

@@ -97,10 +97,6 @@ impl Entry {
     fn digest(&self) -> u64 {
         if self.hidden { 0 } else { self.item.digest() }
     }
-
-    fn address(&self) -> (u64, &str) {
-        (self.item.position(), self.item.key())
-    }
 }
 
 impl Default for Node {
@@ -196,7 +192,10 @@ fn child_index(position: u64, depth: u8) -> usize {
 
 /// The place of an entry in a leaf, or the place where it belongs.
 fn find(entries: &[Entry], address: (u64, &str)) -> Result<usize, usize> {
-    entries.binary_search_by(|entry| entry.address().cmp(&address))
+    let (position, key) = address;
+    entries.binary_search_by(|Entry { item, .. }| {
+        item.position().cmp(&position).then_with(|| (**item.key()).cmp(key))
+    })
 }
 
 /// The entries of a leaf that are in a range.

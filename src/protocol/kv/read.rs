@@ -11,6 +11,7 @@ impl Kv {
         &mut self,
         id: RequestId,
         key: &Key,
+        own: Option<Arc<Item>>,
         targets: Vec<Asked>,
         out: &mut Out,
     ) {
@@ -18,7 +19,6 @@ impl Kv {
             return out.ignore("a request that is already being handled");
         }
         out.milestone(Milestone::Asked { request: id, key: Arc::clone(key) });
-        let own = self.item(key).map(Arc::clone);
         let mut digests = Vec::with_capacity(targets.len());
         digests.push(digest_of(own.as_ref()));
         let kind = CallKind::Read { digests, merged: own };

@@ -122,7 +122,8 @@ impl Siblings {
 
     /// All writes that are known here: the context that a reader gets.
     pub fn clock(&self) -> VersionVector {
-        self.vectors().fold(VersionVector::new(), |all, vector| all.joined(vector))
+        let join = || self.vectors().fold(VersionVector::new(), |all, vector| all.joined(vector));
+        self.shared().map_or_else(join, VersionVector::clone)
     }
 
     /// How many writes of a replica are known here.

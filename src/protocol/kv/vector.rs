@@ -97,6 +97,8 @@ pub struct VersionVector {
     pub(super) entries: Vec<(Actor, u64)>,
 }
 
+type Entries = [(Actor, u64)];
+
 impl VersionVector {
     /// The empty vector: nothing is known.
     pub const fn new() -> VersionVector {
@@ -172,17 +174,21 @@ impl VersionVector {
     /// All writes that either vector knows: the greater of each two counters.
     pub fn joined(&self, other: &VersionVector) -> VersionVector {
         let mut entries = Vec::with_capacity(self.len() + other.len());
-        self.each_actor(other, |actor, own, others| entries.push((actor, own.max(others))));
+        let rests =
+            self.each_actor(other, |actor, own, others| entries.push((actor, own.max(others))));
+        entries.extend_from_slice(if rests.0.is_empty() { rests.1 } else { rests.0 });
         VersionVector { entries }
     }
 
     /// How this vector is related to `other`.
     pub fn compare(&self, other: &VersionVector) -> Causality {
         let (mut less, mut more) = (false, false);
-        self.each_actor(other, |_, own, others| {
+        let (own_rest, other_rest) = self.each_actor(other, |_, own, others| {
             less |= own < others;
             more |= own > others;
         });
+        less |= other_rest.iter().any(|(_, counter)| *counter > 0);
+        more |= own_rest.iter().any(|(_, counter)| *counter > 0);
         match (less, more) {
             (false, false) => Causality::Equal,
             (true, false) => Causality::Before,
@@ -192,8 +198,12 @@ impl VersionVector {
     }
 
     /// Calls `see` for each actor that one of the vectors names, with its counter in this vector and in
-    /// `other`.
-    fn each_actor(&self, other: &VersionVector, mut see: impl FnMut(Actor, u64, u64)) {
+    /// `other`, until one vector ends. Returns the remaining entries of both.
+    fn each_actor<'a>(
+        &'a self,
+        other: &'a VersionVector,
+        mut see: impl FnMut(Actor, u64, u64),
+    ) -> (&'a Entries, &'a Entries) {
         // Most vectors name the same actors.
         let mut same = 0;
         for (a, b) in self.iter().zip(other.iter()).take_while(|(a, b)| a.0 == b.0) {
@@ -213,8 +223,7 @@ impl VersionVector {
                 others = other_rest;
             }
         }
-        own.iter().for_each(|(actor, counter)| see(*actor, *counter, 0));
-        others.iter().for_each(|(actor, counter)| see(*actor, 0, *counter));
+        (own, others)
     }
 
     /// Whether this vector knows all that `other` knows.

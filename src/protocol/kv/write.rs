@@ -16,6 +16,7 @@ impl Kv {
         &mut self,
         request: &Forward,
         key: &Key,
+        own: Option<Arc<Item>>,
         targets: Vec<Asked>,
         out: &mut Out,
     ) {
@@ -28,7 +29,6 @@ impl Kv {
             return out.ignore("a request that is already being handled");
         }
         let read = request.context.clone().unwrap_or_else(|| Arc::new(Context::empty(key)));
-        let own = self.item(key).map(Arc::clone);
         // Another coordinator may have made the write already.
         let known = own.as_ref().and_then(|item| item.heads().find(|write| write.request == id));
         let (item, write, context) = match (own, known) {
