@@ -51,7 +51,7 @@ impl Content {
     pub fn push(&mut self, text: &str, chars: u32) {
         let start = self.text.len();
         match text.as_bytes() {
-            // A keystroke. In wasm, copying a slice costs more than all the rest of this function.
+            // A keystroke. Copying a slice is a slow call in wasm.
             &[byte] => self.text.push(char::from(byte)),
             _ => self.text.push_str(text),
         }
