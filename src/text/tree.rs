@@ -369,9 +369,8 @@ impl Tree {
 
     /// How many scalars are before UTF-16 unit `index`; `None` if that is inside a pair or outside.
     pub fn chars_at_utf16(&mut self, index: u32, agents: &[Agent]) -> Option<u32> {
-        if self.total.wide == 0 || index >= self.total.utf16() {
-            let chars = index.checked_sub(self.total.wide)?;
-            return (index <= self.total.utf16()).then_some(chars);
+        if index >= self.total.utf16() {
+            return (index == self.total.utf16()).then(|| index - self.total.wide);
         }
         self.settle();
         let mut before = Count::default();

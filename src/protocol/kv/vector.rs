@@ -97,7 +97,7 @@ pub struct VersionVector {
     pub(super) entries: Vec<(Actor, u64)>,
 }
 
-type Entries = [(Actor, u64)];
+type Counters = [(Actor, u64)];
 
 impl VersionVector {
     /// The empty vector: nothing is known.
@@ -203,7 +203,7 @@ impl VersionVector {
         &'a self,
         other: &'a VersionVector,
         mut see: impl FnMut(Actor, u64, u64),
-    ) -> (&'a Entries, &'a Entries) {
+    ) -> (&'a Counters, &'a Counters) {
         // Most vectors name the same actors.
         let mut same = 0;
         for (a, b) in self.iter().zip(other.iter()).take_while(|(a, b)| a.0 == b.0) {
