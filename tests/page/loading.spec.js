@@ -102,21 +102,20 @@ test("an old browser shows which ones the page works in", async ({ page }) => {
 });
 
 /** Serves the page as ./build.sh serve does. `open` lists the event streams that pages have opened. */
-async function serveWithBuilds() {
+async function serveWithBuilds(isBuilt = true) {
   process.env.PORT = "0";
+  const pages = Object.assign(new Pages(), { isBuilt });
   /** @type {import("node:http").ServerResponse[]} */
   const open = [];
-  const address = await serveFolder("dist", {
-    head: HEAD,
-    first: (request, response) => {
-      if (request.url !== EVENTS) return false;
-      response.writeHead(200, { "content-type": "text/event-stream" }).write(":\n\n");
-      return open.push(response) > 0;
-    },
-  });
-  const notify = (kind = "page", words = "") =>
-    open.at(-1)?.write(`data: ${JSON.stringify({ kind, words })}\n\n`);
-  return { address, open, notify };
+  /** @type {Pages["respond"]} */
+  const first = (request, response) => {
+    if (request.url === EVENTS) open.push(response);
+    return pages.respond(request, response);
+  };
+  const address = await serveFolder("dist", { head: HEAD, first });
+  /** @param {import("../../tools/live.js").Build["kind"]} kind */
+  const notify = (kind = "page", words = "") => pages.notify({ kind, words });
+  return { address, open, pages, notify };
 }
 
 test("tabs share one stream of builds, also if main.js throws, and a good build ends the failure", async ({
@@ -143,14 +142,12 @@ test("tabs share one stream of builds, also if main.js throws, and a good build 
 test("a tab waits for the first build, and tabs that open after a failed build show its error", async ({
   context,
 }) => {
-  process.env.PORT = "0";
-  const pages = new Pages();
-  const address = await serveFolder("dist", { head: HEAD, first: pages.respond.bind(pages) });
+  const { address, pages, notify } = await serveWithBuilds(false);
   const [first, second] = [await context.newPage(), await context.newPage()];
   await first.goto(`${address}#/learn`);
   await expect(first.locator("body")).toContainText("Synod is being built");
   pages.isBuilt = true;
-  pages.notify({ kind: "failed", words: "A brace is missing." });
+  notify("failed", "A brace is missing.");
   await expect(first.locator("#notices")).toContainText("A brace is missing.");
   await second.goto(`${address}#/learn`);
   await expect(second.locator("#notices")).toContainText("A brace is missing.");
