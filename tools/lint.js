@@ -1,10 +1,17 @@
 // `./build.sh lint`: formatting, clippy, docs, the types of the page, and shell scripts.
-import { needShellcheck } from "./needs.js";
+import { join } from "node:path";
+import { needShellcheck, target } from "./needs.js";
 import { Steps, say } from "./run.js";
 
 /** @typedef {[what: string, command: string, args: string[], env?: Record<string, string>]} Check */
 
 const CLIPPY = ["clippy", "--quiet"];
+/** Prettier skips the files whose content it has accepted before. */
+const PRETTIER_CACHE = [
+  "--cache",
+  "--cache-strategy=content",
+  `--cache-location=${join(target, "prettier")}`,
+];
 /** @type {Check[]} */
 const OF_RUST = [
   ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
@@ -14,7 +21,7 @@ const OF_RUST = [
 ];
 /** @type {Check[]} */
 const OF_PAGE = [
-  ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", "."]],
+  ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", ...PRETTIER_CACHE, "."]],
   ["Types of the page", "tsc", []],
 ];
 

@@ -196,6 +196,14 @@ export async function needFirefox(step) {
   if (!process.env.FIREFOX) say("Firefox is missing, so the editor's tests in Firefox are skipped.");
 }
 
+/** Most of wasm-bindgen-cli is an HTTP and TLS stack, which takes minutes to optimise and has little to do. */
+const OPTIMISE_WASM_CRATES_ONLY = [
+  "profile.release.opt-level=0",
+  ...["walrus", "wasmparser", "wasm-encoder", "wasm-bindgen-cli-support"].map(
+    (crate) => `profile.release.package.${crate}.opt-level=1`,
+  ),
+].flatMap((setting) => ["--config", setting]);
+
 /** ChromeDriver, whose path goes into $CHROMEDRIVER, and wasm-pack with what it runs. @param {Step} step */
 export async function needWasmTests(step) {
   // Node would store `undefined` as that word.
@@ -211,7 +219,8 @@ export async function needWasmTests(step) {
         "(https://googlechromelabs.github.io/chrome-for-testing), or put its path into CHROMEDRIVER.",
     );
   const whole = await ask("wasm-bindgen-test-runner", "--version");
-  if (!whole?.includes(bindgen)) await cargoInstall(step, "wasm-bindgen-cli", bindgen, bindgenTools);
+  if (!whole?.includes(bindgen))
+    await cargoInstall(step, "wasm-bindgen-cli", bindgen, bindgenTools, ...OPTIMISE_WASM_CRATES_ONLY);
   // wasm-pack only starts other programs, so a debug build is fast enough and compiles sooner.
   if (!(await ask("wasm-pack", "--version")))
     await cargoInstall(step, "wasm-pack", WASM_PACK, cache, "--debug");
