@@ -178,8 +178,9 @@ fn beside(protocol: &str, option: &str) -> Value {
         ("paxos", "acceptors" | "phase1_quorum" | "phase2_quorum") => json!({ "nodes": 101 }),
         ("pbft", "checkpoint_interval") => json!({ "options": { "window": 2_000 } }),
         ("pbft", "window") => json!({ "options": { "checkpoint_interval": 1 } }),
-        ("kv", "n") => json!({ "nodes": 101, "options": { "r": 1, "w": 1 } }),
-        ("kv", "r" | "w") => json!({ "nodes": 101, "options": { "n": 101 } }),
+        // More virtual nodes would only make the ring slow to build.
+        ("kv", "n") => json!({ "nodes": 101, "options": { "r": 1, "w": 1, "virtual_nodes": 1 } }),
+        ("kv", "r" | "w") => json!({ "nodes": 101, "options": { "n": 101, "virtual_nodes": 1 } }),
         ("kv", "gossip_ms") => json!({ "options": { "suspect_ms": 1e9, "grace_ms": 1e9 } }),
         ("kv", "patience_ms") => json!({ "options": { "gossip_ms": 1, "grace_ms": 1e9 } }),
         ("kv", "suspect_ms") => json!({ "options": { "gossip_ms": 1 } }),

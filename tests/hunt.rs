@@ -6,8 +6,8 @@
 mod allocator;
 #[path = "hunt/liveness.rs"]
 mod liveness;
-#[path = "common/seeds.rs"]
-mod seeds;
+#[path = "common/sample.rs"]
+mod sample;
 #[path = "hunt/short.rs"]
 mod short;
 
@@ -108,7 +108,8 @@ fn the_hunt_finds_mutants() {
 fn a_protocol_with_all_its_rules_has_no_violation() {
     each(protocols(), |protocol| {
         for seed in hunts() {
-            let found = first(&order(protocol, None, Strategy::Mixed, seed), 700_000);
+            let found =
+                first(&order(protocol, None, Strategy::Mixed, seed), sample::count(700_000));
             if let Some(found) = found {
                 let document = serde_json::to_string(&found.scenario).unwrap_or_default();
                 panic!("{protocol} {seed}: {:?}\n{document}", found.breach);
@@ -283,7 +284,7 @@ fn a_fault_limit_of_zero_allows_no_loss_and_no_liars() {
         for (strategy, seed) in [(Strategy::Swarm, 1), (Strategy::Swarm, 2), (Strategy::Mixed, 3)] {
             let mut order = order(protocol, Some(mutant), strategy, seed);
             order.budget = serde_json::from_str(r#"{ "faults": 0 }"#).expect("a budget");
-            let Some(found) = first(&order, 1_000_000) else {
+            let Some(found) = first(&order, sample::count(1_000_000)) else {
                 continue;
             };
             tried += 1;
@@ -307,7 +308,7 @@ fn liars(scenario: &Scenario) -> usize {
 fn a_hunt_without_liars_has_no_twins() {
     let (mut with, mut without) = (0, 0);
     for strategy in [Strategy::Swarm, Strategy::Rounds, Strategy::Pct] {
-        for seed in 0..4 {
+        for seed in sample::of(0..4) {
             let mut order = order("pbft", Some("small_commit_quorum"), strategy, seed);
             let count =
                 |order: &Order| first(order, 400_000).map_or(0, |found| liars(&found.scenario));

@@ -8,6 +8,7 @@ mod common;
 mod storm;
 
 use common::runs::{catches, converges, report};
+use common::sample;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use storm::storm;
@@ -62,17 +63,18 @@ fn apart(report: &Report) -> Option<String> {
 
 #[test]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
+    let runs = sample::count(SEEDS);
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         converges(&storm(seed), apart, &mut sums);
     }
     let answered = sums["answers"];
     println!("{sums:#?}");
     // The faults must have effects, and the store must still answer.
-    assert!(answered > 20 * SEEDS, "only {answered} answers");
+    assert!(answered > 20 * runs, "only {answered} answers");
     for (what, each) in [("conflict", 2), ("hinted", 1), ("handed_over", 1), ("repaired", 1)] {
         let found = sums.get(what).copied().unwrap_or_default();
-        assert!(found > each * SEEDS, "{what}: only {found}");
+        assert!(found > each * runs, "{what}: only {found}");
     }
     for (what, least) in [
         ("synced", 1_000),
@@ -86,7 +88,7 @@ fn no_invariant_is_violated_under_faults_and_replicas_converge() {
         ("writes lost to a later timestamp", 500),
     ] {
         let found = sums.get(what).copied().unwrap_or_default();
-        assert!(found > least, "{what}: only {found}");
+        assert!(found > sample::count(least), "{what}: only {found}");
     }
 }
 

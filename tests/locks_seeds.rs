@@ -7,6 +7,7 @@ mod common;
 use common::blame::check_nodes;
 use common::faults::{end_faults, trouble, two_nodes};
 use common::runs::report;
+use common::sample;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, Draws};
@@ -120,9 +121,10 @@ fn scenario(seed: u64) -> Value {
 
 #[test]
 fn no_invariant_is_violated_under_faults() {
+    let runs = sample::count(SEEDS);
     let (mut granted, mut written, mut recovered) = (0, 0, 0);
     let mut kinds: BTreeMap<String, u64> = BTreeMap::new();
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         let document = scenario(seed);
         let report = report(&document);
         let first = report.violations.first().map(|violation| &violation.text);
@@ -157,10 +159,10 @@ fn no_invariant_is_violated_under_faults() {
         "snapshot_installed",
     ] {
         let count = kinds.get(kind).copied().unwrap_or(0);
-        assert!(count > SEEDS / 20, "{kind}: {count}");
+        assert!(count > runs / 20, "{kind}: {count}");
     }
-    assert!(granted > 20 * SEEDS && written > 10 * SEEDS, "{granted} {written}");
-    assert!(recovered > SEEDS * 95 / 100, "only {recovered} came back");
+    assert!(granted > 20 * runs && written > 10 * runs, "{granted} {written}");
+    assert!(recovered > runs * 95 / 100, "only {recovered} came back");
 }
 
 /// Which invariants a mutant may break, found by its seeds.

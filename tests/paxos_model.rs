@@ -5,6 +5,8 @@
 
 #[path = "common/allocator.rs"]
 mod allocator;
+#[path = "common/sample.rs"]
+mod sample;
 
 use stateright::{Checker, HasDiscoveries, Model, Property};
 use std::collections::{BTreeMap, BTreeSet};
@@ -330,14 +332,25 @@ fn exhaust(bounds: Bounds) {
     checker.assert_properties();
 }
 
+/// For bounds with millions of states. The sample is the states that the shortest runs reach.
+fn exhaust_or_sample(bounds: Bounds) {
+    if sample::is_whole() {
+        return exhaust(bounds);
+    }
+    let checker = explore(bounds, 400_000, HasDiscoveries::AnyFailures);
+    for property in [AGREEMENT, LEARNING, PROMISES] {
+        checker.assert_no_discovery(property);
+    }
+}
+
 #[test]
 fn two_proposers_agree_in_every_order() {
-    exhaust(bounds(3, 1, 0, Options::default()));
+    exhaust_or_sample(bounds(3, 1, 0, Options::default()));
 }
 
 #[test]
 fn two_separate_proposers_agree_in_every_order() {
-    exhaust(Bounds { advice_lost: true, ..bounds(5, 1, 0, Options::default()) });
+    exhaust_or_sample(Bounds { advice_lost: true, ..bounds(5, 1, 0, Options::default()) });
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod common;
 mod made_up;
 
 use common::blame::check_names;
+use common::sample;
 use made_up::{CALM_MS, lease, multi, single};
 use serde_json::Value;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, run};
@@ -37,8 +38,9 @@ fn came_back(report: &Report) -> bool {
 
 #[test]
 fn one_value_is_chosen_whatever_happens() {
+    let runs = sample::count(SEEDS);
     let (mut chosen, mut ballots, mut adopted, mut refused) = (0, 0, 0, 0);
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         let document = single(seed);
         let report = sound(&document);
         chosen += u64::from(count(&report, "chosen") > 0);
@@ -53,16 +55,17 @@ fn one_value_is_chosen_whatever_happens() {
         }
     }
     // The runs must contain what they are for.
-    assert_eq!(chosen, SEEDS, "in the end there is a value");
-    assert!(ballots > 3 * SEEDS, "only {ballots} ballots");
-    assert!(adopted > SEEDS / 4, "only {adopted} values adopted");
-    assert!(refused > SEEDS, "only {refused} refusals");
+    assert_eq!(chosen, runs, "in the end there is a value");
+    assert!(ballots > 3 * runs, "only {ballots} ballots");
+    assert!(adopted > runs / 4, "only {adopted} values adopted");
+    assert!(refused > runs, "only {refused} refusals");
 }
 
 #[test]
 fn no_invariant_of_the_log_is_violated() {
+    let runs = sample::count(SEEDS);
     let (mut elected, mut answered, mut gaps, mut snapshots) = (0, 0, 0, 0);
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         let document = multi(seed);
         let report = sound(&document);
         elected += count(&report, "elected");
@@ -74,19 +77,20 @@ fn no_invariant_of_the_log_is_violated() {
     println!(
         "{elected} elected, {answered} answered, {gaps} gaps, {snapshots} snapshots taken over"
     );
-    assert!(elected > 2 * SEEDS, "only {elected} leaders");
-    assert!(answered > 20 * SEEDS, "only {answered} answers");
-    assert!(gaps > 20, "only {gaps} gaps filled");
-    assert!(snapshots > SEEDS / 20, "only {snapshots} snapshots");
+    assert!(elected > 2 * runs, "only {elected} leaders");
+    assert!(answered > 20 * runs, "only {answered} answers");
+    assert!(gaps > runs / 100, "only {gaps} gaps filled");
+    assert!(snapshots > runs / 20, "only {snapshots} snapshots");
 }
 
 #[test]
 fn a_lease_never_lets_an_old_leader_answer_late() {
+    let runs = sample::count(SEEDS);
     let mut served = 0;
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         served += count(&sound(&lease(seed)), "read_served");
     }
-    assert!(served > SEEDS, "only {served} reads under a lease");
+    assert!(served > runs, "only {served} reads under a lease");
 }
 
 /// The same kinds of runs find each rule that is left out. The two mutants that are missing here

@@ -5,6 +5,7 @@
 mod common;
 
 use common::mutate::{gallery, mutation};
+use common::sample;
 use serde_json::{Map, Value, json};
 use synod::scenario::{Scenario, protocols, run};
 
@@ -16,7 +17,7 @@ fn mutated_scenarios_neither_panic_nor_hang() {
     let mut all_stopped = 0;
     for protocol in protocols() {
         let gallery = gallery(protocol);
-        let mutations = if protocol == "raft" { 10_000 } else { 4_000 };
+        let mutations = sample::count(if protocol == "raft" { 10_000 } else { 4_000 });
         let (mut refused, mut ended, mut stopped) = (0, 0, 0);
         for n in 0..mutations {
             let mut document = mutation(n, &gallery);

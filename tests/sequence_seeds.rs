@@ -8,6 +8,7 @@ mod common;
 mod storm;
 
 use common::runs::{catches, converges};
+use common::sample;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use storm::{apart, storm};
@@ -18,9 +19,10 @@ const SEEDS: u64 = 2_000;
 
 #[test]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
+    let runs = sample::count(SEEDS);
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
     let mut letters = 0;
-    for seed in 0..SEEDS {
+    for seed in 0..runs {
         let report = converges(&storm(seed), apart, &mut sums);
         let length = report.final_nodes[0].view.pointer("/length");
         letters += length.and_then(Value::as_u64).unwrap_or_default();
@@ -28,16 +30,16 @@ fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     let answered = sums["answers"];
     println!("{letters} letters, {sums:#?}");
     // The faults must have effects, and clients must still be able to edit.
-    assert!(answered > 50 * SEEDS, "only {answered} answers");
-    assert!(letters > 100 * SEEDS, "only {letters} letters");
+    assert!(answered > 50 * runs, "only {answered} answers");
+    assert!(letters > 100 * runs, "only {letters} letters");
     for (what, least) in [
-        ("wrote", 40 * SEEDS),
-        ("took", 60 * SEEDS),
-        ("even", 10 * SEEDS),
-        ("waits", SEEDS),
-        ("reborn", SEEDS / 2),
-        ("edits that came early", SEEDS),
-        ("edits that came again", 5 * SEEDS),
+        ("wrote", 40 * runs),
+        ("took", 60 * runs),
+        ("even", 10 * runs),
+        ("waits", runs),
+        ("reborn", runs / 2),
+        ("edits that came early", runs),
+        ("edits that came again", 5 * runs),
     ] {
         let found = sums.get(what).copied().unwrap_or_default();
         assert!(found > least, "{what}: only {found}");

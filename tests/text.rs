@@ -19,6 +19,8 @@ mod order;
 mod pair;
 #[path = "text/revert.rs"]
 mod revert;
+#[path = "common/sample.rs"]
+mod sample;
 #[path = "text/traces.rs"]
 mod traces;
 #[path = "text/undo.rs"]

@@ -15,9 +15,35 @@ const LONG_RUNS = "32000";
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
 /**
+ * @typedef {object} Plan
+ * @property {string[]} kinds the kinds of tests to run
+ * @property {Record<string, string | undefined>} env for the native tests and those in Node
+ * @property {string[]} pageFilter Playwright's arguments that choose among the page's tests
+ */
+
+/**
+ * What to run for the kinds that the user has named. Some tests repeat one check for many cases. They run a sample,
+ * except in the long tests.
+ * @param {string[]} named
+ * @returns {Plan}
+ */
+export function planFor(named) {
+  if (!named.includes("long")) {
+    const kinds = named.length > 0 ? named : ["native", "js", "page", "wasm"];
+    return { kinds: [...new Set(kinds)], env: {}, pageFilter: ["--grep-invert", "@long"] };
+  }
+  return {
+    kinds: [...new Set([...named, "native", "js", "page", "packages"])],
+    // SYNOD_RUNS is meant for the optimised random runs only.
+    env: { SYNOD_LONG: "1", SYNOD_RUNS: undefined },
+    pageFilter: named.includes("page") ? [] : ["--grep", "@long"],
+  };
+}
+
+/**
  * @typedef {object} Kind
  * @property {string} what
- * @property {(step: Step, onCompiled: () => void) => Promise<{ code: number | null, output: string }>} run
+ * @property {(step: Step, plan: Plan, onCompiled: () => void) => Promise<{ code: number | null, output: string }>} run
  *   may call `onCompiled` as soon as it has nothing left to compile
  */
 
@@ -25,9 +51,9 @@ const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 const KINDS = {
   native: {
     what: "Native tests",
-    async run(step, onCompiled) {
+    async run(step, { env }, onCompiled) {
       const test = (/** @type {string[]} */ ...args) =>
-        step.output("cargo", ["test", "--no-fail-fast", ...args]);
+        step.output("cargo", ["test", "--no-fail-fast", ...args], { env });
       // An error here shows again in the next command.
       await test("--test", "*", "--no-run");
       // Many tests use one core only, so the other kinds compile while they run.
@@ -41,15 +67,15 @@ const KINDS = {
   },
   js: {
     what: "Tests in Node",
-    run: (step) =>
-      step.output("node", ["--test", "--test-reporter=spec", ...filesIn("tests/js", ".test.js")]),
+    run: (step, { env }) =>
+      step.output("node", ["--test", "--test-reporter=spec", ...filesIn("tests/js", ".test.js")], { env }),
   },
   page: {
     what: "Tests of the page",
-    run: async (step) => {
+    run: async (step, { pageFilter }) => {
       await needChromium(step);
       await needFirefox(step);
-      return step.output("playwright", ["test"]);
+      return step.output("playwright", ["test", ...pageFilter]);
     },
   },
   wasm: {
@@ -96,9 +122,8 @@ export async function test(kinds) {
     if (!known.includes(kind))
       throw new Failure(`There are no tests of kind “${kind}”. There are: ${known.join(", ")}.`);
   const lints = kinds.includes("lint");
-  const named = kinds.filter((kind) => kind !== "lint");
-  const wanted = named.length > 0 ? named : ["native", "js", "page", "wasm"];
-  if (wanted.includes("long")) wanted.push("packages");
+  const plan = planFor(kinds.filter((kind) => kind !== "lint"));
+  const wanted = plan.kinds;
   const needsBuild = lints || wanted.some((kind) => kind === "js" || kind === "page");
   await needRust({ wasm: needsBuild || wanted.includes("wasm") });
   const steps = new Steps(wanted.length);
@@ -106,7 +131,7 @@ export async function test(kinds) {
   const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
     if (!wanted.includes(kind)) return;
     const { what, run } = KINDS[kind];
-    const { code, output } = await steps.take(what, (step) => run(step, onCompiled));
+    const { code, output } = await steps.take(what, (step) => run(step, plan, onCompiled));
     if (code !== 0 || process.env.CI) process.stdout.write(output);
     const counts = countTests(output);
     if (code !== 0) counts.failed ||= 1;

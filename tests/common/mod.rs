@@ -8,3 +8,4 @@ pub mod faults;
 pub mod mutate;
 pub mod raft;
 pub mod runs;
+pub mod sample;

@@ -1,6 +1,6 @@
 //! Shrinking makes a counterexample smaller and keeps its violation.
 
-use super::{breach, each, first, hunts, order, without_mutant};
+use super::{breach, each, first, hunts, order, sample, without_mutant};
 use synod::base::Micros;
 use synod::hunt::{Breach, Strategy, shrink};
 use synod::scenario::Scenario;
@@ -25,7 +25,7 @@ fn shrinking_keeps_the_violation_and_gives_a_minimal_script() {
         ("kv", "drop_concurrent", 3),
         ("locks", "queued_twice", 1),
     ];
-    each(finds, |(protocol, mutant, seed)| {
+    each(sample::of(finds), |(protocol, mutant, seed)| {
         let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
         let found = first(&order, 20_000_000).expect("it is found");
         let mut reported = Vec::new();
@@ -121,9 +121,8 @@ fn shrinking_matches_the_exhaustive_search() {
         ("stale_promises", 8, true),
         ("accept_below_promise", 5, false),
     ];
-    let is_long_test = !super::seeds::seeds(0).is_empty();
     each(mutants, |(mutant, shortest, is_slow)| {
-        if is_long_test || !is_slow {
+        if sample::is_whole() || !is_slow {
             let search = order("paxos", Some(mutant), Strategy::Exhaustive, 0);
             let found = first(&search, u64::MAX).expect("it is within the bounds");
             assert_eq!(found.scenario.script.len(), shortest, "{mutant}");
@@ -153,7 +152,7 @@ fn shrinking_comes_close_to_the_stored_counterexamples() {
         ("sequence", "version_overwritten"),
         ("sequence", "applied_twice"),
     ];
-    each(mutants, |(protocol, mutant)| {
+    each(sample::of(mutants), |(protocol, mutant)| {
         let stored = stored(protocol, mutant);
         for seed in hunts() {
             let length = length(&small(protocol, mutant, seed, 3 * stored / 2));

@@ -1,6 +1,7 @@
 // The tools of build.sh.
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -10,7 +11,7 @@ import { needChromium, needRust, reaches } from "../../tools/needs.js";
 import { Rebuilds } from "../../tools/rebuilds.js";
 import { progressIn } from "../../tools/run.js";
 import { occupant, serveFolder } from "../../tools/serve.js";
-import { countTests } from "../../tools/tests.js";
+import { countTests, planFor } from "../../tools/tests.js";
 import { watchTree } from "../../tools/watch.js";
 
 test("a step shows how far its command is", () => {
@@ -75,6 +76,19 @@ test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out
   assert.deepEqual(countTests(output), { passed: 336, failed: 5, skipped: 8 });
 });
 
+test("the long tests run every case that the usual tests leave out", () => {
+  assert.deepEqual(planFor([]), {
+    kinds: ["native", "js", "page", "wasm"],
+    env: {},
+    pageFilter: ["--grep-invert", "@long"],
+  });
+  const long = planFor(["long"]);
+  assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages"]);
+  assert.equal(long.env.SYNOD_LONG, "1");
+  assert.deepEqual(long.pageFilter, ["--grep", "@long"]);
+  assert.deepEqual(planFor(["page", "long"]).pageFilter, [], "all tests of the page");
+});
+
 test("a folder is served, revalidated, and known as this checkout's", async (t) => {
   const end = new AbortController();
   t.after(() => end.abort());
@@ -122,6 +136,24 @@ test("a server that had to take another port is found there", async (t) => {
       message: `PORT must be a whole number from 0 to 65535. It is “${bad}”.`,
     });
   }
+});
+
+test("a second `serve` finds one that has not built yet, and a failed first build ends the server", async () => {
+  const free = createServer();
+  await new Promise((resolve) => free.listen(0, "127.0.0.1", () => resolve(null)));
+  const PORT = String(/** @type {any} */ (free.address()).port);
+  await new Promise((resolve) => free.close(resolve));
+  const folder = mkdtempSync(join(tmpdir(), "synod-"));
+  // The first step of a build asks rustc for its version. This rustc starts the second server, and names no version.
+  const rustc = `#!/bin/sh\n[ -n "$SECOND" ] || SECOND=1 ./build.sh serve >"${folder}/second" 2>&1\n`;
+  writeFileSync(join(folder, "rustc"), rustc, { mode: 0o755 });
+  const PATH = `${folder}${delimiter}${process.env.PATH}`;
+  const env = { ...process.env, PATH, PORT, CARGO_TARGET_DIR: folder };
+  const first = spawnSync("./build.sh", ["serve"], { env, encoding: "utf8", timeout: 120_000 });
+  assert.match(readFileSync(join(folder, "second"), "utf8"), /This checkout is served already/);
+  assert.match(first.stderr, /Rust \S+ or later is missing/);
+  assert.equal(first.status, 1);
+  rmSync(folder, { recursive: true });
 });
 
 test("a file is reported each time that it is saved, also when an editor replaces it", async () => {

@@ -5,6 +5,7 @@ import { matches } from "../../www/learn/goal.js";
 import { whoIs } from "../../www/learn/press.js";
 import { barriersIn } from "./barriers.js";
 import { keyboard, mouse } from "./gestures.js";
+import { longUnless } from "./long.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -60,6 +61,9 @@ async function hasHappened(page, where, from, patterns) {
   return patterns.every((pattern) => events.some((event) => matches(pattern, event)));
 }
 
+/** The chapters that CI does in the page. tests/js/course.test.js does every chapter without it. @type {Record<string, string[]>} */
+const SAMPLE = { mouse: ["one-server", "locks"], keyboard: ["two-leaders"] };
+
 for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   const isLong = () => test.slow(hand === keyboard, "the Tab key has many stops");
   test(`the front door leads to a first insight and to the course, by ${name}`, async ({ page }) => {
@@ -85,25 +89,29 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   for (const chapterName of read("chapters/index")) {
     /** @type {Chapter} */
     const chapter = read(`chapters/${chapterName}`);
-    test(`“${chapter.title}” can be done by ${name}`, async ({ page }) => {
-      isLong();
-      await page.goto(`./#/learn?chapter=${chapterName}`);
-      const learn = page.locator("#learn");
-      await expect(learn.locator(".step")).toBeVisible();
-      await hand.hurry(page, learn.locator(".scene"));
-      for (const [k, step] of chapter.steps.entries()) {
-        await doStep(page, hand, "learn", step);
-        if (step.then !== undefined && k < chapter.steps.length - 1)
-          await hand.press(page, learn.getByRole("button", { name: "Continue" }));
-      }
-      await expect(learn.locator(".course-end a").first()).toHaveAttribute("href", chapter.next[0].href);
-      await page.goto("./#/learn");
-      const entry = learn.getByRole("link", { name: chapter.title });
-      await expect(entry).toContainText("done");
-      // The browser keeps it.
-      await page.reload();
-      await expect(entry).toContainText("done");
-    });
+    test(
+      `“${chapter.title}” can be done by ${name}`,
+      longUnless(SAMPLE[name].includes(chapterName)),
+      async ({ page }) => {
+        isLong();
+        await page.goto(`./#/learn?chapter=${chapterName}`);
+        const learn = page.locator("#learn");
+        await expect(learn.locator(".step")).toBeVisible();
+        await hand.hurry(page, learn.locator(".scene"));
+        for (const [k, step] of chapter.steps.entries()) {
+          await doStep(page, hand, "learn", step);
+          if (step.then !== undefined && k < chapter.steps.length - 1)
+            await hand.press(page, learn.getByRole("button", { name: "Continue" }));
+        }
+        await expect(learn.locator(".course-end a").first()).toHaveAttribute("href", chapter.next[0].href);
+        await page.goto("./#/learn");
+        const entry = learn.getByRole("link", { name: chapter.title });
+        await expect(entry).toContainText("done");
+        // The browser keeps it.
+        await page.reload();
+        await expect(entry).toContainText("done");
+      },
+    );
   }
 }
 
@@ -174,15 +182,23 @@ test("a run of the course opens with all tools, as it stands", async ({ page }) 
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(`the front door and the course have no barriers, ${colorScheme}`, async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ colorScheme, baseURL, viewport: { width: 390, height: 844 } });
-    const page = await context.newPage();
-    for (const address of ["./", "./#/learn", "./#/learn?chapter=two-leaders&step=3"]) {
-      await page.goto(address);
-      await expect(page.locator("main h1:visible").first()).toBeVisible();
-      if (!address.endsWith("learn")) await expect(page.locator(".step:visible")).toBeVisible();
-      expect(await barriersIn(page)).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    }
-    await context.close();
-  });
+  test(
+    `the front door and the course have no barriers, ${colorScheme}`,
+    longUnless(colorScheme === "dark"),
+    async ({ browser, baseURL }) => {
+      const context = await browser.newContext({
+        colorScheme,
+        baseURL,
+        viewport: { width: 390, height: 844 },
+      });
+      const page = await context.newPage();
+      for (const address of ["./", "./#/learn", "./#/learn?chapter=two-leaders&step=3"]) {
+        await page.goto(address);
+        await expect(page.locator("main h1:visible").first()).toBeVisible();
+        if (!address.endsWith("learn")) await expect(page.locator(".step:visible")).toBeVisible();
+        expect(await barriersIn(page)).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      }
+      await context.close();
+    },
+  );

@@ -1,5 +1,6 @@
 // Typing in the editor: in every script, and with the keys of a text field.
 import { expect, test } from "@playwright/test";
+import { longUnless } from "./long.js";
 import { converge, drawn, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -32,38 +33,42 @@ for (const [name, text, at, ...other] of /** @type {[string, string, number, num
   ["at the end of a selection", "some words", 5, 10, 0],
   ["one letter before it", "some words", 5, 6],
 ]))
-  test(`letters are composed where another's cursor is: ${name}`, async ({ context }) => {
-    const [ann, bob] = [await openTab(context), await openTab(context)];
-    await put(ann, 0, text);
-    await converge([ann, bob], text);
-    await bob.bringToFront();
-    await select(bob, ...other);
-    await ann.bringToFront();
-    await select(ann, at);
-    await expect(ann.locator(".cm-content .caret")).toHaveCount(1);
-    await ann.getByRole("button", { name: "Who wrote what" }).click();
-    await select(ann, at);
-    const session = await context.newCDPSession(ann);
-    for (const [word, ...steps] of [
-      ["漢", "k", "ka", "kan", "かん"],
-      ["字", "j", "じ", "じあ"],
-    ]) {
-      for (const step of steps) {
-        await compose(session, step);
+  test(
+    `letters are composed where another's cursor is: ${name}`,
+    longUnless(/empty text|middle|inside/.test(name)),
+    async ({ context }) => {
+      const [ann, bob] = [await openTab(context), await openTab(context)];
+      await put(ann, 0, text);
+      await converge([ann, bob], text);
+      await bob.bringToFront();
+      await select(bob, ...other);
+      await ann.bringToFront();
+      await select(ann, at);
+      await expect(ann.locator(".cm-content .caret")).toHaveCount(1);
+      await ann.getByRole("button", { name: "Who wrote what" }).click();
+      await select(ann, at);
+      const session = await context.newCDPSession(ann);
+      for (const [word, ...steps] of [
+        ["漢", "k", "ka", "kan", "かん"],
+        ["字", "j", "じ", "じあ"],
+      ]) {
+        for (const step of steps) {
+          await compose(session, step);
+          await drawn(ann);
+          // From the second word on the other writes on the same line, and moves.
+          if (word === "漢") continue;
+          await put(bob, 0, "+");
+          await select(bob, 0);
+        }
+        await session.send("Input.insertText", { text: word });
         await drawn(ann);
-        // From the second word on the other writes on the same line, and moves.
-        if (word === "漢") continue;
-        await put(bob, 0, "+");
-        await select(bob, 0);
       }
-      await session.send("Input.insertText", { text: word });
-      await drawn(ann);
-    }
-    const whole = `${text.slice(0, at)}漢字${text.slice(at)}`;
-    await converge([ann, bob], "漢字");
-    expect((await textOf(ann)).replaceAll("+", "")).toBe(whole);
-    expect(await textOf(ann)).toHaveLength(whole.length + 3);
-  });
+      const whole = `${text.slice(0, at)}漢字${text.slice(at)}`;
+      await converge([ann, bob], "漢字");
+      expect((await textOf(ann)).replaceAll("+", "")).toBe(whole);
+      expect(await textOf(ann)).toHaveLength(whole.length + 3);
+    },
+  );
 
 /**
  * Presses keys in a text field of the browser and in the editor, and compares what is there then.
@@ -150,25 +155,32 @@ test("keys do what they do in a text field", async ({ context }) => {
     await expectSame(page, text, ...keys);
 });
 
-test("keys take a whole emoji, and letters as a text field does", async ({ context }) => {
-  test.slow();
-  const page = await openTab(context);
-  for (const sign of [
-    ...["👨‍👩‍👧", "🇩🇪", "❤️", "👍🏽", "🏄🏼‍♂️", "1️⃣", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", "🇩🇪🇫🇷", "👍🏽👍🏽", "🙂", "©️"],
-    // Accents, vowel signs and conjuncts, as in Vietnamese, Hindi, Tamil, Thai, Arabic and Korean.
-    ...["e\u0323\u0302", "नि", "क्षि", "தி", "กำ", "น้ำ", "بَّ", "한", "\u1112\u1161\u11ab", "葛\u{e0100}"],
-  ]) {
-    await expectSame(page, `a${sign}|b`, "Backspace");
-    await expectSame(page, `a|${sign}b`, "Delete");
-    // Between two directions a cursor has two places, and each moves by rules of its own.
-    if (/\p{Script=Arabic}/u.test(sign)) continue;
-    await expectSame(page, `a|${sign}b`, "ArrowRight");
-    await expectSame(page, `a${sign}|b`, "Shift+ArrowLeft");
-  }
-  // A joiner joins nothing but pictures.
-  for (const text of ["1420 |ه\u200d 5", "|a\u200db", "|ශ්\u200dරී"]) await expectSame(page, text, "Delete");
-  await expectSame(page, "one\ntwo t|hree", "Control+Shift+Backspace");
-});
+const SIGNS = [
+  ...["👨‍👩‍👧", "🇩🇪", "❤️", "👍🏽", "🏄🏼‍♂️", "1️⃣", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", "🇩🇪🇫🇷", "👍🏽👍🏽", "🙂", "©️"],
+  // Accents, vowel signs and conjuncts, as in Vietnamese, Hindi, Tamil, Thai, Arabic and Korean.
+  ...["e\u0323\u0302", "नि", "क्षि", "தி", "กำ", "น้ำ", "بَّ", "한", "\u1112\u1161\u11ab", "葛\u{e0100}"],
+];
+
+for (const part of [0, 1, 2])
+  test(
+    `keys take a whole emoji, and letters as a text field does: part ${part + 1} of 3`,
+    longUnless(part === 0),
+    async ({ context }) => {
+      const page = await openTab(context);
+      for (const sign of SIGNS.filter((_, k) => k % 3 === part)) {
+        await expectSame(page, `a${sign}|b`, "Backspace");
+        await expectSame(page, `a|${sign}b`, "Delete");
+        // Between two directions a cursor has two places, and each moves by rules of its own.
+        if (/\p{Script=Arabic}/u.test(sign)) continue;
+        await expectSame(page, `a|${sign}b`, "ArrowRight");
+        await expectSame(page, `a${sign}|b`, "Shift+ArrowLeft");
+      }
+      // A joiner joins nothing but pictures.
+      for (const text of ["1420 |ه\u200d 5", "|a\u200db", "|ශ්\u200dරී"])
+        await expectSame(page, text, "Delete");
+      await expectSame(page, "one\ntwo t|hree", "Control+Shift+Backspace");
+    },
+  );
 
 test("each line runs in the direction of its script, also with another's cursor on it", async ({
   context,

@@ -1,6 +1,7 @@
 // The editor, in several tabs of one real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { LONG, longUnless } from "./long.js";
 import {
   annAndBob,
   converge,
@@ -188,7 +189,7 @@ test("garbage on the channel changes nothing and is counted", async ({ context }
   await converge([ann, bob], "sound still");
 });
 
-test("nine tabs find names without a storm of messages", async ({ context }) => {
+test("nine tabs find names without a storm of messages", LONG, async ({ context }) => {
   const tabs = [];
   for (let k = 0; k < 9; k++) tabs.push(await openTab(context));
   const last = tabs[8];
@@ -385,15 +386,19 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
     { width: 1440, height: 900 },
     { width: 390, height: 844 },
   ]) {
-    test(`is accessible: ${colorScheme}, ${viewport.width}`, async ({ browser, baseURL }) => {
-      const context = await browser.newContext({ colorScheme, viewport, baseURL });
-      const [ann, bob] = [await openTab(context), await openTab(context)];
-      await put(bob, 0, "Some words by somebody else.");
-      await converge([ann, bob], "words");
-      await ann.getByRole("button", { name: "Who wrote what" }).click();
-      await expect(ann.locator(".written-by")).toHaveCount(1);
-      expect(await barriersIn(ann)).toEqual([]);
-      await context.close();
-    });
+    test(
+      `is accessible: ${colorScheme}, ${viewport.width}`,
+      longUnless((colorScheme === "dark") === (viewport.width === 390)),
+      async ({ browser, baseURL }) => {
+        const context = await browser.newContext({ colorScheme, viewport, baseURL });
+        const [ann, bob] = [await openTab(context), await openTab(context)];
+        await put(bob, 0, "Some words by somebody else.");
+        await converge([ann, bob], "words");
+        await ann.getByRole("button", { name: "Who wrote what" }).click();
+        await expect(ann.locator(".written-by")).toHaveCount(1);
+        expect(await barriersIn(ann)).toEqual([]);
+        await context.close();
+      },
+    );
   }
 }

@@ -1,6 +1,7 @@
 // Histories, judged and drawn: used as a person would.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -432,7 +433,7 @@ test("a search can be stopped", async ({ page }) => {
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-  test(`is accessible: ${colorScheme}`, async ({ browser, baseURL }) => {
+  test(`is accessible: ${colorScheme}`, longUnless(colorScheme === "light"), async ({ browser, baseURL }) => {
     for (const width of [1440, 390]) {
       const context = await browser.newContext({
         colorScheme,

@@ -2,6 +2,7 @@
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
 
 failOnErrors();
@@ -277,17 +278,21 @@ test("ring, vectors and counts say what they show", async ({ page }) => {
 });
 
 for (const colorScheme of /** @type {("light" | "dark")[]} */ (["light", "dark"]))
-  test(`the store's page is accessible, ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await open(page, "two-themes", 700);
-    for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
-      await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
-      expect(await barriersIn(page), tab).toEqual([]);
-    }
-    await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
-    await page.getByRole("button", { name: "Resolve…" }).click();
-    expect(await barriersIn(page, "dialog")).toEqual([]);
-  });
+  test(
+    `the store's page is accessible, ${colorScheme}`,
+    longUnless(colorScheme === "dark"),
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme });
+      await open(page, "two-themes", 700);
+      for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
+        await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
+        expect(await barriersIn(page), tab).toEqual([]);
+      }
+      await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
+      await page.getByRole("button", { name: "Resolve…" }).click();
+      expect(await barriersIn(page, "dialog")).toEqual([]);
+    },
+  );
 
 test("on a phone the diagrams have room, and nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

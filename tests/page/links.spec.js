@@ -1,6 +1,7 @@
 // Links for people: short, with words for whoever receives them, in a playlist, and in a frame of another page.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -258,23 +259,28 @@ test("a run in a frame of another page can be played, and opens as a whole", asy
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(`notes, playlists, comparisons and frames have no barriers, ${colorScheme}`, async ({
-    browser,
-    baseURL,
-  }) => {
-    const context = await browser.newContext({ colorScheme, baseURL, viewport: { width: 390, height: 844 } });
-    const page = await context.newPage();
-    for (const [hash, there] of [
-      ["#/raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]"],
-      ["#/playlist", ".playlist"],
-      ["#/compare?protocol=raft&mutant=half_quorum", "#compare table"],
-      ["#/embed?protocol=raft&lesson=leader-crash&title=A+crash", "#embed [data-node]"],
-    ]) {
-      await page.goto("about:blank");
-      await page.goto(`./${hash}`);
-      await expect(page.locator(there).first()).toBeVisible();
-      expect(await barriersIn(page), hash).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth), hash).toBe(390);
-    }
-    await context.close();
-  });
+  test(
+    `notes, playlists, comparisons and frames have no barriers, ${colorScheme}`,
+    longUnless(colorScheme === "light"),
+    async ({ browser, baseURL }) => {
+      const context = await browser.newContext({
+        colorScheme,
+        baseURL,
+        viewport: { width: 390, height: 844 },
+      });
+      const page = await context.newPage();
+      for (const [hash, there] of [
+        ["#/raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]"],
+        ["#/playlist", ".playlist"],
+        ["#/compare?protocol=raft&mutant=half_quorum", "#compare table"],
+        ["#/embed?protocol=raft&lesson=leader-crash&title=A+crash", "#embed [data-node]"],
+      ]) {
+        await page.goto("about:blank");
+        await page.goto(`./${hash}`);
+        await expect(page.locator(there).first()).toBeVisible();
+        expect(await barriersIn(page), hash).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth), hash).toBe(390);
+      }
+      await context.close();
+    },
+  );

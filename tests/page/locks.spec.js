@@ -2,6 +2,7 @@
 // while a hundred wait, put a holder to sleep.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -175,14 +176,18 @@ test("a client that waits is put to sleep from the queue, and from the stage its
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(`the page can be read by everybody (${colorScheme})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await open(page, "deadlock", 725);
-    for (const name of ["Locks and waits", "Log"]) {
-      await tab(page, name);
-      expect(await barriersIn(page)).toEqual([]);
-    }
-  });
+  test(
+    `the page can be read by everybody (${colorScheme})`,
+    longUnless(colorScheme === "dark"),
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme });
+      await open(page, "deadlock", 725);
+      for (const name of ["Locks and waits", "Log"]) {
+        await tab(page, name);
+        expect(await barriersIn(page)).toEqual([]);
+      }
+    },
+  );
 
 test("on a phone nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

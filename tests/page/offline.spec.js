@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { textOf as textOfExercise } from "../../www/exercises/format.js";
 import { writeServiceWorker } from "../../tools/offline.js";
 import { serveFolder } from "../../tools/serve.js";
+import { longUnless } from "./long.js";
 import { errors, openIn, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -44,30 +45,37 @@ async function installed(page) {
   );
 }
 
-test("each page opens without a network after one visit", async ({ page, context }) => {
-  test.slow(); // It loads the page some twenty times.
-  page.on("pageerror", (error) => errors.push(String(error)));
-  await page.goto("./#/raft");
-  await installed(page);
-  const protocols = await page
-    .locator("#nav [aria-label=Protocols] a")
-    .evaluateAll((links) => links.map((each) => String(each.getAttribute("href")).slice(2)));
-  expect(protocols.length).toBeGreaterThan(5);
-  protocols.push("custom", "crdt"); // The menu does not list them.
-  const others = ["home", "learn", "editor", "lab", "histories", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
-  await context.setOffline(true);
-  for (const name of [...protocols, ...others]) {
-    await page.goto("about:blank");
-    await page.goto(`./#/${name}`);
-    await page.reload();
-    await page.waitForFunction(
-      ([page, isOther]) =>
-        isOther ? document.getElementById(page)?.firstElementChild : window.synod?.player?.sim,
-      /** @type {const} */ ([name, others.includes(name)]),
-    );
-    await expect(page.locator(".missing")).toHaveCount(0);
-  }
-});
+const SAMPLE = ["kv", "learn", "histories"];
+
+for (const isSample of [true, false])
+  test(
+    `${isSample ? "a sample of the pages" : "each page"} opens without a network after one visit`,
+    longUnless(isSample),
+    async ({ page, context }) => {
+      test.slow(!isSample, "it loads the page some twenty times");
+      page.on("pageerror", (error) => errors.push(String(error)));
+      await page.goto("./#/raft");
+      await installed(page);
+      const protocols = await page
+        .locator("#nav [aria-label=Protocols] a")
+        .evaluateAll((links) => links.map((each) => String(each.getAttribute("href")).slice(2)));
+      expect(protocols.length).toBeGreaterThan(5);
+      protocols.push("custom", "crdt"); // The menu does not list them.
+      const others = ["home", "learn", "editor", "lab", "histories", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
+      await context.setOffline(true);
+      for (const name of isSample ? SAMPLE : [...protocols, ...others]) {
+        await page.goto("about:blank");
+        await page.goto(`./#/${name}`);
+        await page.reload();
+        await page.waitForFunction(
+          ([page, isOther]) =>
+            isOther ? document.getElementById(page)?.firstElementChild : window.synod?.player?.sim,
+          /** @type {const} */ ([name, others.includes(name)]),
+        );
+        await expect(page.locator(".missing")).toHaveCount(0);
+      }
+    },
+  );
 
 test("exercises run without a network, in both languages and out of reach of the page", async ({
   page,

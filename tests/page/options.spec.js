@@ -1,6 +1,7 @@
 // The options' panel, which is made from what each protocol tells of itself.
 
 import { expect, test } from "@playwright/test";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -8,21 +9,25 @@ failOnErrors();
 const PROTOCOLS = ["paxos", "raft", "pbft", "kv", "locks", "sequence"];
 
 for (const protocol of PROTOCOLS)
-  test(`every option of ${protocol} stands in the panel`, async ({ page }) => {
-    await openLesson(page, protocol);
-    await page.getByRole("button", { name: "Options" }).click();
-    const { options, common } = await page.evaluate(() => {
-      const { info } = window.synod.page;
-      return { options: info.details.options, common: info.common };
-    });
-    expect(options.length).toBeGreaterThan(2);
-    for (const { name, label, kind, help } of [...common, ...options]) {
-      const field = page.locator(".field").filter({ hasText: help });
-      const input =
-        kind === "range" ? field.getByLabel(`${label}, minimum`) : field.locator(`[id="option-${name}"]`);
-      await expect(input, name).toBeVisible();
-    }
-  });
+  test(
+    `every option of ${protocol} stands in the panel`,
+    longUnless(["pbft", "locks"].includes(protocol)),
+    async ({ page }) => {
+      await openLesson(page, protocol);
+      await page.getByRole("button", { name: "Options" }).click();
+      const { options, common } = await page.evaluate(() => {
+        const { info } = window.synod.page;
+        return { options: info.details.options, common: info.common };
+      });
+      expect(options.length).toBeGreaterThan(2);
+      for (const { name, label, kind, help } of [...common, ...options]) {
+        const field = page.locator(".field").filter({ hasText: help });
+        const input =
+          kind === "range" ? field.getByLabel(`${label}, minimum`) : field.locator(`[id="option-${name}"]`);
+        await expect(input, name).toBeVisible();
+      }
+    },
+  );
 
 test("what a rule is for is reported where it is left out, and a limit where it is passed", async ({
   page,

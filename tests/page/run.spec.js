@@ -1,6 +1,7 @@
 // The page of a run, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 const errors = failOnErrors();
@@ -423,14 +424,18 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
     { width: 1440, height: 900 },
     { width: 390, height: 844 },
   ]) {
-    test(`is accessible: ${colorScheme}, ${viewport.width}`, async ({ browser, baseURL }) => {
-      const context = await browser.newContext({ colorScheme, viewport, baseURL });
-      const page = await context.newPage();
-      await open(page);
-      await page.evaluate(() => window.synod.player.pause());
-      expect(await barriersIn(page)).toEqual([]);
-      await context.close();
-    });
+    test(
+      `is accessible: ${colorScheme}, ${viewport.width}`,
+      longUnless((colorScheme === "dark") === (viewport.width === 390)),
+      async ({ browser, baseURL }) => {
+        const context = await browser.newContext({ colorScheme, viewport, baseURL });
+        const page = await context.newPage();
+        await open(page);
+        await page.evaluate(() => window.synod.player.pause());
+        expect(await barriersIn(page)).toEqual([]);
+        await context.close();
+      },
+    );
   }
 }
 

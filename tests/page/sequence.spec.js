@@ -2,6 +2,7 @@
 // back, look at deleted letters and version vectors, leave a rule out.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -77,14 +78,18 @@ test("a rule that is left out is found out", async ({ page }) => {
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(`the page can be read by everybody (${colorScheme})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await open(page, "five-typists", 2600);
-    for (const name of ["Vectors", "Texts"]) {
-      await tab(page, name);
-      expect(await barriersIn(page)).toEqual([]);
-    }
-  });
+  test(
+    `the page can be read by everybody (${colorScheme})`,
+    longUnless(colorScheme === "light"),
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme });
+      await open(page, "five-typists", 2600);
+      for (const name of ["Vectors", "Texts"]) {
+        await tab(page, name);
+        expect(await barriersIn(page)).toEqual([]);
+      }
+    },
+  );
 
 test("on a phone nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -1,6 +1,7 @@
 // The picture has most of the window, panels make room for it, and a lecture hall sees it whole.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
+import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -13,51 +14,53 @@ const share = (page) =>
   page.locator("#picture").evaluate((picture) => picture.getBoundingClientRect().height / innerHeight);
 
 for (const protocol of PROTOCOLS)
-  test(`the picture of ${protocol} has most of a laptop's window, and in a lecture all letters are large`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await openLesson(page, protocol);
-    expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-    await page.keyboard.press("F");
-    await expect(page.locator("#gallery")).toBeHidden();
-    await expect(page.locator("#headline")).toBeVisible();
-    for (const face of /** @type {const} */ (["own", "ring", "time", "both"])) {
-      await page.evaluate((name) => window.synod.page.show(name), face);
-      await expect.poll(() => page.evaluate(unreadable), face).toEqual([]);
-    }
-    await page.keyboard.press("Escape");
-    await expect(page.locator("#gallery")).toBeVisible();
+  test(
+    `the picture of ${protocol} has most of a laptop's window, and in a lecture all letters are large`,
+    longUnless(["raft", "kv", "pbft"].includes(protocol)),
+    async ({ page }) => {
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await openLesson(page, protocol);
+      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
+      await page.keyboard.press("F");
+      await expect(page.locator("#gallery")).toBeHidden();
+      await expect(page.locator("#headline")).toBeVisible();
+      for (const face of /** @type {const} */ (["own", "ring", "time", "both"])) {
+        await page.evaluate((name) => window.synod.page.show(name), face);
+        await expect.poll(() => page.evaluate(unreadable), face).toEqual([]);
+      }
+      await page.keyboard.press("Escape");
+      await expect(page.locator("#gallery")).toBeVisible();
 
-    // The same with a rule left out, where the run breaks or ends.
-    await page.evaluate(() => {
-      const { page: run, player } = window.synod;
-      run.openLesson(run.lesson, 0);
-      player.pause();
-      player.seek(player.until);
-      run.drawPanelsNow();
-    });
-    await expect(page.locator("#watch")).not.toContainText("✕");
-    await page.keyboard.press("v");
-    await page.evaluate(() => window.synod.page.drawPanelsNow());
-    await expect(page.locator("#recap")).toBeInViewport({ ratio: 1 });
-    await expect(page.locator("#verdict button").last()).toBeInViewport({ ratio: 1 });
-    await expect(page.locator("#gallery .out")).toContainText("Left out:");
-    expect(await share(page)).toBeGreaterThanOrEqual(0.6);
+      // The same with a rule left out, where the run breaks or ends.
+      await page.evaluate(() => {
+        const { page: run, player } = window.synod;
+        run.openLesson(run.lesson, 0);
+        player.pause();
+        player.seek(player.until);
+        run.drawPanelsNow();
+      });
+      await expect(page.locator("#watch")).not.toContainText("✕");
+      await page.keyboard.press("v");
+      await page.evaluate(() => window.synod.page.drawPanelsNow());
+      await expect(page.locator("#recap")).toBeInViewport({ ratio: 1 });
+      await expect(page.locator("#verdict button").last()).toBeInViewport({ ratio: 1 });
+      await expect(page.locator("#gallery .out")).toContainText("Left out:");
+      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
 
-    // And with the lane of another branch.
-    await page.evaluate(() => {
-      const { page: run, player } = window.synod;
-      player.seek(player.until);
-      run.drawPanelsNow();
-      player.seekEvent(player.position - 10);
-      run.callbacks.act({ do: "crash", node: 1 });
-      player.pause();
-      run.drawPanelsNow();
-    });
-    await expect(page.getByRole("button", { name: "Branches" })).toBeInViewport({ ratio: 1 });
-    expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-  });
+      // And with the lane of another branch.
+      await page.evaluate(() => {
+        const { page: run, player } = window.synod;
+        player.seek(player.until);
+        run.drawPanelsNow();
+        player.seekEvent(player.position - 10);
+        run.callbacks.act({ do: "crash", node: 1 });
+        player.pause();
+        run.drawPanelsNow();
+      });
+      await expect(page.getByRole("button", { name: "Branches" })).toBeInViewport({ ratio: 1 });
+      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
+    },
+  );
 
 test("in a lecture nobody has to scroll through the many versions of a key", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -83,42 +86,44 @@ test("in a lecture the letters are large also on a ring of seven nodes", async (
 });
 
 for (const protocol of PROTOCOLS)
-  test(`a clicker shows every scenario of ${protocol} in large letters, and nobody has to scroll`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await openLesson(page, protocol);
-    await page.keyboard.press("F");
-    const check = await page.evaluateHandle(`(${unreadable})`);
-    const { beats, faults } = await page.evaluate((faultsNow) => {
-      const { page: run, player } = window.synod;
-      const found = { beats: 0, faults: /** @type {string[]} */ ([]) };
-      const look = (/** @type {"own" | "both"} */ face) => {
-        run.show(face);
-        run.drawPanelsNow();
-        if (faultsNow().length === 0) return;
-        // Where the headline has got a second line, the ring follows with the next drawing.
-        run.drawPanelsNow();
-        found.faults.push(
-          ...faultsNow().map((fault) => `${run.lesson}, ${face}, ${player.now} ms: ${fault}`),
-        );
-      };
-      for (const { name } of run.lessons) {
-        run.openLesson(name);
-        player.pause();
-        for (let before = -1; player.position !== before; found.beats++) {
-          look("both");
-          look("own");
-          if (player.isOver) break;
-          before = player.position;
-          document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+  test(
+    `a clicker shows every scenario of ${protocol} in large letters, and nobody has to scroll`,
+    longUnless(protocol === "paxos"),
+    async ({ page }) => {
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await openLesson(page, protocol);
+      await page.keyboard.press("F");
+      const check = await page.evaluateHandle(`(${unreadable})`);
+      const { beats, faults } = await page.evaluate((faultsNow) => {
+        const { page: run, player } = window.synod;
+        const found = { beats: 0, faults: /** @type {string[]} */ ([]) };
+        const look = (/** @type {"own" | "both"} */ face) => {
+          run.show(face);
+          run.drawPanelsNow();
+          if (faultsNow().length === 0) return;
+          // Where the headline has got a second line, the ring follows with the next drawing.
+          run.drawPanelsNow();
+          found.faults.push(
+            ...faultsNow().map((fault) => `${run.lesson}, ${face}, ${player.now} ms: ${fault}`),
+          );
+        };
+        for (const { name } of run.lessons) {
+          run.openLesson(name);
+          player.pause();
+          for (let before = -1; player.position !== before; found.beats++) {
+            look("both");
+            look("own");
+            if (player.isOver) break;
+            before = player.position;
+            document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+          }
         }
-      }
-      return found;
-    }, /** @type {import("@playwright/test").JSHandle<typeof unreadable>} */ (check));
-    expect(faults).toEqual([]);
-    expect(beats).toBeGreaterThan(10);
-  });
+        return found;
+      }, /** @type {import("@playwright/test").JSHandle<typeof unreadable>} */ (check));
+      expect(faults).toEqual([]);
+      expect(beats).toBeGreaterThan(10);
+    },
+  );
 
 /**
  * What the back row cannot read of the picture: words less than 20 pixels high, and what needs scrolling. A log may be wider than the

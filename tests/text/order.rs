@@ -119,6 +119,7 @@ fn all_sessions_of_two_agree_with_the_oracle() {
 #[test]
 fn all_sessions_of_three_agree_with_the_oracle() {
     let three = [Pair::new(2), Pair::new(1), Pair::new(3)];
-    let endings = explore(&three, 6, false);
-    assert!(endings > 150_000, "{endings}");
+    let (steps, least) = if crate::sample::is_whole() { (6, 150_000) } else { (5, 10_000) };
+    let endings = explore(&three, steps, false);
+    assert!(endings > least, "{endings}");
 }

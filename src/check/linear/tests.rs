@@ -125,8 +125,10 @@ fn long(count: u64, clients: u64, every: u64) -> KvHistory {
 /// The memory of a search is in proportion to the history, also where clients gave up.
 #[test]
 fn long_histories_take_little_memory() {
+    // `./build.sh test long` sets this variable.
+    let longest = if std::env::var_os("SYNOD_LONG").is_some() { 120_000 } else { 30_000 };
     for (clients, every) in [(2, u64::MAX), (8, u64::MAX), (3, 11)] {
-        for count in [15_000, 120_000] {
+        for count in [15_000, longest] {
             let history = long(count, clients, every);
             let completed = |place: &usize| history[*place].returned.is_some();
             let is_read = |place: &usize| KEY_VALUE.is_read(&history[*place].op);
