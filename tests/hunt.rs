@@ -90,7 +90,7 @@ const SAMPLE: &[(&str, &str)] = &[
 #[test]
 fn the_hunt_finds_mutants() {
     each(SAMPLE, |(protocol, mutant)| {
-        for seed in 100..103 {
+        for seed in sample::of(100..103) {
             let order = order(protocol, Some(mutant), Strategy::Mixed, seed);
             let found = first(&order, 6_000_000);
             let found = found.unwrap_or_else(|| panic!("{protocol} {mutant} {seed}: not found"));
@@ -243,7 +243,7 @@ fn a_fault_limit_of_zero_adds_no_faults() {
         for mutant in ["no_log_check", "half_quorum"] {
             let mut order = order("raft", Some(mutant), strategy, 3);
             order.budget = serde_json::from_str(r#"{ "faults": 0 }"#).expect("a budget");
-            let Some(found) = first(&order, 3_000_000) else {
+            let Some(found) = first(&order, sample::count(3_000_000)) else {
                 continue;
             };
             tried += 1;

@@ -11,6 +11,7 @@ import { parseExercise } from "../../www/exercises/validate.js";
 import * as simulator from "../../www/wasm-nodes.js";
 import { exerciseOf, program } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
+import { sampleOf } from "./sample.js";
 
 /** @param {string} id @param {[from: string, to: string]} [change] */
 async function codeOf(id, change) {
@@ -37,7 +38,7 @@ const MISTAKES = {
 const huntIn = (work, limit) =>
   hunt(simulator, program, { ...work, language: "javascript", seed: 1 }, (runs) => runs < limit);
 
-for (const { id } of JSON.parse(readFileSync("exercises/index.json", "utf8"))) {
+for (const { id } of sampleOf(JSON.parse(readFileSync("exercises/index.json", "utf8")))) {
   test(`${id}: a hunt finds nothing in the solution`, async () => {
     const work = await codeOf(id);
     const runs = "model" in (work.exercise.hunt ?? {}) ? 150 : 40;

@@ -12,7 +12,8 @@ import { difference } from "../../www/views/kv-headline.js";
 import { linesOf } from "../../www/views/kv-lines.js";
 import { givenOf, lastConflict, missedBy, putOf, unfit } from "../../www/views/kv-resolve.js";
 import { keptKeys } from "../../www/views/kv-ring.js";
-import { holdWords, momentOf, momentsOf, sampleStep } from "./moments.js";
+import { holdWords, momentOf, momentsOf } from "./moments.js";
+import { ONE_IN } from "./sample.js";
 
 initSync({ module: readFileSync("www/pkg/kv_bg.wasm") });
 const info = describe("kv");
@@ -51,7 +52,7 @@ const wordsOf = (sim) => kv.headline(momentOf(info, sim));
 test("nodes are said to agree when they do, and not before", () => {
   for (const name of JSON.parse(readFileSync("www/lessons/kv/index.json", "utf8"))) {
     const sim = new Simulation(lesson(name));
-    for (const state of momentsOf(info, sim, sampleStep(11))) {
+    for (const state of momentsOf(info, sim, ONE_IN * 11)) {
       if (!/agree/.test(kv.headline(state).headline)) continue;
       /** @type {Map<string, Set<string>>} */
       const held = new Map();
@@ -136,7 +137,7 @@ test("every fact has its words", () => {
   for (const file of readdirSync("www/lessons/kv")) {
     if (file === "index.json") continue;
     const sim = new Simulation(lesson(file.replace(".json", "")));
-    for (const state of momentsOf(info, sim, sampleStep(7))) holdWords(kv, state, file);
+    for (const state of momentsOf(info, sim, ONE_IN * 7)) holdWords(kv, state, file);
   }
 });
 

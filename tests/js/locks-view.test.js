@@ -9,7 +9,8 @@ import { leaseOf, parting, speaker, LockEvents } from "../../www/views/locks-eve
 import { strangers } from "../../www/views/locks-table.js";
 import { waitsOf } from "../../www/views/locks-waits.js";
 import { asks, locks } from "../../www/views/locks.js";
-import { holdWords, momentOf, momentsOf, sampleStep } from "./moments.js";
+import { holdWords, momentOf, momentsOf } from "./moments.js";
+import { ONE_IN } from "./sample.js";
 
 initSync({ module: readFileSync("www/pkg/locks_bg.wasm") });
 const info = describe("locks");
@@ -67,7 +68,7 @@ for (const file of lessons)
   test(`every moment of ${file} has its words`, () => {
     const sim = new Simulation(lesson(file));
     const events = new LockEvents();
-    for (const state of momentsOf(info, sim, sampleStep(file === "herd.json" ? 41 : 11))) {
+    for (const state of momentsOf(info, sim, ONE_IN * (file === "herd.json" ? 41 : 11))) {
       holdWords(locks, state, file);
       const of = dataOf(sim, events);
       if (!of.node) continue;

@@ -20,9 +20,6 @@ export function momentOf({ glance, roles, conducts }, sim) {
   };
 }
 
-/** The step for a test that looks at very many moments. CI looks at a quarter of them. @param {number} ms */
-export const sampleStep = (ms) => (process.env.SYNOD_LONG ? ms : 4 * ms);
-
 /** Plays a run to its end, step by step. @param {ProtocolInfo} info @param {any} sim @param {number} step in milliseconds */
 export function* momentsOf(info, sim, step) {
   const { until_ms: until = 0 } = sim.scenario();

@@ -6,6 +6,7 @@ import { Annotations } from "../../www/editor/annotations.js";
 import { Room } from "../../www/editor/room.js";
 import { Wire } from "../../www/editor/wire.js";
 import { TextReplica, initSync } from "../../www/pkg/text.js";
+import { ONE_IN } from "./sample.js";
 
 initSync({ module: readFileSync("www/pkg/text_bg.wasm") });
 
@@ -149,7 +150,7 @@ test("annotations reach everybody, whatever the channel loses", () => {
 const texts = (world) => new Set(world.tabs.map((tab) => tab.replica.text()));
 
 test("tabs converge whatever the channel loses, doubles and reorders", () => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= 60; seed += ONE_IN) {
     const world = new World(seed);
     for (let k = 1; k <= 4; k++) new Tab(world, k);
     world.tabs.forEach((tab, k) => {

@@ -66,25 +66,29 @@ const SAMPLE = { mouse: ["one-server", "locks"], keyboard: ["two-leaders"] };
 
 for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   const isLong = () => test.slow(hand === keyboard, "the Tab key has many stops");
-  test(`the front door leads to a first insight and to the course, by ${name}`, async ({ page }) => {
-    isLong();
-    await page.goto("./");
-    const home = page.locator("#home");
-    await expect(home.locator("[data-node]")).toHaveCount(5);
-    await hand.hurry(page, home.locator(".scene"));
-    const { steps } = read("door");
-    for (const [k, step] of steps.entries()) {
-      await doStep(page, hand, "home", step);
-      if (step.then !== undefined && k < steps.length - 1)
-        await hand.press(page, home.getByRole("button", { name: "Continue" }));
-    }
-    await hand.press(page, home.getByRole("link", { name: "Start the course" }));
-    await expect(page.locator("#learn h1")).toHaveText(read("chapters/one-server").title);
-    // A reader who comes back finds a living cluster.
-    await page.evaluate(() => (location.hash = "#/"));
-    await expect(home.locator(".step-task")).toHaveText(steps[0].task);
-    await expect(home.locator("[data-node][aria-label*=crashed]")).toHaveCount(0);
-  });
+  test(
+    `the front door leads to a first insight and to the course, by ${name}`,
+    longUnless(hand === mouse),
+    async ({ page }) => {
+      isLong();
+      await page.goto("./");
+      const home = page.locator("#home");
+      await expect(home.locator("[data-node]")).toHaveCount(5);
+      await hand.hurry(page, home.locator(".scene"));
+      const { steps } = read("door");
+      for (const [k, step] of steps.entries()) {
+        await doStep(page, hand, "home", step);
+        if (step.then !== undefined && k < steps.length - 1)
+          await hand.press(page, home.getByRole("button", { name: "Continue" }));
+      }
+      await hand.press(page, home.getByRole("link", { name: "Start the course" }));
+      await expect(page.locator("#learn h1")).toHaveText(read("chapters/one-server").title);
+      // A reader who comes back finds a living cluster.
+      await page.evaluate(() => (location.hash = "#/"));
+      await expect(home.locator(".step-task")).toHaveText(steps[0].task);
+      await expect(home.locator("[data-node][aria-label*=crashed]")).toHaveCount(0);
+    },
+  );
 
   for (const chapterName of read("chapters/index")) {
     /** @type {Chapter} */

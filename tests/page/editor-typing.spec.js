@@ -35,7 +35,7 @@ for (const [name, text, at, ...other] of /** @type {[string, string, number, num
 ]))
   test(
     `letters are composed where another's cursor is: ${name}`,
-    longUnless(/empty text|middle|inside/.test(name)),
+    longUnless(/empty text|inside/.test(name)),
     async ({ context }) => {
       const [ann, bob] = [await openTab(context), await openTab(context)];
       await put(ann, 0, text);
@@ -103,57 +103,64 @@ async function expectSame(page, text, ...keys) {
   expect(seen, `${keys} in ${JSON.stringify(text)}`).toEqual(expected);
 }
 
-test("keys do what they do in a text field", async ({ context }) => {
-  test.slow(); // Many keys, each pressed twice.
-  const page = await openTab(context);
-  for (const [text, ...keys] of [
-    ["one| two", "Enter"],
-    ["    one|", "Enter"],
-    ["see (|)", "Enter"],
-    ["one {|}", "Shift+Enter"],
-    ["|one| two", "Enter"],
-    ["one\n    |two", "Backspace"],
-    ["one\n|two", "Backspace"],
-    ["one|\ntwo", "Delete"],
-    ["|one| two", "Backspace"],
-    ["|", "Backspace"],
-    ["    one tw|o", "Home"],
-    ["    one tw|o", "Home", "Home"],
-    ["    one tw|o", "Shift+Home"],
-    ["on|e two", "End"],
-    ["one\nt|wo", "Control+Home"],
-    ["o|ne\ntwo", "Control+End"],
-    ["one\nt|wo\nthree", "Control+x"],
-    ["one\nt|wo\nthree", "Control+c", "Control+v"],
-    ["|one| two", "Control+x", "End", "Control+v"],
-    ["one\nt|wo\nthree", "Control+d"],
-    ["one\nt|wo\nthree", "Control+/"],
-    ["one\nt|wo\nthree", "Control+]"],
-    ["one\n  t|wo\nthree", "Control+["],
-    ["one\nt|wo\nthree", "Control+i"],
-    ["one\nt|wo\nthree", "Control+b"],
-    ["one\nt|wo\nthree", "Shift+Control+k"],
-    ["one\nt|wo\nthree", "Alt+ArrowUp"],
-    ["one\nt|wo\nthree", "Shift+Alt+ArrowDown"],
-    ["one\nt|wo\nthree", "Control+Enter"],
-    ["one\n|two| three", "Escape"],
-    // By words, which some scripts do not part by spaces.
-    ...[
-      "one two|, three",
-      "don't| stop",
-      "3.14|, and",
-      "one   |",
-      "今日は天気がいい|ですね",
-      "ข้าวผัด|อร่อย",
-    ].flatMap((words) =>
-      ["ArrowLeft", "ArrowRight", "Shift+ArrowLeft", "Backspace", "Delete"].map((key) => [
-        words,
-        `Control+${key}`,
-      ]),
-    ),
-  ])
-    await expectSame(page, text, ...keys);
-});
+/** Texts, each with the keys to press in it. */
+const KEYS = [
+  ["one| two", "Enter"],
+  ["    one|", "Enter"],
+  ["see (|)", "Enter"],
+  ["one {|}", "Shift+Enter"],
+  ["|one| two", "Enter"],
+  ["one\n    |two", "Backspace"],
+  ["one\n|two", "Backspace"],
+  ["one|\ntwo", "Delete"],
+  ["|one| two", "Backspace"],
+  ["|", "Backspace"],
+  ["    one tw|o", "Home"],
+  ["    one tw|o", "Home", "Home"],
+  ["    one tw|o", "Shift+Home"],
+  ["on|e two", "End"],
+  ["one\nt|wo", "Control+Home"],
+  ["o|ne\ntwo", "Control+End"],
+  ["one\nt|wo\nthree", "Control+x"],
+  ["one\nt|wo\nthree", "Control+c", "Control+v"],
+  ["|one| two", "Control+x", "End", "Control+v"],
+  ["one\nt|wo\nthree", "Control+d"],
+  ["one\nt|wo\nthree", "Control+/"],
+  ["one\nt|wo\nthree", "Control+]"],
+  ["one\n  t|wo\nthree", "Control+["],
+  ["one\nt|wo\nthree", "Control+i"],
+  ["one\nt|wo\nthree", "Control+b"],
+  ["one\nt|wo\nthree", "Shift+Control+k"],
+  ["one\nt|wo\nthree", "Alt+ArrowUp"],
+  ["one\nt|wo\nthree", "Shift+Alt+ArrowDown"],
+  ["one\nt|wo\nthree", "Control+Enter"],
+  ["one\n|two| three", "Escape"],
+  // By words, which some scripts do not part by spaces.
+  ...[
+    "one two|, three",
+    "don't| stop",
+    "3.14|, and",
+    "one   |",
+    "今日は天気がいい|ですね",
+    "ข้าวผัด|อร่อย",
+  ].flatMap((words) =>
+    ["ArrowLeft", "ArrowRight", "Shift+ArrowLeft", "Backspace", "Delete"].map((key) => [
+      words,
+      `Control+${key}`,
+    ]),
+  ),
+];
+
+for (const part of [0, 1, 2])
+  test(
+    `keys do what they do in a text field: part ${part + 1} of 3`,
+    longUnless(part === 0),
+    async ({ context }) => {
+      const page = await openTab(context);
+      for (const [text, ...keys] of KEYS.filter((_, k) => k % 3 === part))
+        await expectSame(page, text, ...keys);
+    },
+  );
 
 const SIGNS = [
   ...["👨‍👩‍👧", "🇩🇪", "❤️", "👍🏽", "🏄🏼‍♂️", "1️⃣", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", "🇩🇪🇫🇷", "👍🏽👍🏽", "🙂", "©️"],
