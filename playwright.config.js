@@ -10,8 +10,8 @@ export default defineConfig({
   // Limits for what hangs, not for what is slow: other work may take most of the machine.
   timeout: 120_000,
   expect: { timeout: 20_000 },
-  // More than CI has cores: many tests wait for playback or for another tab.
-  workers: 4,
+  // One more than CI has cores: many tests wait for playback or for another tab.
+  workers: 3,
   fullyParallel: true,
   use: {
     baseURL: `http://127.0.0.1:${process.env.SYNOD_PORT}/`,
