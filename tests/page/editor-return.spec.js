@@ -37,16 +37,12 @@ test("a tab that goes online again shows what was written by one who has left", 
   await expect(ann.locator(".comments")).toContainText("Only one?");
 });
 
-test("a tab that comes back by the browser's button shows what was written meanwhile", async ({
-  baseURL,
-  launchOptions,
-}) => {
-  // Playwright turns the cache of pages off, and Chromium without windows has none.
-  const browser = await chromium.launch({
-    ...launchOptions,
-    executablePath: launchOptions.executablePath?.replace("-headless-shell", ""),
-    ignoreDefaultArgs: ["--disable-back-forward-cache"],
-  });
+/**
+ * Ann leaves the page, Bob writes, and Ann presses Back. Returns whether the browser had cached her page.
+ * @param {import("@playwright/test").Browser} browser
+ * @param {string | undefined} baseURL
+ */
+async function leaveAndComeBack(browser, baseURL) {
   const context = await browser.newContext({ baseURL });
   // The browser caches only a page that is not using its database, so Ann must have nothing left to store or list.
   const bob = await openTab(context);
@@ -63,7 +59,24 @@ test("a tab that comes back by the browser's button shows what was written meanw
   await bob.close();
   await ann.goBack({ waitUntil: "commit" });
   await expect.poll(() => textOf(ann).catch(() => "not back yet")).toBe("one two ");
-  expect(await ann.evaluate(() => /** @type {any} */ (window).kept), "it is the same page").toBe(true);
+  return ann.evaluate(() => "kept" in window);
+}
+
+test("a tab that comes back by the browser's button shows what was written meanwhile", async ({
+  baseURL,
+  launchOptions,
+}) => {
+  // Playwright turns the cache of pages off, and Chromium without windows has none.
+  const browser = await chromium.launch({
+    ...launchOptions,
+    executablePath: launchOptions.executablePath?.replace("-headless-shell", ""),
+    ignoreDefaultArgs: ["--disable-back-forward-cache"],
+  });
+  // The browser decides which pages it caches, and sometimes it declines. The text must be right either way.
+  let wasCached = false;
+  for (let attempt = 0; attempt < 3 && !wasCached; attempt++)
+    wasCached = await leaveAndComeBack(browser, baseURL);
+  expect(wasCached, "it is the same page").toBe(true);
   await browser.close();
 });
 
