@@ -36,7 +36,7 @@ const verbs = {
     },
   },
   test: {
-    help: "every test, or only the kinds named: native js page wasm; lint adds the lints; and before a release or the end of an issue: packages, and long (those, many random runs, and all cases of the tests that otherwise run a sample)",
+    help: "all tests but the long ones, or only the kinds named: native js page wasm; lint adds the lints; and before a release or the end of an issue: packages, and long (those, many random runs, and all cases of the tests that otherwise run a sample)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
