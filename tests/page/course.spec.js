@@ -189,13 +189,9 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
   test(
     `the front door and the course have no barriers, ${colorScheme}`,
     longUnless(colorScheme === "dark"),
-    async ({ browser, baseURL }) => {
-      const context = await browser.newContext({
-        colorScheme,
-        baseURL,
-        viewport: { width: 390, height: 844 },
-      });
-      const page = await context.newPage();
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width: 390, height: 844 });
       for (const address of ["./", "./#/learn", "./#/learn?chapter=two-leaders&step=3"]) {
         await page.goto(address);
         await expect(page.locator("main h1:visible").first()).toBeVisible();
@@ -203,6 +199,5 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
         expect(await barriersIn(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       }
-      await context.close();
     },
   );

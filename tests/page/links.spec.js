@@ -262,13 +262,9 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
   test(
     `notes, playlists, comparisons and frames have no barriers, ${colorScheme}`,
     longUnless(colorScheme === "light"),
-    async ({ browser, baseURL }) => {
-      const context = await browser.newContext({
-        colorScheme,
-        baseURL,
-        viewport: { width: 390, height: 844 },
-      });
-      const page = await context.newPage();
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width: 390, height: 844 });
       for (const [hash, there] of [
         ["#/raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]"],
         ["#/playlist", ".playlist"],
@@ -281,6 +277,5 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
         expect(await barriersIn(page), hash).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth), hash).toBe(390);
       }
-      await context.close();
     },
   );
