@@ -50,7 +50,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
   const done = await page.evaluate(() => {
     const { player, simulation } = window.synod;
     player.pause();
-    player.seek(1e9);
+    player.seek(Number(player.scenario.until_ms));
     return simulation.report().history.filter((/** @type {any} */ { result }) => result === "done").length;
   });
   expect(done).toBe(granted);

@@ -71,7 +71,7 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   expect(opened.end).toBeGreaterThanOrEqual(opened.until);
   expect(opened.lasts).toBeGreaterThanOrEqual(10_000);
   expect(opened.lasts).toBeLessThanOrEqual(20_000);
-  await page.evaluate(() => /** @type {any} */ (window).synod.player.seek(1e9));
+  await page.evaluate((end) => window.synod.player.seek(end), opened.end);
   await expect(page.locator("#verdict")).toContainText("✕");
   await expect(page.locator("#verdict")).not.toContainText("Later in this run");
   // The link says where it begins, and it begins there.
