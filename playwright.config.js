@@ -15,7 +15,8 @@ export default defineConfig({
   fullyParallel: true,
   use: {
     baseURL: `http://127.0.0.1:${process.env.SYNOD_PORT}/`,
-    screenshot: "only-on-failure",
+    // Playwright takes this screenshot after every test, also after one that passes. CI saves that time.
+    screenshot: process.env.CI ? "off" : "only-on-failure",
     // It answers before a test could. tests/page/offline.spec.js allows it.
     serviceWorkers: "block",
     launchOptions: {
