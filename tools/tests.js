@@ -11,7 +11,7 @@ import { Failure, Steps, say } from "./run.js";
 /** Runs of each protocol in the long tests. At least 20,000 of them change members or have a liar, and must recover. */
 const LONG_RUNS = "32000";
 
-/** Unit tests need a second compilation of the library. Optimising it takes longer than they run without. */
+/** Unit tests and wasm tests each need their own compilation of the library. Optimising it takes longer than they run without. */
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
 /**
@@ -91,7 +91,7 @@ const KINDS = {
         CARGO_PROFILE_DEV_DEBUG: "0",
       };
       // The only file with such tests.
-      const only = ["--chromedriver", `${process.env.CHROMEDRIVER}`, "--", "--test", "web"];
+      const only = ["--chromedriver", `${process.env.CHROMEDRIVER}`, "--", "--test", "web", ...UNOPTIMISED];
       return step.output("wasm-pack", [...args, ...only], { env });
     },
   },
