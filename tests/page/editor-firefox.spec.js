@@ -1,7 +1,6 @@
 // The editor in Firefox, if it is installed. $FIREFOX says where it is. Playwright cannot compose letters there.
 import { expect, firefox, test } from "@playwright/test";
 import { existsSync } from "node:fs";
-import { LONG } from "./long.js";
 import {
   annAndBob,
   converge,
@@ -87,7 +86,7 @@ test("Firefox: two tabs write at once, and one that returns shows what a closed 
   await converge([ann], "Later. ");
 });
 
-test("Firefox: two who restore the same version have it once", LONG, async () => {
+test("Firefox: two who restore the same version have it once", async () => {
   const [ann, bob] = await annAndBob(context, "restore");
   await put(ann, 0, "draft");
   await put(ann, 0, "nonsense", 5);

@@ -1,7 +1,7 @@
 // The editor, in several tabs of one real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { LONG, longUnless } from "./long.js";
+import { longUnless } from "./long.js";
 import {
   annAndBob,
   converge,
@@ -189,7 +189,7 @@ test("garbage on the channel changes nothing and is counted", async ({ context }
   await converge([ann, bob], "sound still");
 });
 
-test("nine tabs find names without a storm of messages", LONG, async ({ context }) => {
+test("nine tabs find names without a storm of messages", async ({ context }) => {
   const tabs = [];
   for (let k = 0; k < 9; k++) tabs.push(await openTab(context));
   const last = tabs[8];

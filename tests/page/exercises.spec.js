@@ -5,7 +5,6 @@ import { textOf } from "../../www/exercises/format.js";
 import { packRun } from "../../www/share.js";
 import { run } from "../../www/wasm-nodes.js";
 import { startPython } from "../js/exercise-run.js";
-import { longUnless } from "./long.js";
 
 const source = readFileSync("exercises/paxos/solution.js", "utf8");
 const solution = textOf(source, "solution");
@@ -53,19 +52,17 @@ async function typeMissingParts(page) {
 const paste = (/** @type {Page} */ page) => type(page, textOf(source, "solution"));
 
 for (const [way, solve] of Object.entries({ typing: typeMissingParts, pasting: paste }))
-  test(
-    `the first exercise is solved by ${way}, and the work is still there after a reload`,
-    longUnless(solve === paste),
-    async ({ page }) => {
-      await open(page);
-      await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
-      await solve(page);
-      await expect(status(page)).toHaveText("All checks pass.");
-      await page.reload();
-      await expect(page.locator(".exercise-editor .cm-content")).toContainText("Paxos");
-      await expect(status(page)).toHaveText("All checks pass.");
-    },
-  );
+  test(`the first exercise is solved by ${way}, and the work is still there after a reload`, async ({
+    page,
+  }) => {
+    await open(page);
+    await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
+    await solve(page);
+    await expect(status(page)).toHaveText("All checks pass.");
+    await page.reload();
+    await expect(page.locator(".exercise-editor .cm-content")).toContainText("Paxos");
+    await expect(status(page)).toHaveText("All checks pass.");
+  });
 
 test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
   await open(page);

@@ -1,7 +1,4 @@
 // Some tests repeat one check for many chapters, protocols or colours. CI runs a sample of them, and `./build.sh test long` runs the rest.
 
-/** Marks a test that only `./build.sh test long` runs. */
-export const LONG = { tag: "@long" };
-
 /** Marks a test as long, unless it belongs to the sample. @param {boolean} isInSample */
-export const longUnless = (isInSample) => (isInSample ? {} : LONG);
+export const longUnless = (isInSample) => (isInSample ? {} : { tag: "@long" });
