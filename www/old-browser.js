@@ -16,7 +16,13 @@
     message.setAttribute("role", "alert");
     message.className = "old-browser";
     message.textContent =
-      "This browser is too old for Synod. It works in Chrome and Edge from version 111, Firefox from 125 and Safari from 16.4.";
+      "This browser is too old for Synod. It works in Chrome and Edge from version 111, Firefox from 125 and Safari from 16.4. ";
+    var button = document.createElement("button");
+    button.textContent = "Try it anyway";
+    button.onclick = function () {
+      document.body.removeChild(message);
+    };
+    message.appendChild(button);
     document.body.insertBefore(message, document.body.firstChild);
   });
 })();
