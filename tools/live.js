@@ -2,8 +2,10 @@
 // notifies open pages of each new build, and www/panels/new-build.js handles the notification.
 import { existsSync, mkdirSync, readFileSync, watch, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { Chunks } from "./chunks.js";
 import { compileBindgen, hasPackages, installPackages, bindgenPath, needRust, target } from "./needs.js";
 import { compileModules, packageOf, wrapModules } from "./modules.js";
+import { Pages } from "./open-pages.js";
 import { Rebuilds } from "./rebuilds.js";
 import { Steps, say, seconds } from "./run.js";
 import { occupant, serveFolder } from "./serve.js";
@@ -12,30 +14,31 @@ import { watchTree } from "./watch.js";
 const PAGE = join(target, "serve", "page");
 /** Holds the port of the last server of this checkout. */
 const PORT_FILE = join(target, "serve", "port");
-export const EVENTS = "/.synod-builds";
-/** What the server adds to the head of the page. */
-export const HEAD =
-  `<meta name="synod-builds" content="${EVENTS.slice(1)}" />` +
-  `<script type="module" src="panels/new-build.js"></script>`;
-/** The page until the first build has ended. The header `Refresh` does not reload an address that has a fragment. */
-const WAIT =
-  "<!doctype html><title>Synod</title><p>Synod is being built. The terminal shows the progress.</p>" +
-  "<script>setTimeout(() => location.reload(), 2000)</script>";
+/** Chunks of earlier builds. */
+const CHUNKS = join(target, "serve", "chunks");
+/** Without optimisation, a change of a widely used type leaves much more of the compiler's earlier work valid. */
+const UNOPTIMISED = ["--config", "profile.quick.package.synod.opt-level=0"];
+/** After a rebuild that takes longer, the server suggests `serve unoptimised`. */
+const SLOW_MS = 30_000;
 /** An editor writes a file in several steps; they are one change. */
 const SETTLE_MS = 60;
 
-/** @typedef {import("node:http").ServerResponse} Response */
-/** @typedef {{ kind: "page" | "style" | "failed", words: string }} Build */
+/** @typedef {{ isOptimised: boolean }} Options */
 
-export async function serve() {
+/** @param {Options} options */
+export async function serve(options) {
   const last = existsSync(PORT_FILE) ? Number(readFileSync(PORT_FILE, "utf8")) : undefined;
   const there = await occupant(last);
   if (there?.ours) return sayServed(there.address);
   // The server listens before the first build, so that a second `serve` finds it and does not build into the same folder.
   const pages = new Pages();
+  const chunks = new Chunks(CHUNKS);
   const ending = new AbortController();
-  const first = pages.respond.bind(pages);
-  const address = await serveFolder(PAGE, { head: HEAD, first, signal: ending.signal });
+  const address = await serveFolder(PAGE, {
+    head: () => pages.head(),
+    first: (request, response) => pages.respond(request, response) || chunks.respond(request, response),
+    signal: ending.signal,
+  });
   const rival = await occupant();
   if (rival?.ours && rival.address !== address) {
     ending.abort();
@@ -44,17 +47,30 @@ export async function serve() {
   const { port } = new URL(address);
   mkdirSync(dirname(PORT_FILE), { recursive: true });
   writeFileSync(PORT_FILE, port);
-  const rebuilds = new Rebuilds((paths) => rebuild(paths, pages));
+  const publish = async () => {
+    const { makePage } = await import("./page.js");
+    pages.built(await makePage(PAGE, packageOf("quick"), { fresh: true }));
+    chunks.keep(PAGE);
+  };
+  const rebuilds = new Rebuilds((paths) =>
+    rebuild(paths, publish, options).then(
+      () => true,
+      (error) => {
+        say(`${causeOf(error)}\nThe server keeps serving the last good build.`);
+        pages.failed(causeOf(error));
+        return false;
+      },
+    ),
+  );
   const stopWatching = watchSources(rebuilds);
   try {
     await needRust({ wasm: true });
-    await buildAll();
+    await buildAll(publish, options);
   } catch (error) {
     stopWatching();
     ending.abort();
     throw error;
   }
-  pages.isBuilt = true;
   if (!there && last && last !== Number(port))
     say(
       `Synod was last served at port ${last}. Browsers keep saved texts for each address: those saved there stay there.`,
@@ -69,78 +85,53 @@ export async function serve() {
 }
 
 /** @param {string} address */
-const sayServed = (address) => say(`This checkout is served already, and rebuilt as you save: ${address}`);
+const sayServed = (address) =>
+  say(
+    `Another "./build.sh serve" already runs for this checkout, at ${address}\n` +
+      "It rebuilds as you save. To use another port or other options, stop it first.",
+  );
 
-/** The open pages, and the state of the build that they need to know. */
-export class Pages {
-  isBuilt = false;
-  /** @type {Set<Response>} */
-  #streams = new Set();
-  /** The event of the last build, if that failed. */
-  #failure = "";
+/** @param {import("./run.js").Step} step @param {Options} options */
+const compile = (step, { isOptimised }) => compileModules(step, "quick", isOptimised ? [] : UNOPTIMISED);
 
-  /**
-   * Responds to a request for the events, and to every request before the first build has ended.
-   * @param {import("node:http").IncomingMessage} request @param {Response} response
-   */
-  respond(request, response) {
-    if (request.url === EVENTS) {
-      response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
-      response.write(`:\n\n${this.#failure}`);
-      this.#streams.add(response);
-      response.on("close", () => this.#streams.delete(response));
-      return true;
-    }
-    if (this.isBuilt) return false;
-    response.writeHead(503, { "content-type": "text/html", connection: "close" }).end(WAIT);
-    return true;
-  }
-
-  /** @param {Build} build */
-  notify(build) {
-    const event = `data: ${JSON.stringify(build)}\n\n`;
-    this.#failure = build.kind === "failed" ? event : "";
-    for (const response of this.#streams) response.write(event);
-  }
-}
-
-/** Builds everything that is missing or out of date. Independent steps run in parallel. */
-async function buildAll() {
+/**
+ * Builds everything that is missing or out of date. Independent steps run in parallel.
+ * @param {() => Promise<void>} publish makes the page and notifies the open ones
+ * @param {Options} options
+ */
+async function buildAll(publish, options) {
   const packages = hasPackages();
   const bindgen = existsSync(bindgenPath());
   const steps = new Steps(2 + (packages ? 0 : 1) + (bindgen ? 0 : 1));
   await Promise.all([
     packages || steps.take("Installing the npm packages", installPackages),
     bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
-    steps.take("Compiling the protocols", (step) => compileModules(step, "quick")),
+    steps.take("Compiling the protocols", (step) => compile(step, options)),
   ]);
   await steps.take("Making the page", async (step) => {
     await wrapModules(step, "quick");
-    await makeThePage();
+    await publish();
   });
 }
 
-async function makeThePage() {
-  const { makePage } = await import("./page.js");
-  await makePage(PAGE, packageOf("quick"), { fresh: true });
-}
-
-/** Builds after these files were saved, and reports the result. @param {string[]} paths @param {Pages} pages */
-async function rebuild(paths, pages) {
+/**
+ * Builds after these files were saved.
+ * @param {string[]} paths
+ * @param {() => Promise<void>} publish
+ * @param {Options} options
+ */
+async function rebuild(paths, publish, options) {
   const started = performance.now();
-  try {
-    if (paths.some(isRust)) await compileAgain();
-    await makeThePage();
-    const kind = paths.every((path) => path.endsWith(".css")) ? "style" : "page";
-    pages.notify({ kind, words: paths.join(", ") });
-    say(`${paths.join(", ")}: built in ${seconds(performance.now() - started)}`);
-    return true;
-  } catch (error) {
-    const words = causeOf(error);
-    say(`${words}\nThe server keeps serving the last good build.`);
-    pages.notify({ kind: "failed", words });
-    return false;
-  }
+  if (paths.some(isRust))
+    await new Steps(1).take("Compiling the protocols", async (step) => {
+      await compile(step, options);
+      await wrapModules(step, "quick");
+    });
+  await publish();
+  const ms = performance.now() - started;
+  say(`${paths.join(", ")}: built in ${seconds(ms)}`);
+  if (ms > SLOW_MS && options.isOptimised)
+    say('"./build.sh serve unoptimised" compiles such changes faster. Simulations are slower there.');
 }
 
 /** The first error of the Rust compiler with its file and line, or else the error's message. @param {unknown} error */
@@ -167,14 +158,6 @@ function watchSources(rebuilds) {
     root.close();
     for (const stop of stops) stop();
   };
-}
-
-async function compileAgain() {
-  const steps = new Steps(1);
-  await steps.take("Compiling the protocols", async (step) => {
-    await compileModules(step, "quick");
-    await wrapModules(step, "quick");
-  });
 }
 
 const isRust = (/** @type {string} */ path) => /\.rs$|(^|[\\/])Cargo\.(toml|lock)$/.test(path);

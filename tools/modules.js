@@ -30,10 +30,15 @@ export const moduleNames = readdirSync("modules", { withFileTypes: true })
 /** Where a profile's modules are written. @param {Profile} profile */
 export const packageOf = (profile) => PROFILES[profile].out;
 
-/** Compiles the modules. @param {Step} step @param {Profile} profile */
-export async function compileModules(step, profile) {
+/**
+ * Compiles the modules.
+ * @param {Step} step
+ * @param {Profile} profile
+ * @param {string[]} [more] further arguments for cargo
+ */
+export async function compileModules(step, profile, more = []) {
   const packages = moduleNames.flatMap((name) => ["--package", `synod-${name}`]);
-  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown", ...packages];
+  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown", ...packages, ...more];
   if (process.env.CI) args.push("--locked");
   const flags = [process.env.RUSTFLAGS, PROFILES[profile].flags].filter(Boolean).join(" ");
   await step.run("cargo", args, { env: { RUSTFLAGS: flags || undefined } });
@@ -61,7 +66,7 @@ export async function wrapModules(step, profile) {
   const wrap = async (/** @type {(typeof changed)[number]} */ { wasm, made, stamp }) => {
     await step.run(bindgen, bindgenArgs(bindgen, out, wasm));
     writeFileSync(stamp, made);
-    step.progress = `${++done} of ${changed.length} modules`;
+    step.progress = `JavaScript written for ${++done} of ${changed.length} modules`;
   };
   const left = [...changed];
   const lane = async () => {

@@ -10,6 +10,7 @@ const ASIDE = /\.map$|\.LEGAL\.txt$|(^|\/)sw\.js$/;
 /**
  * @param {string} folder the page
  * @param {boolean} fresh whether the network is asked first
+ * @returns {Promise<Record<string, string>>} the hash of each file, by its path
  */
 export async function writeServiceWorker(folder, fresh) {
   const files = Object.fromEntries(
@@ -31,6 +32,7 @@ export async function writeServiceWorker(folder, fresh) {
     define: { SITE: JSON.stringify(site) },
     logLevel: "silent",
   });
+  return files;
 }
 
 /** As the attribute `integrity` and a Content-Security-Policy write it. @param {string | Buffer} bytes */

@@ -17,10 +17,14 @@ import { writeServiceWorker } from "./offline.js";
 import { Failure, isMain } from "./run.js";
 
 const SCENARIOS = "tests/scenarios";
+/** Ready runs whose nodes have code of their own. */
+const FREE_RUNS = "exercises/free";
 /** Scripts that are not bundled: they run before the modules, and also in old browsers. */
 const AS_THEY_ARE = ["theme.js", "old-browser.js"];
 /** The interpreter of nodes that are written in Python. */
 const PYTHON = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
+/** The oldest supported browsers, as in README.md and www/old-browser.js. esbuild rewrites newer syntax, such as nested CSS. */
+const TARGET = ["es2022", "chrome111", "edge111", "firefox125", "safari16.4"];
 const ENTRIES = ["www/main.js", "www/panels/new-build.js", "www/style.css"];
 const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-worker.js"];
 
@@ -28,6 +32,7 @@ const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-w
  * @param {string} out the folder to make
  * @param {string} pkg the folder of the wasm modules
  * @param {{ fresh?: boolean }} [how] `fresh`: the service worker tries the network first, and uses its cache only when offline
+ * @returns {Promise<Record<string, string>>} the hash of each file, by its path
  */
 export async function makePage(out, pkg, { fresh = false } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
@@ -36,9 +41,10 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
     bundle(ENTRIES, next, [oneStartChunk]),
     bundle(WORKERS, next),
     buildNodesWorker(next, pkg),
+    checkSyntax(AS_THEY_ARE.map((file) => join("www", file))),
   ]).catch((error) => {
     // esbuild lists the errors in the sources, each with its file and line.
-    throw error.errors ? new Failure(error.message) : error;
+    throw error.errors ? new Failure(error.errors.map(sourceError).join("\n")) : error;
   });
   const bundled = new Set([".js", ".css", ".ts"]);
   cpSync("www", next, {
@@ -48,15 +54,24 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
   });
   copyCounterexamples(next);
   cpSync("exercises", join(next, "exercises"), { recursive: true });
-  cpSync("exercises/free", join(next, "lessons/custom"), { recursive: true }); // ready runs with code of their own
-  cpSync("exercises/free/points.json", join(next, "points/custom.json"));
+  cpSync(FREE_RUNS, join(next, "lessons/custom"), { recursive: true });
+  cpSync(join(FREE_RUNS, "points.json"), join(next, "points/custom.json"));
   joinLessons(join(next, "lessons"));
   cpSync(PYTHON, join(next, basename(PYTHON)));
   await copyModules(pkg, join(next, "pkg"));
-  await writeServiceWorker(next, fresh);
+  const hashes = await writeServiceWorker(next, fresh);
   rmSync(out, { recursive: true, force: true });
   renameSync(next, out);
+  return hashes;
 }
+
+/** @param {import("esbuild").Message} error */
+const sourceError = ({ location: at, text }) =>
+  at ? `${at.file}:${at.line}:${at.column + 1}: ${text}` : text;
+
+/** @param {string[]} entryPoints */
+const checkSyntax = (entryPoints) =>
+  build({ entryPoints, outdir: "unused", write: false, logLevel: "silent" });
 
 /** @param {string[]} entryPoints @param {string} outdir @param {import("esbuild").Plugin[]} [plugins] */
 const bundle = (entryPoints, outdir, plugins = []) =>
@@ -67,13 +82,14 @@ const bundle = (entryPoints, outdir, plugins = []) =>
     bundle: true,
     splitting: true,
     format: "esm",
-    target: "es2022",
+    target: TARGET,
     minify: true,
     sourcemap: true,
     legalComments: "linked",
     external: ["./pkg/*"],
     loader: { ".woff2": "file" },
     logLevel: "silent",
+    logOverride: { "css-syntax-error": "error" },
     plugins,
   });
 
@@ -100,10 +116,19 @@ const oneStartChunk = {
 /** Writes the ready scenarios of each protocol into one file, `all.json`, so that one request fetches them. @param {string} lessons */
 function joinLessons(lessons) {
   for (const protocol of readdirSync(lessons)) {
-    const read = (/** @type {string} */ name) =>
-      JSON.parse(readFileSync(join(lessons, protocol, `${name}.json`), "utf8"));
+    const source = protocol === "custom" ? FREE_RUNS : join("www", "lessons", protocol);
+    const read = (/** @type {string} */ name) => readJson(join(source, `${name}.json`));
     const all = read("index").map((/** @type {string} */ name) => ({ name, scenario: read(name) }));
     writeFileSync(join(lessons, protocol, "all.json"), JSON.stringify(all));
+  }
+}
+
+/** @param {string} file */
+function readJson(file) {
+  try {
+    return JSON.parse(readFileSync(file, "utf8"));
+  } catch (error) {
+    throw new Failure(`${file}: ${error instanceof Error ? error.message : error}`);
   }
 }
 
@@ -119,7 +144,7 @@ async function buildNodesWorker(out, pkg) {
     outdir: out,
     bundle: true,
     format: "esm",
-    target: "es2022",
+    target: TARGET,
     minify: true,
     legalComments: "linked",
     external: ["fs", "path", "url", "module", "crypto"], // the interpreter asks for them in Node alone

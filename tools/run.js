@@ -45,10 +45,13 @@ export class Steps {
    */
   async take(what, work) {
     const step = new Step(`[${++this.begun}/${this.count}]`, what);
+    let outcome = "failed after";
     try {
-      return await work(step);
+      const result = await work(step);
+      outcome = "done in";
+      return result;
     } finally {
-      step.end();
+      step.end(outcome);
     }
   }
 }
@@ -79,9 +82,11 @@ export class Step {
     return seconds(performance.now() - this.started);
   }
 
-  end() {
+  /** @param {string} outcome the words before the duration */
+  end(outcome) {
     clearInterval(this.beat);
-    if (performance.now() - this.started > 2000) say(`${this.place} ${this.what}: done in ${this.elapsed()}`);
+    if (performance.now() - this.started > 2000)
+      say(`${this.place} ${this.what}: ${outcome} ${this.elapsed()}`);
   }
 
   /**

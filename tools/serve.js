@@ -1,5 +1,6 @@
 // Serves a folder on 127.0.0.1 and prints the address: `node tools/serve.js [folder]`.
 // $PORT, or 8080, or the next free one. Every response is revalidated (ETag), so a rebuilt page is never stale.
+import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import { readFile, stat } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
@@ -31,11 +32,11 @@ const types = {
  * @param {string} root the folder to serve
  * @param {object} [more]
  * @param {(request: Request, response: Response) => boolean} [more.first] answers a request itself, or returns false
- * @param {string} [more.head] what is added to the head of the page
+ * @param {() => string} [more.head] what is added to the head of the page
  * @param {AbortSignal} [more.signal] ends the server
  * @returns {Promise<string>} the address
  */
-export function serveFolder(root, { first = () => false, head = "", signal } = {}) {
+export function serveFolder(root, { first = () => false, head, signal } = {}) {
   const server = createServer(async (request, response) => {
     if (request.url === WHO) return void response.end(process.cwd());
     if (first(request, response)) return;
@@ -44,11 +45,11 @@ export function serveFolder(root, { first = () => false, head = "", signal } = {
       const path = normalize(decodeURIComponent(pathname)); // absolute, so `..` cannot climb out of root
       const file = join(root, path.endsWith("/") ? `${path}index.html` : path);
       const { mtimeMs, size } = await stat(file);
-      const etag = `"${size.toString(36)}-${mtimeMs.toString(36)}"`;
+      const added = head && file.endsWith("index.html") ? head() : "";
+      const etag = `"${createHash("sha256").update(`${size} ${mtimeMs} ${added}`).digest("base64url")}"`;
       const fresh = request.headers["if-none-match"] === etag;
       let body = fresh || request.method === "HEAD" ? undefined : await readFile(file);
-      if (body && head && file.endsWith("index.html"))
-        body = Buffer.from(body.toString().replace("</head>", `${head}</head>`));
+      if (body && added) body = Buffer.from(body.toString().replace("</head>", `${added}</head>`));
       response.writeHead(fresh ? 304 : 200, {
         "cache-control": "no-cache",
         "content-type": types[extname(file)] ?? "application/octet-stream",

@@ -1,15 +1,16 @@
 // The tools of build.sh.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import test from "node:test";
+import { Chunks } from "../../tools/chunks.js";
 import { causeOf } from "../../tools/live.js";
 import { needChromium, needRust, reaches } from "../../tools/needs.js";
 import { Rebuilds } from "../../tools/rebuilds.js";
-import { progressIn } from "../../tools/run.js";
+import { Steps, progressIn } from "../../tools/run.js";
 import { occupant, serveFolder } from "../../tools/serve.js";
 import { countTests, planFor } from "../../tools/tests.js";
 import { watchTree } from "../../tools/watch.js";
@@ -23,6 +24,43 @@ test("a step shows how far its command is", () => {
   assert.equal(after(start), undefined);
   assert.equal(after(start, "  ✓  2 first", "  ✘  1 second"), "2 of 379 done");
   assert.equal(after("✔ a test in Node"), "1 done");
+});
+
+test("a long step says whether it has failed", async (t) => {
+  const log = t.mock.method(console, "log", () => {});
+  const steps = new Steps(2);
+  await steps.take("One", async (step) => (step.started -= 60_000));
+  const failing = steps.take("Two", async (step) => {
+    step.started -= 60_000;
+    throw new Error("broken");
+  });
+  await assert.rejects(failing, /broken/);
+  const lines = log.mock.calls.map((call) => call.arguments[0]).join("\n");
+  assert.match(lines, /One: done in 1 min/);
+  assert.match(lines, /Two: failed after 1 min/);
+});
+
+test("the chunks of earlier builds are served, up to a limit", async (t) => {
+  const end = new AbortController();
+  const root = mkdtempSync(join(tmpdir(), "synod-"));
+  t.after(() => {
+    end.abort();
+    rmSync(root, { recursive: true });
+  });
+  const [page, kept] = [join(root, "page"), join(root, "kept")];
+  const chunks = new Chunks(kept);
+  for (const k of [1, 2, 3]) {
+    rmSync(page, { recursive: true, force: true });
+    mkdirSync(page);
+    for (const name of ["main.js", `hunt-AAAAAAA${k}.js`]) writeFileSync(join(page, name), `${k}`);
+    chunks.keep(page, 2);
+    utimesSync(join(kept, `hunt-AAAAAAA${k}.js`), k, k);
+  }
+  process.env.PORT = "0";
+  const address = await serveFolder(page, { first: chunks.respond.bind(chunks), signal: end.signal });
+  const names = ["hunt-AAAAAAA1.js", "hunt-AAAAAAA2.js", "hunt-AAAAAAA3.js", "main.js"];
+  const texts = await Promise.all(names.map(async (name) => (await fetch(address + name)).text()));
+  assert.deepEqual(texts, ["not found\n", "2", "3", "3"]);
 });
 
 test("versions are compared by number", () => {
@@ -96,7 +134,7 @@ test("a folder is served, revalidated, and known as this checkout's", async (t) 
   process.env.PORT = "0";
   const root = mkdtempSync(join(tmpdir(), "synod-"));
   writeFileSync(join(root, "index.html"), "<head></head>");
-  const address = await serveFolder(root, { head: "<meta>", signal });
+  const address = await serveFolder(root, { head: () => "<meta>", signal });
   const page = await fetch(address);
   assert.equal(await page.text(), "<head><meta></head>");
   const again = await fetch(address, { headers: { "if-none-match": page.headers.get("etag") ?? "" } });
@@ -150,7 +188,7 @@ test("a second `serve` finds one that has not built yet, and a failed first buil
   const PATH = `${folder}${delimiter}${process.env.PATH}`;
   const env = { ...process.env, PATH, PORT, CARGO_TARGET_DIR: folder };
   const first = spawnSync("./build.sh", ["serve"], { env, encoding: "utf8", timeout: 120_000 });
-  assert.match(readFileSync(join(folder, "second"), "utf8"), /This checkout is served already/);
+  assert.match(readFileSync(join(folder, "second"), "utf8"), /already runs for this checkout/);
   assert.match(first.stderr, /Rust \S+ or later is missing/);
   assert.equal(first.status, 1);
   rmSync(folder, { recursive: true });

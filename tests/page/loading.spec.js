@@ -1,7 +1,5 @@
-// What the page does where its code does not arrive, where the browser is too old, and where there is a new build.
+// What the page does where its code does not arrive, and where the browser is too old.
 import { expect, test } from "@playwright/test";
-import { EVENTS, HEAD, Pages } from "../../tools/live.js";
-import { serveFolder } from "../../tools/serve.js";
 
 test("a page whose code cannot be fetched says so, and a reload brings it with the run that was open", async ({
   page,
@@ -99,82 +97,6 @@ test("an old browser shows which ones the page works in", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(String.prototype, "toWellFormed"));
   await page.reload();
   await expect(page.locator(".old-browser")).toContainText("Firefox from 125");
-});
-
-/** Serves the page as ./build.sh serve does. `open` lists the event streams that pages have opened. */
-async function serveWithBuilds(isBuilt = true) {
-  process.env.PORT = "0";
-  const pages = Object.assign(new Pages(), { isBuilt });
-  /** @type {import("node:http").ServerResponse[]} */
-  const open = [];
-  /** @type {Pages["respond"]} */
-  const first = (request, response) => {
-    if (request.url === EVENTS) open.push(response);
-    return pages.respond(request, response);
-  };
-  const address = await serveFolder("dist", { head: HEAD, first });
-  /** @param {import("../../tools/live.js").Build["kind"]} kind */
-  const notify = (kind = "page", words = "") => pages.notify({ kind, words });
-  return { address, open, pages, notify };
-}
-
-test("tabs share one stream of builds, also if main.js throws, and a good build ends the failure", async ({
-  context,
-}) => {
-  const { address, open, notify } = await serveWithBuilds();
-  await context.route("**/main.js", (route) =>
-    route.fulfill({ contentType: "text/javascript", body: "throw 1" }),
-  );
-  const [first, second] = [await context.newPage(), await context.newPage()];
-  await first.goto(address);
-  await expect.poll(() => open.length).toBe(1);
-  await second.goto(address);
-  notify("failed", "A brace is missing.");
-  for (const tab of [first, second])
-    await expect(tab.locator("#notices")).toContainText("A brace is missing.");
-  expect(open.length).toBe(1);
-  await first.close();
-  await expect.poll(() => open.length).toBe(2);
-  notify("style");
-  await expect(second.locator("#notices")).toBeEmpty();
-});
-
-test("a tab waits for the first build, and tabs that open after a failed build show its error", async ({
-  context,
-}) => {
-  const { address, pages, notify } = await serveWithBuilds(false);
-  const [first, second] = [await context.newPage(), await context.newPage()];
-  await first.goto(`${address}#/learn`);
-  await expect(first.locator("body")).toContainText("Synod is being built");
-  pages.isBuilt = true;
-  notify("failed", "A brace is missing.");
-  await expect(first.locator("#notices")).toContainText("A brace is missing.");
-  await second.goto(`${address}#/learn`);
-  await expect(second.locator("#notices")).toContainText("A brace is missing.");
-});
-
-test("a page that somebody works in offers a new build, and one that nobody has touched takes it", async ({
-  page,
-}) => {
-  const { address, open, notify } = await serveWithBuilds();
-  await page.goto(`${address}#/raft`);
-  await expect.poll(() => open.length).toBe(1);
-  notify();
-  await expect.poll(() => open.length).toBe(2);
-
-  await page.waitForFunction(() => window.synod?.player?.sim);
-  await page.locator("#headline").click();
-  const shown = () => page.evaluate(() => window.synod.player.sim && window.synod.player.position);
-  await page.evaluate(() => {
-    window.synod.player.pause();
-    window.synod.player.seek(900);
-  });
-  const position = await shown();
-  notify();
-  await expect(page.locator("#notices")).toContainText("There is a new build of this page.");
-  expect(open.length).toBe(2);
-  await page.getByRole("button", { name: "Load it" }).click();
-  await expect.poll(() => open.length).toBe(3);
-  await page.waitForFunction(() => window.synod?.player?.sim);
-  await expect.poll(shown).toBe(position);
+  await page.getByRole("button", { name: "Try it anyway" }).click();
+  await expect(page.locator(".old-browser")).toHaveCount(0);
 });

@@ -4,30 +4,42 @@
 import { notice } from "./notices.js";
 import { reload } from "./reload.js";
 
-/** @typedef {{ kind: "page" | "style" | "failed", words: string }} Build */
+/** @typedef {import("../../tools/open-pages.js").Build} Build */
 
 const NAME = "synod-builds";
+const RECONNECT_MS = 1000;
 
+const meta = /** @type {HTMLMetaElement} */ (document.querySelector(`meta[name="${NAME}"]`));
+/** The build that this page shows. */
+const own = { code: meta.dataset.code, style: meta.dataset.style };
+/** The last notification, as JSON. A repeat of it must not bring back a dismissed notice. */
+let last = "";
 /** Removes the notice of the last build. */
 let lastNotice = new AbortController();
-/** Whether the page's scripts are older than the last good build. */
-let outdated = false;
 
-/** @param {Build} build */
-function onBuild({ kind, words }) {
+/** @param {string} json a build */
+function onBuild(json) {
+  if (json === last) return;
+  last = json;
+  /** @type {Build} */
+  const { code, style, error } = JSON.parse(json);
   lastNotice.abort();
   lastNotice = new AbortController();
   const { signal } = lastNotice;
-  if (kind === "failed") return notice(`The build has failed. ${words}`, { bad: true, stays: true, signal });
-  if (kind === "style") replaceStyles();
-  else outdated = true;
-  if (!outdated) return;
+  if (error) return notice(`The build has failed. ${error}`, { bad: true, stays: true, signal });
+  if (style !== own.style) replaceStyles();
+  own.style = style;
+  // A frame can hold the work of the page around it, so only that page reloads.
+  if (code === own.code || window !== window.top) return;
   if (!navigator.userActivation?.hasBeenActive) return location.reload();
-  notice("There is a new build of this page.", {
-    signal,
-    stays: true,
-    actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
-  });
+  notice(
+    "There is a new build of this page. Loading it keeps your run, texts and code, but clears the lab and any forms.",
+    {
+      signal,
+      stays: true,
+      actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
+    },
+  );
 }
 
 /** The link of the run, if one is on screen. Other pages keep their state in the address. */
@@ -49,18 +61,23 @@ function replaceStyles() {
 // A browser opens only six connections to a host. So one tab holds the stream until it closes, and forwards each event.
 const tabs = new BroadcastChannel(NAME);
 tabs.addEventListener("message", ({ data }) => onBuild(data));
-// A new tab asks whether the last build has failed.
+// A new tab asks for the last notification, which may be of a failed build.
 const newTabs = new BroadcastChannel(`${NAME}-new-tabs`);
 newTabs.postMessage(null);
-void navigator.locks.request(NAME, () => {
-  /** @type {Build | undefined} */
-  let last;
-  newTabs.addEventListener("message", () => last?.kind === "failed" && tabs.postMessage(last));
-  const address = document.querySelector(`meta[name="${NAME}"]`)?.getAttribute("content") ?? "";
-  new EventSource(address).addEventListener("message", ({ data }) => {
-    const build = (last = JSON.parse(data));
-    tabs.postMessage(build);
-    onBuild(build);
-  });
-  return new Promise(() => {});
+void navigator.locks.request(NAME, async () => {
+  /** Set only while the stream is open: a restarted server may have a newer build. */
+  let latest = "";
+  newTabs.addEventListener("message", () => latest && tabs.postMessage(latest));
+  for (;;) {
+    const stream = new EventSource(meta.content);
+    stream.addEventListener("message", ({ data }) => {
+      tabs.postMessage((latest = data));
+      onBuild(data);
+    });
+    // Browsers do not reconnect after every kind of error.
+    await new Promise((resolve) => stream.addEventListener("error", resolve));
+    stream.close();
+    latest = "";
+    await new Promise((resolve) => setTimeout(resolve, RECONNECT_MS));
+  }
 });

@@ -17,8 +17,8 @@ export function notice(text, { bad = false, stays = false, actions = [], signal 
     if (other.textContent?.startsWith(text)) other.remove();
   const box = document.createElement("div");
   const passes = !stays && actions.length === 0;
-  // What is wrong with an address is no news any more at the next one.
-  box.className = `notice ${bad ? "bad" : ""} ${passes ? "passing" : ""} ${bad && stays ? "of-address" : ""}`;
+  // An error about an address goes when the address changes. A notice with a signal stays until its owner removes it.
+  box.className = `notice ${bad ? "bad" : ""} ${passes ? "passing" : ""} ${bad && stays && !signal ? "of-address" : ""}`;
   const buttons = passes ? [] : [...actions, { label: "Dismiss", run: () => {} }];
   const press = (/** @type {() => void} */ run) => {
     box.remove();
