@@ -1,4 +1,5 @@
 // What the page does where its code does not arrive, and where the browser is too old.
+import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
 
 test("a page whose code cannot be fetched says so, and a reload brings it with the run that was open", async ({
@@ -97,6 +98,11 @@ test("an old browser shows which ones the page works in", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(String.prototype, "toWellFormed"));
   await page.reload();
   await expect(page.locator(".old-browser")).toContainText("Firefox from 125");
+  const { passes, violations, incomplete } = await new AxeBuilder({ page })
+    .include(".old-browser button")
+    .withRules("color-contrast")
+    .analyze();
+  expect([passes.length, violations, incomplete]).toEqual([1, [], []]);
   await page.getByRole("button", { name: "Try it anyway" }).click();
   await expect(page.locator(".old-browser")).toHaveCount(0);
 });

@@ -32,14 +32,11 @@ function onBuild(json) {
   // A frame can hold the work of the page around it, so only that page reloads.
   if (code === own.code || window !== window.top) return;
   if (!navigator.userActivation?.hasBeenActive) return location.reload();
-  notice(
-    "There is a new build of this page. Loading it keeps your run, texts and code, but clears the lab and any forms.",
-    {
-      signal,
-      stays: true,
-      actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
-    },
-  );
+  notice("There is a new build of this page. Loading it resets the lab and forms.", {
+    signal,
+    stays: true,
+    actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
+  });
 }
 
 /** The link of the run, if one is on screen. Other pages keep their state in the address. */
