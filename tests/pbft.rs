@@ -14,6 +14,8 @@ mod desk;
 mod floods;
 #[path = "pbft/liars.rs"]
 mod liars;
+#[path = "pbft/starts.rs"]
+mod starts;
 #[path = "pbft/views.rs"]
 mod views;
 #[path = "pbft/waits.rs"]

@@ -95,3 +95,34 @@ fn one_more_faulty_replica_leads_to_violations() {
     let found = (0..most).filter(violated).count() as u64;
     assert!(found > most / 20, "{found} of {most}");
 }
+
+/// A view starts from a checkpoint that only node 3 and the faulty node 1 have, and no other replica
+/// enters that view. Later node 1 is cut off. The correct replicas must still agree on a next view.
+#[test]
+fn a_checkpoint_at_one_correct_replica_does_not_block_view_changes() {
+    let document = json!({
+        "protocol": "pbft",
+        "nodes": 4,
+        "seed": 942,
+        "options": {
+            "auth": "macs", "checkpoint_interval": 5, "window": 10, "view_timeout_ms": 120,
+            "status_ms": 80, "read_only": false, "twins": [],
+        },
+        "network": { "latency_ms": [1, 3], "loss": 0.02, "duplicate": 0.02, "reorder": 0 },
+        "clients": { "count": 1, "think_ms": [20, 120], "timeout_ms": 200, "attempts": 2 },
+        "script": [
+            { "at_ms": 437, "do": "conduct", "node": 1, "ways": ["forge"] },
+            { "at_ms": 466, "do": "pause", "node": 3 },
+            {
+                "at_ms": 1530, "do": "conduct", "node": 1,
+                "ways": ["false_checkpoint", "impersonate", "wrong_digest"],
+            },
+            { "at_ms": 1800, "do": "link", "duplicate": 0, "loss": 0 },
+            { "at_ms": 1800, "do": "resume", "node": 3 },
+            { "at_ms": 1800, "do": "pause_client", "client": 0 },
+            { "at_ms": 2570, "do": "isolate", "node": 1 },
+        ],
+        "until_ms": 2800,
+    });
+    assert_eq!(play(&document).err(), None);
+}

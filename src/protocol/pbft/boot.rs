@@ -58,8 +58,10 @@ impl Pbft {
             let own = Arc::new(self.seal(Checkpoint { seq, digest }));
             self.announced.entry(seq).or_default().push(own);
         }
-        if self.disk.executed < self.low() {
-            self.fetch(self.disk.stable, Replicas::default(), out);
+        let Disk { stable, start, .. } = self.disk;
+        let needed = if start.seq > stable.seq { start } else { stable };
+        if self.disk.executed < needed.seq {
+            self.fetch(needed, Replicas::default(), out);
         }
         if self.disk.executed > 0 || self.disk.view > 0 || !self.disk.slots.is_empty() {
             self.start_status_timer(out);

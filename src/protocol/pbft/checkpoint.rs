@@ -88,6 +88,7 @@ impl Pbft {
             let (primary, Checkpoint { seq, digest }) = (self.is_primary(), checkpoint);
             out.milestone(Milestone::Stable { seq, digest, primary });
             self.move_window(checkpoint, proof, from, out);
+            self.accept_chosen(out);
             self.order_waiting(out);
         }
     }

@@ -144,22 +144,9 @@ impl Pbft {
             nulls: nulls.count() as u32,
         });
         self.disk.last_assigned = pre_prepares.last().map_or(start.seq, |last| last.body().seq);
-        if start.seq > self.low() {
-            let has_start = changes.iter().filter(|change| {
-                let ViewChange { stable, checkpoints, .. } = change.body();
-                *stable == start || checkpoints.contains(&start)
-            });
-            let from: Replicas = has_start.map(|change| change.sender()).collect();
-            let proof = changes.iter().find(|change| change.body().stable == start);
-            let proof = proof.map_or(Vec::new(), |change| change.body().proof.clone());
-            self.move_window(start, proof, from, out);
-        }
+        self.start_from(start, changes, out);
         self.disk.last_assigned = self.disk.last_assigned.max(self.low());
-        for ordered in pre_prepares {
-            if self.in_window(ordered.body().seq) {
-                self.accept(Arc::clone(ordered), out);
-            }
-        }
+        self.accept_chosen(out);
         self.process_early(out);
         self.relay_waiting(out);
         self.watch_primary(out);
@@ -167,6 +154,44 @@ impl Pbft {
         if is_late {
             // The others are ahead, and their earlier messages are lost here: ask for them.
             self.announce_status(out);
+        }
+    }
+
+    /// Adopts the checkpoint that a new view starts from. With MACs, only f + 1 replicas need to
+    /// report it, so it may be at one correct replica alone. If that replica discarded its log, no
+    /// later view could start: not from this checkpoint, and not from an earlier one. So the window
+    /// moves only if f + 1 correct replicas have the checkpoint. Otherwise the replicas fetch it,
+    /// and it becomes stable like any other.
+    fn start_from(&mut self, start: Checkpoint, changes: &[Change], out: &mut Outbox) {
+        self.disk.start = start;
+        if start.seq <= self.low() {
+            return;
+        }
+        let has_start = changes.iter().filter(|change| {
+            let ViewChange { stable, checkpoints, .. } = change.body();
+            *stable == start || checkpoints.contains(&start)
+        });
+        let from: Replicas = has_start.map(|change| change.sender()).collect();
+        let mut stable_at = changes.iter().filter(|change| change.body().stable == start);
+        if self.options.auth == Authentication::Signatures
+            || from.len() >= self.quorum()
+            || stable_at.clone().count() > self.faults()
+        {
+            let proof = stable_at.next().map_or(Vec::new(), |change| change.body().proof.clone());
+            self.move_window(start, proof, from, out);
+        } else if self.disk.executed < start.seq {
+            self.fetch(start, from, out);
+        }
+    }
+
+    /// Accepts the pre-prepares of the new view that lie in the window and are not in the log yet.
+    pub(super) fn accept_chosen(&mut self, out: &mut Outbox) {
+        let Some(new_view) = self.disk.new_view.clone() else { return };
+        for ordered in &new_view.body().pre_prepares {
+            let seq = ordered.body().seq;
+            if self.in_window(seq) && self.slot(seq).is_none_or(|slot| slot.pre_prepare.is_none()) {
+                self.accept(Arc::clone(ordered), out);
+            }
         }
     }
 

@@ -82,13 +82,14 @@ impl Pbft {
     }
 
     /// Whether a message about number `seq` of a view can be processed now: the view has begun, and
-    /// the number lies between the watermarks. A message of a later view is kept until then.
+    /// the number lies between the watermarks and after the checkpoint that the view starts from. A
+    /// message of a later view is kept until that view begins.
     fn is_current(&mut self, view: u64, seq: u64, message: Message, out: &mut Outbox) -> bool {
         if !self.has_begun(view) {
             self.keep_early(message, out);
         } else if view != self.disk.view {
             out.ignore("a message from another view");
-        } else if !self.in_window(seq) {
+        } else if !self.in_window(seq) || seq <= self.disk.start.seq {
             out.ignore("a number outside the window");
         } else {
             return true;

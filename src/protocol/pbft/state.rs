@@ -38,6 +38,8 @@ pub struct Disk {
     pub(super) view_change: Option<Arc<Sealed<ViewChange>>>,
     /// The message that began this view.
     pub(super) new_view: Option<Arc<Sealed<NewView>>>,
+    /// The checkpoint that the last new view starts from. With MACs it may not be stable yet.
+    pub(super) start: Checkpoint,
     /// The replica has misbehaved at some time. No property has to hold for it from then on.
     pub(super) faulty: bool,
 }
