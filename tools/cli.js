@@ -20,14 +20,8 @@ const BENCHES = [
 /** @type {Record<string, { help: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {
   serve: {
-    help: "builds the page quickly and serves it on 127.0.0.1 ($PORT, or 8080, or the next free one); rebuilds as you save. With the argument unoptimised, Rust compiles faster and runs slower",
-    run: async (args) => {
-      if (args.length > 0 && args.join(" ") !== "unoptimised")
-        throw new Failure(
-          `The verb “serve” takes only the argument “unoptimised”, but got “${args.join(" ")}”.`,
-        );
-      await (await import("./live.js")).serve({ isOptimised: args.length === 0 });
-    },
+    help: "builds the page quickly and serves it on 127.0.0.1 ($PORT, or 8080, or the next free one); rebuilds as you save",
+    run: async () => (await import("./live.js")).serve(),
   },
   build: {
     help: "the optimised wasm modules into www/pkg, and the page with them into dist",
@@ -107,7 +101,7 @@ const [name = "help", ...args] = process.argv.slice(2);
 const verb = verbs[name.replace(/^-+(h|help)$/, "help")];
 try {
   if (!verb) throw new Failure(`There is no verb “${name}”.\n${usage()}`);
-  if (args.length > 0 && !["serve", "test", "bench"].includes(name))
+  if (args.length > 0 && !["test", "bench"].includes(name))
     throw new Failure(`The verb “${name}” takes no arguments, but got “${args.join(" ")}”.`);
   await verb.run(args);
 } catch (error) {

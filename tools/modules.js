@@ -8,12 +8,13 @@ import { bindgenPath, target } from "./needs.js";
 /** @typedef {import("./run.js").Step} Step */
 
 /**
- * The two ways to build: `quick` for `./build.sh serve`, and `module` for what is published and tested.
+ * The ways to build: `draft` and `quick` for `./build.sh serve`, and `module` for what is published and tested.
  * Less inlining than by default makes the published modules smaller. Functions that run for each event are marked
  * `#[inline]`. With SIMD, which every supported browser has, a message is copied in half as many steps; vectorised loops
  * would only add code.
  */
 const PROFILES = {
+  draft: { out: join(target, "serve", "draft"), flags: "" },
   quick: { out: join(target, "serve", "pkg"), flags: "" },
   module: {
     out: "www/pkg",
@@ -34,36 +35,43 @@ export const packageOf = (profile) => PROFILES[profile].out;
  * Compiles the modules.
  * @param {Step} step
  * @param {Profile} profile
- * @param {string[]} [more] further arguments for cargo
  */
-export async function compileModules(step, profile, more = []) {
+export async function compileModules(step, profile) {
   const packages = moduleNames.flatMap((name) => ["--package", `synod-${name}`]);
-  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown", ...packages, ...more];
+  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown", ...packages];
   if (process.env.CI) args.push("--locked");
   const flags = [process.env.RUSTFLAGS, PROFILES[profile].flags].filter(Boolean).join(" ");
   await step.run("cargo", args, { env: { RUSTFLAGS: flags || undefined } });
 }
 
-/**
- * Writes the JavaScript around those modules that have changed since it was last written. Returns their names.
- * @param {Step} step
- * @param {Profile} profile
- */
-export async function wrapModules(step, profile) {
-  const { out } = PROFILES[profile];
-  const stamps = join(out, ".made");
-  mkdirSync(stamps, { recursive: true });
-  for (const old of readdirSync(stamps)) if (!moduleNames.includes(old)) rmSync(out, { recursive: true });
-  mkdirSync(stamps, { recursive: true });
-  const bindgen = bindgenPath();
-  const changed = moduleNames.flatMap((name) => {
+/** Those of the named modules that have changed since their JavaScript was written. @param {Profile} profile @param {string[]} names */
+export const changedModules = (profile, names) =>
+  names.flatMap((name) => {
     const wasm = join(target, "wasm32-unknown-unknown", profile, `${name}.wasm`);
     const made = createHash("sha256").update(readFileSync(wasm)).digest("hex");
-    const stamp = join(stamps, name);
-    return existsSync(stamp) && readFileSync(stamp, "utf8") === made ? [] : [{ name, wasm, made, stamp }];
+    const stamp = join(stampsOf(profile), name);
+    return existsSync(stamp) && readFileSync(stamp, "utf8") === made ? [] : [{ wasm, made, stamp }];
   });
+
+/** The folder that holds, for each module, the hash of what wasm-bindgen has read. @param {Profile} profile */
+const stampsOf = (profile) => join(packageOf(profile), ".made");
+
+/**
+ * Writes the JavaScript around the modules that have changed.
+ * @param {Step} step
+ * @param {Profile} profile
+ * @param {string[]} [names] by default all
+ */
+export async function wrapModules(step, profile, names = moduleNames) {
+  const [out, stamps] = [packageOf(profile), stampsOf(profile)];
+  if (existsSync(stamps) && readdirSync(stamps).some((old) => !moduleNames.includes(old)))
+    rmSync(out, { recursive: true });
+  mkdirSync(stamps, { recursive: true });
+  const bindgen = bindgenPath();
+  const changed = changedModules(profile, names);
   let done = 0;
   const wrap = async (/** @type {(typeof changed)[number]} */ { wasm, made, stamp }) => {
+    rmSync(stamp, { force: true });
     await step.run(bindgen, bindgenArgs(bindgen, out, wasm));
     writeFileSync(stamp, made);
     step.progress = `JavaScript written for ${++done} of ${changed.length} modules`;
@@ -73,7 +81,6 @@ export async function wrapModules(step, profile) {
     for (let next = left.shift(); next; next = left.shift()) await wrap(next);
   };
   await Promise.all([lane(), lane()]);
-  return changed.map(({ name }) => name);
 }
 
 /** The small program of tools/bindgen has these options built in. */

@@ -9,10 +9,11 @@ const WAIT =
 
 /** @typedef {import("node:http").ServerResponse} Response */
 /**
- * The last good build. It is named by its content, so a page can compare it with its own, also after the server has restarted.
+ * The last good build. It is named by its sources, so a page can compare it with its own, also after the server has restarted.
  * @typedef {object} Build
  * @property {string} code a hash of everything but the styles
  * @property {string} style a hash of the styles
+ * @property {boolean} isDraft whether the wasm modules are unoptimised. The optimised build of the same sources has the same hashes
  * @property {string} [error] why a later build has failed
  */
 
@@ -25,7 +26,7 @@ export class Pages {
   /** What the server adds to the head of the page. */
   head() {
     return (
-      `<meta name="synod-builds" content="${EVENTS.slice(1)}" data-code="${this.#build?.code}" data-style="${this.#build?.style}" />` +
+      `<meta name="synod-builds" content="${EVENTS.slice(1)}" data-code="${this.#build?.code}" data-style="${this.#build?.style}" data-draft="${this.#build?.isDraft}" />` +
       `<script type="module" src="panels/new-build.js"></script>`
     );
   }
@@ -47,9 +48,9 @@ export class Pages {
     return true;
   }
 
-  /** @param {Record<string, string>} hashes the hash of each file of the new build, by its path */
-  built({ "style.css": style, ...others }) {
-    this.#notify({ code: createHash("sha256").update(JSON.stringify(others)).digest("hex"), style });
+  /** @param {Record<string, string>} hashes the hashes of the new build's parts @param {{ isDraft?: boolean }} [how] */
+  built({ "style.css": style, ...others }, { isDraft = false } = {}) {
+    this.#notify({ code: createHash("sha256").update(JSON.stringify(others)).digest("hex"), style, isDraft });
   }
 
   /** @param {string} error */

@@ -31,10 +31,12 @@ const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-w
 /**
  * @param {string} out the folder to make
  * @param {string} pkg the folder of the wasm modules
- * @param {{ fresh?: boolean }} [how] `fresh`: the service worker tries the network first, and uses its cache only when offline
+ * @param {object} [how]
+ * @param {boolean} [how.fresh] the service worker tries the network first, and uses its cache only when offline
+ * @param {boolean} [how.hasModules] false: the caller serves the wasm modules
  * @returns {Promise<Record<string, string>>} the hash of each file, by its path
  */
-export async function makePage(out, pkg, { fresh = false } = {}) {
+export async function makePage(out, pkg, { fresh = false, hasModules = true } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
   rmSync(next, { recursive: true, force: true });
   await Promise.all([
@@ -58,7 +60,7 @@ export async function makePage(out, pkg, { fresh = false } = {}) {
   cpSync(join(FREE_RUNS, "points.json"), join(next, "points/custom.json"));
   joinLessons(join(next, "lessons"));
   cpSync(PYTHON, join(next, basename(PYTHON)));
-  await copyModules(pkg, join(next, "pkg"));
+  if (hasModules) await copyModules(pkg, join(next, "pkg"));
   const hashes = await writeServiceWorker(next, fresh);
   rmSync(out, { recursive: true, force: true });
   renameSync(next, out);

@@ -18,6 +18,12 @@ export class Rebuilds {
     this.#isDue = true;
   }
 
+  /** Builds again although no file was saved. */
+  request() {
+    this.#isDue = true;
+    return this.run();
+  }
+
   /** Call this after the first build. It builds what was saved in the meantime. */
   start() {
     this.#isBusy = false;

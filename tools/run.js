@@ -1,6 +1,7 @@
 // Runs commands and prints progress. Each step has a number, and a long step reports every few seconds.
 import { spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
+import { constants, setPriority } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -17,6 +18,15 @@ function watch(child) {
   child.on("close", () => running.delete(child));
 }
 
+/** @param {number} pid */
+function lowerPriority(pid) {
+  try {
+    setPriority(pid, constants.priority.PRIORITY_LOW);
+  } catch {
+    // The command has ended already, or it keeps the usual priority.
+  }
+}
+
 /** Ends the commands that still run, so that none continues after a failure. */
 export function endCommands() {
   for (const child of running) child.kill();
@@ -27,13 +37,21 @@ const COLOURS = process.stdout.isTTY;
 /** An error that the user can fix. It is printed without a stack trace. */
 export class Failure extends Error {}
 
+/** The first error of the Rust compiler with its file and line, or else the error's message. @param {unknown} error */
+export function causeOf(error) {
+  if (!(error instanceof Error)) return String(error);
+  const [, message, place] = /\berror(?:\[\w+\])?: (.*)\n +--> (.*)/.exec(String(error.cause)) ?? [];
+  return place ? `${place}: ${message}` : error.message;
+}
+
 /** @typedef {{ env?: Record<string, string | undefined> }} Options */
 
 /** The steps of one call, numbered as they begin. */
 export class Steps {
-  /** @param {number} count */
-  constructor(count) {
+  /** @param {number} count @param {{ isBackground?: boolean }} [how] as for `Step` */
+  constructor(count, { isBackground = false } = {}) {
     this.count = count;
+    this.isBackground = isBackground;
     this.begun = 0;
   }
 
@@ -44,7 +62,7 @@ export class Steps {
    * @param {(step: Step) => Promise<T>} work
    */
   async take(what, work) {
-    const step = new Step(`[${++this.begun}/${this.count}]`, what);
+    const step = new Step(`[${++this.begun}/${this.count}]`, what, this.isBackground);
     let outcome = "failed after";
     try {
       const result = await work(step);
@@ -64,8 +82,10 @@ export class Step {
   /**
    * @param {string} place
    * @param {string} what
+   * @param {boolean} [isBackground] its commands have the lowest priority, and their output is not shown when they fail
    */
-  constructor(place, what) {
+  constructor(place, what, isBackground = false) {
+    this.isBackground = isBackground;
     this.place = place;
     this.what = what;
     this.started = performance.now();
@@ -98,7 +118,7 @@ export class Step {
   async run(command, args, options) {
     const { code, output } = await this.output(command, args, options);
     if (code === 0) return;
-    process.stderr.write(output);
+    if (!this.isBackground) process.stderr.write(output);
     throw new Failure(`${command} ${args[0] ?? ""} failed (status ${code})`, { cause: output });
   }
 
@@ -116,6 +136,7 @@ export class Step {
       stdio: ["ignore", "pipe", "pipe"],
     });
     watch(child);
+    if (this.isBackground && child.pid) lowerPriority(child.pid);
     let output = "";
     const collect = (/** @type {Buffer} */ chunk) => {
       const text = chunk.toString();

@@ -25,6 +25,9 @@ const types = {
   ".woff2": "font/woff2",
 };
 
+/** @param {string} file */
+export const contentTypeOf = (file) => types[extname(file)] ?? "application/octet-stream";
+
 /** @typedef {import("node:http").IncomingMessage} Request */
 /** @typedef {import("node:http").ServerResponse} Response */
 
@@ -52,7 +55,7 @@ export function serveFolder(root, { first = () => false, head, signal } = {}) {
       if (body && added) body = Buffer.from(body.toString().replace("</head>", `${added}</head>`));
       response.writeHead(fresh ? 304 : 200, {
         "cache-control": "no-cache",
-        "content-type": types[extname(file)] ?? "application/octet-stream",
+        "content-type": contentTypeOf(file),
         etag,
       });
       response.end(body);

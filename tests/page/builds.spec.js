@@ -129,3 +129,19 @@ test("new styles arrive without a reload, and a frame does not reload by itself"
   expect(loads).toHaveLength(2);
   await expect(page.frameLocator("iframe").locator("#notices")).toBeEmpty();
 });
+
+test("a page of the draft says when the optimised build is ready, and does not reload", async ({ page }) => {
+  const { address, open, pages } = await serveWithBuilds();
+  pages.built(FIRST, { isDraft: true });
+  await page.goto(`${address}#/raft`);
+  await expect.poll(() => open.length).toBe(1);
+  pages.built(FIRST);
+  await expect(page.locator("#notices")).toContainText("The optimised build is ready.");
+  expect(open.length).toBe(1);
+  await page.reload();
+  await expect.poll(() => open.length).toBe(2);
+  const styles = page.waitForResponse(/style\.css\?/);
+  pages.built({ ...FIRST, "style.css": "2" });
+  await styles;
+  expect(await page.locator("#notices").innerText()).toBe("");
+});

@@ -11,7 +11,7 @@ const RECONNECT_MS = 1000;
 
 const meta = /** @type {HTMLMetaElement} */ (document.querySelector(`meta[name="${NAME}"]`));
 /** The build that this page shows. */
-const own = { code: meta.dataset.code, style: meta.dataset.style };
+const own = { code: meta.dataset.code, style: meta.dataset.style, isDraft: meta.dataset.draft === "true" };
 /** The last notification, as JSON. A repeat of it must not bring back a dismissed notice. */
 let last = "";
 /** Removes the notice of the last build. */
@@ -22,7 +22,7 @@ function onBuild(json) {
   if (json === last) return;
   last = json;
   /** @type {Build} */
-  const { code, style, error } = JSON.parse(json);
+  const { code, style, isDraft, error } = JSON.parse(json);
   lastNotice.abort();
   lastNotice = new AbortController();
   const { signal } = lastNotice;
@@ -30,7 +30,12 @@ function onBuild(json) {
   if (style !== own.style) replaceStyles();
   own.style = style;
   // A frame can hold the work of the page around it, so only that page reloads.
-  if (code === own.code || window !== window.top) return;
+  if (window !== window.top) return;
+  if (code === own.code) {
+    if (!own.isDraft || isDraft) return;
+    own.isDraft = false;
+    return notice("The optimised build is ready. Reload the page to run simulations faster.");
+  }
   if (!navigator.userActivation?.hasBeenActive) return location.reload();
   notice("There is a new build of this page. Loading it resets the lab and forms.", {
     signal,
