@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 
+const WORKER = "www/sw/worker.js";
 /** Files that only developers need. */
 const ASIDE = /\.map$|\.LEGAL\.txt$|(^|\/)sw\.js$/;
 
@@ -21,9 +22,10 @@ export async function writeServiceWorker(folder, fresh) {
       .sort()
       .map((path) => [path, hashOf(readFileSync(join(folder, path)))]),
   );
-  const site = { build: hashOf(JSON.stringify(files)).replaceAll(/\W/g, ""), files, fresh };
+  const code = hashOf(readFileSync(WORKER));
+  const site = { build: hashOf(JSON.stringify(files)).replaceAll(/\W/g, ""), files, fresh, code };
   await build({
-    entryPoints: ["www/sw/worker.js"],
+    entryPoints: [WORKER],
     outfile: join(folder, "sw.js"),
     bundle: true,
     format: "iife",

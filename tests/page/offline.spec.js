@@ -166,6 +166,43 @@ test("under ./build.sh serve the network comes first, and the stored files stand
   await reload(page);
 });
 
+test("under ./build.sh serve a new build needs no takeover, and is the one that opens offline", async ({
+  page,
+}) => {
+  const folder = mkdtempSync(join(tmpdir(), "synod-"));
+  cpSync("dist", folder, { recursive: true });
+  await writeServiceWorker(folder, true);
+  process.env.PORT = "0";
+  const end = new AbortController();
+  await page.goto(`${await serveFolder(folder, { signal: end.signal })}#/editor`);
+  await installed(page);
+  /** How many files are stored after each build. @type {number[]} */
+  const counts = [];
+  for (const number of [2, 3, 4]) {
+    appendFileSync(join(folder, "style.css"), `:root { --test-version: ${number} }`);
+    await writeServiceWorker(folder, true);
+    counts.push(
+      await page.evaluate(async () => {
+        const registration = await navigator.serviceWorker.ready;
+        await registration.update();
+        const next = registration.installing;
+        while (next?.state === "installing")
+          await new Promise((done) => next.addEventListener("statechange", done, { once: true }));
+        return (await (await caches.open(`synod-files ${registration.scope}`)).keys()).length;
+      }),
+    );
+  }
+  expect(counts.map((count) => count - counts[0])).toEqual([0, 1, 1]);
+  expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
+    "installed",
+  );
+  end.abort();
+  rmSync(folder, { recursive: true });
+  await page.context().setOffline(true);
+  await reload(page);
+  expect(await version(page)).toBe("4");
+});
+
 /** @param {Page} page */
 const version = (page) =>
   page.evaluate(() => getComputedStyle(document.documentElement).getPropertyValue("--test-version"));

@@ -34,6 +34,11 @@ function onBuild(json) {
   if (code === own.code) {
     if (!own.isDraft || isDraft) return;
     own.isDraft = false;
+    // Only the optimised modules are stored for use without the server.
+    navigator.serviceWorker
+      ?.getRegistration()
+      .then((worker) => worker?.update())
+      .catch(() => {});
     return notice("The optimised build is ready. Reload the page to run simulations faster.");
   }
   if (!navigator.userActivation?.hasBeenActive) return location.reload();

@@ -8,11 +8,12 @@
  * @property {string} build the hash of all files
  * @property {Record<string, string>} files the hash of each file, by its path
  * @property {boolean} fresh whether the network is asked first, as under ./build.sh serve
+ * @property {string} code the hash of this file
  */
 
 /** @type {Site} */
 // @ts-expect-error It is put in when the page is made.
-const { build, files, fresh } = SITE;
+const { build, files, fresh, code } = SITE;
 
 const worker = /** @type {import("./scope.js").WorkerScope} */ (/** @type {unknown} */ (self));
 
@@ -61,7 +62,14 @@ async function install() {
   const isFirst = !(await read("active"));
   await fetchFiles(Object.keys(files).filter((path) => !isFirst || !CAN_WAIT.test(path)));
   await write(build, files);
-  if (fresh) worker.skipWaiting();
+  if (!fresh) return;
+  // Chrome can lose a reload that coincides with a takeover, and `serve` has a new build after each save.
+  // So an active worker with the same code stays, and uses the files of this build.
+  const serving = await read("serving");
+  if (serving?.code !== code) return void worker.skipWaiting();
+  const previous = serving.latest;
+  await write("serving", { code, latest: build, previous });
+  await tidy(new Set([build, previous, (await read("active")) ?? build]));
 }
 
 /** Fetches those files that are not here yet. Fails if one of them is missing or not the expected one. @param {string[]} paths */
@@ -91,7 +99,8 @@ const write = async (name, value) =>
   (await caches.open(BUILDS)).put(urlOf(`builds/${name}`), new Response(JSON.stringify(value)));
 
 /**
- * "active" holds the name of a build, "pages" the build of each page, and a build's name its files.
+ * "active" holds the name of a build, "pages" the build of each page, and a build's name its files. Under ./build.sh serve,
+ * "serving" holds the `code` of the active worker and the names of the `latest` and the `previous` build.
  * @template {string} Name
  * @param {Name} name
  * @returns {Promise<(Name extends "active" ? string : Record<string, string>) | undefined>}
@@ -114,6 +123,7 @@ async function activate() {
   earlier = Promise.resolve(pages);
   await write("pages", pages);
   await write("active", build);
+  await write("serving", fresh ? { code, latest: build } : {});
   await tidy(new Set([build, ...Object.values(pages)]));
   // Serve the page of the first visit too, so that it can load more code offline.
   if (!before) await worker.clients.claim();
@@ -126,7 +136,7 @@ async function tidy(builds) {
     for (const hash of Object.values((await read(name)) ?? {})) needed.add(urlOfHash(hash));
   const [kept, lists] = [await caches.open(FILES), await caches.open(BUILDS)];
   for (const { url } of await kept.keys()) if (!needed.has(url)) await kept.delete(url);
-  const stay = new Set([...builds, "pages", "active"].map((name) => urlOf(`builds/${name}`)));
+  const stay = new Set([...builds, "pages", "active", "serving"].map((name) => urlOf(`builds/${name}`)));
   for (const { url } of await lists.keys()) if (!stay.has(url)) await lists.delete(url);
 }
 
@@ -144,7 +154,9 @@ async function find(request, path, page) {
   try {
     return await fetch(request);
   } catch (error) {
-    const file = await fileOf(path, page);
+    // A page that has not loaded the latest build can request a script that only the previous one has.
+    const { latest = build, previous = build } = (await read("serving")) ?? {};
+    const file = await storedFile((await read(latest))?.[path] ?? (await read(previous))?.[path]);
     if (file) return file;
     throw error;
   }
@@ -163,6 +175,11 @@ async function fileOf(path, page) {
   let hash = pages[page] ? (await read(pages[page]))?.[path] : files[path];
   // A web worker of an older page has its own client ID, so try all builds that are in use.
   for (const name of new Set(Object.values(pages))) hash ??= (await read(name))?.[path];
+  return storedFile(hash);
+}
+
+/** @param {string | undefined} hash */
+async function storedFile(hash) {
   const file = hash && (await (await caches.open(FILES)).match(urlOfHash(hash)));
   // A new response has the requested address, not that of the cache entry.
   return file
