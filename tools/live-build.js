@@ -54,8 +54,13 @@ export class LiveBuild {
     if (isNew && !isOptimised) await this.#drafts.read("custom");
     if (step && isOptimised) await wrapModules(step, "quick");
     const page = hashPage();
-    const { makePage } = await import("./page.js");
-    const hashes = await makePage(PAGE, packageOf(modules.profile), { fresh: true, hasModules: isOptimised });
+    const { makePage, stopBundler } = await import("./page.js");
+    const how = { fresh: true, hasModules: isOptimised };
+    const hashes = await makePage(PAGE, packageOf(modules.profile), how).catch(async (error) => {
+      // A failure of the first build ends the server.
+      if (!this.#served) await stopBundler();
+      throw error;
+    });
     this.#served = modules;
     this.#pages.built(
       { "style.css": hashes["style.css"], page, rust: modules.rust },

@@ -1,7 +1,7 @@
 // Makes the folder that is served (`node tools/page.js`: dist, from www/pkg): the modules of www/ bundled, the wasm modules, and everything else copied.
 // www/main.js and the workers are entry points and keep their names; what they share and what they import lazily becomes
 // chunks beside them, so that `import.meta.url` and the addresses under ./pkg are the same as in www/.
-import { build, transform } from "esbuild";
+import { build, context, transform } from "esbuild";
 import {
   cpSync,
   existsSync,
@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, extname, join, relative, resolve } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { writeServiceWorker } from "./offline.js";
 import { Failure, isMain } from "./run.js";
 
@@ -32,39 +33,63 @@ const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-w
  * @param {string} out the folder to make
  * @param {string} pkg the folder of the wasm modules
  * @param {object} [how]
- * @param {boolean} [how.fresh] the service worker tries the network first, and uses its cache only when offline
+ * @param {boolean} [how.fresh] for `./build.sh serve`: the service worker tries the network first, and uses its cache only when offline
  * @param {boolean} [how.hasModules] false: the caller serves the wasm modules
  * @returns {Promise<Record<string, string>>} the hash of each file, by its path
  */
 export async function makePage(out, pkg, { fresh = false, hasModules = true } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
   rmSync(next, { recursive: true, force: true });
-  await Promise.all([
-    bundle(ENTRIES, next, [oneStartChunk]),
-    bundle(WORKERS, next),
+  const entries = bundleOptions(ENTRIES, next, [oneStartChunk]);
+  const results = await Promise.allSettled([
+    fresh ? buildAgain(entries) : build(entries),
+    build(bundleOptions(WORKERS, next)),
     buildNodesWorker(next, pkg),
     checkSyntax(AS_THEY_ARE.map((file) => join("www", file))),
-  ]).catch((error) => {
-    // esbuild lists the errors in the sources, each with its file and line.
-    throw error.errors ? new Failure(error.errors.map(sourceError).join("\n")) : error;
-  });
-  const bundled = new Set([".js", ".css", ".ts"]);
-  cpSync("www", next, {
-    recursive: true,
-    filter: (path) =>
-      basename(path) !== "pkg" && (!bundled.has(extname(path)) || AS_THEY_ARE.includes(basename(path))),
-  });
-  copyCounterexamples(next);
-  cpSync("exercises", join(next, "exercises"), { recursive: true });
-  cpSync(FREE_RUNS, join(next, "lessons/custom"), { recursive: true });
-  cpSync(join(FREE_RUNS, "points.json"), join(next, "points/custom.json"));
-  joinLessons(join(next, "lessons"));
-  cpSync(PYTHON, join(next, basename(PYTHON)));
-  if (hasModules) await copyModules(pkg, join(next, "pkg"));
+    // esbuild runs in a process of its own. The files are copied in the meantime.
+    setImmediate().then(() => copyFiles(next)),
+    hasModules && setImmediate().then(() => copyModules(pkg, join(next, "pkg"), { minify: !fresh })),
+  ]);
+  for (const result of results) if (result.status === "rejected") throw failureOf(result.reason);
   const hashes = await writeServiceWorker(next, fresh);
   rmSync(out, { recursive: true, force: true });
   renameSync(next, out);
   return hashes;
+}
+
+/** Copies what is not bundled. @param {string} out */
+function copyFiles(out) {
+  const bundled = new Set([".js", ".css", ".ts"]);
+  cpSync("www", out, {
+    recursive: true,
+    filter: (path) =>
+      basename(path) !== "pkg" && (!bundled.has(extname(path)) || AS_THEY_ARE.includes(basename(path))),
+  });
+  copyCounterexamples(out);
+  cpSync("exercises", join(out, "exercises"), { recursive: true });
+  cpSync(FREE_RUNS, join(out, "lessons/custom"), { recursive: true });
+  cpSync(join(FREE_RUNS, "points.json"), join(out, "points/custom.json"));
+  joinLessons(join(out, "lessons"));
+  cpSync(PYTHON, join(out, basename(PYTHON)));
+}
+
+/** esbuild lists the errors in the sources, each with its file and line. @param {Error & Partial<import("esbuild").BuildFailure>} error */
+const failureOf = (error) => (error.errors ? new Failure(error.errors.map(sourceError).join("\n")) : error);
+
+/** By output folder. A context keeps the files that it has parsed. @type {Map<string | undefined, import("esbuild").BuildContext>} */
+const contexts = new Map();
+
+/** Like `build`, but faster from the second call on. @param {import("esbuild").BuildOptions} options */
+async function buildAgain(options) {
+  const kept = contexts.get(options.outdir) ?? (await context(options));
+  contexts.set(options.outdir, kept);
+  return kept.rebuild();
+}
+
+/** After a `fresh` page has been made, the process cannot end before this is called. */
+export async function stopBundler() {
+  for (const kept of contexts.values()) await kept.dispose();
+  contexts.clear();
 }
 
 /** @param {import("esbuild").Message} error */
@@ -75,25 +100,27 @@ const sourceError = ({ location: at, text }) =>
 const checkSyntax = (entryPoints) =>
   build({ entryPoints, outdir: "unused", write: false, logLevel: "silent" });
 
-/** @param {string[]} entryPoints @param {string} outdir @param {import("esbuild").Plugin[]} [plugins] */
-const bundle = (entryPoints, outdir, plugins = []) =>
-  build({
-    entryPoints,
-    outdir,
-    outbase: "www",
-    bundle: true,
-    splitting: true,
-    format: "esm",
-    target: TARGET,
-    minify: true,
-    sourcemap: true,
-    legalComments: "linked",
-    external: ["./pkg/*"],
-    loader: { ".woff2": "file" },
-    logLevel: "silent",
-    logOverride: { "css-syntax-error": "error" },
-    plugins,
-  });
+/**
+ * @param {string[]} entryPoints @param {string} outdir @param {import("esbuild").Plugin[]} [plugins]
+ * @returns {import("esbuild").BuildOptions}
+ */
+const bundleOptions = (entryPoints, outdir, plugins = []) => ({
+  entryPoints,
+  outdir,
+  outbase: "www",
+  bundle: true,
+  splitting: true,
+  format: "esm",
+  target: TARGET,
+  minify: true,
+  sourcemap: true,
+  legalComments: "linked",
+  external: ["./pkg/*"],
+  loader: { ".woff2": "file" },
+  logLevel: "silent",
+  logOverride: { "css-syntax-error": "error" },
+  plugins,
+});
 
 /**
  * esbuild makes a chunk for each set of entry points that share code. So the page would start with some 40 small requests.
@@ -103,8 +130,11 @@ const bundle = (entryPoints, outdir, plugins = []) =>
 const oneStartChunk = {
   name: "one start chunk",
   setup(builder) {
-    const imports = [...readFileSync("www/main.js", "utf8").matchAll(/^import [^;]* from (".*");$/gm)];
-    const start = imports.map(([, path]) => `import ${path};`).join("\n");
+    let start = "";
+    builder.onStart(() => {
+      const imports = [...readFileSync("www/main.js", "utf8").matchAll(/^import [^;]* from (".*");$/gm)];
+      start = imports.map(([, path]) => `import ${path};`).join("\n");
+    });
     builder.onResolve({ filter: /^\./ }, ({ kind, path, resolveDir }) =>
       kind === "dynamic-import" ? { path: relative("www", join(resolveDir, path)), namespace: "lazy" } : null,
     );
@@ -174,15 +204,15 @@ function copyCounterexamples(out) {
     }
 }
 
-/** @param {string} from @param {string} to */
-async function copyModules(from, to) {
+/** @param {string} from @param {string} to @param {{ minify: boolean }} how */
+async function copyModules(from, to, { minify }) {
   if (!existsSync(from)) return;
   mkdirSync(to, { recursive: true });
   for (const file of readdirSync(from)) {
-    if (file.endsWith(".wasm")) cpSync(join(from, file), join(to, file));
-    if (!file.endsWith(".js")) continue;
-    const small = await transform(readFileSync(join(from, file), "utf8"), { minify: true, format: "esm" });
-    writeFileSync(join(to, file), small.code);
+    const [source, copy] = [join(from, file), join(to, file)];
+    if (minify && file.endsWith(".js"))
+      writeFileSync(copy, (await transform(readFileSync(source, "utf8"), { minify, format: "esm" })).code);
+    else if (/\.(js|wasm)$/.test(file)) cpSync(source, copy);
   }
 }
 

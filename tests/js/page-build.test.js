@@ -20,7 +20,7 @@ symlinkSync(resolve("node_modules"), join(root, "node_modules"));
 process.on("exit", () => rmSync(root, { recursive: true }));
 // esbuild reads the working folder when it is imported.
 process.chdir(root);
-const { makePage } = await import("../../tools/page.js");
+const { makePage, stopBundler } = await import("../../tools/page.js");
 
 test("the same sources give the same build, without CSS nesting, which the oldest supported browsers lack", async () => {
   const hashes = await makePage("one", "www/pkg");
@@ -28,6 +28,16 @@ test("the same sources give the same build, without CSS nesting, which the oldes
   assert.deepEqual(await makePage("two", "www/pkg"), hashes);
   assert.match(readFileSync("www/css/picture.css", "utf8"), /^ +& /m);
   assert.doesNotMatch(readFileSync("one/style.css", "utf8"), /[{};]&/);
+});
+
+test("a page that is made again for `serve` equals one that is made anew", async (t) => {
+  const good = readFileSync("www/main.js");
+  t.after(() => writeFileSync("www/main.js", good));
+  t.after(stopBundler);
+  await makePage("again", "www/pkg", { fresh: true });
+  writeFileSync("www/added.js", "export const added = Date.now();");
+  appendFileSync("www/main.js", 'import { added } from "./added.js";\nconsole.log(added);\n');
+  assert.deepEqual(await makePage("again", "www/pkg", { fresh: true }), await makePage("anew", "www/pkg"));
 });
 
 for (const [file, mistake] of Object.entries({

@@ -94,7 +94,7 @@ async function checkout(t) {
   const printed = (/** @type {string} */ text) => lines.take((line) => line.includes(text));
   let [address, stop] = ["", async () => {}];
   /** Starts the server, and lets its first compilation succeed. @param {string} what */
-  async function start(what) {
+  async function launch(what) {
     await stop();
     const PATH = `${bin}${delimiter}${process.env.PATH}`;
     const own = { PATH, CONTROL, PORT: "0", SYNOD_CACHE: join(root, "cache"), CARGO_TARGET_DIR: "target" };
@@ -105,6 +105,11 @@ async function checkout(t) {
     const first = await compilers.take(() => true);
     assert.equal(first.what, what);
     first.end();
+    return { ended };
+  }
+  /** @param {string} what */
+  async function start(what) {
+    await launch(what);
     address = (await printed("Synod is at ")).split(" ")[3];
   }
   t.after(async () => {
@@ -117,7 +122,7 @@ async function checkout(t) {
     const [, code, isDraft] = /data-code="(\w+)".*data-draft="(\w+)"/.exec(await get("")) ?? [];
     return { code, isDraft, module: await get("pkg/raft_bg.wasm") };
   };
-  return { root, save, compiler, printed, start, get, build };
+  return { root, save, compiler, printed, launch, start, get, build };
 }
 
 test(
@@ -193,3 +198,10 @@ test(
     await start("draft one");
   },
 );
+
+test("a first build whose page is broken ends the server", LIMIT, async (t) => {
+  const { root, launch } = await checkout(t);
+  writeFileSync(join(root, "www/lessons/raft/index.json"), "x");
+  const { ended } = await launch("draft one");
+  assert.deepEqual(await ended, [1, null]);
+});
