@@ -14,6 +14,7 @@ import {
 } from "node:fs";
 import { basename, extname, join, relative, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
+import { copyLibraries, externalLibraries } from "./libraries.js";
 import { writeServiceWorker } from "./offline.js";
 import { Failure, isMain } from "./run.js";
 
@@ -40,7 +41,7 @@ const WORKERS = ["www/hunt-worker.js", "www/check-worker.js", "www/experiments-w
 export async function makePage(out, pkg, { fresh = false, hasModules = true } = {}) {
   const next = `${out}.next`; // built aside, so that a failed build leaves the page being served as it was
   rmSync(next, { recursive: true, force: true });
-  const entries = bundleOptions(ENTRIES, next, [oneStartChunk]);
+  const entries = bundleOptions(ENTRIES, next, fresh ? [oneStartChunk, externalLibraries] : [oneStartChunk]);
   const results = await Promise.allSettled([
     fresh ? buildAgain(entries) : build(entries),
     build(bundleOptions(WORKERS, next)),
@@ -48,6 +49,7 @@ export async function makePage(out, pkg, { fresh = false, hasModules = true } = 
     checkSyntax(AS_THEY_ARE.map((file) => join("www", file))),
     // esbuild runs in a process of its own. The files are copied in the meantime.
     setImmediate().then(() => copyFiles(next)),
+    fresh && setImmediate().then(() => copyLibraries(next, `${out}.libraries`, bundleOptions([], next))),
     hasModules && setImmediate().then(() => copyModules(pkg, join(next, "pkg"), { minify: !fresh })),
   ]);
   for (const result of results) if (result.status === "rejected") throw failureOf(result.reason);

@@ -14,8 +14,8 @@ import { basename, join, resolve } from "node:path";
 import test from "node:test";
 
 const root = mkdtempSync(join(tmpdir(), "synod-page-"));
-for (const folder of ["www", "exercises", "tests/scenarios"])
-  cpSync(folder, join(root, folder), { recursive: true, filter: (path) => basename(path) !== "pkg" });
+for (const source of ["www", "exercises", "tests/scenarios", "package.json", "package-lock.json"])
+  cpSync(source, join(root, source), { recursive: true, filter: (path) => basename(path) !== "pkg" });
 symlinkSync(resolve("node_modules"), join(root, "node_modules"));
 process.on("exit", () => rmSync(root, { recursive: true }));
 // esbuild reads the working folder when it is imported.
@@ -37,7 +37,10 @@ test("a page that is made again for `serve` equals one that is made anew", async
   await makePage("again", "www/pkg", { fresh: true });
   writeFileSync("www/added.js", "export const added = Date.now();");
   appendFileSync("www/main.js", 'import { added } from "./added.js";\nconsole.log(added);\n');
-  assert.deepEqual(await makePage("again", "www/pkg", { fresh: true }), await makePage("anew", "www/pkg"));
+  assert.deepEqual(
+    await makePage("again", "www/pkg", { fresh: true }),
+    await makePage("anew", "www/pkg", { fresh: true }),
+  );
 });
 
 for (const [file, mistake] of Object.entries({

@@ -1,6 +1,10 @@
 // What an open page does when ./build.sh serve has a new build, or a failed one.
 import { expect, test } from "@playwright/test";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { EVENTS, Pages } from "../../tools/open-pages.js";
+import { makePage, stopBundler } from "../../tools/page.js";
 import { serveFolder } from "../../tools/serve.js";
 
 /** The hashes of the first build's files. */
@@ -144,4 +148,18 @@ test("a page of the draft says when the optimised build is ready, and does not r
   pages.built({ ...FIRST, "style.css": "2" });
   await styles;
   expect(await page.locator("#notices").innerText()).toBe("");
+});
+
+test("the code editor and the charts work with the libraries that serve bundles apart", async ({ page }) => {
+  const root = mkdtempSync(join(tmpdir(), "synod-"));
+  await makePage(join(root, "page"), "www/pkg", { fresh: true }).finally(stopBundler);
+  process.env.PORT = "0";
+  const address = await serveFolder(join(root, "page"));
+  const library = page.waitForResponse("**/libraries/@codemirror/view.js");
+  await page.goto(`${address}#/exercises?lesson=paxos`);
+  await library;
+  await expect(page.locator(".exercise-editor .cm-line span").first()).toBeVisible();
+  await page.goto(`${address}#/experiments?question=rules`);
+  await expect(page.locator("#experiment-chart svg a").first()).toBeVisible();
+  rmSync(root, { recursive: true });
 });
