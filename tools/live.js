@@ -6,7 +6,7 @@ import { LiveBuild, PAGE } from "./live-build.js";
 import { compileBindgen, hasPackages, installPackages, bindgenPath, needRust, target } from "./needs.js";
 import { Pages } from "./open-pages.js";
 import { Rebuilds } from "./rebuilds.js";
-import { Steps, causeOf, say, seconds } from "./run.js";
+import { Steps, causeOf, endCommands, say, seconds } from "./run.js";
 import { occupant, serveFolder } from "./serve.js";
 import { isRust, watchSources } from "./sources.js";
 
@@ -33,6 +33,11 @@ export async function serve() {
     ending.abort();
     return sayServed(rival.address);
   }
+  // Ctrl-C reaches the commands too, but `kill` does not.
+  process.once("SIGTERM", () => {
+    endCommands();
+    process.kill(process.pid, "SIGTERM");
+  });
   const { port } = new URL(address);
   mkdirSync(dirname(PORT_FILE), { recursive: true });
   writeFileSync(PORT_FILE, port);

@@ -77,12 +77,12 @@ async function checkout(t) {
   const save = (/** @type {string} */ source) => writeFileSync(join(root, "src/lib.rs"), source);
   save("one");
 
-  /** @type {Queue<{ what: string, pid: number, end: (isGood?: boolean) => void }>} */
+  /** @type {Queue<{ what: string, pid: number, gone: Promise<unknown>, end: (isGood?: boolean) => void }>} */
   const compilers = new Queue();
   const control = createServer((request, response) => {
     const [, profile, source, pid] = request.url?.split("/") ?? [];
     const end = (isGood = true) => void response.writeHead(isGood ? 200 : 500).end();
-    compilers.push({ what: `${profile} ${source}`, pid: Number(pid), end });
+    compilers.push({ what: `${profile} ${source}`, pid: Number(pid), gone: once(response, "close"), end });
   });
   await once(control.listen(0, "127.0.0.1"), "listening");
   const CONTROL = `http://127.0.0.1:${/** @type {any} */ (control.address()).port}`;
@@ -185,7 +185,7 @@ test("a save does not wait for the optimiser, whose outdated modules are never s
 });
 
 test(
-  "a server that was stopped before the optimiser had finished starts with the draft",
+  "stopping the server ends the optimiser, and the next server starts with the draft",
   LIMIT,
   async (t) => {
     const { save, compiler, printed, start } = await checkout(t);
@@ -194,8 +194,9 @@ test(
     await printed("The optimised build is ready");
     save("one");
     (await compiler("draft one")).end();
-    await compiler("quick one");
+    const optimiser = await compiler("quick one");
     await start("draft one");
+    await optimiser.gone;
   },
 );
 
