@@ -23,7 +23,9 @@ export async function writeServiceWorker(folder, fresh) {
       .map((path) => [path, hashOf(readFileSync(join(folder, path)))]),
   );
   const code = hashOf(readFileSync(WORKER));
-  const site = { build: hashOf(JSON.stringify(files)).replaceAll(/\W/g, ""), files, fresh, code };
+  const name = hashOf(JSON.stringify(files)).replaceAll(/\W/g, "");
+  // The server of `./build.sh serve` writes the build's identity into index.html, so each build needs its own copy.
+  const site = { build: name, files: fresh ? { ...files, "index.html": name } : files, fresh, code };
   await build({
     entryPoints: [WORKER],
     outfile: join(folder, "sw.js"),

@@ -174,11 +174,15 @@ test("under ./build.sh serve a new build needs no takeover, and is the one that 
   await writeServiceWorker(folder, true);
   process.env.PORT = "0";
   const end = new AbortController();
-  await page.goto(`${await serveFolder(folder, { signal: end.signal })}#/editor`);
+  let number = 1;
+  const head = () => `<meta name="build" content="${number}" />`;
+  await page.goto(`${await serveFolder(folder, { signal: end.signal, head })}#/editor`);
   await installed(page);
   /** How many files are stored after each build. @type {number[]} */
   const counts = [];
-  for (const number of [2, 3, 4]) {
+  for (number of [2, 3, 4]) {
+    // The last build is a draft, whose modules are not stored.
+    if (number === 4) rmSync(join(folder, "pkg/raft.js"));
     appendFileSync(join(folder, "style.css"), `:root { --test-version: ${number} }`);
     await writeServiceWorker(folder, true);
     counts.push(
@@ -192,7 +196,7 @@ test("under ./build.sh serve a new build needs no takeover, and is the one that 
       }),
     );
   }
-  expect(counts.map((count) => count - counts[0])).toEqual([0, 1, 1]);
+  expect(counts.map((count) => count - counts[0])).toEqual([0, 2, 2]);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
     "installed",
   );
@@ -201,6 +205,8 @@ test("under ./build.sh serve a new build needs no takeover, and is the one that 
   await page.context().setOffline(true);
   await reload(page);
   expect(await version(page)).toBe("4");
+  await expect(page.locator("meta[name=build]")).toHaveAttribute("content", "4");
+  await expect(page.evaluate(() => fetch("pkg/raft.js"))).rejects.toThrow("Failed to fetch");
 });
 
 /** @param {Page} page */

@@ -154,9 +154,10 @@ async function find(request, path, page) {
   try {
     return await fetch(request);
   } catch (error) {
-    // A page that has not loaded the latest build can request a script that only the previous one has.
     const { latest = build, previous = build } = (await read("serving")) ?? {};
-    const file = await storedFile((await read(latest))?.[path] ?? (await read(previous))?.[path]);
+    // A page that has not reloaded can request a script that only the previous build has. That build's modules are outdated.
+    const older = path.startsWith("pkg/") ? undefined : await read(previous);
+    const file = await storedFile((await read(latest))?.[path] ?? older?.[path]);
     if (file) return file;
     throw error;
   }
