@@ -39,6 +39,7 @@ export class LiveBuild {
   /** Compiles the Rust sources. If an earlier server has optimised the same sources, the first call uses its modules. @param {Step} step */
   async compile(step) {
     const rust = hashRust();
+    if (this.#compiled.profile === "quick" && this.#compiled.rust === rust) return;
     const isOptimised = !this.#served && existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === rust;
     const profile = isOptimised ? "quick" : "draft";
     await compileModules(step, profile);
@@ -67,7 +68,12 @@ export class LiveBuild {
       { isDraft: !isOptimised },
     );
     this.#chunks.keep(PAGE);
-    if (isNew && !isOptimised) void this.#optimiser.request();
+    if (isNew && !isOptimised) setImmediate(() => this.#optimiser.request());
+  }
+
+  /** Whether the page that is served has the optimised modules. */
+  get isOptimised() {
+    return this.#served?.profile === "quick";
   }
 
   /** Call this after the first build. */

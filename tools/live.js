@@ -3,17 +3,15 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { LiveBuild, PAGE } from "./live-build.js";
+import { Saves } from "./live-saves.js";
 import { compileBindgen, hasPackages, installPackages, bindgenPath, needRust, target } from "./needs.js";
 import { Pages } from "./open-pages.js";
-import { Rebuilds } from "./rebuilds.js";
-import { Steps, causeOf, endCommands, say, seconds } from "./run.js";
+import { Steps, endCommands, say } from "./run.js";
 import { occupant, serveFolder } from "./serve.js";
-import { isRust, watchSources } from "./sources.js";
+import { watchSources } from "./sources.js";
 
 /** Holds the port of the last server of this checkout. */
 const PORT_FILE = join(target, "serve", "port");
-/** An editor writes a file in several steps; they are one change. */
-const SETTLE_MS = 60;
 
 export async function serve() {
   const last = existsSync(PORT_FILE) ? Number(readFileSync(PORT_FILE, "utf8")) : undefined;
@@ -21,7 +19,8 @@ export async function serve() {
   if (there?.ours) return sayServed(there.address);
   // The server listens before the first build, so that a second `serve` finds it and does not build into the same folder.
   const pages = new Pages();
-  const build = new LiveBuild(pages, () => void rebuilds.request());
+  const build = new LiveBuild(pages, () => saves.remake());
+  const saves = new Saves(build, pages);
   const ending = new AbortController();
   const address = await serveFolder(PAGE, {
     head: () => pages.head(),
@@ -41,23 +40,7 @@ export async function serve() {
   const { port } = new URL(address);
   mkdirSync(dirname(PORT_FILE), { recursive: true });
   writeFileSync(PORT_FILE, port);
-  const rebuilds = new Rebuilds((paths) =>
-    rebuild(build, paths, address).then(
-      () => true,
-      (error) => {
-        say(`${causeOf(error)}\nThe server keeps serving the last good build.`);
-        pages.failed(causeOf(error));
-        return false;
-      },
-    ),
-  );
-  /** @type {NodeJS.Timeout | undefined} */
-  let settling;
-  const stopWatching = watchSources((path) => {
-    rebuilds.add(path);
-    clearTimeout(settling);
-    settling = setTimeout(() => rebuilds.run(), SETTLE_MS);
-  });
+  const stopWatching = watchSources((path) => saves.add(path));
   try {
     await needRust({ wasm: true });
     await buildAll(build);
@@ -77,7 +60,7 @@ export async function serve() {
     );
   say(`Synod is at ${address}`);
   build.startOptimiser();
-  await rebuilds.start();
+  await saves.start(address);
 }
 
 /** @param {string} address */
@@ -98,17 +81,4 @@ async function buildAll(build) {
     steps.take("Compiling the protocols", (step) => build.compile(step)),
   ]);
   await steps.take("Making the page", (step) => build.publish(step));
-}
-
-/**
- * @param {LiveBuild} build
- * @param {string[]} paths the files that were saved; none, if the optimised modules have arrived
- * @param {string} address
- */
-async function rebuild(build, paths, address) {
-  const started = performance.now();
-  if (paths.some(isRust)) await new Steps(1).take("Compiling the protocols", (step) => build.compile(step));
-  await build.publish();
-  if (paths.length > 0) say(`${paths.join(", ")}: built in ${seconds(performance.now() - started)}`);
-  else say(`The optimised build is ready. Reload ${address} to run simulations faster.`);
 }

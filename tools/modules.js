@@ -1,7 +1,15 @@
 // The wasm modules of the page, one for each folder in modules/, with the JavaScript around them.
 // They link one compilation of the library, so it is compiled only once.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { bindgenPath, target } from "./needs.js";
 
@@ -31,6 +39,10 @@ export const moduleNames = readdirSync("modules", { withFileTypes: true })
 /** Where a profile's modules are written. @param {Profile} profile */
 export const packageOf = (profile) => PROFILES[profile].out;
 
+const outputOf = (/** @type {Profile} */ profile) => join(target, "wasm32-unknown-unknown", profile);
+/** A copy of Cargo's last good draft. Its modules are wrapped on request, when a later build may have replaced some of them and failed. */
+const LAST_DRAFT = join(target, "serve", "last-draft");
+
 /**
  * Compiles the modules.
  * @param {Step} step
@@ -42,12 +54,17 @@ export async function compileModules(step, profile) {
   if (process.env.CI) args.push("--locked");
   const flags = [process.env.RUSTFLAGS, PROFILES[profile].flags].filter(Boolean).join(" ");
   await step.run("cargo", args, { env: { RUSTFLAGS: flags || undefined } });
+  if (profile !== "draft") return;
+  rmSync(LAST_DRAFT, { recursive: true, force: true });
+  mkdirSync(LAST_DRAFT, { recursive: true });
+  for (const name of moduleNames)
+    copyFileSync(join(outputOf(profile), `${name}.wasm`), join(LAST_DRAFT, `${name}.wasm`));
 }
 
 /** Those of the named modules that have changed since their JavaScript was written. @param {Profile} profile @param {string[]} names */
 export const changedModules = (profile, names) =>
   names.flatMap((name) => {
-    const wasm = join(target, "wasm32-unknown-unknown", profile, `${name}.wasm`);
+    const wasm = join(profile === "draft" ? LAST_DRAFT : outputOf(profile), `${name}.wasm`);
     const made = createHash("sha256").update(readFileSync(wasm)).digest("hex");
     const stamp = join(stampsOf(profile), name);
     return existsSync(stamp) && readFileSync(stamp, "utf8") === made ? [] : [{ wasm, made, stamp }];

@@ -17,11 +17,15 @@ const WAIT =
  * @property {string} [error] why a later build has failed
  */
 
+/** What builds and fails by itself. @typedef {"rust" | "page"} Part */
+
 export class Pages {
   /** @type {Set<Response>} */
   #streams = new Set();
   /** @type {Build | undefined} */
   #build;
+  /** @type {Partial<Record<Part, string>>} */
+  #errors = {};
 
   /** What the server adds to the head of the page. */
   head() {
@@ -50,18 +54,26 @@ export class Pages {
 
   /** @param {Record<string, string>} hashes the hashes of the new build's parts @param {{ isDraft?: boolean }} [how] */
   built({ "style.css": style, ...others }, { isDraft = false } = {}) {
-    this.#notify({ code: createHash("sha256").update(JSON.stringify(others)).digest("hex"), style, isDraft });
+    const code = createHash("sha256").update(JSON.stringify(others)).digest("hex");
+    this.#errors.page = undefined;
+    this.#notify({ code, style, isDraft });
   }
 
-  /** @param {string} error */
-  failed(error) {
-    if (this.#build) this.#notify({ ...this.#build, error });
+  /** The error stays until the same part builds. @param {string} error @param {Part} [part] */
+  failed(error, part = "page") {
+    this.#errors[part] = error;
+    if (this.#build) this.#notify(this.#build);
+  }
+
+  /** Ends an error in the Rust sources. The next notification says so. */
+  compiled() {
+    this.#errors.rust = undefined;
   }
 
   /** @param {Build} build */
   #notify(build) {
-    this.#build = build;
-    for (const response of this.#streams) response.write(eventOf(build));
+    this.#build = { ...build, error: this.#errors.rust ?? this.#errors.page };
+    for (const response of this.#streams) response.write(eventOf(this.#build));
   }
 }
 

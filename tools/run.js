@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { constants, setPriority } from "node:os";
-import { resolve } from "node:path";
+import { normalize, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const BEAT_MS = 8000;
@@ -41,7 +41,7 @@ export class Failure extends Error {}
 export function causeOf(error) {
   if (!(error instanceof Error)) return String(error);
   const [, message, place] = /\berror(?:\[\w+\])?: (.*)\n +--> (.*)/.exec(String(error.cause)) ?? [];
-  return place ? `${place}: ${message}` : error.message;
+  return place ? `${normalize(place)}: ${message}` : error.message;
 }
 
 /** @typedef {{ env?: Record<string, string | undefined> }} Options */

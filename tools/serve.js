@@ -63,6 +63,8 @@ export function serveFolder(root, { first = () => false, head, signal } = {}) {
       response.writeHead(404, { "content-type": "text/plain" }).end("not found\n");
     }
   });
+  // An open event stream would keep the process alive.
+  signal?.addEventListener("abort", () => server.closeAllConnections());
   return new Promise((done, fail) => {
     const wanted = wantedPort();
     let port = wanted;

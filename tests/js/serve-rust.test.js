@@ -22,14 +22,15 @@ const COPIED =
   "tools www exercises tests/scenarios modules macros Cargo.toml Cargo.lock package.json package-lock.json";
 const LIMIT = { timeout: 180_000 };
 
-/** A module holds the profile and the text of src/lib.rs. Before it ends, the mock asks the test for its exit status. */
+/** A module holds the profile and the text of src/lib.rs. Before it ends, the mock asks the test for its exit status.
+ * It writes the modules also if it fails, as Cargo does when only one of them has an error. */
 const CARGO = `#!/usr/bin/env node
 const fs = require("fs");
 if (process.argv[2] !== "build") process.exit(console.log("cargo 1.99.0"));
 const profile = process.argv[process.argv.indexOf("--profile") + 1];
 const [source, folder] = [fs.readFileSync("src/lib.rs", "utf8"), "target/wasm32-unknown-unknown/" + profile];
 fetch(process.env.CONTROL + "/" + [profile, source, process.pid].join("/")).then(async (response) => {
-  if (!response.ok) return (process.exitCode = 101);
+  if (!response.ok) process.exitCode = 101;
   fs.mkdirSync(folder, { recursive: true });
   for (const name of fs.readdirSync("modules")) fs.writeFileSync(folder + "/" + name + ".wasm", profile + " " + source);
 });`;
@@ -93,7 +94,7 @@ async function checkout(t) {
   const lines = new Queue();
   const printed = (/** @type {string} */ text) => lines.take((line) => line.includes(text));
   let [address, stop] = ["", async () => {}];
-  /** Starts the server, and lets its first compilation succeed. @param {string} what */
+  /** Starts the server, and waits for its first compilation. @param {string} what */
   async function launch(what) {
     await stop();
     const PATH = `${bin}${delimiter}${process.env.PATH}`;
@@ -104,12 +105,11 @@ async function checkout(t) {
     createInterface(server.stdout).on("line", (line) => lines.push(line));
     const first = await compilers.take(() => true);
     assert.equal(first.what, what);
-    first.end();
-    return { ended };
+    return { ended, first };
   }
   /** @param {string} what */
   async function start(what) {
-    await launch(what);
+    (await launch(what)).first.end();
     address = (await printed("Synod is at ")).split(" ")[3];
   }
   t.after(async () => {
@@ -118,18 +118,25 @@ async function checkout(t) {
     rmSync(root, { recursive: true });
   });
   const get = async (/** @type {string} */ path) => (await fetch(address + path)).text();
+  /** What a page that connects is told. @returns {Promise<import("../../tools/open-pages.js").Build>} */
+  async function lastEvent() {
+    const stream = (await fetch(`${address}.synod-builds`)).body?.getReader();
+    const event = Buffer.from((await stream?.read())?.value ?? []).toString();
+    await stream?.cancel();
+    return JSON.parse(event.slice("data:".length));
+  }
   const build = async () => {
     const [, code, isDraft] = /data-code="(\w+)".*data-draft="(\w+)"/.exec(await get("")) ?? [];
     return { code, isDraft, module: await get("pkg/raft_bg.wasm") };
   };
-  return { root, save, compiler, printed, launch, start, get, build };
+  return { root, save, compiler, printed, launch, start, get, build, lastEvent, stop: () => stop() };
 }
 
 test(
   "the draft is served first, and the optimised modules replace it as the same build",
   LIMIT,
   async (t) => {
-    const { root, compiler, printed, start, get, build } = await checkout(t);
+    const { root, save, compiler, printed, start, get, build } = await checkout(t);
     await start("draft one");
     const optimiser = await compiler("quick one");
     assert.equal(getPriority(optimiser.pid), constants.priority.PRIORITY_LOW);
@@ -154,6 +161,10 @@ test(
     const edited = await build();
     assert.notEqual(edited.code, draft.code);
     assert.equal(edited.module, "quick one");
+
+    save("one");
+    await printed("src/lib.rs: built in");
+    assert.deepEqual(await build(), edited);
   },
 );
 
@@ -188,21 +199,50 @@ test(
   "stopping the server ends the optimiser, and the next server starts with the draft",
   LIMIT,
   async (t) => {
-    const { save, compiler, printed, start } = await checkout(t);
+    const { save, compiler, printed, start, stop } = await checkout(t);
     await start("draft one");
     (await compiler("quick one")).end();
     await printed("The optimised build is ready");
-    save("one");
-    (await compiler("draft one")).end();
-    const optimiser = await compiler("quick one");
-    await start("draft one");
+    save("two");
+    (await compiler("draft two")).end();
+    const optimiser = await compiler("quick two");
+    await start("draft two");
     await optimiser.gone;
+    await compiler("quick two");
+    await stop();
+    save("one");
+    await start("draft one");
   },
 );
 
-test("a first build whose page is broken ends the server", LIMIT, async (t) => {
+test("a style does not wait for the compiler, and does not hide its error", LIMIT, async (t) => {
+  const { root, save, compiler, printed, start, get, lastEvent } = await checkout(t);
+  const restyle = async (/** @type {string} */ rule) => {
+    writeFileSync(join(root, "www/css/base.css"), rule, { flag: "a" });
+    await printed("www/css/base.css: built in");
+    assert.ok((await get("style.css")).includes(rule));
+  };
+  await start("draft one");
+  save("broken");
+  const failing = await compiler("draft broken");
+  await restyle(".first{top:0}");
+  failing.end(false);
+  await printed("The server keeps serving the last good build");
+  await restyle(".second{top:0}");
+  assert.match((await lastEvent()).error ?? "", /cargo build failed/);
+  save("two");
+  (await compiler("draft two")).end();
+  await printed("src/lib.rs: built in");
+  assert.equal((await lastEvent()).error, undefined);
+});
+
+test("a first build whose page is broken ends the server, also while a page listens", LIMIT, async (t) => {
   const { root, launch } = await checkout(t);
   writeFileSync(join(root, "www/lessons/raft/index.json"), "x");
-  const { ended } = await launch("draft one");
+  const { ended, first } = await launch("draft one");
+  const port = readFileSync(join(root, "target/serve/port"), "utf8");
+  const stream = (await fetch(`http://127.0.0.1:${port}/.synod-builds`)).text();
+  first.end();
+  await assert.rejects(stream);
   assert.deepEqual(await ended, [1, null]);
 });

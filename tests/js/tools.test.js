@@ -253,7 +253,8 @@ test("a file whose build has failed is built again with the next saved file", as
 });
 
 test("a failed build of Rust is reported with its file and line", () => {
-  const cause = "   Compiling synod\nerror[E0425]: cannot find value `x`\n  --> src/lib.rs:3:9\n   |\n";
+  const cause =
+    "   Compiling synod\nerror[E0425]: cannot find value `x`\n  --> modules/kv/../../src/lib.rs:3:9\n   |\n";
   assert.equal(causeOf(new Error("cargo failed", { cause })), "src/lib.rs:3:9: cannot find value `x`");
   assert.equal(causeOf(new Error("cargo failed", { cause: "killed" })), "cargo failed");
 });

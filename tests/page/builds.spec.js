@@ -163,3 +163,28 @@ test("the code editor and the charts work with the libraries that serve bundles 
   await expect(page.locator("#experiment-chart svg a").first()).toBeVisible();
   rmSync(root, { recursive: true });
 });
+
+test("a dismissed offer does not come back, and an offer stays beside an error", async ({ page }) => {
+  const { address, pages } = await serveWithBuilds();
+  const notices = page.locator("#notices");
+  await page.goto(`${address}#/raft`);
+  await page.locator("#headline").click();
+  pages.built({ ...FIRST, "main.js": "2" }, { isDraft: true });
+  await notices.getByRole("button", { name: "Dismiss" }).click();
+  pages.built({ ...FIRST, "main.js": "2" });
+  pages.failed("A brace is missing.", "rust");
+  await expect(notices).toContainText("A brace is missing.");
+  await expect(notices).not.toContainText("new build");
+  pages.built({ ...FIRST, "main.js": "3" });
+  await expect(notices).toContainText(/A brace is missing.*There is a new build/s);
+});
+
+test("a page of the draft says that it needs the server", async ({ page }) => {
+  const { address, pages } = await serveWithBuilds();
+  pages.built(FIRST, { isDraft: true });
+  await page.route("**/.synod-*", (route) => route.abort());
+  await page.goto(`${address}#/raft`);
+  await expect(page.locator("#notices")).toContainText(
+    "The server has stopped, and this unoptimised build needs it.",
+  );
+});

@@ -12,41 +12,68 @@ const RECONNECT_MS = 1000;
 const meta = /** @type {HTMLMetaElement} */ (document.querySelector(`meta[name="${NAME}"]`));
 /** The build that this page shows. */
 const own = { code: meta.dataset.code, style: meta.dataset.style, isDraft: meta.dataset.draft === "true" };
-/** The last notification, as JSON. A repeat of it must not bring back a dismissed notice. */
-let last = "";
-/** Removes the notice of the last build. */
-let lastNotice = new AbortController();
+/** The error and the build that were last announced. A repeat must not bring back a dismissed notice. */
+const announced = { error: "", code: own.code };
+/** Each removes its notice. */
+const shown = { error: new AbortController(), code: new AbortController() };
+
+/** Removes the earlier notice of a kind, and returns the signal for the next one. @param {keyof typeof shown} kind */
+function replace(kind) {
+  shown[kind].abort();
+  shown[kind] = new AbortController();
+  return shown[kind].signal;
+}
 
 /** @param {string} json a build */
 function onBuild(json) {
-  if (json === last) return;
-  last = json;
   /** @type {Build} */
-  const { code, style, isDraft, error } = JSON.parse(json);
-  lastNotice.abort();
-  lastNotice = new AbortController();
-  const { signal } = lastNotice;
-  if (error) return notice(`The build has failed. ${error}`, { bad: true, stays: true, signal });
+  const { code, style, isDraft, error = "" } = JSON.parse(json);
+  if (error !== announced.error) {
+    const signal = replace("error");
+    if (error) notice(`The build has failed. ${error}`, { bad: true, stays: true, signal });
+    announced.error = error;
+  }
   if (style !== own.style) replaceStyles();
   own.style = style;
   // A frame can hold the work of the page around it, so only that page reloads.
   if (window !== window.top) return;
-  if (code === own.code) {
-    if (!own.isDraft || isDraft) return;
-    own.isDraft = false;
-    // Only the optimised modules are stored for use without the server.
-    navigator.serviceWorker
-      ?.getRegistration()
-      .then((worker) => worker?.update())
-      .catch(() => {});
-    return notice("The optimised build is ready. Reload the page to run simulations faster.");
-  }
+  if (code !== announced.code) onCode(code);
+  if (code === own.code && own.isDraft && !isDraft) onOptimised();
+}
+
+/** @param {string} code */
+function onCode(code) {
+  announced.code = code;
+  const signal = replace("code");
+  if (code === own.code) return;
   if (!navigator.userActivation?.hasBeenActive) return location.reload();
   notice("There is a new build of this page. Loading it resets the lab and forms.", {
     signal,
     stays: true,
     actions: [{ label: "Load it", run: () => void reload(linkOfRun) }],
   });
+}
+
+function onOptimised() {
+  own.isDraft = false;
+  // Only the optimised modules are stored for use without the server.
+  navigator.serviceWorker
+    ?.getRegistration()
+    .then((worker) => worker?.update())
+    .catch(() => {});
+  notice("The optimised build is ready. The page runs faster after your next reload.");
+}
+
+/** The service worker can open the page of a draft without the server, but it has none of the draft's modules. */
+async function checkServer() {
+  const isRunning = await fetch(".synod-serve").then(
+    () => true,
+    () => false,
+  );
+  if (isRunning) return;
+  announced.error =
+    "The server has stopped, and this unoptimised build needs it. Run ./build.sh serve again, then reload.";
+  notice(announced.error, { bad: true, stays: true, signal: replace("error") });
 }
 
 /** The link of the run, if one is on screen. Other pages keep their state in the address. */
@@ -64,6 +91,8 @@ function replaceStyles() {
     sheet.after(next);
   }
 }
+
+if (own.isDraft) void checkServer();
 
 // A browser opens only six connections to a host. So one tab holds the stream until it closes, and forwards each event.
 const tabs = new BroadcastChannel(NAME);
