@@ -98,7 +98,7 @@ export async function occupant(last) {
   if (earlier?.ours) return earlier;
   const first = await occupantOf(wanted);
   let found = first;
-  for (let port = wanted + 1; found && !found.ours && port <= wanted + PORTS; port++)
+  for (let port = wanted + 1; first && !found?.ours && port <= wanted + PORTS; port++)
     found = await occupantOf(port);
   return found?.ours ? found : first;
 }

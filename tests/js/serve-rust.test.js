@@ -118,7 +118,7 @@ async function checkout(t) {
     rmSync(root, { recursive: true });
   });
   const get = async (/** @type {string} */ path) => (await fetch(address + path)).text();
-  /** What a page that connects is told. @returns {Promise<import("../../tools/open-pages.js").Build>} */
+  /** The event that a new page receives. @returns {Promise<import("../../tools/open-pages.js").Build>} */
   async function lastEvent() {
     const stream = (await fetch(`${address}.synod-builds`)).body?.getReader();
     const event = Buffer.from((await stream?.read())?.value ?? []).toString();

@@ -163,7 +163,11 @@ test("a server that had to take another port is found there", async (t) => {
   );
   process.env.PORT = port;
   assert.deepEqual(await occupant(), { address: `http://127.0.0.1:${port}/`, ours: false });
+  const next = new AbortController();
+  assert.notEqual(await serveFolder(tmpdir(), { signal: next.signal }), `http://127.0.0.1:${port}/`);
   const address = await serveFolder(tmpdir(), { signal });
+  // A port between the wanted one and the server's is free again.
+  next.abort();
   assert.deepEqual(await occupant(), { address, ours: true });
   await new Promise((resolve) => other.close(resolve).closeAllConnections());
   assert.deepEqual(await occupant(Number(new URL(address).port)), { address, ours: true });
