@@ -147,37 +147,43 @@ test("a new version is offered, and pages that are open go on with theirs", asyn
   rmSync(folder, { recursive: true });
 });
 
-test("under ./build.sh serve the network comes first, and the stored files stand in for it", async ({
-  page,
-}) => {
+/**
+ * Opens a copy of the page with the service worker of ./build.sh serve.
+ * @param {Page} page @param {() => string} [head] what the server adds to the head of the page
+ */
+async function openAsServed(page, head) {
   const folder = mkdtempSync(join(tmpdir(), "synod-"));
   cpSync("dist", folder, { recursive: true });
   await writeServiceWorker(folder, true);
   process.env.PORT = "0";
   const end = new AbortController();
-  await page.goto(`${await serveFolder(folder, { signal: end.signal })}#/editor`);
+  await page.goto(`${await serveFolder(folder, { signal: end.signal, head })}#/editor`);
   await installed(page);
+  const reloadOffline = async () => {
+    end.abort();
+    rmSync(folder, { recursive: true });
+    await page.context().setOffline(true);
+    await reload(page);
+  };
+  return { folder, reloadOffline };
+}
+
+test("under ./build.sh serve the network comes first, and the stored files stand in for it", async ({
+  page,
+}) => {
+  const { folder, reloadOffline } = await openAsServed(page);
   appendFileSync(join(folder, "style.css"), ":root { --test-version: 2 }");
   await reload(page);
   expect(await version(page)).toBe("2");
-  end.abort();
-  rmSync(folder, { recursive: true });
-  await page.context().setOffline(true);
-  await reload(page);
+  await reloadOffline();
 });
 
 test("under ./build.sh serve a new build needs no takeover, and is the one that opens offline", async ({
   page,
 }) => {
-  const folder = mkdtempSync(join(tmpdir(), "synod-"));
-  cpSync("dist", folder, { recursive: true });
-  await writeServiceWorker(folder, true);
-  process.env.PORT = "0";
-  const end = new AbortController();
   let number = 1;
   const head = () => `<meta name="build" content="${number}" />`;
-  await page.goto(`${await serveFolder(folder, { signal: end.signal, head })}#/editor`);
-  await installed(page);
+  const { folder, reloadOffline } = await openAsServed(page, head);
   /** How many files are stored after each build. @type {number[]} */
   const counts = [];
   for (number of [2, 3, 4]) {
@@ -200,10 +206,7 @@ test("under ./build.sh serve a new build needs no takeover, and is the one that 
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
     "installed",
   );
-  end.abort();
-  rmSync(folder, { recursive: true });
-  await page.context().setOffline(true);
-  await reload(page);
+  await reloadOffline();
   expect(await version(page)).toBe("4");
   await expect(page.locator("meta[name=build]")).toHaveAttribute("content", "4");
   await expect(page.evaluate(() => fetch("pkg/raft.js"))).rejects.toThrow("Failed to fetch");
