@@ -188,3 +188,18 @@ test("a page of the draft says that it needs the server", async ({ page }) => {
     "The server has stopped, and this unoptimised build needs it.",
   );
 });
+
+test("styles that arrive while earlier ones still load leave one stylesheet", async ({ page }) => {
+  const { address, open, pages } = await serveWithBuilds();
+  /** @type {import("@playwright/test").Route[]} */
+  const held = [];
+  await page.route(/style\.css\?/, (route) => void held.push(route));
+  await page.goto(`${address}#/lab`);
+  await expect.poll(() => open.length).toBe(1);
+  for (const count of [1, 2]) {
+    pages.built({ ...FIRST, "style.css": `new ${count}` });
+    await expect.poll(() => held.length).toBeGreaterThanOrEqual(count);
+  }
+  for (const route of held) await route.continue();
+  await expect(page.locator('link[rel="stylesheet"]')).toHaveCount(1);
+});

@@ -82,14 +82,13 @@ function linkOfRun() {
   return document.body.dataset.page === "run" ? synod?.link() : undefined;
 }
 
-/** Styles can change without a reload. */
+/** Styles can change without a reload. The earlier sheets, which may still be loading, stay until the new one has loaded. */
 function replaceStyles() {
-  for (const sheet of document.querySelectorAll('link[rel="stylesheet"]')) {
-    const next = /** @type {HTMLLinkElement} */ (sheet.cloneNode());
-    next.href = `${next.href.split("?")[0]}?${Date.now()}`;
-    next.addEventListener("load", () => sheet.remove());
-    sheet.after(next);
-  }
+  const earlier = [...document.querySelectorAll('link[rel="stylesheet"][href*="style.css"]')];
+  const next = /** @type {HTMLLinkElement} */ (earlier[0].cloneNode());
+  next.href = `${next.href.split("?")[0]}?${Date.now()}`;
+  next.addEventListener("load", () => earlier.forEach((sheet) => sheet.remove()));
+  earlier.at(-1)?.after(next);
 }
 
 if (own.isDraft) void checkServer();
