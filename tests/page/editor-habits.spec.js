@@ -90,6 +90,29 @@ test("one's name is remembered for the next tab, and another tab keeps its own",
   await expect(page.getByLabel("Your name")).toHaveValue("Alan");
 });
 
+for (const key of ["Enter", "Tab"])
+  test(`a user who types the default name and presses ${key} has that name in the next tab`, async ({
+    context,
+  }) => {
+    const page = await openTab(context);
+    const field = page.getByLabel("Your name");
+    const name = await field.inputValue();
+    await field.fill(name);
+    await field.press(key);
+    const next = await openTab(context);
+    await expect(next.locator("#editor-story")).toContainText(`You and ${name}`);
+    await expect(next.getByLabel("Your name")).toHaveValue(name);
+  });
+
+test("moving the focus through the name field does not confirm the default name", async ({ context }) => {
+  const page = await openTab(context);
+  await page.getByLabel("Your name").press("Tab");
+  const next = await openTab(context);
+  // If both tabs start with the same default name, either one may take another.
+  const names = () => Promise.all([page, next].map((tab) => tab.getByLabel("Your name").inputValue()));
+  await expect.poll(async () => new Set(await names()).size).toBe(2);
+});
+
 test("a writer who types no name keeps the default one on the next visit", async ({ context }) => {
   const page = await openTab(context);
   await page.evaluate(() => window.synod.editor.text.be({ name: "Default", tone: 1 }));

@@ -11,6 +11,36 @@ export const switchesOf = (text) => [
   tick("Hostile channel", text.hostile, (hostile) => text.setHostile(hostile), { kind: "switch" }),
 ];
 
+/** Whether the name field holds input that the user has not confirmed yet. */
+let isNameEdited = false;
+
+/**
+ * The field for the user's own name. Enter confirms the name, and so does leaving the field after typing. The `change` event
+ * is not enough: it does not fire if the user types the default name.
+ * @param {SharedText} text
+ */
+function nameField(text) {
+  const confirm = (/** @type {Event} */ event) => {
+    isNameEdited = false;
+    text.rename(valueOf(event));
+    /** @type {HTMLInputElement} */ (event.currentTarget).value = text.person.name;
+  };
+  return html`<label class="hidden" for="my-name">Your name</label
+    ><input
+      id="my-name"
+      dir="auto"
+      maxlength="24"
+      .value=${text.person.name}
+      @input=${() => (isNameEdited = true)}
+      @keydown=${(/** @type {KeyboardEvent} */ event) => {
+        if (event.key === "Enter" && !event.isComposing) confirm(event);
+      }}
+      @blur=${(/** @type {Event} */ event) => {
+        if (isNameEdited) confirm(event);
+      }}
+    />`;
+}
+
 /**
  * @typedef {object} Actions
  * @property {(from: number, to: number) => void} goTo
@@ -26,10 +56,6 @@ export function drawSide(text, comments, actions) {
   const { dropped = 0, duplicated = 0 } = text.wire?.counts ?? {};
   const isHostile = text.wire !== null && (text.hostile || dropped > 0);
   const isAlone = peers.size === 0 && text.online;
-  const rename = (/** @type {Event} */ event) => {
-    text.rename(valueOf(event));
-    /** @type {HTMLInputElement} */ (event.currentTarget).value = text.person.name;
-  };
   /** @type {[name: string, value: string, isShown?: boolean][]} */
   const facts = [
     ["Sent", counts.sent.toLocaleString("en")],
@@ -46,13 +72,7 @@ export function drawSide(text, comments, actions) {
   return html`<section>
       <h2>People here</h2>
       <ul class="people">
-        <li>
-          <i class="dot tone-${text.person.tone}"></i><label class="hidden" for="my-name">Your name</label
-          ><input id="my-name" dir="auto" maxlength="24" .value=${text.person.name} @change=${rename} /><span
-            class="soft"
-            >you</span
-          >
-        </li>
+        <li><i class="dot tone-${text.person.tone}"></i>${nameField(text)}<span class="soft">you</span></li>
         ${[...peers].map(
           ([replica, { person }]) =>
             html`<li>
