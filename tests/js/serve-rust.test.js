@@ -129,7 +129,7 @@ async function checkout(t) {
     const [, code, isDraft] = /data-code="(\w+)".*data-draft="(\w+)"/.exec(await get("")) ?? [];
     return { code, isDraft, module: await get("pkg/raft_bg.wasm") };
   };
-  return { root, save, compiler, printed, launch, start, get, build, lastEvent, stop: () => stop() };
+  return { root, save, compiler, lines, printed, launch, start, get, build, lastEvent, stop: () => stop() };
 }
 
 test(
@@ -234,6 +234,26 @@ test("a style does not wait for the compiler, and does not hide its error", LIMI
   (await compiler("draft two")).end();
   await printed("src/lib.rs: built in");
   assert.equal((await lastEvent()).error, undefined);
+});
+
+test("a file that is saved during its compilation is reported after the second one", LIMIT, async (t) => {
+  const { root, save, compiler, lines, printed, start, build } = await checkout(t);
+  /** Waits for a whole build of the page, so the server has handled everything before it. */
+  const restyle = () => {
+    writeFileSync(join(root, "www/css/base.css"), ".more{top:0}", { flag: "a" });
+    return printed("www/css/base.css: built in");
+  };
+  await start("draft one");
+  save("two");
+  const first = await compiler("draft two");
+  save("three");
+  await restyle();
+  first.end();
+  const second = await compiler("draft three");
+  assert.doesNotMatch([await restyle(), ...lines.values].join("\n"), /src\/lib\.rs/);
+  second.end();
+  await printed("src/lib.rs: built in");
+  assert.equal((await build()).module, "draft three");
 });
 
 test("a first build whose page is broken ends the server, also while a page listens", LIMIT, async (t) => {
