@@ -11,6 +11,22 @@ import { initSync, run, setProgram } from "../../www/wasm-nodes.js";
 /** @typedef {import("../../www/exercises/format.js").Exercise} Exercise */
 /** @typedef {import("../../www/exercises/format.js").Language} Language */
 
+// The limits on learners' code read the real clock, so a busy machine could make a test fail.
+// In these tests, the clock advances by a fixed step each time that it is read.
+const clock = { now_ms: Date.now(), step_ms: 0.01 };
+Date.now = () => (clock.now_ms += clock.step_ms);
+
+/** Runs `work` as if each handler took this many milliseconds. @template T @param {number} ms @param {() => T} work */
+export function withHandlerTime(ms, work) {
+  const usual = clock.step_ms;
+  clock.step_ms = ms;
+  try {
+    return work();
+  } finally {
+    clock.step_ms = usual;
+  }
+}
+
 initSync({ module: readFileSync("www/pkg/custom_bg.wasm") });
 export const program = new Program();
 setProgram(program);

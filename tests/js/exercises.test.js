@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { runCheck } from "../../www/exercises/checks.js";
 import { readExercise, scenarioOf, textOf } from "../../www/exercises/format.js";
 import { run } from "../../www/wasm-nodes.js";
-import { checkAll, exerciseOf, runTraced, startPython } from "./exercise-run.js";
+import { checkAll, exerciseOf, runTraced, startPython, withHandlerTime } from "./exercise-run.js";
 import { WRONG, withMistake } from "./exercise-wrong.js";
 
 /** @type {{ id: string }[]} */
@@ -46,7 +46,7 @@ test("nodes that answer each other without end are stopped", () => {
 test("large messages and growing variables are stopped", () => {
   const [own] = all.filter(({ id }) => id === "own");
   const errorOf = (/** @type {"javascript" | "python"} */ language, /** @type {string} */ code) =>
-    checkAll(own, language, code)[0].failure?.text ?? "";
+    withHandlerTime(2, () => checkAll(own, language, code))[0].failure?.text ?? "";
   const everyMs = (/** @type {string} */ statement) => `
     const all = [];
     function on_start() { if (me === 0) set_timer("again", 1); }
@@ -64,18 +64,14 @@ def on_timer(name):
   assert.match(errorOf("python", python), /too much memory/);
 });
 
-test("handlers that compute too long are stopped, before a closure can exhaust the memory", (t) => {
+test("handlers that compute too long are stopped, before a closure can exhaust the memory", () => {
   const [own] = all.filter(({ id }) => id === "own");
   const code = `
     const keep = ((all) => () => all.push(0))([]);
     function on_start() { set_timer("again", 1); }
     function on_timer() { keep(); on_start(); }`;
-  let [now, step] = [Date.now(), 0];
-  t.mock.method(Date, "now", () => (now += step));
-  const errorIfHandlersTake = (/** @type {number} */ ms) => {
-    step = ms;
-    return checkAll(own, "javascript", code)[0].failure?.text ?? "";
-  };
+  const errorIfHandlersTake = (/** @type {number} */ ms) =>
+    withHandlerTime(ms, () => checkAll(own, "javascript", code))[0].failure?.text ?? "";
   assert.match(errorIfHandlersTake(5), /computed for more than one second/);
   assert.doesNotMatch(errorIfHandlersTake(0.01), /computed/);
 });
