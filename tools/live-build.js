@@ -36,14 +36,20 @@ export class LiveBuild {
     this.#onOptimised = onOptimised;
   }
 
-  /** Compiles the Rust sources. If an earlier server has optimised the same sources, the first call uses its modules. @param {Step} step */
+  /**
+   * Compiles the Rust sources. If an earlier server has optimised the same sources, the first call uses its modules.
+   * A later call returns false if the sources changed while it ran. Pages are not notified of that outdated build.
+   * @param {Step} step
+   */
   async compile(step) {
     const rust = hashRust();
-    if (this.#compiled.profile === "quick" && this.#compiled.rust === rust) return;
+    if (this.#compiled.profile === "quick" && this.#compiled.rust === rust) return true;
     const isOptimised = !this.#served && existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === rust;
     const profile = isOptimised ? "quick" : "draft";
     await compileModules(step, profile);
+    if (this.#served && hashRust() !== rust) return false;
     this.#compiled = { profile, rust };
+    return true;
   }
 
   /** Makes the page and notifies the open ones. @param {Step} [step] only the first call needs one */

@@ -38,19 +38,18 @@ export class Saves {
     return Promise.all([this.#rust.start(), this.#page.start()]);
   }
 
-  /** Makes the page again, even if none of its files was saved. */
+  /** Makes the page again although no file was saved. */
   remake() {
     void this.#page.request();
   }
 
   /** @param {string[]} paths */
   async #compile(paths) {
-    const began = performance.now();
-    await new Steps(1).take("Compiling the protocols", (step) => this.#build.compile(step));
+    const isCurrent = await new Steps(1).take("Compiling the protocols", (step) => this.#build.compile(step));
+    if (!isCurrent) return paths.forEach((path) => this.#rust.add(path));
     this.#pages.compiled();
-    // A file that was saved again in the meantime is not built yet. The next compilation reports it.
-    for (const path of paths) if ((this.#times.get(path) ?? 0) <= began) this.#page.add(path);
-    this.remake();
+    for (const path of paths) this.#page.add(path);
+    void this.#page.run();
   }
 
   /** @param {string[]} paths */

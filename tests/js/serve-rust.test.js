@@ -236,7 +236,7 @@ test("a style does not wait for the compiler, and does not hide its error", LIMI
   assert.equal((await lastEvent()).error, undefined);
 });
 
-test("a file that is saved during its compilation is reported after the second one", LIMIT, async (t) => {
+test("a file that is saved during its compilation is offered after the second one", LIMIT, async (t) => {
   const { root, save, compiler, lines, printed, start, build } = await checkout(t);
   /** Waits for a whole build of the page, so the server has handled everything before it. */
   const restyle = () => {
@@ -244,6 +244,7 @@ test("a file that is saved during its compilation is reported after the second o
     return printed("www/css/base.css: built in");
   };
   await start("draft one");
+  const before = await build();
   save("two");
   const first = await compiler("draft two");
   save("three");
@@ -251,6 +252,7 @@ test("a file that is saved during its compilation is reported after the second o
   first.end();
   const second = await compiler("draft three");
   assert.doesNotMatch([await restyle(), ...lines.values].join("\n"), /src\/lib\.rs/);
+  assert.equal((await build()).code, before.code);
   second.end();
   await printed("src/lib.rs: built in");
   assert.equal((await build()).module, "draft three");
