@@ -9,6 +9,10 @@ use crate::text::{Edit, Version};
 use std::borrow::Cow;
 use std::sync::Arc;
 
+/// The mutant `applied_twice` repeats edits until a node knows this many operations. Each repeated
+/// edit is sent back and repeated again, so the text would otherwise grow without bound.
+const REPEATED_HISTORY_MAX: u64 = 5_000;
+
 impl Sequence {
     pub(super) fn on_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         if !self.others.iter().any(|other| other.node == from) {
@@ -81,7 +85,9 @@ impl Sequence {
         // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
         // duplicate by its id.
         let mut edits = Cow::Borrowed(edits);
-        if self.options.is(Mutant::AppliedTwice) {
+        if self.options.is(Mutant::AppliedTwice)
+            && self.document.history_len() < REPEATED_HISTORY_MAX
+        {
             edits = renumbered(&edits, &self.known).into();
         }
         let is_known = |edit: &Edit| {
