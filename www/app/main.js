@@ -1,9 +1,12 @@
 // Starts the simulator and the page, and keeps them in step with the address.
 
+import { SunMoon } from "lucide";
 import { byId, html, render } from "../lib/dom.js";
 import { drawNow, frames } from "../lib/frames.js";
 import { recall, remember } from "../lib/session.js";
-import { drawNav as drawGroups } from "./nav.js";
+import { drawNav } from "./nav.js";
+import { loadFonts } from "../lib/fonts.js";
+import { icon } from "../lib/icons.js";
 import { NOT_STARTED } from "../protocols/custom/trust.js";
 import { prefer } from "../lib/preferences.js";
 import { showDefinitions } from "../lib/terms.js";
@@ -69,21 +72,6 @@ const OTHERS = {
   embed: { title: "The run", load: async () => (await import("../features/embed/page.js")).EmbedPage },
 };
 
-/** @param {string[]} names */
-const pagesOf = (...names) => Object.fromEntries(names.map((name) => [name, OTHERS[name].title]));
-
-/** The navigation omits these. Exercises and links open users' code, and experiments open counters and sets. */
-const { custom: _, crdt: _crdt, ...protocols } = TITLES;
-const GROUPS = [
-  { title: "Protocols", pages: protocols },
-  { title: "Texts", pages: pagesOf("editor", "lab") },
-  { title: "Tools", pages: pagesOf("hunt", "histories") },
-  { title: "Learn", pages: pagesOf("learn", "exercises", "experiments", "playlist") },
-];
-
-/** @param {string} current */
-const drawNav = (current) => drawGroups(GROUPS, current);
-
 // The legend leaves the bar above it free, however many rows that has.
 new ResizeObserver(([{ borderBoxSize }]) =>
   document.body.style.setProperty("--under", `${borderBoxSize[0].blockSize}px`),
@@ -97,6 +85,8 @@ new ResizeObserver(([{ borderBoxSize }]) =>
 setViews({ loadView, viewOf });
 setOwnCodeLoader(() => import("../protocols/custom/known.js"));
 showDefinitions(byId("definition"));
+loadFonts();
+render(icon(SunMoon), byId("theme"));
 byId("theme").addEventListener("click", () => {
   const { dataset } = document.documentElement;
   dataset.theme = dataset.theme === "dark" ? "light" : "dark";

@@ -1,37 +1,36 @@
-// The navigation links, in groups. The current page's group lists all its pages. Each other group is one link, to its
-// last visited page.
+// The links of the top bar. They are the same on every page.
 
 import { byId, html, nothing, render } from "../lib/dom.js";
+import { menuButton } from "../lib/menu.js";
+import { routeHash } from "../run/links/route.js";
+import { TITLES } from "../run/titles.js";
 
-/** The last visited page of each group. @type {Map<string, string>} */
-const last = new Map();
+/** The pages in the menu "Tools". @type {Record<string, string>} */
+const TOOLS = {
+  hunt: "Hunt for bugs",
+  histories: "Check a history",
+  experiments: "Experiments",
+  lab: "Text lab",
+  playlist: "Playlists",
+};
 
-/** @typedef {{ title: string, pages: Record<string, string> }} Group `pages`: their titles, by name */
+/** The link "Playground" leads to the protocol that the user opened last. */
+let protocol = "raft";
 
-/**
- * @param {Group[]} groups
- * @param {string} current the name of the current page
- */
-export function drawNav(groups, current) {
+/** @param {string} current the name of the current page */
+export function drawNav(current) {
+  if (Object.hasOwn(TITLES, current)) protocol = current;
   const link = (/** @type {string} */ page, /** @type {string} */ title) =>
-    html`<a href=${`#/${page}`} aria-current=${page === current ? "page" : nothing}>${title}</a>`;
+    html`<a href=${routeHash(page)} aria-current=${page === current ? "page" : nothing}>${title}</a>`;
+  const tools = () =>
+    Object.entries(TOOLS).map(([page, label]) => ({
+      label,
+      run: () => void (location.hash = routeHash(page)),
+    }));
   render(
-    groups.map(({ title, pages }) => {
-      const names = Object.keys(pages);
-      if (!names.includes(current)) return link(last.get(title) ?? names[0], title);
-      last.set(title, current);
-      return html`<div role="group" aria-label=${title}>
-        ${names.map((name) => link(name, pages[name]))}
-      </div>`;
-    }),
+    html`${link("learn", "Learn")} ${link(protocol, "Playground")} ${link("exercises", "Exercises")}
+    ${link("editor", "Editor")}
+    ${menuButton("Tools", tools, { kind: Object.hasOwn(TOOLS, current) ? "current" : "" })}`,
     byId("nav"),
   );
-  showCurrent();
 }
-
-/** Scrolls the current page's link into view, if not all links fit. */
-function showCurrent() {
-  byId("nav").querySelector("[aria-current]")?.scrollIntoView({ block: "nearest", inline: "nearest" });
-}
-// The buttons beside the navigation appear later, and make it narrower.
-new ResizeObserver(showCurrent).observe(byId("nav"));
