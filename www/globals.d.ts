@@ -44,6 +44,20 @@ type Palette = import("./lib/color.js").Palette;
 type Judgement = import("./types").Judgement;
 type Chapter = import("./features/course/chapter.js").Chapter;
 
+// Pictures and steps.
+type Point = import("./run/picture/types").Point;
+type Size = import("./run/picture/types").Size;
+type Box = import("./run/picture/types").Box;
+type Colour = import("./run/picture/types").Colour;
+type Picture<V = any> = import("./run/picture/types").Picture<V>;
+type Moment<V = any> = import("./run/picture/types").Moment<V>;
+type Mark = import("./run/picture/types").Mark;
+type MessageLabel = import("./run/picture/types").MessageLabel;
+type Drawing = import("./run/picture/drawing.js").Drawing;
+type Director = import("./run/story/director.js").Director;
+type Story = import("./run/story/director.js").Story;
+type Lesson = import("./run/story/lessons.js").Lesson;
+
 // The exercises.
 type Exercise = import("./features/exercises/format.js").Exercise;
 type Language = import("./features/exercises/format.js").Language;

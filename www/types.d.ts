@@ -172,6 +172,10 @@ export interface Description {
  * `Details`.
  */
 export interface OwnView {
+  /** The pictures, by name. The first one that a run offers is its default. */
+  pictures: Record<string, Picture>;
+  /** Says what a message is and what it carries. The default is the label of its kind. */
+  label?: (message: MessageDetail, moment: Moment) => MessageLabel | undefined;
   /** The shape of each kind of message. The default is a disc. */
   glyphs?: Record<string, MessageLook["glyph"]>;
   /** The ring of each role. The default is a single ring. */

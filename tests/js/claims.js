@@ -19,7 +19,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Frame } from "../../www/run/stage/frame.js";
 import { viewOf } from "../../www/protocols/index.js";
-import { without } from "../../www/run/page/rules.js";
+import { without } from "../../www/run/story/rules.js";
 import { started } from "./modules.js";
 
 /** The number of moments to check in each run. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
-import { without } from "../../www/run/page/rules.js";
+import { without } from "../../www/run/story/rules.js";
 import { loadView, viewOf } from "../../www/protocols/index.js";
 import { parseLine, PhaseMessages, violatedNumber } from "../../www/protocols/pbft/messages.js";
 import { brokenWords } from "../../www/run/broken.js";

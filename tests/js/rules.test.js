@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { bothWays, without } from "../../www/run/page/rules.js";
+import { bothWays, without } from "../../www/run/story/rules.js";
 import { started } from "./modules.js";
 
 const read = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "utf8"));

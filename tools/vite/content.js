@@ -1,5 +1,5 @@
 // A Vite plugin for the files that the page fetches as they are. Released addresses stay, so some differ from the folders in www.
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises } from "../exercises.js";
 import { filesBelow, readJson } from "../files.js";
@@ -65,9 +65,11 @@ function staticFiles() {
       readJson(
         sources[`${folder}/${name}.json`] ?? join(dirname(sources[`${folder}/index.json`]), `${name}.json`),
       );
-    files.set(`${folder}/all.json`, () =>
-      JSON.stringify(read("index").map((/** @type {string} */ name) => ({ name, scenario: read(name) }))),
-    );
+    const lessonOf = (/** @type {string} */ name) => {
+      const steps = join(CONTENT, "steps", protocol, `${name}.json`);
+      return { name, scenario: read(name), guide: existsSync(steps) ? readJson(steps) : undefined };
+    };
+    files.set(`${folder}/all.json`, () => JSON.stringify(read("index").map(lessonOf)));
   }
   return files;
 }

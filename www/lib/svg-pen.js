@@ -114,10 +114,10 @@ export class SvgPen {
 }
 
 /** Formats a number with at most two decimals. @param {number} number */
-const formatNumber = (number) => String(Math.round(number * 100) / 100);
+export const formatNumber = (number) => String(Math.round(number * 100) / 100);
 
 /** Escapes XML's special characters, and removes those that XML forbids. @param {string} text */
-const escaped = (text) =>
+export const escaped = (text) =>
   text
     .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ud800-\udfff\ufffe\uffff]/gu, "")
     .replaceAll("&", "&amp;")

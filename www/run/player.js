@@ -83,6 +83,13 @@ export class Player {
     this.narrates = false;
     /** A factor on the speed, for fast-forward through repeated steps. */
     this.fastForward = 1;
+    /** Playback does not pass this time in one frame, because a step waits there. */
+    this.stop_ms = Infinity;
+    /**
+     * The user's last action, its time, and the positions before and after it.
+     * @type {{ action: Action, now: number, before: number, position: number } | null}
+     */
+    this.acted = null;
     this.ahead = new Ahead();
     /** The length and the end time of the last skipped interval. */
     this.skipped = { ms: 0, to: -1 };
@@ -242,6 +249,7 @@ export class Player {
       this.changed();
     });
     this.dead = "";
+    this.acted = null;
     this.shownTo = 0;
     this.forgetMarks();
     this.jumped();
@@ -305,7 +313,7 @@ export class Player {
    */
   advance(passed) {
     const { position, speed } = this;
-    const rest = this.goesOn ? Infinity : this.until - this.now;
+    const rest = Math.max(0, Math.min(this.stop_ms, this.goesOn ? Infinity : this.until) - this.now);
     this.guard(() => {
       const idle = !this.narrates || speed > IDLE.speed ? 0 : this.ahead.idle(this);
       const over = idle > IDLE.max_ms * speed ? Math.min(idle - IDLE.lead_ms * speed, rest) : 0;
@@ -386,7 +394,7 @@ export class Player {
    */
   apply(action) {
     const sim = this.simulation;
-    const [now, end] = [sim.now_ms, sim.end_ms];
+    const [now, end, before] = [sim.now_ms, sim.end_ms, sim.position];
     const old = this.scenario;
     const isCut = this.attempt(() => sim.apply(action));
     // Keep the old future only if the user has seen some of it.
@@ -400,6 +408,7 @@ export class Player {
     }
     this.branch.scenario = sim.scenario();
     this.branch.touched = true;
+    this.acted = { action, now, before, position: sim.position };
     this.changed();
     return { cut };
   }

@@ -1,6 +1,7 @@
 // The view of a protocol that has none of its own, made from what the protocol says of itself.
 
 import { counted, spaced } from "../../lib/format.js";
+import { cluster } from "./picture.js";
 import { requestKinds } from "./requests.js";
 import { drawState, stateFacts } from "./state.js";
 import { nodeLook, pausedWords, said, subject } from "../common/words.js";
@@ -62,6 +63,7 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       ...stateFacts(detail),
     ],
     question: () => "What led to this?",
+    pictures: { cluster },
     diagramTitle: "State",
     face: "both",
     diagram: drawState,

@@ -1,5 +1,6 @@
 // The versioned key-value store as the page sees it: data in, data out. Only `diagram` draws.
 
+import { cluster } from "../default/picture.js";
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { claims, kvOptions } from "./counts.js";
 import { drawKv } from "./diagram.js";
@@ -38,6 +39,7 @@ export const kv = {
   facts,
   question: ({ glance }) =>
     glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
+  pictures: { cluster },
   diagramTitle: "Store",
   face: "both",
   diagram: drawKv,

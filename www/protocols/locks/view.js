@@ -1,5 +1,6 @@
 // The lock manager as the page sees it: Raft's nodes and messages, with a table of locks on top.
 
+import { cluster } from "../default/picture.js";
 import { counted } from "../../lib/format.js";
 import { drawLocks } from "./diagram.js";
 import { locksHeadline } from "./headline.js";
@@ -23,6 +24,7 @@ export const locks = {
       ],
     ],
   ],
+  pictures: { cluster },
   diagramTitle: "Locks",
   diagram: drawLocks,
   warn: {

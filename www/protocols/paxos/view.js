@@ -1,5 +1,6 @@
 // Paxos as the page sees it: data in, data out. Only `diagram` draws.
 
+import { cluster } from "../default/picture.js";
 import { counted, duration, inMs, listed, nodesListed, shortened } from "../../lib/format.js";
 import {
   answerDots,
@@ -39,6 +40,7 @@ export const paxos = {
   explain,
   facts,
   question,
+  pictures: { cluster },
   diagramTitle: "Ballots",
   face: "both",
   diagramNodes: 31,

@@ -1,5 +1,6 @@
 // PBFT as the page sees it: data in, data out. Only `diagram` draws.
 
+import { cluster } from "../default/picture.js";
 import { capital, counted, duration, listed, nodesListed, peerName } from "../../lib/format.js";
 import { pbftHeadline } from "./headline.js";
 import { drawPhases } from "./phases.js";
@@ -32,6 +33,7 @@ export const pbft = {
   seal,
   question: ({ role }) =>
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
+  pictures: { cluster },
   diagramTitle: "Phases",
   diagram: drawPhases,
   actions: [

@@ -1,5 +1,6 @@
 // Raft as the page sees it: data in, data out. Only `diagram` draws.
 
+import { cluster } from "../default/picture.js";
 import { capital, counted, duration, inMs, listed, nodesListed } from "../../lib/format.js";
 import {
   answerDots,
@@ -35,6 +36,7 @@ export const raft = {
   explain,
   facts,
   question,
+  pictures: { cluster },
   diagramTitle: "Logs",
   face: "both",
   diagram: drawLogs,

@@ -1,5 +1,6 @@
 // The replicated text as the page sees it: data in, data out. Only `diagram` draws.
 
+import { cluster } from "../default/picture.js";
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { fullName } from "../kv/events.js";
 import { COMPARE } from "../common/parts.js";
@@ -24,6 +25,7 @@ export const sequence = {
   explain,
   facts,
   question: () => "What happened here last?",
+  pictures: { cluster },
   diagramTitle: "Text",
   diagram: drawSequence,
   actions: [

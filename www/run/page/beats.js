@@ -3,7 +3,7 @@
 import { byId } from "../../lib/dom.js";
 import { PACES, paceNow } from "../pace.js";
 import { firstWhere } from "../../lib/search.js";
-import { toNews } from "./news.js";
+import { toNews } from "../story/news.js";
 import { drawStory } from "./story.js";
 
 /** Faster than this nobody reads along. */

@@ -4,12 +4,11 @@ import { brokenWords, violationWords } from "../broken.js";
 import { pausedClients } from "../clients.js";
 import { inMs, peerName } from "../../lib/format.js";
 import { openDialog } from "../../lib/dialog.js";
-import { toResponse } from "./news.js";
+import { recentEvents } from "../picture/moment.js";
+import { toResponse } from "../story/news.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
-/** So many events are looked back on. */
-const RECENT = 160;
 
 /**
  * What happens now, and what to watch for.
@@ -26,7 +25,7 @@ export function headlineOf(player, view) {
     now: frame.now,
     nodes: frame.everyNode(),
     cuts: frame.everyCut(),
-    recent: recentOf(player),
+    recent: recentEvents(player),
     inFlight: ({ id, node, at_ms }) =>
       frame
         .everyFlight()
@@ -68,20 +67,6 @@ export function storyOf(player, view) {
     ...story,
     watch: `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`,
   };
-}
-
-/** A cache of the recent events: the next call needs most of them again. */
-let known = { of: -1, from: 0, to: 0, events: /** @type {TraceEvent[]} */ ([]) };
-
-/** @param {Player} player */
-function recentOf({ simulation, position, histories: of }) {
-  const from = Math.max(0, position - RECENT);
-  const isNear = of === known.of && from >= known.from && from <= known.to && position >= known.to;
-  const events = isNear
-    ? [...known.events.slice(from - known.from), ...simulation.trace(known.to, position)]
-    : simulation.trace(from, position);
-  known = { of, from, to: position, events };
-  return events;
 }
 
 /**

@@ -40,7 +40,7 @@ import { Callbacks } from "./callbacks.js";
 import { openOptions } from "./options.js";
 import { ProtocolState } from "./protocol.js";
 import { SpacetimeFace } from "./spacetime.js";
-import { bothWays, without } from "./rules.js";
+import { bothWays, without } from "../story/rules.js";
 import { openingOf } from "./story.js";
 
 /** How often panels and the headline are drawn again while time goes on, in real milliseconds. */

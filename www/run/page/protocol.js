@@ -1,7 +1,7 @@
 // What belongs to one protocol on the page of a run: it stays as it was left while another one is shown.
 
 import { once } from "../../lib/once.js";
-import { Steps } from "../steps.js";
+import { Repeats } from "../story/repeats.js";
 import { loadAdvice } from "../../lib/single-file.js";
 import { Player } from "../player.js";
 import { viewOf } from "../views.js";
@@ -13,7 +13,7 @@ import { protocolInfo } from "../../wasm/simulator.js";
  * @property {string} name
  * @property {Scenario} scenario
  * @property {string} answer to what it asks
- * @property {import("./rules.js").Rule[]} rules
+ * @property {import("../story/rules.js").Rule[]} rules
  */
 
 const NO_CONNECTION = loadAdvice("try again");
@@ -34,7 +34,7 @@ export class ProtocolState {
     /** Which of its rules was turned: left out, or put back; -1 for none. */
     this.turned = -1;
     /** Which of its steps have been shown often enough. */
-    this.steps = new Steps();
+    this.steps = new Repeats();
     /** When something but everyday work was shown last, in virtual milliseconds. */
     this.newsAt = 0;
     /** When the headline was written last while time went on, in real milliseconds. */

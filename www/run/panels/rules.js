@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../lib/dom.js";
 
-/** @typedef {import("../page/rules.js").Rule} Rule */
+/** @typedef {import("../story/rules.js").Rule} Rule */
 
 /** Whether a rule is in force in the run that is shown. @param {RunPage} run @param {Rule} rule @param {number} k */
 const isInForce = ({ current }, { missing = false }, k) => missing === (current.turned === k);

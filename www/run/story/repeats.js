@@ -11,7 +11,7 @@ const SAME_MS = 40;
  * @typedef {{ headline: string, from: number, to: number }} Span
  */
 
-export class Steps {
+export class Repeats {
   constructor() {
     /** Identifies the run that the steps belong to. */
     this.run = "";

@@ -1,0 +1,75 @@
+// The ready scenarios with their steps, played and painted without a browser.
+
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { encloses, grown, overlap } from "../../www/run/picture/geometry.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { paint } from "../../www/run/picture/paint.js";
+import { Player } from "../../www/run/player.js";
+import { Director, scenarioOf } from "../../www/run/story/director.js";
+import { protocolInfo, startRuns } from "../../www/wasm/simulator.js";
+import { started, viewFor } from "./modules.js";
+
+export const PROTOCOLS = readdirSync("www/content/scenarios");
+
+/** The sizes at which the page lays out a picture. The presentation view enlarges its picture. */
+export const SIZES = {
+  laptop: { width: 1232, height: 460 },
+  presented: { width: 800, height: 320 },
+  half: { width: 620, height: 400 },
+  phone: { width: 366, height: 420 },
+};
+
+const read = (path) => JSON.parse(readFileSync(`www/content/${path}.json`, "utf8"));
+
+export function lessonsOf(protocol) {
+  const points = read(`points/${protocol}`);
+  return read(`scenarios/${protocol}/index`).map((name) => ({
+    ...{ name, answer: "", rules: [], ...points[name] },
+    scenario: read(`scenarios/${protocol}/${name}`),
+    guide: existsSync(`www/content/steps/${protocol}/${name}.json`)
+      ? read(`steps/${protocol}/${name}`)
+      : undefined,
+  }));
+}
+
+/** Returns a director whose player has loaded a scenario. */
+export async function directorOf(scenario, lesson = null, rule = -1) {
+  const { protocol } = scenario;
+  await started(protocol);
+  await startRuns(protocol);
+  const fail = (_, error) => {
+    throw error;
+  };
+  const player = new Player(protocolInfo(protocol), {
+    onChange() {},
+    onJump() {},
+    onForgotten() {},
+    onTrouble: fail,
+  });
+  player.load(scenario);
+  const director = new Director(player, await viewFor(protocol));
+  director.begin(lesson, rule);
+  return director;
+}
+
+export const guided = (lesson, rule = -1) => directorOf(scenarioOf(lesson, rule), lesson, rule);
+
+/** Paints the director's current moment. */
+export function painted(director, size, picture = director.picture) {
+  director.player.frame();
+  return paint(director.view, picture, momentOf(director.player, director.story()), size);
+}
+
+/** Lists what is wrong with a drawing. */
+export function faultsOf({ problems, texts, width, height, markup }) {
+  const faults = [...problems];
+  if (/NaN|undefined|Infinity|\[object/.test(Object.values(markup).join("")))
+    faults.push("a value is missing");
+  texts.forEach(({ text, box }, k) => {
+    if (!encloses({ x: -1, y: -1, width: width + 2, height: height + 2 }, box))
+      faults.push(`“${text}” leaves the picture`);
+    for (const other of texts.slice(0, k))
+      if (overlap(grown(box, -0.5), other.box)) faults.push(`“${text}” overlaps “${other.text}”`);
+  });
+  return faults;
+}

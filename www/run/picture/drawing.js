@@ -1,0 +1,225 @@
+// A drawing collects SVG markup in layers, and remembers where its texts and named parts are. It needs no browser.
+
+import { toneOf } from "../../lib/color.js";
+import { iconMarkup } from "../../lib/icons.js";
+import { escaped, formatNumber as n } from "../../lib/svg-pen.js";
+import { between, boxAround, centreOf, distance, grown, straight } from "./geometry.js";
+import { fitText, textWidth } from "./measure.js";
+
+/** @typedef {import("./geometry.js").Curve} Curve */
+/** @typedef {(typeof LAYERS)[number]} Layer */
+/** @typedef {{ fill?: Colour, stroke?: Colour, width?: number, dash?: string, opacity?: number, radius?: number }} Style */
+
+/**
+ * @typedef {object} TextStyle
+ * @property {number} [size] at least TEXT_MIN
+ * @property {boolean} [bold]
+ * @property {Colour} [colour]
+ * @property {"start" | "middle" | "end"} [align]
+ * @property {number} [room] the maximum width; longer text is shortened
+ * @property {boolean} [halo] whether the text hides lines that pass behind it
+ */
+
+/** @typedef {"solid" | "open" | "dashed" | "struck" | "empty"} CellLook */
+
+/**
+ * Words that `paint` places in free space beside a box. The first line is bold.
+ * @typedef {{ text: string, near: Box, colour?: Colour, optional?: boolean }} Note
+ */
+
+/** From the back to the front. `live` is for the few shapes that change with every frame, such as timers. */
+export const LAYERS = /** @type {const} */ (["bands", "lines", "cards", "live", "messages", "notes"]);
+/** The smallest font size. The presentation view enlarges it to 20 pixels. */
+export const TEXT_MIN = 13;
+const ARROW_LENGTH = 10;
+
+/** The colour of a term, a ballot, a view or any other number from 1 on. @param {number} number @returns {Colour} */
+export const colourOf = (number) => (number > 0 ? `t${toneOf(number)}` : "soft");
+
+/** @param {Style} style */
+function attributesOf({ fill, stroke, width = 1.5, dash, opacity }) {
+  return (
+    (fill ? ` fill="var(--${fill})"` : ` fill="none"`) +
+    (stroke ? ` stroke="var(--${stroke})" stroke-width="${width}"` : "") +
+    (dash ? ` stroke-dasharray="${dash}"` : "") +
+    (opacity === undefined ? "" : ` opacity="${opacity}"`)
+  );
+}
+
+/** A point in the syntax of a path. @param {Point} point */
+export const xy = ({ x, y }) => `${n(x)} ${n(y)}`;
+
+export class Drawing {
+  /**
+   * @param {Size} size in pixels
+   * @param {(name: string, box: Box) => Box} [ease] lets a box glide to a new place over several frames
+   */
+  constructor({ width, height }, ease = (_, box) => box) {
+    this.width = width;
+    this.height = height;
+    this.ease = ease;
+    /** The room for the picture. The margin keeps outlines in sight. */
+    this.area = grown({ x: 0, y: 0, width, height }, -6);
+    this.markup = /** @type {Record<Layer, string>} */ (Object.fromEntries(LAYERS.map((name) => [name, ""])));
+    /** @type {Layer} */
+    this.layer = "cards";
+    /** @type {{ text: string, size: number, box: Box }[]} */
+    this.texts = [];
+    /** The boxes that notes and message labels must not cover. @type {Box[]} */
+    this.taken = [];
+    /** Points on lines. Notes avoid them if they can. @type {Point[]} */
+    this.linePoints = [];
+    /** The things that a step can mark. Messages travel between the parts "node N" and "client N". @type {Map<string, Box>} */
+    this.parts = new Map();
+    /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
+    this.ports = new Map();
+    /** @type {Note[]} */
+    this.notes = [];
+    /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */
+    this.key = [];
+    /** The walls of a partition. @type {Curve[]} */
+    this.walls = [];
+    /** The broken links that a click mends. @type {{ box: Box, label: string, action: Action }[]} */
+    this.breaks = [];
+    /** The drawn messages. `label` is empty for a dot. @type {{ id: number, box: Box, label: string }[]} */
+    this.messages = [];
+    /** A picture that draws the messages itself sets this to false. */
+    this.wantsMessages = true;
+    /** What a step asked for and the picture could not show. A test requires that there is nothing. @type {string[]} */
+    this.problems = [];
+  }
+
+  /** Whether the picture is higher than it is wide, or as narrow as a phone. */
+  get isNarrow() {
+    return this.width < 520 || this.width < this.height;
+  }
+
+  /** Draws on another layer than "cards". @template T @param {Layer} layer @param {() => T} draw */
+  on(layer, draw) {
+    const before = this.layer;
+    this.layer = layer;
+    const result = draw();
+    this.layer = before;
+    return result;
+  }
+
+  /** Draws translucent shapes that do not darken each other. @param {number} opacity @param {() => void} draw */
+  faded(opacity, draw) {
+    this.markup[this.layer] += `<g opacity="${opacity}">`;
+    draw();
+    this.markup[this.layer] += "</g>";
+  }
+
+  /** Names a box, so that a step can mark it. @param {string} name @param {Box} box */
+  part(name, box) {
+    this.parts.set(name, box);
+    return box;
+  }
+
+  /** Keeps notes and message labels off a box. @param {Box} box */
+  take(box) {
+    this.taken.push(box);
+    return box;
+  }
+
+  /** @param {string} text lines are separated by "\n" @param {Box} near @param {Omit<Note, "text" | "near">} [how] */
+  note(text, near, how) {
+    this.notes.push({ text, near, ...how });
+  }
+
+  /** @param {Box} box @param {Style} style */
+  rect({ x, y, width, height }, style) {
+    const size = `width="${n(Math.max(0, width))}" height="${n(Math.max(0, height))}"`;
+    this.markup[this.layer] +=
+      `<rect x="${n(x)}" y="${n(y)}" ${size} rx="${n(style.radius ?? 6)}"${attributesOf(style)}/>`;
+  }
+
+  /** @param {Point} centre @param {number} radius @param {Style} style */
+  circle({ x, y }, radius, style) {
+    this.markup[this.layer] += `<circle cx="${n(x)}" cy="${n(y)}" r="${n(radius)}"${attributesOf(style)}/>`;
+  }
+
+  /** @param {string} data in the syntax of SVG @param {Style} style */
+  path(data, style) {
+    this.markup[this.layer] += `<path d="${data}"${attributesOf(style)}/>`;
+  }
+
+  /** @param {Point} from @param {Point} to @param {Style & { arrow?: boolean }} style */
+  line(from, to, style) {
+    this.curve(straight(from, to), style);
+  }
+
+  /** @param {Curve} curve @param {Style & { arrow?: boolean }} style */
+  curve([from, control, to], style) {
+    const length = distance(control, to);
+    const hasArrow = style.arrow && length > 0;
+    const end = hasArrow ? between(to, control, ARROW_LENGTH / length) : to;
+    this.path(`M${xy(from)}Q${xy(control)} ${xy(end)}`, style);
+    if (!hasArrow) return;
+    const [dx, dy] = [(to.y - end.y) / 2, (end.x - to.x) / 2];
+    const corners = [1, -1].map((side) => xy({ x: end.x + side * dx, y: end.y + side * dy }));
+    this.path(`M${xy(to)}L${corners.join("L")}Z`, { fill: style.stroke, opacity: style.opacity });
+  }
+
+  /** @param {import("../../lib/icons.js").Icon} icon @param {Point} centre @param {number} size @param {Colour} colour */
+  icon(icon, { x, y }, size, colour) {
+    const place = `translate(${xy({ x: x - size / 2, y: y - size / 2 })}) scale(${n(size / 24)})`;
+    const style = attributesOf({ stroke: colour, width: 2.5 });
+    this.markup[this.layer] +=
+      `<g transform="${place}"${style} stroke-linecap="round" stroke-linejoin="round">${iconMarkup(icon)}</g>`;
+  }
+
+  /**
+   * Draws one line of text, and returns its box.
+   * @param {string | string[]} texts of a list, the first one that fits into `room`
+   * @param {Point} at `y` is the middle of the line
+   * @param {TextStyle} [style]
+   */
+  text(
+    texts,
+    { x, y },
+    { size = 14, bold = false, colour = "ink", align = "start", room = Infinity, halo } = {},
+  ) {
+    const px = Math.max(TEXT_MIN, size);
+    const text = fitText(texts, room, px, bold);
+    const width = textWidth(text, px, bold);
+    const box = { x: x - width * { start: 0, middle: 0.5, end: 1 }[align], y: y - px / 2, width, height: px };
+    if (text.trim() === "") return box;
+    const font = `font-size="${n(px)}"${bold ? ' font-weight="600"' : ""} text-anchor="${align}"`;
+    const outline = halo
+      ? ' stroke="var(--paper)" stroke-width="4" stroke-linejoin="round" paint-order="stroke"'
+      : "";
+    this.markup[this.layer] +=
+      `<text x="${n(x)}" y="${n(y + 0.36 * px)}" ${font} fill="var(--${colour})"${outline}>${escaped(text)}</text>`;
+    this.texts.push({ text, size: px, box });
+    return this.take(box);
+  }
+
+  /**
+   * Draws a value in a small box: a log entry, a vote, a counter of a vector.
+   * @param {Box} box
+   * @param {string | string[]} text
+   * @param {{ colour?: Colour, look?: CellLook, size?: number }} [style]
+   */
+  cell(box, text, { colour = "soft", look = "solid", size = Math.min(22, box.height * 0.52) } = {}) {
+    const radius = Math.min(7, box.height / 4, box.width / 4);
+    const inner = grown(box, -0.75);
+    if (look === "solid") this.rect(box, { fill: colour, radius });
+    else if (look === "empty") this.rect(box, { fill: "grid", radius });
+    else
+      this.rect(inner, { fill: "panel", stroke: colour, radius, dash: look === "open" ? undefined : "4 3" });
+    const style = { size, bold: true, colour: look === "solid" ? "on" : colour, room: box.width - 3 };
+    this.text(text, centreOf(box), { ...style, align: "middle" });
+    const [left, bottom] = [box.x, box.y + box.height];
+    if (look === "struck")
+      this.line({ x: left, y: bottom }, { x: left + box.width, y: box.y }, { stroke: "bad", width: 2 });
+    return this.take(box);
+  }
+
+  /** Draws the cross of something that is lost or cut. @param {Point} centre @param {number} [half] */
+  cross({ x, y }, half = 6) {
+    const data = `M${xy({ x: x - half, y: y - half })}l${2 * half} ${2 * half}m0 ${-2 * half}l${-2 * half} ${2 * half}`;
+    this.path(data, { stroke: "bad", width: 2.5 });
+    return boxAround({ x, y }, { width: 2 * half, height: 2 * half });
+  }
+}

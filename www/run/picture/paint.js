@@ -1,0 +1,38 @@
+// Paints one moment of a run: the protocol's picture, and on it what all pictures share.
+
+import { drawCuts } from "./cuts.js";
+import { Drawing } from "./drawing.js";
+import { drawKey, drawMarks, drawNotes } from "./marks.js";
+import { drawMessages } from "./messages.js";
+
+/** The pictures that a run with these options offers. @param {View} view @param {ProtocolOptions} [options] */
+export const picturesOf = (view, options = {}) =>
+  Object.entries(view.pictures).filter(([, picture]) => picture.when?.(options) ?? true);
+
+/** Returns the name of a picture that the run offers: the wanted one, or else the first. @param {View} view @param {ProtocolOptions | undefined} options @param {string} [wanted] */
+export function pictureName(view, options, wanted) {
+  const offered = picturesOf(view, options);
+  return (offered.find(([name]) => name === wanted) ?? offered[0])[0];
+}
+
+/**
+ * @param {View} view
+ * @param {string | undefined} picture its name
+ * @param {Moment} moment
+ * @param {Size} size
+ * @param {{ ease?: Drawing["ease"], entrance?: number }} [motion]
+ */
+export function paint(view, picture, moment, size, { ease, entrance = 1 } = {}) {
+  const drawing = new Drawing(size, ease);
+  view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
+  if (drawing.wantsMessages) drawCuts(drawing, moment);
+  drawMarks(drawing, moment);
+  const drawLabels = drawing.wantsMessages ? drawMessages(drawing, moment, view, entrance) : () => {};
+  drawNotes(drawing, false);
+  // Moving labels come last, so that nothing jumps aside for them.
+  if (moment.isStill) drawLabels();
+  drawNotes(drawing, true);
+  drawKey(drawing);
+  if (!moment.isStill) drawLabels();
+  return drawing;
+}

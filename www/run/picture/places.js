@@ -1,0 +1,89 @@
+// Finds free space in a drawing.
+
+import { boxAround, centreOf, clamp, contains, gapBetween, grown, overlap } from "./geometry.js";
+
+/** The space that stays free around a placed box, in pixels. */
+const MARGIN = 4;
+/** The distance between the candidates of a search, in pixels. */
+const STEP = 12;
+/** A line through a box counts as this much distance, in pixels. */
+const LINE_COST = 120;
+/** How far the first search reaches from its target, in pixels. */
+const NEARBY = 60;
+
+/** Whether a box is inside the picture and covers nothing. @param {Drawing} drawing @param {Box} box */
+export function isFree({ width, height, taken }, box) {
+  if (box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height) return false;
+  const padded = grown(box, MARGIN);
+  return !taken.some((other) => overlap(padded, other));
+}
+
+/**
+ * Returns the free box that is nearest to a target, or null.
+ * @template {Size} Shape
+ * @param {Drawing} drawing
+ * @param {Shape[]} shapes the alternatives, best first
+ * @param {Box} near
+ * @param {number} [reach] the maximum distance from the target
+ * @returns {(Shape & Box) | null}
+ */
+export function findPlace(drawing, shapes, near, reach = Infinity) {
+  for (const radius of reach > NEARBY ? [NEARBY, reach] : [reach]) {
+    const found = shapes.flatMap((shape, rank) => {
+      const place = search(drawing, shape, near, radius);
+      return place ? [{ box: { ...shape, ...place.box }, cost: place.cost + rank * NEARBY * 2 }] : [];
+    });
+    if (found.length > 0) return found.reduce((best, next) => (next.cost < best.cost ? next : best)).box;
+  }
+  return null;
+}
+
+/** @param {Drawing} drawing @param {Size} size @param {Box} near @param {number} radius */
+function search(drawing, size, near, radius) {
+  const { area, linePoints } = drawing;
+  const target = centreOf(near);
+  const xs = candidates(
+    target.x,
+    (near.width + size.width) / 2,
+    radius,
+    area.x + size.width / 2,
+    area.x + area.width - size.width / 2,
+  );
+  const ys = candidates(
+    target.y,
+    (near.height + size.height) / 2,
+    radius,
+    area.y + size.height / 2,
+    area.y + area.height - size.height / 2,
+  );
+  /** @type {{ box: Box, cost: number } | null} */
+  let best = null;
+  for (const y of ys)
+    for (const x of xs) {
+      const box = boxAround({ x, y }, size);
+      const gap = gapBetween(box, near);
+      let cost = gap + 0.15 * Math.min(Math.abs(x - target.x), Math.abs(y - target.y) * 2);
+      if (gap > radius || cost >= (best?.cost ?? Infinity) || !isFree(drawing, box)) continue;
+      const padded = grown(box, MARGIN);
+      if (linePoints.some((point) => contains(padded, point))) cost += LINE_COST;
+      if (cost < (best?.cost ?? Infinity)) best = { box, cost };
+    }
+  return best;
+}
+
+/**
+ * The centres to try on one axis: in line with the target, just beside it, and on a grid.
+ * @param {number} middle of the target
+ * @param {number} touching the distance at which the two boxes touch
+ * @param {number} radius
+ * @param {number} low
+ * @param {number} high
+ */
+function candidates(middle, touching, radius, low, high) {
+  if (low > high) return [];
+  const beside = touching + 2 * MARGIN;
+  const all = [middle, middle - beside, middle + beside].map((value) => clamp(value, low, high));
+  const last = Math.min(high, middle + touching + radius);
+  for (let value = Math.max(low, middle - touching - radius); value <= last; value += STEP) all.push(value);
+  return all;
+}

@@ -1,0 +1,75 @@
+// The way of a message from one card to another: a straight line, or an arc around the cards in between.
+
+import { between, centreOf, contains, distance, exitOf, grown, pointsAlong, straight } from "./geometry.js";
+
+/** @typedef {import("./geometry.js").Curve} Curve */
+
+/** The two directions of a link lie this far from its middle, in pixels. */
+const LANE = 9;
+/** A shorter line has no room for a label, so an arc is better. */
+const LENGTH_MIN = 70;
+/** Among more cards than this, all routes are straight. */
+const ARCS_UP_TO = 14;
+
+/** @type {WeakMap<Drawing, Map<string, Curve | null>>} */
+const known = new WeakMap();
+
+/** The name of the part at one end of a flight. Clients have negative numbers. @param {number} end */
+export const endName = (end) => (end < 0 ? `client ${-end - 1}` : `node ${end}`);
+
+/** Returns the route between two parts, or null if one is not drawn. @param {Drawing} drawing @param {string} from @param {string} to */
+export function routeOf(drawing, from, to) {
+  const routes = known.get(drawing) ?? new Map();
+  known.set(drawing, routes);
+  const key = `${from}>${to}`;
+  if (!routes.has(key)) routes.set(key, findRoute(drawing, from, to));
+  return /** @type {Curve | null} */ (routes.get(key));
+}
+
+/** @param {Drawing} drawing @param {string} from @param {string} to @returns {Curve | null} */
+function findRoute(drawing, from, to) {
+  const [a, b] = [from, to].map((name) => drawing.ports.get(name) ?? drawing.parts.get(name));
+  if (!a || !b || a === b) return null;
+  const direct = line(a, b);
+  if (drawing.parts.has(`node ${ARCS_UP_TO}`)) return direct;
+  const cards = [...drawing.parts].flatMap(([name, box]) =>
+    /^(node|client) \d+$/.test(name) ? [grown(box, -1)] : [],
+  );
+  const hiddenLength = (/** @type {Curve} */ curve) =>
+    pointsAlong(curve).filter(
+      (point) => !contains(drawing.area, point) || cards.some((card) => contains(card, point)),
+    ).length;
+  if (distance(direct[0], direct[2]) >= LENGTH_MIN && hiddenLength(direct) === 0) return direct;
+  const curves = [...arcs(a, b), direct];
+  const costs = curves.map(hiddenLength);
+  return curves[costs.indexOf(Math.min(...costs))];
+}
+
+/** @param {Box} a @param {Box} b */
+function line(a, b) {
+  const [p, q] = [centreOf(a), centreOf(b)];
+  const lane = Math.min(LANE, a.height / 4, b.height / 4, a.width / 4, b.width / 4) / (distance(p, q) || 1);
+  const [start, end] = [p, q].map(({ x, y }) => ({ x: x + (p.y - q.y) * lane, y: y + (q.x - p.x) * lane }));
+  return straight(exitOf(grown(a, 2), start, end), exitOf(grown(b, 3), end, start));
+}
+
+/** Arcs on both sides of the direct line. The two directions of a link prefer opposite sides. @param {Box} a @param {Box} b */
+function arcs(a, b) {
+  const [p, q] = [centreOf(a), centreOf(b)];
+  const length = distance(p, q) || 1;
+  const normal = { x: (q.y - p.y) / length, y: (p.x - q.x) / length };
+  const step = (/** @type {Point} */ { x, y }, /** @type {number} */ far) => ({
+    x: x + normal.x * far,
+    y: y + normal.y * far,
+  });
+  const reach = 56 + length * 0.14;
+  return [1, -1, 0.5, -0.5].map((side) => {
+    const [start, end] = [a, b].map((box) =>
+      exitOf(grown(box, 2), centreOf(box), step(centreOf(box), side * 1e4)),
+    );
+    // An arc leaves and arrives a little off the middle, so that arrivals and departures stay apart.
+    const inset = Math.min(0.2, 10 / length);
+    const control = step(between(start, end, 0.5), side * reach);
+    return /** @type {Curve} */ ([between(start, end, inset), control, between(end, start, inset)]);
+  });
+}

@@ -1,0 +1,47 @@
+// Fetches the ready scenarios of a protocol, with their steps and rules.
+
+import { once } from "../../lib/once.js";
+import { loadAdvice } from "../../lib/single-file.js";
+import { TITLES } from "../titles.js";
+
+/**
+ * A ready scenario, with what it teaches.
+ * @typedef {object} Lesson
+ * @property {string} name
+ * @property {Scenario} scenario
+ * @property {string} answer the recap: what the run shows
+ * @property {import("./rules.js").Rule[]} rules
+ * @property {import("../picture/types").Guide} [guide]
+ */
+
+/** @type {Map<string, () => Promise<Lesson[]>>} */
+const loaders = new Map();
+
+/** Fetches them once. After a failure, the next call tries again. @param {string} protocol */
+export function lessonsOf(protocol) {
+  const load = loaders.get(protocol) ?? once(() => readLessons(protocol));
+  loaders.set(protocol, load);
+  return load();
+}
+
+/** @param {string} protocol @returns {Promise<Lesson[]>} */
+async function readLessons(protocol) {
+  const failure = (/** @type {string} */ why) => (/** @type {unknown} */ cause) =>
+    Promise.reject(new Error(`The scenarios of ${TITLES[protocol]} could not be loaded. ${why}`, { cause }));
+  const noConnection = failure(loadAdvice("try again"));
+  const read = async (/** @type {string} */ name) => {
+    const path = `${name}.json`;
+    const response = await fetch(new URL(path, document.baseURI)).catch(noConnection);
+    const fault = response.status === 404 ? "is missing" : `was refused with status ${response.status}`;
+    if (!response.ok) return failure(`The file ${path} ${fault}.`)(response);
+    const text = await response.text().catch(noConnection);
+    try {
+      return JSON.parse(text);
+    } catch (cause) {
+      return failure(`The file ${path} is not valid JSON.`)(cause);
+    }
+  };
+  /** @type {[Pick<Lesson, "name" | "scenario" | "guide">[], Record<string, Partial<Lesson>>]} */
+  const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
+  return all.map((lesson) => ({ answer: "", rules: [], ...points[lesson.name], ...lesson }));
+}
