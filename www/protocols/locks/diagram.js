@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from "../../lib/dom.js";
 import { drawFitting } from "../common/fit.js";
-import { speaker, LockEvents } from "./events.js";
+import { beliefsOf, speaker, LockEvents } from "./events.js";
 import { drawTable } from "./table.js";
 import { drawWaits } from "./waits.js";
 import { drawLogs } from "../raft/log.js";
@@ -35,7 +35,7 @@ export function drawLocks(host, data) {
   const { callbacks } = data;
   events.read(data);
   const node = speaker(data.nodes);
-  const beliefs = events.beliefs(data.position, callbacks.options.mutant === "lease_from_answer");
+  const beliefs = beliefsOf(events.points, data.position, callbacks.options.mutant === "lease_from_answer");
   const beside = host.clientWidth >= BESIDE;
   const width = Math.max(200, beside ? host.clientWidth * 0.46 : host.clientWidth - 2);
   const height = Math.max(150, Math.min(width, beside ? host.clientHeight - 90 : host.clientHeight * 0.4));

@@ -11,7 +11,7 @@ import { Follower } from "../common/follow.js";
 
 /**
  * Something that happened: a fact of the table of locks, or something that a client asked or heard.
- * @typedef {object} Point
+ * @typedef {object} LockPoint
  * @property {number} id its event
  * @property {number} at
  * @property {string} kind "fact", "asked", "heard", "pause" or "resume"
@@ -46,7 +46,7 @@ export function lockFact({ kind, fact }) {
 export class LockEvents extends Follower {
   constructor() {
     super(LOOK_BACK);
-    /** @type {Point[]} in order */
+    /** @type {LockPoint[]} in order */
     this.points = [];
   }
 
@@ -68,35 +68,36 @@ export class LockEvents extends Follower {
    * @param {(fact: Facts[Name]) => boolean} [which]
    */
   last(name, position, which = () => true) {
-    const points = /** @type {(Point & { fact: Facts[Name] })[]} */ (this.points);
+    const points = /** @type {(LockPoint & { fact: Facts[Name] })[]} */ (this.points);
     return points.findLast(
       (point) => point.id < position && point.kind === "fact" && point.name === name && which(point.fact),
     );
   }
+}
 
-  /**
-   * What each client believes after so many events.
-   * @param {number} position
-   * @param {boolean} fromAnswer whether it counts from the answer, as one mutant does
-   */
-  beliefs(position, fromAnswer = false) {
-    /** @type {Map<number, Belief & { asked: number }>} */
-    const all = new Map();
-    for (const { id, at, kind, client, fact } of this.points) {
-      if (id >= position) break;
-      if (kind === "fact") continue;
-      const of = all.get(client) ?? { holds: new Map(), from: null, gives: "", paused: false, asked: at };
-      all.set(client, of);
-      if (kind === "asked") {
-        of.asked = at;
-        of.gives = /** @type {OneOf<import("../../pkg/types.js").LockOp>} */ (fact).release?.[0] ?? "";
-      } else if (kind === "heard") {
-        of.gives = "";
-        hear(of, /** @type {Result} */ (fact ?? {}), fromAnswer ? at : of.asked);
-      } else of.paused = kind === "pause";
-    }
-    return all;
+/**
+ * What each client believes after so many events.
+ * @param {LockPoint[]} points
+ * @param {number} position
+ * @param {boolean} fromAnswer whether it counts from the answer, as one mutant does
+ */
+export function beliefsOf(points, position, fromAnswer = false) {
+  /** @type {Map<number, Belief & { asked: number }>} */
+  const all = new Map();
+  for (const { id, at, kind, client, fact } of points) {
+    if (id >= position) break;
+    if (kind === "fact") continue;
+    const of = all.get(client) ?? { holds: new Map(), from: null, gives: "", paused: false, asked: at };
+    all.set(client, of);
+    if (kind === "asked") {
+      of.asked = at;
+      of.gives = /** @type {OneOf<import("../../pkg/types.js").LockOp>} */ (fact).release?.[0] ?? "";
+    } else if (kind === "heard") {
+      of.gives = "";
+      hear(of, /** @type {Result} */ (fact ?? {}), fromAnswer ? at : of.asked);
+    } else of.paused = kind === "pause";
   }
+  return all;
 }
 
 /** After these refusals a client knows that it holds nothing. */
@@ -115,8 +116,8 @@ function hear(of, { granted, renewed, released, refused }, from) {
   for (const [lock, token] of of.holds) if (token < newest) of.holds.delete(lock);
 }
 
-/** @param {TraceEvent} event @returns {Point | null} */
-function pointOf(event) {
+/** @param {TraceEvent} event @returns {LockPoint | null} */
+export function pointOf(event) {
   const { id, at_ms: at, kind, name, data } = event;
   const client = event.client ?? -1;
   const reported = lockFact(event);

@@ -1,9 +1,12 @@
 // The lock manager as the page sees it: Raft's nodes and messages, with a table of locks on top.
 
-import { cluster } from "../default/picture.js";
 import { counted } from "../../lib/format.js";
 import { drawLocks } from "./diagram.js";
 import { locksHeadline } from "./headline.js";
+import { label } from "./labels.js";
+import { leasesPicture } from "./leases-picture.js";
+import { locksPicture } from "./locks-picture.js";
+import { waitsPicture } from "./waits-picture.js";
 import { raft } from "../raft/view.js";
 
 /** @typedef {import("./events.js").LocksNode} LocksNode */
@@ -24,7 +27,8 @@ export const locks = {
       ],
     ],
   ],
-  pictures: { cluster },
+  pictures: { locks: locksPicture, waits: waitsPicture, leases: leasesPicture },
+  label,
   diagramTitle: "Locks",
   diagram: drawLocks,
   warn: {

@@ -1,0 +1,300 @@
+// The picture "Locks": each lock is a box with its holders. Its storage stands on one side, and its queue on the other.
+
+import { Database, Lock, LockOpen } from "lucide";
+import { colourOf } from "../../run/picture/drawing.js";
+import { boundsOf, boxAround, centreOf, clamp, grown, rowsOf } from "../../run/picture/geometry.js";
+import { drawClientCards } from "./client-cards.js";
+import { leaseOf } from "./events.js";
+import { factsOf, lockNames, sceneOf } from "./scene.js";
+import { drawService, serviceSize } from "./service.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./client-cards.js").ClientCard} ClientCard */
+/** @typedef {import("../../pkg/types.js").LockView} LockView */
+
+/** @param {number[][]} pairs @returns {Size[]} */
+const sizesOf = (...pairs) => pairs.map(([width, height]) => ({ width, height }));
+const HOLDER_SIZES = sizesOf([200, 122], [150, 106], [124, 48], [92, 46], [72, 46], [72, 28]);
+const WAITER_SIZES = sizesOf([136, 60], [112, 50], [84, 46], [70, 46], [70, 28]);
+const IDLE_SIZES = sizesOf([140, 46], [104, 46], [72, 28]);
+const ROW = { min: 54, tall: 110, max: 250 };
+const HEAD = 38;
+/** The room for an arrow between two boxes. */
+const LINK = 40;
+/** How long the storage shows a rejected write, in virtual milliseconds. */
+const REJECTED_MS = 400;
+
+/** @type {Picture<import("./events.js").LocksNode["view"]>} */
+export const locksPicture = {
+  title: "Locks",
+  draw(drawing, moment) {
+    const scene = sceneOf(moment);
+    const { area } = drawing;
+    const size = serviceSize(drawing, scene, true);
+    const bottom = area.y + area.height;
+    const isBeside = area.width - size.width >= 160;
+    const foot = isBeside ? Math.max(size.height, 46) : size.height;
+    const strip = { ...size, x: area.x + area.width - size.width, y: bottom - (foot + size.height) / 2 };
+    drawService(drawing, scene, strip);
+    const idle = isBeside
+      ? { x: area.x, y: bottom - foot, width: area.width - size.width - 20, height: foot }
+      : { ...area, y: bottom - foot - 56, height: 46 };
+    const gap = area.height > 420 ? 44 : 12;
+    drawLocks(drawing, scene, { ...area, height: idle.y - area.y - gap });
+    const rest = scene.clients.filter((id) => !drawing.parts.has(`client ${id}`));
+    const cards = rest.map((client) => ({ client, role: idleRole(scene, client) }));
+    drawClientCards(drawing, scene, cards, idle, { sizes: IDLE_SIZES });
+  },
+};
+
+/** What a client does that is neither a holder nor in a queue. @param {Scene} scene @param {number} id */
+function idleRole({ points, table }, id) {
+  const last = points.findLast(({ client, kind }) => client === id && (kind === "asked" || kind === "heard"));
+  if (last?.kind === "asked") return ["Awaits a response", "Has asked"];
+  if (table.sessions.some(({ client, expired }) => client === id && expired))
+    return ["Session expired", "Expired"];
+  return table.locks.some(({ holders }) => holders.some(({ client }) => client === id))
+    ? "Holder"
+    : "Holds no lock";
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {Box} area */
+function drawLocks(drawing, scene, area) {
+  const names = lockNames(scene, Math.max(1, Math.floor((area.height - 16) / ROW.min)));
+  if (names.length === 0 || !scene.node) {
+    const text = scene.node ? "No client holds a lock" : "All nodes are down";
+    drawing.icon(LockOpen, { x: centreOf(area).x, y: centreOf(area).y - 28 }, 32, "mark");
+    return drawing.text(
+      text,
+      { ...centreOf(area), y: centreOf(area).y + 12 },
+      { size: 18, colour: "soft", align: "middle" },
+    );
+  }
+  const more = scene.table.lock_count - names.length;
+  const rows = rowsOf({ ...area, height: area.height - (more > 0 ? 18 : 0) }, names.length, 8);
+  if (more > 0)
+    drawing.text(
+      `${more} more held`,
+      { x: area.x, y: area.y + area.height - 6 },
+      { size: 13, colour: "soft" },
+    );
+  names.forEach((name, k) => {
+    const free = { name, holders: [], queue: [], waiting: 0 };
+    drawRow(drawing, scene, scene.table.locks.find((lock) => lock.name === name) ?? free, rows[k]);
+  });
+}
+
+/** Divides a row among the storage, the lock and the rest. @param {Drawing} drawing @param {Box} row @param {boolean} hasStorage */
+function columnsOfRow(drawing, row, hasStorage) {
+  if (drawing.isNarrow && row.height >= 200) {
+    const top = { ...row, height: Math.min(164, row.height - 80) };
+    const indent = hasStorage ? 112 + LINK / 2 : 0;
+    return {
+      storage: hasStorage ? { ...top, width: 112 } : null,
+      lock: { ...top, x: row.x + indent, width: row.width - indent },
+      rest: { ...row, y: row.y + top.height + 8, height: row.height - top.height - 8 },
+    };
+  }
+  const box = boxAround(centreOf(row), { width: row.width, height: Math.min(row.height, ROW.max) });
+  const storage =
+    hasStorage && !drawing.isNarrow ? { ...box, width: clamp(box.width * 0.16, 116, 200) } : null;
+  const x = storage ? box.x + storage.width + LINK : box.x + (box.width > 1000 ? box.width * 0.12 : 0);
+  const width = Math.max(box.height < ROW.tall ? 190 : 176, box.width * 0.26);
+  const start = x + width + (drawing.isNarrow ? LINK / 2 : LINK);
+  return {
+    storage,
+    lock: { ...box, x, width },
+    rest: { ...box, x: start, width: box.x + box.width - start },
+  };
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} row */
+function drawRow(drawing, scene, lock, row) {
+  const boxes = columnsOfRow(drawing, row, scene.table.resources.length > 0);
+  const believers = believersOf(drawing, scene, lock);
+  drawLock(drawing, scene, lock, boxes.lock);
+  if (boxes.storage) {
+    const { x, y, width, height } = boxes.storage;
+    drawStorage(drawing, scene, lock.name, boxes.storage);
+    drawing.line(
+      { x: boxes.lock.x, y: y + height / 2 },
+      { x: x + width, y: y + height / 2 },
+      { stroke: "mark", width: 2 },
+    );
+  }
+  let { rest } = boxes;
+  if (believers.length > 0) {
+    const width = Math.min(rest.width / (lock.waiting > 0 ? 2 : 1), 200);
+    drawClientCards(drawing, scene, believers, { ...rest, width }, { sizes: HOLDER_SIZES });
+    rest = { ...rest, x: rest.x + width + 12, width: rest.width - width - 12 };
+  }
+  const hasArrow = believers.length === 0 && rest.y === boxes.lock.y;
+  drawQueue(drawing, scene, lock, rest, hasArrow ? boxes.lock : null);
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box */
+function drawLock(drawing, scene, { name, holders }, box) {
+  const isTall = box.height >= ROW.tall;
+  const isFree = holders.length === 0;
+  drawing.rect(drawing.take(drawing.part(`lock ${name}`, box)), {
+    fill: "grid",
+    stroke: isFree ? "mark" : "ink",
+    width: 2,
+    radius: 14,
+  });
+  const mode = isFree ? "free" : holders[0].mode;
+  const y = isTall ? box.y + HEAD / 2 + 2 : centreOf(box).y - 9;
+  const style = { size: isTall && box.width > 240 ? 20 : 15, bold: true };
+  if (isTall) drawing.icon(isFree ? LockOpen : Lock, { x: box.x + 21, y }, 18, "ink");
+  const x = box.x + (isTall ? 36 : 10);
+  drawing.text(`Lock ${name}`, { x, y }, { ...style, room: isTall ? box.width - 118 : 70 });
+  if (isTall)
+    drawing.text(mode, { x: box.x + box.width - 12, y }, { size: 15, colour: "soft", align: "end" });
+  else drawing.text(mode, { x, y: y + 18 }, { size: 13, colour: "soft" });
+  const inside = isTall
+    ? grown({ ...box, y: box.y + HEAD - 4, height: box.height - HEAD }, -8, -3)
+    : grown({ ...box, x: box.x + 78, width: box.width - 78 }, -4, -3);
+  const cards = holders.map(({ client, token, count }) => ({
+    client,
+    part: `holder ${name} ${client}`,
+    colour: colourOf(token),
+    role:
+      count > 1
+        ? [`Holds it ${count} times`, `${count} times`]
+        : holders.length === 1 && inside.height >= 106
+          ? "Holder"
+          : `Token ${token}`,
+    drawBody: (/** @type {Box} */ body) => drawGrant(drawing, token, body, serviceLease(scene, client)),
+  }));
+  drawClientCards(drawing, scene, cards, inside, { sizes: HOLDER_SIZES, isCentred: true });
+}
+
+/** @param {Scene} scene @param {number} client */
+function leaseIn({ node, beliefs, moment: { now, options, scenario } }, client) {
+  return node && leaseOf(node, client, beliefs.get(client), now, options, scenario.script);
+}
+
+/** The lease as the leader counts it. @param {Scene} scene @param {number} client */
+function serviceLease(scene, client) {
+  const { truth = null, ttl = 1 } = leaseIn(scene, client) ?? {};
+  if (truth === null)
+    return { share: 0, texts: [scene.node?.view.dials ? "Lease starts" : "No leader counts"] };
+  const left = `${Math.round(truth)} ms`;
+  return { share: Math.min(1, truth / ttl), texts: [`Lease: ${left} left`, `Lease: ${left}`] };
+}
+
+/** Draws a token, and what is left of its lease. @param {Drawing} drawing @param {number} token @param {Box} body @param {{ share: number, texts: string[] }} lease */
+function drawGrant(drawing, token, body, { share, texts }) {
+  const colour = colourOf(token);
+  const height = Math.min(34, body.height - 28);
+  drawing.cell({ ...body, height }, `Token ${token}`, { colour, size: height * 0.58 });
+  const bar = { ...body, y: body.y + body.height - 5, height: 4 };
+  drawing.rect(bar, { fill: "grid", radius: 2 });
+  drawing.on("live", () => {
+    drawing.rect({ ...bar, width: bar.width * share }, { fill: colour, radius: 2 });
+    drawing.text(
+      texts,
+      { x: centreOf(body).x, y: bar.y - 11 },
+      { size: 13, colour: "soft", align: "middle", room: body.width },
+    );
+  });
+}
+
+/** The clients that have lost a lock and do not know it. @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @returns {ClientCard[]} */
+function believersOf(drawing, scene, { name, holders }) {
+  return [...scene.beliefs].flatMap(([client, { holds, gives, paused }]) => {
+    const token = holds.get(name) ?? Infinity;
+    const isHolder = holders.some((holder) => holder.client === client);
+    if (token > scene.table.token || isHolder || (gives === name && !scene.blamed.has(client))) return [];
+    const checks = scene.moment.options.machine?.check_lease !== false && !paused;
+    if (checks && leaseIn(scene, client)?.believed === 0) return [];
+    const texts = ["It has lost the lock", "Lost the lock"];
+    const drawBody = (/** @type {Box} */ body) => drawGrant(drawing, token, body, { share: 0, texts });
+    const role = ["Thinks it holds the lock", "Thinks it holds it", "Lost it"];
+    return [{ client, part: `believer ${name} ${client}`, colour: "bad", role, drawBody }];
+  });
+}
+
+/** @param {number} number */
+const ordinal = (number) =>
+  `${number}${(Math.floor(number / 10) % 10 !== 1 && ["", "st", "nd", "rd"][number % 10]) || "th"}`;
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Box | null} target the box that the queue points at */
+function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, target) {
+  const { x, y } = centreOf(box);
+  if (waiting === 0) {
+    if (target)
+      drawing.text(["No client waits", ""], { x: box.x, y }, { size: 15, colour: "soft", room: box.width });
+    return;
+  }
+  const showsModes = [...queue, ...holders].some(({ mode }) => mode === "shared");
+  const cards = queue.map(({ client, mode }, k) => ({
+    client,
+    part: `waiter ${name} ${k + 1}`,
+    colour: queue.some((other, place) => other.client === client && place !== k) ? "bad" : undefined,
+    role: showsModes
+      ? [`${ordinal(k + 1)} · ${mode}`, mode]
+      : [`${ordinal(k + 1)} in the queue`, ordinal(k + 1)],
+  }));
+  const title = box.height >= 84 ? 24 : 0;
+  const pad = box.height >= 66 ? 9 : 3;
+  const room = grown({ ...box, y: box.y + title, height: box.height - title }, -pad);
+  const places = drawClientCards(drawing, scene, cards, room, { sizes: WAITER_SIZES, total: waiting });
+  if (places.length === 0)
+    return void drawing.text(
+      [`${waiting} wait`, ""],
+      { x, y },
+      { colour: "soft", align: "middle", room: box.width },
+    );
+  const bounds = grown(boundsOf(places), pad);
+  const lane = drawing.part(`queue ${name}`, {
+    ...bounds,
+    y: bounds.y - title,
+    height: bounds.height + title,
+  });
+  drawing.on("bands", () => drawing.rect(lane, { stroke: "mark", dash: "6 4", radius: 14 }));
+  drawing.take(lane);
+  const texts = [`Queue: ${waiting} ${waiting === 1 ? "client waits" : "clients wait"}`, "Queue"];
+  if (title > 0)
+    drawing.text(
+      texts,
+      { x: lane.x + 12, y: lane.y + 17 },
+      { bold: true, colour: "soft", room: lane.width - 20 },
+    );
+  if (target)
+    drawing.line(
+      { x: lane.x, y },
+      { x: target.x + target.width + 3, y },
+      { stroke: "soft", width: 2, dash: "5 4", arrow: true },
+    );
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {string} name @param {Box} room */
+function drawStorage(drawing, scene, name, room) {
+  const box = boxAround(centreOf(room), { width: room.width, height: Math.min(room.height, 140) });
+  const { value = null, token = 0 } = scene.table.resources.find((each) => each.name === name) ?? {};
+  const { now, violations } = scene.moment;
+  const written = factsOf(scene, "written").findLast(({ fact }) => fact.resource === name);
+  const isSpoilt =
+    violations.some(({ at_ms }) => at_ms === written?.at) && (written?.fact.token ?? 0) < token;
+  const rejected = factsOf(scene, "write_refused").findLast(
+    ({ fact, at }) => fact.resource === name && now - at < REJECTED_MS,
+  );
+  drawing.rect(drawing.take(drawing.part(`storage ${name}`, box)), {
+    fill: "panel",
+    stroke: isSpoilt ? "bad" : "mark",
+    radius: 10,
+  });
+  const isTall = box.height >= ROW.tall;
+  const lines = rowsOf(grown(box, -8, -5), isTall ? 4 : 2).map(centreOf);
+  const style = { align: /** @type {const} */ ("middle"), room: box.width - 12 };
+  const title = drawing.text(`Storage ${name}`, lines[0], { ...style, size: 15, bold: true });
+  if (title.x - box.x >= 30) drawing.icon(Database, { x: title.x - 13, y: lines[0].y }, 16, "soft");
+  const text = value === null ? "Empty" : `Value ${value}`;
+  drawing.text(text, lines[1], { ...style, size: isTall ? 18 : 14, colour: isSpoilt ? "bad" : "ink" });
+  if (!isTall || token === 0) return;
+  const harm = isSpoilt ? "Overwritten late" : rejected && `Rejects token ${rejected.fact.token}`;
+  drawing.text(harm || "Newest seen", lines[2], { ...style, size: 13, colour: harm ? "bad" : "soft" });
+  const cell = boxAround({ ...lines[3], y: lines[3].y - 4 }, { width: 92, height: 26 });
+  drawing.cell(cell, `Token ${token}`, { colour: colourOf(token), size: 15 });
+}

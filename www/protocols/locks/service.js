@@ -1,0 +1,88 @@
+// The nodes of the lock service, as a strip of cards. The strip is small until Raft matters.
+
+import { drawCard } from "../../run/picture/cards.js";
+import { lineLayout } from "../../run/picture/layout.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+
+const FOLDED = { width: 104, height: 28 };
+const NAMED = { width: 220, height: 32 };
+const OPEN = { width: 270, height: 78 };
+const TITLE_WIDTH = 92;
+const LINE = 18;
+/** Among more nodes than this, no card shows its copy of the table. */
+const COPIES_MAX = 5;
+const NARROW = 560;
+
+/** @param {Scene} scene */
+const disagree = ({ moment }) =>
+  moment.violations.findLast(({ invariant }) => invariant === "replicas agree");
+
+/** Whether Raft matters now. A step asks for it with `focus.nodes`. @param {Scene} scene */
+function isOpen(scene) {
+  const { nodes, cuts, mark } = scene.moment;
+  const hasFault = cuts.length > 0 || nodes.some(({ status }) => status !== "up");
+  return Boolean(mark.focus?.nodes || hasFault || disagree(scene));
+}
+
+/** The size that the strip wants. @param {Drawing} drawing @param {Scene} scene @param {boolean} withCopies whether open cards show their tables */
+export function serviceSize(drawing, scene, withCopies) {
+  const { length } = scene.moment.nodes;
+  const card = !isOpen(scene) ? FOLDED : withCopies && length <= COPIES_MAX ? OPEN : NAMED;
+  const width = Math.min(drawing.area.width, TITLE_WIDTH + length * (card.width + 12));
+  return { width, height: card.height, card };
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {Box & { card: Size }} strip */
+export function drawService(drawing, scene, { card, ...box }) {
+  const { moment } = scene;
+  const indent = drawing.width < NARROW ? 0 : TITLE_WIDTH;
+  if (indent > 0)
+    drawing.text("Lock service", { x: box.x, y: box.y + box.height / 2 }, { size: 13, colour: "soft" });
+  const area = { ...box, x: box.x + indent, width: box.width - indent };
+  const conflict = disagree(scene);
+  for (const [id, seat] of lineLayout(drawing, moment, card, { area })) {
+    const node = moment.nodes[id];
+    const name = node.role.replace(/^./, (letter) => letter.toUpperCase());
+    const isWrong = Boolean(conflict && (conflict.nodes.includes(id) || id === scene.node?.id));
+    const role = card === FOLDED ? "" : [`${name} · term ${node.epoch}`, name];
+    const look = { role, leads: node.role === "leader", colour: isWrong ? "bad" : "soft", active: isWrong };
+    drawCard(drawing, node, seat, look, (body) => drawCopy(drawing, scene, id, body));
+  }
+}
+
+/** @param {number[]} ids */
+const clientsText = (ids) =>
+  ids.length === 0 ? "none" : `client${ids.length > 1 ? "s" : ""} ${ids.join(", ")}`;
+
+/** Draws a node's own copy of the lock table. @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Box} body */
+function drawCopy(drawing, scene, id, body) {
+  if (scene.moment.nodes[id].status === "crashed") return;
+  const { locks, sessions } = scene.moment.detail(id).view.machine;
+  const ids = (/** @type {{ client: number }[]} */ list) => clientsText(list.map(({ client }) => client));
+  const showsExpired = disagree(scene) || scene.moment.mark.focus?.nodes === "expired";
+  const expired = `Expired: ${ids(sessions.filter((session) => session.expired))}`;
+  const [lock] = locks;
+  const held = lock ? `Lock ${lock.name}: ${ids(lock.holders)}` : "No lock is held";
+  const queue = lock ? [`Queue: ${ids(lock.queue)}`, `${lock.waiting} waiting`] : "";
+  const lines = [held, showsExpired ? expired : queue];
+  lines.slice(0, Math.floor(body.height / LINE)).forEach((text, k) => {
+    const isWrong = k === 1 && Boolean(disagree(scene));
+    const style = { size: 14, room: body.width, colour: isWrong ? "bad" : "ink", bold: isWrong };
+    drawing.text(text, { x: body.x, y: body.y + (k + 0.5) * LINE + 1 }, style);
+  });
+}
+
+/**
+ * Draws the strip at the top of a picture that has no messages, and returns the room below it.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @returns {Box}
+ */
+export function drawServiceOnTop(drawing, scene) {
+  const { area } = drawing;
+  const size = serviceSize(drawing, scene, false);
+  drawService(drawing, scene, { ...size, x: area.x + area.width - size.width, y: area.y });
+  drawing.wantsMessages = false;
+  return { ...area, y: area.y + size.height + 12, height: area.height - size.height - 12 };
+}
