@@ -135,8 +135,8 @@ const news = {
   write_refused: ({ client, resource, token, newest }, table) => {
     const held = lockOf(table, resource)?.holders.some((holder) => holder.token === token);
     return {
-      headline: `The write of client ${client} to ${resource} is refused: token ${token} is too old`,
-      watch: `The resource has already seen token ${newest}. ${
+      headline: `The storage rejects client ${client}: token ${token} is too old`,
+      watch: `The storage has already seen token ${newest}. ${
         held
           ? `Yet client ${client} holds the lock: the service has given out a smaller token than before.`
           : `Client ${client} no longer holds the lock under this token.`
@@ -170,10 +170,10 @@ function whyAccepted(token, lock, { machine, mutant }) {
   const holder = lock?.holders.some((each) => each.token === token) ? undefined : lock?.holders[0];
   const other = holder ? ` Client ${holder.client} holds the lock now, with token ${holder.token}.` : "";
   if (machine?.fencing === false || mutant === "no_fencing_check")
-    return `Fencing is off, so the resource accepts any token.${other}`;
+    return `Fencing is off, so the storage accepts any token.${other}`;
   if (holder)
-    return `The resource has not seen token ${holder.token} yet, so it still accepts token ${token}.${other}`;
-  return "The resource remembers the greatest token that it has seen, and refuses smaller ones.";
+    return `The storage has not seen token ${holder.token} yet, so it still accepts token ${token}.${other}`;
+  return "The storage remembers the greatest token that it has seen, and refuses smaller ones.";
 }
 
 /** @param {Lock | undefined} lock */

@@ -97,7 +97,7 @@ function holderRow(of, lock, { client, mode, count, token }) {
   return html`<div class="holder">
     <span class="who">
       client ${client}${belief?.paused ? html` <em>paused</em>` : nothing},
-      ${mode === "shared" ? "shared" : "alone"}${count > 1 ? `, ${count} times` : ""}, token ${token}
+      ${mode === "shared" ? "shared" : "exclusive"}${count > 1 ? `, ${count} times` : ""}, token ${token}
     </span>
     ${pauseButton(of, client)} ${bars(left, knows, of.node.view.dials != null)}
     ${words ? html`<p class="parted">≠ ${words}</p>` : nothing}
