@@ -73,6 +73,8 @@ export class Drawing {
     this.parts = new Map();
     /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
     this.ports = new Map();
+    /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean) => [string, string]} */
+    this.endsOf = (from, to) => [from, to];
     /** @type {Note[]} */
     this.notes = [];
     /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */

@@ -39,7 +39,7 @@ const LOST_AT = 0.8;
  */
 export function drawMessages(drawing, moment, view, entrance) {
   const routed = chooseMessages(drawing, moment, view).flatMap((chosen) => {
-    const curve = routeOf(drawing, chosen.from, chosen.to);
+    const curve = routeOf(drawing, ...drawing.endsOf(chosen.from, chosen.to, Boolean(chosen.label.hollow)));
     if (!curve && moment.isStep) drawing.problems.push(`no route from ${chosen.from} to ${chosen.to}`);
     return curve
       ? [{ ...chosen, curve: chosen.isLost ? startOf(curve, lossOn(drawing, curve)) : curve }]
@@ -70,7 +70,8 @@ function drawDots(drawing, { flights, now, isStep }, labelled) {
   /** @type {Map<string, string>} */
   const paths = new Map();
   for (const { id, from, to, sent, due, epoch, flags } of flights) {
-    const curve = labelled.has(id) ? null : routeOf(drawing, endName(from), endName(to));
+    const ends = drawing.endsOf(endName(from), endName(to), (flags & FLAG.reply) !== 0);
+    const curve = labelled.has(id) ? null : routeOf(drawing, ...ends);
     if (!curve) continue;
     const share = flags & FLAG.held ? 0.5 : clamp((now - sent) / (due - sent || 1), 0, 1);
     const at = pointOn(curve, (0.06 + 0.88 * share) * (flags & FLAG.lost ? lossOn(drawing, curve) : 1));
