@@ -1,6 +1,5 @@
 // Paxos as the page sees it: data in, data out. Only `diagram` draws.
 
-import { cluster } from "../default/picture.js";
 import { counted, duration, inMs, listed, nodesListed, shortened } from "../../lib/format.js";
 import {
   answerDots,
@@ -12,8 +11,12 @@ import {
   said,
   valuesOf,
 } from "../common/words.js";
+import { ballots } from "./ballots.js";
 import { drawPaxos, quorumWords } from "./diagrams.js";
 import { isAtWork, paxosHeadline } from "./headline.js";
+import { paxosLabel } from "./labels.js";
+import { quorums } from "./quorums.js";
+import { slots } from "./slots.js";
 
 /** How much of a value stands beside a node. */
 const LABEL = 10;
@@ -40,7 +43,8 @@ export const paxos = {
   explain,
   facts,
   question,
-  pictures: { cluster },
+  pictures: { quorums, ballots, slots },
+  label: paxosLabel,
   diagramTitle: "Ballots",
   face: "both",
   diagramNodes: 31,
