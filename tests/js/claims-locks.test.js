@@ -97,12 +97,12 @@ holdClaims("locks", [
     holds: ({ run }) => !broken(run, "deadlocks are real"),
   },
   {
-    says: /^Fencing is off, so the resource accepts any token\./,
+    says: /^Fencing is off, so the storage accepts any token\./,
     holds: ({ run }) => facts(run, "write_refused").length === 0,
   },
   {
     // No smaller token is taken after a greater one, before or later in the run.
-    says: /^The resource remembers the greatest token that it has seen, and refuses smaller ones\./,
+    says: /^The storage remembers the greatest token that it has seen, and refuses smaller ones\./,
     holds: ({ run }) => {
       /** @type {Map<string, number>} */
       const seen = new Map();
@@ -115,7 +115,7 @@ holdClaims("locks", [
     },
   },
   {
-    says: /The resource has already seen token (\d+)\. Client (\d+) no longer holds the lock under this token\./,
+    says: /The storage has already seen token (\d+)\. Client (\d+) no longer holds the lock under this token\./,
     holds: ({ state, run }, newest, client) => {
       const refused = facts(run, "write_refused", new RegExp(`client ${client}: .* older than ${newest}$`));
       const last = refused.findLast(({ at_ms: at }) => at <= state.now);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/locks.js";
 import { pausedClients } from "../../www/run/clients.js";
 import { circleWords } from "../../www/protocols/locks/headline.js";
-import { leaseOf, parting, speaker, LockEvents } from "../../www/protocols/locks/events.js";
+import { beliefsOf, leaseOf, parting, speaker, LockEvents } from "../../www/protocols/locks/events.js";
 import { strangers } from "../../www/protocols/locks/table.js";
 import { waitsOf } from "../../www/protocols/locks/waits.js";
 import { asks, locks } from "../../www/protocols/locks/view.js";
@@ -30,7 +30,7 @@ function dataOf(sim, events) {
   const options = sim.scenario().options ?? {};
   const data = /** @type {any} */ ({ nodes, position, now: sim.now_ms, callbacks: { options } });
   const node = /** @type {import("../../www/protocols/locks/events.js").LocksNode} */ (speaker(nodes));
-  return { data, events, node, beliefs: events.beliefs(position), options };
+  return { data, events, node, beliefs: beliefsOf(events.points, position), options };
 }
 
 /**
@@ -185,10 +185,10 @@ test("a late write is reported as what the resource knows: it may have seen no n
     sim.seek_ms(1380);
     return headline(sim).watch;
   };
-  assert.match(reported({}), /^The resource has not seen token 2 yet, so it still accepts token 1\./);
+  assert.match(reported({}), /^The storage has not seen token 2 yet, so it still accepts token 1\./);
   assert.match(
     reported({ fencing: false }),
-    /^Fencing is off, so the resource accepts any token\. Client 1 holds/,
+    /^Fencing is off, so the storage accepts any token\. Client 1 holds/,
   );
 });
 

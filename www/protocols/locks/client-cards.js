@@ -75,7 +75,7 @@ export function drawClientCards(
   const hasEnd = total === cards.length && places.length > 2;
   const gap = places.length < total ? places.length - (hasEnd ? 2 : 1) : Infinity;
   places.forEach((place, k) => {
-    if (k !== gap) return drawClientCard(drawing, scene, cards[k < gap ? k : cards.length - 1], place);
+    if (k !== gap) return void drawClientCard(drawing, scene, cards[k < gap ? k : cards.length - 1], place);
     const more = total - places.length + 1;
     const texts = places.length > 1 ? [`${more} more`] : [`${more} clients`];
     drawing.text(texts, centreOf(place), { colour: "soft", bold: true, align: "middle", room: place.width });

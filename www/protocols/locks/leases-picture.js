@@ -114,7 +114,7 @@ function drawTag(drawing, texts, centres, colour) {
   for (const text of texts) {
     const width = textWidth(text, size, true);
     const at = centres(width).find((centre) => isFree(drawing, boxAround(centre, { width, height: size })));
-    if (at) return drawing.text(text, at, { size, bold: true, colour, align: "middle", halo: true });
+    if (at) return void drawing.text(text, at, { size, bold: true, colour, align: "middle", halo: true });
   }
 }
 

@@ -64,7 +64,7 @@ function drawLocks(drawing, scene, area) {
   if (names.length === 0 || !scene.node) {
     const text = scene.node ? "No client holds a lock" : "All nodes are down";
     drawing.icon(LockOpen, { x: centreOf(area).x, y: centreOf(area).y - 28 }, 32, "mark");
-    return drawing.text(
+    return void drawing.text(
       text,
       { ...centreOf(area), y: centreOf(area).y + 12 },
       { size: 18, colour: "soft", align: "middle" },

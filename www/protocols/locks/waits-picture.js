@@ -104,7 +104,7 @@ function drawVertex(drawing, scene, { edges, cycle, victim }, name, seat) {
     const client = Number(name.slice("client ".length));
     const waits = edges.some((edge) => edge.client === client && edge.kind === "waits");
     const role = client === victim ? "Victim" : waits ? "Blocked" : "Running";
-    return drawClientCard(
+    return void drawClientCard(
       drawing,
       scene,
       { client, role, colour: cycle.includes(client) ? "bad" : undefined },
