@@ -3,10 +3,8 @@
 import { html, render } from "../../lib/dom.js";
 import { listed } from "../../lib/format.js";
 import { defaultView } from "../default/view.js";
+import { copies, copyLabel, copyOf, sumOf } from "./picture.js";
 import { NODE_HEAD, logTable, more } from "../common/parts.js";
-
-/** @typedef {{ added: Record<string, number>, taken: Record<string, number> }} Counter */
-/** @typedef {{ counters: Record<string, Counter>, sets: Record<string, { tags: object }> }} Copy */
 
 /** A larger set shows this many elements and counts the others. */
 const NAMED = 3;
@@ -24,19 +22,20 @@ export function crdtView(info) {
         ? [`Node ${node.id} answers from its own copy, and merges the copies that it receives.`]
         : view.explain(node),
     facts: valuesOf,
+    pictures: { copies },
+    label: (message, moment) => copyLabel(message, moment) ?? view.label?.(message, moment),
     diagramTitle: "Copies",
     diagram: drawCopies,
   };
 }
 
 /** @param {NodeDetail} node @returns {[name: string, value: string][]} */
-function valuesOf({ view }) {
-  const { counters, sets } = /** @type {{ disk: { copy: Copy } }} */ (view).disk.copy;
-  const sum = (/** @type {Counter["added"]} */ side) => Object.values(side).reduce((a, b) => a + b, 0);
+function valuesOf(node) {
+  const { counters, sets } = copyOf(node);
   /** @type {[string, string][]} */
   const values = [];
   for (const [name, { added, taken }] of Object.entries(counters))
-    values.push([`Counter “${name}”`, `${sum(added)} - ${sum(taken)} = ${sum(added) - sum(taken)}`]);
+    values.push([`Counter “${name}”`, `${sumOf(added)} - ${sumOf(taken)} = ${sumOf(added) - sumOf(taken)}`]);
   for (const [name, { tags }] of Object.entries(sets)) {
     const all = Object.keys(tags);
     const shown = all.length > NAMED ? [...all.slice(0, NAMED), `${all.length - NAMED} more`] : all;
@@ -47,14 +46,14 @@ function valuesOf({ view }) {
 
 /** @param {HTMLElement} host @param {DiagramData} data */
 function drawCopies(host, { nodes, summaries }) {
-  const copies = nodes.map((node) => new Map(valuesOf(node)));
-  const names = [...new Set(copies.flatMap((copy) => [...copy.keys()]))].sort();
+  const values = nodes.map((node) => new Map(valuesOf(node)));
+  const names = [...new Set(values.flatMap((copy) => [...copy.keys()]))].sort();
   const heads = [NODE_HEAD, ...names.map((name) => html`<th scope="col">${name}</th>`)];
   const rows = nodes.map(
     ({ id, status }, k) =>
       html`<tr class=${`is-${status}`}>
         <th scope="row">${id}</th>
-        ${names.map((name) => html`<td>${copies[k].get(name) ?? "–"}</td>`)}
+        ${names.map((name) => html`<td>${values[k].get(name) ?? "–"}</td>`)}
       </tr>`,
   );
   const note =

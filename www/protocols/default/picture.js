@@ -1,22 +1,104 @@
-// The picture of a protocol that has none of its own: cards with the fields of each node.
+// The picture of a protocol that has none of its own: cards with the role and the fields of each node.
 
+import { capital } from "../../lib/format.js";
 import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
-import { ringLayout } from "../../run/picture/layout.js";
+import { groupsOf } from "../../run/picture/cuts.js";
+import { boxAround, rowsOf } from "../../run/picture/geometry.js";
+import { lineLayout, ringLayout } from "../../run/picture/layout.js";
+import { drawOutline } from "../../run/picture/marks.js";
+import { textWidth } from "../../run/picture/measure.js";
+
+/**
+ * One line of a card. It is the part "node N KEY".
+ * @typedef {object} Row
+ * @property {string} key
+ * @property {string | string[]} name of a list, the first one that fits
+ * @property {string} value
+ * @property {Colour} [colour] draws the value as a cell
+ * @property {import("../../run/picture/drawing.js").CellLook} [look]
+ * @property {boolean} [isMain] whether the name is bold too
+ */
 
 const SIZES = [
-  { width: 250, height: 116 },
-  { width: 190, height: 84 },
-  { width: 130, height: 84 },
+  { width: 300, height: 156 },
+  { width: 240, height: 126 },
+  { width: 200, height: 100 },
+  { width: 160, height: 126 },
+  { width: 160, height: 84 },
+  { width: 112, height: 100 },
 ];
+const [ROW_MIN, ROW_MAX] = [20, 38];
+/** The least room for messages between the coordinator and the other nodes. */
+const GAP_MIN = 96;
+const LEADS = /^(leader|coordinator|primary)$/;
+/** Other roles than these get a coloured frame. */
+const ORDINARY = /^(node|follower|participant|replica|backup|acceptor|learner)$/;
 
-/** @type {Picture} */
-export const cluster = {
+/**
+ * @param {(moment: Moment, id: number, count: number) => Row[]} rowsFor returns at most `count` rows of a node
+ * @param {(role: string) => string} [roleWords]
+ * @returns {Picture}
+ */
+export const clusterPicture = (rowsFor, roleWords = (role) => role) => ({
   title: "Cluster",
   draw(drawing, moment) {
-    for (const [id, box] of ringLayout(drawing, moment, SIZES)) {
+    for (const [id, box] of starLayout(drawing, moment) ?? ringLayout(drawing, moment, SIZES, { gap: 48 })) {
       const node = moment.nodes[id];
-      drawCard(drawing, node, box, { role: node.role, leads: node.role === "leader" });
+      const leads = LEADS.test(node.role);
+      const active = !leads && !ORDINARY.test(node.role);
+      const look = { role: capital(roleWords(node.role)), leads, active, colour: active ? "warn" : "soft" };
+      drawCard(drawing, node, box, look, (body) =>
+        drawRows(drawing, id, body, rowsFor(moment, id, Math.max(1, Math.floor(body.height / ROW_MIN)))),
+      );
     }
     drawClientsInCorners(drawing, moment);
+    drawViolation(drawing, moment);
   },
-};
+});
+
+/** Cards with roles alone. */
+export const cluster = clusterPicture(() => []);
+
+/** Puts a coordinator above a row of the other nodes. Returns null if that does not fit. @param {Drawing} drawing @param {Moment} moment */
+function starLayout(drawing, moment) {
+  const { area } = drawing;
+  const hubs = moment.nodes.filter(({ role }) => role === "coordinator");
+  const ids = moment.nodes.filter((node) => node !== hubs[0]).map(({ id }) => id);
+  const size = SIZES.find(
+    ({ width, height }) => ids.length * (width + 6) <= area.width && 2 * height + GAP_MIN <= area.height,
+  );
+  if (hubs.length !== 1 || ids.length === 0 || !size || groupsOf(moment).length > 1) return null;
+  const row = { ...area, y: area.y + area.height - size.height, height: size.height };
+  const top = boxAround({ x: area.x + area.width / 2, y: area.y + size.height / 2 }, size);
+  const seats = lineLayout(drawing, moment, size, { area: row, ids, gap: 6 });
+  return seats.set(hubs[0].id, drawing.ease(`node ${hubs[0].id}`, top));
+}
+
+/** @param {Drawing} drawing @param {number} id @param {Box} body @param {Row[]} rows */
+function drawRows(drawing, id, body, rows) {
+  const height = Math.min(body.height, ROW_MAX * rows.length);
+  rowsOf({ ...body, height }, rows.length).forEach((line, k) => {
+    const { key, name, value, colour, look, isMain } = rows[k];
+    const size = Math.max(13, Math.min(line.height * 0.62, line.width / 11));
+    const nameStyle = { size: Math.min(16, size), bold: isMain, colour: isMain ? "ink" : "soft" };
+    const nameWidth = textWidth([name].flat().at(-1) ?? "", nameStyle.size, isMain) + 6;
+    const room = line.width - Math.min(nameWidth, line.width * 0.45);
+    const width = Math.min(room, textWidth(value, size, true) + (colour ? 12 : 4));
+    const box = { x: line.x + line.width - width, y: line.y + 1.5, width, height: line.height - 3 };
+    const y = line.y + line.height / 2;
+    drawing.text(name, { x: line.x, y }, { ...nameStyle, room: line.width - width - 4 });
+    if (colour) drawing.cell(box, value, { colour, look, size });
+    else
+      drawing.text(value, { x: box.x + width - 2, y }, { size, bold: true, align: "end", room: width - 2 });
+    drawing.part(`node ${id} ${key}`, box);
+  });
+}
+
+/** Outlines the nodes of the first violation, unless a step marks the conflict itself. @param {Drawing} drawing @param {Moment} moment */
+function drawViolation(drawing, { violations, mark }) {
+  if (violations.length === 0 || mark.wrong?.length) return;
+  const cards = violations[0].nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
+  for (const card of cards) drawOutline(drawing, card, "bad");
+  if (cards.length > 0)
+    drawing.note(`Violated: ${violations[0].invariant}`, cards[0], { colour: "bad", optional: true });
+}

@@ -1,7 +1,9 @@
 // The view of a protocol that has none of its own, made from what the protocol says of itself.
 
 import { counted, spaced } from "../../lib/format.js";
-import { cluster } from "./picture.js";
+import { PROTOCOLS } from "../../run/titles.js";
+import { fieldRows, messageLabel } from "./contents.js";
+import { clusterPicture } from "./picture.js";
 import { requestKinds } from "./requests.js";
 import { drawState, stateFacts } from "./state.js";
 import { nodeLook, pausedWords, said, subject } from "../common/words.js";
@@ -18,7 +20,8 @@ const FRESH_MS = 150;
 const NO_ROLE = "node";
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
-export function defaultView({ name, roles, kinds, requests, details }) {
+export function defaultView(info) {
+  const { name, roles, kinds, requests, details } = info;
   const rings = inTurn(roles, RINGS);
   const called = new Map(details.roles.map((role) => [role.name, role.label]));
   const roleOf = (/** @type {{ role?: string } | undefined} */ from) =>
@@ -63,7 +66,12 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       ...stateFacts(detail),
     ],
     question: () => "What led to this?",
-    pictures: { cluster },
+    pictures: {
+      cluster: clusterPicture(fieldRows(kinds, PROTOCOLS[name]?.fields), (role) =>
+        role === NO_ROLE ? "" : roleOf({ role }),
+      ),
+    },
+    label: (message) => messageLabel(message, info),
     diagramTitle: "State",
     face: "both",
     diagram: drawState,

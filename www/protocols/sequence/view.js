@@ -1,11 +1,13 @@
 // The replicated text as the page sees it: data in, data out. Only `diagram` draws.
 
-import { cluster } from "../default/picture.js";
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { fullName } from "../kv/events.js";
 import { COMPARE } from "../common/parts.js";
 import { drawSequence } from "./diagram.js";
 import { sequenceHeadline } from "./headline.js";
+import { letters } from "./letters.js";
+import { editLabel } from "./replicas.js";
+import { texts } from "./texts.js";
 import { quoted } from "./words.js";
 import { nodeLook, pausedWords, said } from "../common/words.js";
 
@@ -25,7 +27,8 @@ export const sequence = {
   explain,
   facts,
   question: () => "What happened here last?",
-  pictures: { cluster },
+  pictures: { texts, letters },
+  label: editLabel,
   diagramTitle: "Text",
   diagram: drawSequence,
   actions: [
@@ -83,12 +86,12 @@ export function asks() {
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const label = labelOf(node, detail);
-  const letters = counted(node.glance.length, "letter");
+  const size = counted(node.glance.length, "letter");
   const ring = node.role === "behind" ? "halo" : "plain";
   // Each node has a colour of its own.
   return nodeLook(
     { ...node, epoch: node.id + 1 },
-    { label, figure: letters, ring, spoken: `${letters}, ${label || "empty"}` },
+    { label, figure: size, ring, spoken: `${size}, ${label || "empty"}` },
   );
 }
 
@@ -104,13 +107,13 @@ function labelOf(node, detail) {
 /** @param {TextNode} detail @param {number} [now] virtual milliseconds */
 function explain(detail, now = detail.clock_ms) {
   const { id, status, view, timers } = detail;
-  const letters = counted(view.length, "letter");
+  const size = counted(view.length, "letter");
   const edits = counted(view.edits, "edit");
   if (status === "crashed")
     return [
       view.edits === 0
         ? `Node ${id} is down, and its disk is empty.`
-        : `Node ${id} is down. Its disk holds its text, ${letters}, and ${edits}.`,
+        : `Node ${id} is down. Its disk holds its text, ${size}, and ${edits}.`,
     ];
   const { waiting } = view;
   const [waits, builds] = waiting === 1 ? ["waits", "it builds"] : ["wait", "they build"];
@@ -120,7 +123,7 @@ function explain(detail, now = detail.clock_ms) {
   return said(
     view.edits === 0
       ? `Node ${id} has an empty text. Any client may edit it.`
-      : `Node ${id} shows ${letters}, and knows ${edits}. It makes an edit at once, without asking other nodes.`,
+      : `Node ${id} shows ${size}, and knows ${edits}. It makes an edit at once, without asking other nodes.`,
     waiting > 0 &&
       `${counted(waiting, "edit")} arrived too early, and ${waits} for the edits that ${builds} on.`,
     ...ahead

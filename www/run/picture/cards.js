@@ -165,8 +165,13 @@ export function drawClient(drawing, { pausedClients }, id, box, { role = "", col
     drawBody?.(grown({ ...box, y: box.y + head.height, height: box.height - head.height }, -PAD, -4));
 }
 
-/** Draws all clients in the free corners of the picture. Call it after the nodes. @param {Drawing} drawing @param {Moment} moment */
-export function drawClientsInCorners(drawing, moment) {
+/**
+ * Draws clients in the free corners of the picture. Call it after the nodes.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {number[]} [ids] the default is all clients
+ */
+export function drawClientsInCorners(drawing, moment, ids = [...Array(moment.clients).keys()]) {
   const { x, y, width, height } = drawing.area;
   const corners = [
     { x, y },
@@ -174,9 +179,9 @@ export function drawClientsInCorners(drawing, moment) {
     { x, y: y + height },
   ];
   const sizes = [CLIENT_SIZE, { width: 36, height: 24 }, { width: 12, height: 12 }];
-  const fitting = sizes.slice(moment.clients <= CLIENTS_NAMED_MAX ? 0 : moment.clients <= 16 ? 1 : 2);
-  for (let id = 0; id < moment.clients; id++) {
-    const corner = boxAround(corners[id % corners.length], { width: 0, height: 0 });
+  const fitting = sizes.slice(ids.length <= CLIENTS_NAMED_MAX ? 0 : ids.length <= 16 ? 1 : 2);
+  for (const [k, id] of ids.entries()) {
+    const corner = boxAround(corners[k % corners.length], { width: 0, height: 0 });
     let box = null;
     for (const size of fitting) box ??= findPlace(drawing, [size], corner);
     if (!box) return;

@@ -1,0 +1,161 @@
+// The picture "Texts": each replica's text on its card, coloured by author, with edits travelling between the cards.
+
+import { drawCard } from "../../run/picture/cards.js";
+import { boxAround, centreOf } from "../../run/picture/geometry.js";
+import { ringLayout } from "../../run/picture/layout.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { findPlace } from "../../run/picture/places.js";
+import { focusIndex, lettersOf, stretchStart } from "./document.js";
+import { addKey, authorColour, cardLook, drawConflict, drawTypists, waitingWords } from "./replicas.js";
+
+/** @typedef {import("./document.js").Letter} Letter */
+/** Adjacent letters with one look. `x` and `width` are in units of the font size. @typedef {Letter & { x: number, width: number, line: number }} Piece */
+
+const FONT_SIZES = [44, 36, 30, 25, 21, 18, 15];
+const LINE = 1.35;
+/** The width of an average letter, in units of the font size. */
+const AVERAGE = 0.5;
+const WAITING_HEIGHT = 24;
+const DOTS = { id: null, text: "…", node: -1, deleted: false };
+
+/** @type {Picture<SequenceView>} */
+export const texts = {
+  title: "Texts",
+  draw(drawing, moment) {
+    /** @type {Map<number, Box>} */
+    const bodies = new Map();
+    for (const [id, box] of ringLayout(drawing, moment, cardSizes(drawing, moment), { gap: 24 })) {
+      const node = moment.nodes[id];
+      drawCard(drawing, node, box, cardLook(node), (body) =>
+        bodies.set(id, node.glance.waiting > 0 ? drawWaiting(drawing, moment, id, body) : body),
+      );
+    }
+    const size = fontSize(moment, bodies);
+    const shown = [...bodies].flatMap(([id, body]) => {
+      const pieces = body.height < size ? [] : fitted(moment, lettersOf(moment, id), body, size);
+      const isDown = moment.nodes[id].status === "crashed";
+      drawing.faded(isDown ? 0.55 : 1, () => drawPieces(drawing, pieces, body, size));
+      if (pieces.length === 0 && body.height >= size)
+        drawing.text("Empty", centreOf(body), { colour: "soft", align: "middle", room: body.width });
+      return pieces.filter(({ node }) => node >= 0);
+    });
+    drawTypists(drawing, moment);
+    drawConflict(drawing, moment);
+    drawAgreement(drawing, moment);
+    addKey(drawing, shown);
+  },
+};
+
+/** The cards are as large as leaves room for the edits between them. @param {Drawing} drawing @param {Moment} moment */
+function cardSizes({ area, isNarrow }, { nodes: { length } }) {
+  const wide = length <= 2 ? [0.36, 0.56] : length <= 4 ? [0.34, 0.35] : [0.29, 0.27];
+  const narrow = length <= 2 ? [0.92, 0.3] : length <= 4 ? [0.45, 0.32] : [0.44, 0.22];
+  const [across, down] = isNarrow ? narrow : wide;
+  return [1, 0.85, 0.7]
+    .map((share) => ({
+      width: area.width * across * share,
+      height: Math.max(66, area.height * down * share),
+    }))
+    .filter(({ width }) => width >= 100)
+    .concat({ width: 100, height: 72 });
+}
+
+/** Draws the edits that wait at the foot of a card, and returns the room above them. @param {Drawing} drawing @param {Moment} moment @param {number} id @param {Box} body */
+function drawWaiting(drawing, moment, id, body) {
+  const height = Math.min(body.height, body.height > 80 ? WAITING_HEIGHT + 6 : WAITING_HEIGHT - 4);
+  const box = drawing.part(`waiting ${id}`, { ...body, y: body.y + body.height - height, height });
+  drawing.cell(box, waitingWords(moment, id), { colour: "warn", look: "dashed" });
+  return { ...body, height: body.height - height - 2 };
+}
+
+/** The largest size at which all texts fit. @param {Moment} moment @param {Map<number, Box>} bodies */
+function fontSize(moment, bodies) {
+  const fits = (/** @type {number} */ size) =>
+    [...bodies].every(([id, body]) => {
+      const letters = lettersOf(moment, id);
+      return (
+        body.height >= size * LINE &&
+        letters.length <= 1.3 * capacity(body, size) &&
+        wrapped(letters, body, size)
+      );
+    });
+  const isRoomy = [...bodies.values()].every(({ width }) => width > 280);
+  return FONT_SIZES.slice(0, isRoomy ? -1 : undefined).find(fits) ?? (isRoomy ? 18 : 15);
+}
+
+/** @param {Box} body @param {number} size */
+const linesIn = (body, size) => Math.max(1, Math.floor(body.height / (size * LINE)));
+/** About how many letters fit. @param {Box} body @param {number} size */
+const capacity = (body, size) => Math.floor((linesIn(body, size) * body.width) / (size * AVERAGE));
+
+/** Lays out the whole text, or else the stretch around the latest edit. @param {Moment} moment @param {Letter[]} letters @param {Box} body @param {number} size */
+function fitted(moment, letters, body, size) {
+  const most = Math.ceil(1.3 * capacity(body, size));
+  const whole = letters.length <= most && wrapped(letters, body, size);
+  if (whole) return whole;
+  const index = focusIndex(moment, letters);
+  for (let count = capacity(body, size); count > 0; count = Math.floor(count * 0.88)) {
+    const from = stretchStart(letters.length, index, count);
+    const stretch = letters.slice(from, from + count);
+    if (from > 0) stretch.unshift(DOTS);
+    if (from + count < letters.length) stretch.push(DOTS);
+    const pieces = wrapped(stretch, body, size);
+    if (pieces) return pieces;
+  }
+  return [];
+}
+
+/** Breaks letters into lines, at spaces if possible. Returns null if they do not fit. @param {Letter[]} letters @param {Box} body @param {number} size */
+function wrapped(letters, body, size) {
+  const room = body.width / size;
+  const shown = letters.map(({ text }) => (text === "\n" ? "⏎" : /\s/.test(text) ? " " : text));
+  const widths = shown.map((text) => textWidth(text, 1, true));
+  /** @type {Piece[]} */
+  const pieces = [];
+  let [x, line] = [0, 0];
+  letters.forEach((letter, k) => {
+    const startsWord = shown[k - 1] === " " && shown[k] !== " ";
+    let needed = widths[k];
+    for (let end = k + 1; startsWord && end < shown.length && shown[end - 1] !== " "; end++)
+      needed += widths[end];
+    if (x > 0 && x + (needed <= room ? needed : widths[k]) > room) [x, line] = [0, line + 1];
+    const last = pieces.at(-1);
+    // SVG drops spaces at the start of a text, so each word is a piece of its own.
+    if (last?.line === line && last.node === letter.node && last.deleted === letter.deleted && !startsWord) {
+      last.text += shown[k];
+      last.width += widths[k];
+    } else pieces.push({ ...letter, text: shown[k], x, width: widths[k], line });
+    x += widths[k];
+  });
+  return line < linesIn(body, size) ? pieces : null;
+}
+
+/** @param {Drawing} drawing @param {Piece[]} pieces @param {Box} body @param {number} size */
+function drawPieces(drawing, pieces, body, size) {
+  const lines = (pieces.at(-1)?.line ?? 0) + 1;
+  const top = body.y + (body.height - lines * size * LINE) / 2;
+  for (const { text, node, deleted, line, ...place } of pieces) {
+    const [x, width] = [body.x + place.x * size, place.width * size];
+    const y = top + (line + 0.5) * size * LINE;
+    const colour = deleted || node < 0 ? "faint" : authorColour(node);
+    const tint = { x, y: y - size * 0.6, width, height: size * 1.2 };
+    if (!deleted && node >= 0) drawing.rect(tint, { fill: colour, opacity: 0.1, radius: 0 });
+    drawing.text(text.trim(), { x, y }, { size, bold: true, colour });
+    const through = y + size * 0.08;
+    if (deleted)
+      drawing.line({ x, y: through }, { x: x + width, y: through }, { stroke: "bad", width: size / 14 });
+  }
+}
+
+/** Says so when all replicas have converged. @param {Drawing} drawing @param {Moment} moment */
+function drawAgreement(drawing, { nodes, violations }) {
+  const [{ epoch: text, glance }] = nodes;
+  const isSame = nodes.every((node) => node.epoch === text && node.glance.edits === glance.edits);
+  if (!isSame || glance.edits === 0 || nodes.length < 2 || violations.length > 0) return;
+  const middle = boxAround(centreOf(drawing.area), { width: 0, height: 0 });
+  const width = textWidth("Same text everywhere", 15, true);
+  const place = findPlace(drawing, [{ width, height: 20 }], middle, 60);
+  const style = { size: 15, bold: true, colour: "good", halo: true };
+  if (place)
+    drawing.on("notes", () => drawing.text("Same text everywhere", { x: place.x, y: place.y + 10 }, style));
+}
