@@ -75,6 +75,8 @@ export class Drawing {
     this.ports = new Map();
     /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean) => [string, string]} */
     this.endsOf = (from, to) => [from, to];
+    /** The colour of a message's dot. A picture whose colours mean something else replaces it. */
+    this.colourOfEpoch = colourOf;
     /** @type {Note[]} */
     this.notes = [];
     /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */

@@ -1,7 +1,7 @@
 // Draws messages. Those that the moment is about get a line and a label, and all others are dots.
 
 import { FLAG } from "../stage/frame.js";
-import { colourOf, xy } from "./drawing.js";
+import { xy } from "./drawing.js";
 import {
   boxAround,
   centreOf,
@@ -76,7 +76,9 @@ function drawDots(drawing, { flights, now, isStep }, labelled) {
     const share = flags & FLAG.held ? 0.5 : clamp((now - sent) / (due - sent || 1), 0, 1);
     const at = pointOn(curve, (0.06 + 0.88 * share) * (flags & FLAG.lost ? lossOn(drawing, curve) : 1));
     const look =
-      flags & FLAG.lost ? "lost bad" : `${flags & FLAG.reply ? "hollow" : "filled"} ${colourOf(epoch)}`;
+      flags & FLAG.lost
+        ? "lost bad"
+        : `${flags & FLAG.reply ? "hollow" : "filled"} ${drawing.colourOfEpoch(epoch)}`;
     const shape =
       flags & FLAG.lost
         ? `m${-DOT} ${-DOT}l${2 * DOT} ${2 * DOT}m0 ${-2 * DOT}l${-2 * DOT} ${2 * DOT}`
