@@ -38,7 +38,7 @@ test("lines of the trace are read as what they say", () => {
 function walk(scenario) {
   const sim = new Simulation(scenario);
   const frame = new Frame(info.glance, info.roles, info.conducts);
-  const messages = new PhaseMessages(info.details.refusals);
+  const messages = new PhaseMessages();
   const says = () => pbft.headline(momentOf(info, sim));
   return {
     sim,

@@ -15,9 +15,9 @@ const PHASES = {
   NewView: "new view",
 };
 /** The phases that order a request. */
-const VOTES = ["pre-prepare", "prepare", "commit"];
+export const VOTES = ["pre-prepare", "prepare", "commit"];
 /** Those that change the view. */
-const CHANGES = ["view change", "acknowledgement", "new view"];
+export const CHANGES = ["view change", "acknowledgement", "new view"];
 
 /**
  * One message of a phase. Ends are nodes by number, clients below zero.
@@ -32,9 +32,15 @@ const CHANGES = ["view change", "acknowledgement", "new view"];
  * @property {string} digest
  * @property {string} request "c0#1"
  * @property {"arrived" | "lost" | "refused" | "under way"} fate
+ * @property {string} words the operation of a pre-prepare, or the result of a reply
+ * @property {Claim[]} claims what a view change or a new view carries
+ * @property {Flight} [flight] while it is under way
  * @property {boolean} [forged] its proof does not hold, while it is under way
  */
 
+/** A request at a number. @typedef {{ seq: number, digest: string }} Claim */
+/** @typedef {import("../../run/picture/types").Flight} Flight */
+/** @typedef {Pick<DiagramData, "position" | "histories" | "trace" | "summaries" | "flights" | "message">} Run */
 /** @typedef {Omit<Said, "event" | "fate">} Line */
 
 /** Events read at first, and at most in one go, beside those of a few requests to many replicas. */
@@ -65,16 +71,13 @@ export function parseLine(line) {
     by: Number(field("by") || end(from)),
     digest: field("d"),
     request: /c\d+#\d+/.exec(rest)?.[0] ?? "",
+    words: (/ d=\w+ (.*) \(c\d+#\d+\)/.exec(rest) ?? /^c\d+#\d+ (.*)/.exec(rest))?.[1].trim() ?? "",
+    claims: CHANGES.includes(PHASES[kind])
+      ? [...rest.matchAll(/(\d+):(\w+)/g)].map(([, seq, digest]) => ({ seq: Number(seq), digest }))
+      : [],
   };
   if (kind !== "NewView") return [said];
-  const chosen = [...rest.matchAll(/(\d+):(\w+)/g)];
-  const given = chosen.map(([, seq, digest]) => ({
-    ...said,
-    phase: "pre-prepare",
-    seq: Number(seq),
-    digest,
-  }));
-  return [said, ...given];
+  return [said, ...said.claims.map((claim) => ({ ...said, ...claim, phase: "pre-prepare", claims: [] }))];
 }
 
 /** The highest number or view of some messages. @param {"seq" | "view"} what @param {Said[]} said @param {number} [least] */
@@ -104,12 +107,16 @@ export function violatedNumber({ violation, trace }) {
  * @property {string[]} digests in the order in which they were first named
  */
 
+/** Whether a replica ignores a message because it is false, and not merely late or repeated. @param {string} reason */
+export const isRefusal = (reason) =>
+  /invalid|did not sign|does not match|second request|null request|without enough|replica that is not/.test(
+    reason,
+  );
+
 /** Remembers what was said, as far as it was read, and reads on from there. */
 export class PhaseMessages extends Follower {
-  /** @param {string[]} refusals the reasons for which something is refused, and not merely passed over */
-  constructor(refusals) {
+  constructor() {
     super(READ_MAX);
-    this.refusals = refusals;
     /** @type {Said[]} */
     this.said = [];
     /** What messages under way say, by number. @type {Map<number, Line[]>} */
@@ -121,7 +128,7 @@ export class PhaseMessages extends Follower {
     this.flying.clear();
   }
 
-  /** @param {DiagramData<PbftView>} data */
+  /** @param {Run} data */
   read(data) {
     // A request takes some twice the square of the replicas in messages.
     const many = 8 * data.summaries.length ** 2;
@@ -135,15 +142,17 @@ export class PhaseMessages extends Follower {
     if (event.kind === "deliver" || event.kind === "lose") {
       const fate = event.kind === "lose" ? "lost" : "arrived";
       for (const line of parseLine(event.line)) this.said.push({ ...line, event: event.id, fate });
-    } else if (event.kind === "ignore" && this.refusals.includes(event.name)) {
+    } else if (event.kind === "ignore" && isRefusal(event.name)) {
       for (const said of this.said) if (said.event === event.cause) said.fate = "refused";
     }
   }
 
-  /** All that was said by now, and what is under way. @param {DiagramData<PbftView>} data @returns {Said[]} */
+  /** All that was said by now, and what is under way. @param {Run} data @returns {Said[]} */
   all(data) {
     const said = this.said.filter((s) => s.event < data.position);
-    for (const { id } of data.flights()) {
+    if (this.flying.size > KEPT_MAX) this.flying.clear();
+    for (const flight of data.flights()) {
+      const { id } = flight;
       let lines = this.flying.get(id);
       if (!lines) {
         const { from, to, text, body } = data.message(id);
@@ -154,7 +163,7 @@ export class PhaseMessages extends Follower {
         )
           lines.forEach((line) => (line.forged = true));
       }
-      for (const line of lines) said.push({ ...line, event: Infinity, fate: "under way" });
+      for (const line of lines) said.push({ ...line, event: Infinity, fate: "under way", flight });
     }
     return said;
   }

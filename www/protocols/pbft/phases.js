@@ -28,9 +28,9 @@ const CELLS_MAX = 20;
 /** @type {PhaseMessages | undefined} */
 let messages;
 
-/** @param {HTMLElement} host @param {DiagramData<PbftView>} data @param {import("../../types.js").Details} [details] */
-export function drawPhases(host, data, details) {
-  messages ??= new PhaseMessages(details?.refusals ?? []);
+/** @param {HTMLElement} host @param {DiagramData<PbftView>} data */
+export function drawPhases(host, data) {
+  messages ??= new PhaseMessages();
   const { choices, histories, callbacks } = data;
   const chosen = choices.number?.histories === histories ? choices.number.seq : undefined;
   messages.read(data);

@@ -1,8 +1,10 @@
 // PBFT as the page sees it: data in, data out. Only `diagram` draws.
 
-import { cluster } from "../default/picture.js";
 import { capital, counted, duration, listed, nodesListed, peerName } from "../../lib/format.js";
 import { pbftHeadline } from "./headline.js";
+import { label } from "./label.js";
+import { cluster } from "./picture-cluster.js";
+import { phases } from "./picture-phases.js";
 import { drawPhases } from "./phases.js";
 import { ENDLESS_MS, actionsOf, liarWords, neededOf } from "./words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
@@ -33,7 +35,8 @@ export const pbft = {
   seal,
   question: ({ role }) =>
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
-  pictures: { cluster },
+  pictures: { phases, cluster },
+  label,
   diagramTitle: "Phases",
   diagram: drawPhases,
   actions: [

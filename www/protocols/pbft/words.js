@@ -30,7 +30,8 @@ export function nameOf(node) {
 }
 
 /**
- * How many matching messages prepare a request, and how many commits execute it: fewer where that rule is left out.
+ * How many matching messages prepare a request, how many commits execute it, and how many votes make a checkpoint
+ * stable. They are fewer where that rule is left out.
  * @param {number} quorum
  * @param {ProtocolOptions} [options]
  */
@@ -38,6 +39,7 @@ export function neededOf(quorum, { mutant } = {}) {
   return {
     matching: quorum - (mutant === "small_prepared_quorum" ? 1 : 0),
     commits: quorum - (mutant === "small_commit_quorum" ? 1 : 0),
+    checkpoints: mutant === "single_checkpoint" ? 1 : quorum,
   };
 }
 

@@ -1,0 +1,147 @@
+// The columns in which one number is ordered: from the client's request to the replies.
+
+import { centreOf } from "../../run/picture/geometry.js";
+import { LETTER, drawCertificate, drawLetter, drawLog, lastExecuted } from "./pieces.js";
+import { certificatesAt, isLie, slotAt } from "./round.js";
+
+/** @typedef {import("./sheet.js").Sheet} Sheet */
+
+/** The column of the logs. It has room for the used numbers only. @param {import("./round.js").Round} round @returns {import("./sheet.js").Column} */
+export const logColumn = (round) => ({
+  phase: "executed",
+  before: 0,
+  after: Math.max(76, Math.min(4, lastExecuted(round)) * (LETTER + 7)),
+  share: 0,
+});
+
+/** @param {Sheet} sheet @returns {import("./sheet.js").Column[]} */
+function columnsOf({ drawing: { width }, round }) {
+  const isWide = width >= 1000;
+  const meter = isWide ? 112 : width >= 760 ? 92 : width >= 520 ? 64 : 46;
+  const sender = isWide ? 2 * LETTER : 0;
+  const votes = [
+    { phase: "pre-prepare", before: 0, after: LETTER + 2, share: 1.15 },
+    { phase: "prepare", before: sender, after: meter, share: 1 },
+    { phase: "commit", before: 0, after: meter, share: 1 },
+  ];
+  if (width < 520) return votes;
+  return [
+    { phase: "request", before: LETTER, after: 0, share: 0.65 },
+    ...votes,
+    { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 56 : 0, share: width >= 760 ? 0.6 : 1 },
+    ...(isWide ? [logColumn(round)] : []),
+  ];
+}
+
+/** @param {Sheet} sheet */
+export function drawOrdering(sheet) {
+  const { drawing, round } = sheet;
+  sheet.drawColumns(columnsOf(sheet));
+  sheet.drawArrows();
+  for (const id of sheet.rows.keys()) {
+    if (id < 0) {
+      drawRequestAndResult(sheet, id);
+      continue;
+    }
+    drawProposal(sheet, id);
+    drawVotes(sheet, id);
+    drawCertificates(sheet, id);
+    drawReply(sheet, id);
+    const log = sheet.place("executed", "after", id);
+    if (log) drawLog(drawing, round, id, log);
+  }
+}
+
+/** @param {Sheet} sheet @param {number} end */
+function drawRequestAndResult(sheet, end) {
+  const { drawing, round } = sheet;
+  const id = round.said.findLast(({ from, to }) => from === end || to === end)?.request;
+  const request = round.record.requests.get(id ?? "");
+  if (!request) return;
+  const [start, box] = [sheet.place("request", "before", end), sheet.place("reply", "after", end, 26)];
+  if (start) drawLetter(drawing, request, centreOf(start));
+  if (!box || request.result === undefined) return;
+  const replies = round.said.filter(
+    (each) => each.phase === "reply" && each.request === id && each.words === request.result,
+  );
+  const isFalse = replies.length > 0 && replies.every((each) => isLie(round, each));
+  const style = { colour: isFalse ? "bad" : request.colour, size: 13 };
+  drawing.part(`result ${-1 - end}`, drawing.cell(box, resultWords(request.op, request.result), style));
+}
+
+/** A read's result is named after its key: "x = 1". @param {string} op @param {string} result */
+const resultWords = (op, result) =>
+  op.startsWith("get ")
+    ? [`${op.slice(4)} = ${result}`, result]
+    : [result, result.replace("not swapped", "failed")];
+
+/** The request that the primary gave to a replica, or the one that the replica waits for. @param {Sheet} sheet @param {number} id */
+function drawProposal(sheet, id) {
+  const { drawing, round } = sheet;
+  const { record, views, said } = round;
+  const box = sheet.place("pre-prepare", "after", id);
+  if (!box) return;
+  const slot = slotAt(round, id);
+  const refused = said.find(
+    ({ phase, to, fate }) => phase === "pre-prepare" && to === id && fate === "refused",
+  );
+  const draw = (
+    /** @type {import("./record.js").Request} */ request,
+    /** @type {"solid" | "struck" | "dashed"} */ look,
+  ) =>
+    drawing.part(
+      `proposal ${id}`,
+      drawLetter(drawing, request, centreOf(box), look, Math.min(LETTER, box.height)),
+    );
+  if (slot) return draw(record.named(slot.digest), "solid");
+  if (refused) return draw(record.named(refused.digest), "struck");
+  const [waiting] = views[id].waiting;
+  const beside = sheet.place("prepare", "after", id);
+  if (!waiting || !beside || round.seq > 0 || views[id].role === "primary") return;
+  draw(record.withId(record.inText(waiting).id), "dashed");
+  const at = { x: box.x + box.width + 6, y: centreOf(box).y };
+  drawing.text(["waits for a number", "waits"], at, {
+    size: 13,
+    colour: "soft",
+    halo: true,
+    room: beside.x + beside.width - at.x,
+  });
+}
+
+/** Letters at the start of a replica's prepares, if they name other requests than the one that it has. @param {Sheet} sheet @param {number} id */
+function drawVotes(sheet, id) {
+  const { drawing, round } = sheet;
+  const box = sheet.place("prepare", "before", id);
+  const votes = round.said.filter(({ phase, from }) => phase === "prepare" && from === id);
+  const digests = [...new Set(votes.map(({ digest }) => digest))].slice(0, 2);
+  if (!box || digests.every((digest) => digest === slotAt(round, id)?.digest)) return;
+  digests.forEach((digest, k) => {
+    const centre = { x: box.x + box.width - 10 - k * LETTER, y: centreOf(box).y };
+    drawLetter(drawing, round.record.named(digest), centre, "open", 20);
+  });
+}
+
+/** A faulty replica's certificates are pale, because nothing depends on them. @param {Sheet} sheet @param {number} id */
+function drawCertificates(sheet, id) {
+  const { drawing, round } = sheet;
+  const isPale = round.moment.nodes[id].conduct.length > 0 || round.moment.nodes[id].status === "crashed";
+  certificatesAt(round, id).forEach((certificate, k) => {
+    const box = sheet.place(["prepare", "commit"][k], "after", id);
+    if (!box || certificate.voters.length === 0) return;
+    drawing.part(`${["prepares", "commits"][k]} ${id}`, box);
+    drawing.rect(box, { fill: "paper" });
+    drawing.faded(isPale ? 0.6 : 1, () => drawCertificate(drawing, certificate, box));
+  });
+}
+
+/** What a replica has replied, once a reply is false. @param {Sheet} sheet @param {number} id */
+function drawReply(sheet, id) {
+  const { drawing, round } = sheet;
+  const replies = round.said.filter(({ phase }) => phase === "reply");
+  const own = replies.find(({ from }) => from === id);
+  const box = sheet.place("reply", "after", id, 24);
+  if (!own || !box || !replies.some((each) => isLie(round, each))) return;
+  const { op, colour } = round.record.withId(own.request);
+  const style = { colour: isLie(round, own) ? "bad" : colour, look: /** @type {const} */ ("open"), size: 13 };
+  drawing.part(`reply ${id}`, drawing.cell(box, resultWords(op, own.words), style));
+}

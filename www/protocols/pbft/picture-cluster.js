@@ -1,0 +1,144 @@
+// The picture of the cluster: each replica is a card with its certificates and the requests that it has executed.
+
+import { drawBand } from "../../run/picture/bands.js";
+import { drawClientsInCorners } from "../../run/picture/cards.js";
+import { centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
+import { ringLayout } from "../../run/picture/layout.js";
+import { LEGEND, drawCertificate, drawClaims, drawLegend, drawLog, drawReplica } from "./pieces.js";
+import { certificatesAt, isLie, roundOf, viewChangesAt } from "./round.js";
+import { neededOf } from "./words.js";
+
+/** @typedef {import("./round.js").Round} Round */
+/** A line of a card: its names, longest first, and what draws its value. @typedef {[string[], (box: Box) => void]} Line */
+
+const SIZES = [
+  { width: 270, height: 132 },
+  { width: 230, height: 112 },
+  { width: 150, height: 130 },
+  { width: 176, height: 64 },
+];
+
+/** @type {Picture<PbftView>} */
+export const cluster = {
+  title: "Cluster",
+  draw(drawing, moment) {
+    const round = roundOf(moment);
+    const { area } = drawing;
+    const legend = { ...area, y: area.y + area.height - LEGEND, height: LEGEND };
+    const room = grown({ ...area, height: area.height - LEGEND }, drawing.isNarrow ? 0 : -6, -6);
+    drawing.colourOfEpoch = () => "soft";
+    for (const [id, box] of ringLayout(drawing, moment, SIZES, { area: room }))
+      drawReplica(drawing, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
+    if (round.views.length > 0) drawLegend(drawing, round, legend, false);
+    else drawing.text(tallyOf(moment), { x: legend.x, y: centreOf(legend).y }, { room: legend.width });
+    drawClientsInCorners(drawing, moment);
+    if (!moment.mark.focus?.checkpoints) drawQuorums(drawing, round);
+  },
+};
+
+/** How far a large cluster is. @param {Moment} moment */
+function tallyOf({ nodes }) {
+  const last = Math.max(...nodes.map(({ glance }) => glance.executed));
+  const done = nodes.filter(({ glance }) => glance.executed === last).length;
+  const state =
+    last === 0 ? "Nothing is executed yet" : `${done} of ${nodes.length} have executed number ${last}`;
+  return [`${state}. A certificate takes ${nodes[0].glance.quorum} replicas.`, state];
+}
+
+/** @param {Drawing} drawing @param {Round} round @param {number} id @param {Box} body */
+function drawBody(drawing, round, id, body) {
+  if (round.views.length === 0) return;
+  const { checkpoints } = round.moment.mark.focus ?? {};
+  const own = (checkpoints ? checkpointLines : round.isChange ? changeLines : voteLines)(drawing, round, id);
+  /** @type {Line[]} */
+  const lines = [...own, [["executed", "done"], (box) => drawLog(drawing, round, id, box)]];
+  const rows = rowsOf(body, Math.max(1, Math.min(3, Math.floor(body.height / 22))), 2);
+  const indent = body.width >= 200 ? 104 : 62;
+  lines.slice(0, rows.length).forEach(([names, draw], k) => {
+    const row = rows[k];
+    const isLog = k === own.length;
+    const left = isLog ? Math.min(indent, 66) : indent;
+    drawing.text(names, { x: row.x, y: centreOf(row).y }, { size: 13, colour: "soft", room: left - 3 });
+    draw({ ...row, x: row.x + left, width: row.width - left });
+  });
+}
+
+/** @param {Drawing} drawing @param {Round} round @param {number} id @returns {Line[]} */
+function voteLines(drawing, round, id) {
+  return certificatesAt(round, id).map((certificate, k) => {
+    const name = ["prepare", "commit"][k];
+    return [
+      [`${name} no. ${round.seq}`, name],
+      (box) => drawCertificate(drawing, certificate, drawing.part(`${name}s ${id}`, box)),
+    ];
+  });
+}
+
+/** @param {Drawing} drawing @param {Round} round @param {number} id @returns {Line[]} */
+function changeLines(drawing, round, id) {
+  const own = round.said.find(({ phase, from }) => phase === "view change" && from === id);
+  if (!own) return [];
+  const stroke = isLie(round, own) ? "bad" : "mark";
+  return [
+    [
+      ["has prepared", "prepared"],
+      (box) => drawClaims(drawing, round, own.claims, drawing.part(`report ${id}`, box), stroke),
+    ],
+    [
+      ["view changes", "changes"],
+      (box) => drawCertificate(drawing, viewChangesAt(round, id), drawing.part(`view changes ${id}`, box)),
+    ],
+  ];
+}
+
+/** @param {Drawing} drawing @param {Round} round @param {number} id @returns {Line[]} */
+function checkpointLines(drawing, { views, moment }, id) {
+  const { checkpoints, quorum, log } = views[id];
+  const last = checkpoints.findLast(({ seq }) => seq > 0);
+  const needed = neededOf(quorum, moment.options).checkpoints;
+  const numbers = log.filter(({ digest }) => digest).map(({ seq }) => seq);
+  const kept =
+    numbers.length > 1
+      ? `numbers ${numbers[0]}–${numbers.at(-1)}`
+      : numbers.length > 0
+        ? `number ${numbers[0]}`
+        : "nothing";
+  /** @type {(text: string) => Line[1]} */
+  const words = (text) => (box) =>
+    drawing.text(
+      [text, text.replace(/numbers?/, "no.")],
+      { x: box.x + 4, y: centreOf(box).y },
+      { size: 13, room: box.width - 4 },
+    );
+  const votes = last && { request: null, voters: last.by.slice(0, needed), needed, isFull: last.stable };
+  return [
+    votes
+      ? [
+          [`checkpoint at ${last.seq}`, `state ${last.seq}`],
+          (box) => drawCertificate(drawing, votes, drawing.part(`checkpoint ${id}`, box)),
+        ]
+      : [["checkpoint", "state"], words("none")],
+    [["log holds", "log"], words(kept)],
+  ];
+}
+
+/** Draws a band around the voters of each request that an honest replica has prepared. @param {Drawing} drawing @param {Round} round */
+function drawQuorums(drawing, round) {
+  const full = round.views
+    .flatMap(({ faulty }, id) => (faulty ? [] : certificatesAt(round, id).slice(0, 1)))
+    .filter(({ isFull }) => isFull);
+  const byLetter = new Map(full.reverse().map((each) => [each.request?.letter, each]));
+  // A twin votes under the number of another node, so the voters do not say which cards to enclose.
+  if (round.moment.nodes.some(({ glance }) => glance.twin)) return;
+  [...byLetter.values()].slice(0, 2).forEach(({ request, voters }, k) => {
+    const own = round.views.findIndex((view, id) => !view.faulty && voters.includes(id));
+    const near = drawing.parts.get(`node ${own}`);
+    if (!request || !near) return;
+    drawBand(drawing, { nodes: voters, colour: request.colour, pad: 11 - 5 * k });
+    const ids = voters.toSorted((a, b) => a - b).join(", ");
+    drawing.note(`Certificate for ${request.letter}\nnodes ${ids}`, grown(near, 10), {
+      colour: request.colour,
+      optional: true,
+    });
+  });
+}

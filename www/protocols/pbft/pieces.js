@@ -1,0 +1,164 @@
+// The pieces that both pictures are made of: cards, letters, certificates, logs and the legend.
+
+import { drawCard } from "../../run/picture/cards.js";
+import { centreOf, columnsOf, grown } from "../../run/picture/geometry.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { certificatesAt, isLie, requestOf } from "./round.js";
+
+/** @typedef {import("./round.js").Round} Round */
+/** @typedef {import("./record.js").Request} Request */
+
+export const LETTER = 22;
+export const LEGEND = 24;
+/** A certificate with more votes has one bar, and names no voters. */
+const VOTERS_MAX = 5;
+
+/** @param {NodeSummary} node */
+function faultOf({ id, conduct, glance }) {
+  if (conduct.includes("silent")) return "Silent";
+  if (conduct.length > 0) return conduct.join() === "slow" ? "Slow" : "Liar";
+  if (glance.twin) return glance.replica === id ? "Twin" : `Twin of ${glance.replica}`;
+  return glance.faulty ? "Was faulty" : undefined;
+}
+
+/** Colours belong to requests, so the primary is dark, or red if it is faulty. @param {Drawing} drawing @param {NodeSummary} node @param {Box} box @param {(body: Box) => void} [drawBody] */
+export function drawReplica(drawing, node, box, drawBody) {
+  const { view } = node.glance;
+  const lies = faultOf(node);
+  const leads = node.role === "primary";
+  const active = node.role === "changing view";
+  const name = leads ? "Primary" : "Backup";
+  const role = active ? [`Wants view ${view}`, `to view ${view}`] : [`${name} · view ${view}`, name];
+  drawCard(drawing, node, box, { role, lies, leads, active, colour: lies ? "bad" : "ink" }, drawBody);
+}
+
+/** @param {Drawing} drawing @param {Request} request @param {Point} centre @param {import("../../run/picture/drawing.js").CellLook} [look] */
+export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid", size = LETTER) {
+  const box = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  return drawing.cell(box, letter, { colour, look, size: letter.length > 1 ? 13 : size * 0.64 });
+}
+
+/** Draws a certificate as a box that fills up: "A, 2 of 3". @param {Drawing} drawing @param {import("./round.js").Certificate} certificate @param {Box} box */
+export function drawCertificate(drawing, { request, voters, needed, isFull, isWrong, oldView }, box) {
+  const colour = isWrong ? "bad" : (request?.colour ?? "ink");
+  drawing.rect(drawing.take(box), { fill: isFull ? colour : "panel", stroke: colour });
+  const isTall = box.height >= 38 && box.width >= 88;
+  const count = `${voters.length} of ${needed}`;
+  const texts = request
+    ? [`${request.letter}: ${count}`, `${request.letter} ${voters.length}/${needed}`, count]
+    : [count];
+  const { x, y } = centreOf(box);
+  const style = { align: /** @type {const} */ ("middle"), room: box.width - 4 };
+  const lift = isFull ? 0 : 2;
+  const size = box.width >= 110 && box.height >= 26 ? 16 : box.width >= 80 ? 14 : 13;
+  drawing.text(
+    texts,
+    { x, y: y - lift - (isTall ? 8 : 0) },
+    { ...style, size, bold: true, colour: isFull ? "on" : colour },
+  );
+  const ids = voters.toSorted((a, b) => a - b);
+  const who = ids.length === 0 ? "" : `node${ids.length > 1 ? "s" : ""} ${ids.join(", ")}`;
+  const below = oldView === undefined ? [who, ""] : `in view ${oldView}`;
+  if (isTall)
+    drawing.text(below, { x, y: y - lift + 9 }, { ...style, size: 13, colour: isFull ? "on" : "soft" });
+  if (isFull) return;
+  const bar = { x: box.x + 4, y: box.y + box.height - 5.5, width: box.width - 8, height: 3.5 };
+  columnsOf(bar, needed, needed > VOTERS_MAX ? 0 : 2).forEach((part, k) =>
+    drawing.rect(part, { fill: k < voters.length ? colour : "grid", radius: 1 }),
+  );
+}
+
+/** Draws the requests that a view change or a new view carries. @param {Drawing} drawing @param {Round} round @param {import("./messages.js").Claim[]} claims @param {Box} box @param {Request["colour"]} stroke */
+export function drawClaims(drawing, { record }, claims, box, stroke) {
+  drawing.rect(drawing.take(box), { fill: "panel", stroke });
+  const { x, y } = centreOf(box);
+  const style = { size: 13, colour: stroke === "bad" ? "bad" : "soft", room: box.width - 4 };
+  if (claims.length === 0)
+    return void drawing.text(["nothing", "none"], { x, y }, { ...style, align: "middle" });
+  const size = Math.min(LETTER, box.height - 4);
+  const shown = claims.slice(-Math.max(1, Math.min(3, Math.floor((box.width - 6) / (size + 2)))));
+  const [first, last] = [claims[0].seq, claims[claims.length - 1].seq];
+  const numbers =
+    first === last
+      ? [`as number ${first}`, `number ${first}`, `no. ${first}`]
+      : [`numbers ${first}–${last}`, `no. ${first}–${last}`];
+  const left = box.x + 4 + shown.length * (size + 2) + 2;
+  shown.forEach(({ digest }, k) =>
+    drawLetter(drawing, record.named(digest), { x: box.x + 4 + size / 2 + k * (size + 2), y }, "solid", size),
+  );
+  drawing.text([...numbers, ""], { x: left, y }, { ...style, room: box.x + box.width - left - 2 });
+}
+
+/** The highest number that a replica has executed. @param {Round} round */
+export const lastExecuted = ({ views }) => Math.max(0, ...views.map(({ executed }) => executed));
+
+/** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Round} round @param {number} id @param {Box} box */
+export function drawLog(drawing, round, id, box) {
+  const { record, views } = round;
+  const size = Math.min(LETTER + 4, box.height);
+  const { y } = centreOf(box);
+  const { executed, low, faulty } = views[id];
+  const first = Math.max(1, lastExecuted(round) - Math.floor((box.width + 3) / (size + 3)) + 1);
+  const width = Math.max(executed < first ? 62 : 0, (executed - first + 1) * (size + 3) - 3);
+  drawing.part(`log ${id}`, { ...box, y: y - size / 2, height: size, width: Math.min(box.width, width) });
+  const rest = executed === 0 ? ["nothing", ""] : [`up to ${executed}`, ""];
+  if (executed < first)
+    drawing.text(rest, { x: box.x + 4, y }, { size: 13, colour: "soft", room: box.width - 4 });
+  for (let seq = first; seq <= executed; seq++) {
+    const digest = record.committed[id]?.[seq];
+    const centre = { x: box.x + size / 2 + (seq - first) * (size + 3), y };
+    const cell = drawLetter(drawing, record.named(digest), centre, seq <= low ? "open" : "solid", size);
+    const differs = (/** @type {PbftView} */ other, /** @type {number} */ k) =>
+      !other.faulty && other.executed >= seq && (record.committed[k]?.[seq] ?? digest) !== digest;
+    if (digest && !faulty && views.some(differs)) drawing.rect(grown(cell, 1.5), { stroke: "bad", width: 3 });
+  }
+}
+
+/** What is wrong with the shown number, in a few words. @param {Round} round */
+function verdictOf(round) {
+  const all = round.views.map((_, id) => certificatesAt(round, id));
+  for (const [k, verb] of /** @type {const} */ ([
+    [1, "committed"],
+    [0, "prepared"],
+  ])) {
+    const letters = new Set(all.flatMap((pair) => (pair[k]?.isWrong ? [pair[k].request?.letter] : [])));
+    const both = [...letters].sort().join(" and ");
+    if (letters.size > 1) return [`${both} are both ${verb} as number ${round.seq}`, `${both} conflict`];
+  }
+  return [];
+}
+
+/** Draws the line that explains the letters and the lies, and names a conflict. @param {Drawing} drawing @param {Round} round @param {Box} line @param {boolean} hasArrows */
+export function drawLegend(drawing, round, line, hasArrows) {
+  const { y } = centreOf(line);
+  let [left, right] = [line.x, line.x + line.width];
+  const verdict = verdictOf(round);
+  const style = { bold: true, colour: "bad", align: /** @type {const} */ ("end"), room: line.width * 0.45 };
+  if (verdict.length > 0) right = drawing.text(verdict, { x: right, y }, style).x - 12;
+  /** @param {string} text @param {(centre: Point) => void} drawSign */
+  const add = (text, drawSign) => {
+    if (left + 26 + textWidth(text, 13) > right) return;
+    drawSign({ x: left + 10, y });
+    left += 42 + drawing.text(text, { x: left + 26, y }, { size: 13, colour: "soft" }).width;
+  };
+  const { record, said, views } = round;
+  const waiting = views
+    .flatMap((view) => view.waiting.slice(0, 1))
+    .map((text) => record.withId(record.inText(text).id));
+  const executed = record.committed
+    .flatMap((digests) => digests.slice(-2))
+    .map((digest) => record.named(digest));
+  const requests = [...said.flatMap((each) => requestOf(round, each) ?? []), ...waiting, ...executed];
+  const shown = [...new Map(requests.map((each) => [each.letter, each])).values()].slice(0, 4);
+  for (const request of shown.sort((a, b) => a.letter.localeCompare(b.letter)))
+    add(request.op, (centre) => drawLetter(drawing, request, centre, "solid", 20));
+  if (hasArrows && said.some((each) => isLie(round, each)))
+    add("a lie", ({ x }) =>
+      drawing.line({ x: x - 10, y }, { x: x + 12, y }, { stroke: "bad", width: 2, dash: "5 3" }),
+    );
+  if (views.some(({ low }) => low > 0))
+    add("in a stable checkpoint", (centre) =>
+      drawLetter(drawing, { letter: "", colour: "soft", op: "" }, centre, "open", 18),
+    );
+  drawing.take(line);
+}

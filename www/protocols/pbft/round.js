@@ -1,0 +1,139 @@
+// Chooses what the pictures show: the ordering of one number, or one view change. Finds its lies and conflicts.
+
+import { CHANGES, VOTES, highest } from "./messages.js";
+import { FORGED, UNKNOWN, knowledgeOf } from "./record.js";
+import { goesOn, neededOf } from "./words.js";
+
+/** @typedef {import("./messages.js").Said} Said */
+/** @typedef {import("./record.js").Request} Request */
+/** @typedef {import("./record.js").Knowledge} Knowledge */
+/** `seq` is 0 in a view change, and before a request has a number. @typedef {{ isChange: boolean, seq: number, view: number, said: Said[] }} Choice */
+/** @typedef {Knowledge & Choice & { moment: Moment<PbftView> }} Round */
+
+/**
+ * The votes that one replica has collected.
+ * @typedef {object} Certificate
+ * @property {Request | null} request
+ * @property {number[]} voters at most as many as are needed
+ * @property {number} needed
+ * @property {boolean} isFull
+ * @property {boolean} [isWrong] whether it conflicts with that of another honest replica
+ * @property {number} [oldView] its view, if that is not the one shown
+ */
+
+/** A step chooses with `focus.number` or `focus.change`. @param {Moment<PbftView>} moment @returns {Round} */
+export function roundOf(moment) {
+  const knowledge = knowledgeOf(moment);
+  const { number, change } = moment.mark.focus ?? {};
+  const seq = number ?? (knowledge.record.violated || undefined);
+  const view = change ?? (seq === undefined ? changingView(moment, knowledge) : -1);
+  const said = knowledge.said.filter((each) => CHANGES.includes(each.phase) && each.view === view);
+  const choice = view >= 0 ? { isChange: true, seq: 0, view, said } : ordering(moment, knowledge, seq);
+  return { ...knowledge, ...choice, moment };
+}
+
+/** The view that the replicas are changing to, or -1. @param {Moment} moment @param {Knowledge} knowledge */
+function changingView({ nodes }, { said }) {
+  const leavers = nodes.filter(({ role, status }) => role === "changing view" && status !== "crashed");
+  const wanted = Math.max(-1, ...leavers.map(({ glance }) => glance.view));
+  const arrived = said.filter(({ phase, fate }) => VOTES.includes(phase) && fate === "arrived");
+  // A replica that has left alone changes nothing while the others go on voting.
+  const left = said.find(({ phase, view }) => phase === "view change" && view === wanted)?.event ?? Infinity;
+  const isAlone = goesOn(nodes) && arrived.some(({ event, view }) => event > left && view < wanted);
+  const begun = highest(
+    "view",
+    said.filter(({ phase }) => phase === "new view"),
+    -1,
+  );
+  const isQuiet = !arrived.some(({ phase, view }) => phase !== "pre-prepare" && view >= begun);
+  return Math.max(isAlone ? -1 : wanted, isQuiet ? begun : -1);
+}
+
+/** @param {Moment} moment @param {Knowledge} knowledge @param {number} [wanted] @returns {Choice} */
+function ordering({ nodes }, { said, record }, wanted) {
+  const votes = said.filter(({ phase }) => VOTES.includes(phase));
+  const newest = highest("view", votes);
+  const numbered = new Set(votes.map(({ request }) => request));
+  const isOpen = (/** @type {string} */ id) => record.requests.get(id)?.result === undefined;
+  const isNew = !numbered.has(record.newest) && isOpen(record.newest);
+  const orders = votes.filter(({ phase, view }) => phase === "pre-prepare" && view === newest);
+  const seq = wanted ?? (isNew ? 0 : highest("seq", orders));
+  const voted = votes.filter((each) => each.seq === seq);
+  const views = nodes.map(({ id }) => record.entered[id] ?? 0);
+  const view = voted.length > 0 ? highest("view", voted) : Math.max(...views);
+  const own = voted.filter((each) => each.view === view);
+  const ids = new Set(own.map(({ digest }) => record.digests.get(digest)?.id));
+  const isShown = (/** @type {string} */ id) =>
+    own.length > 0 ? ids.has(id) : id === record.newest || (isOpen(id) && !numbered.has(id));
+  const asked = said.filter(({ phase, request }) => ["request", "reply"].includes(phase) && isShown(request));
+  return { isChange: false, seq, view, said: [...asked, ...own] };
+}
+
+/** The request that a message is about, if any. @param {Knowledge} knowledge @param {import("./messages.js").Line} said */
+export function requestOf({ record }, { phase, digest, request, claims }) {
+  if (VOTES.includes(phase)) return record.named(digest);
+  if (request) return record.withId(request);
+  return claims.length > 0 ? record.named(claims[claims.length - 1].digest) : null;
+}
+
+/** Whether a message is a lie. An honest sender never lies, even if it repeats what a liar said. @param {Round} round @param {import("./messages.js").Line} said */
+export function isLie(round, said) {
+  const { phase, from, by, request, words } = said;
+  const { glance, conduct = [] } = round.moment.nodes[from] ?? {};
+  if (!glance?.faulty || (glance.twin && conduct.length === 0)) return false;
+  if (said.forged) return true;
+  const peers = round.said.filter((each) => each.phase === phase);
+  if (phase === "reply") {
+    const truth = peers.find((each) => each.request === request && !round.views[each.from].faulty);
+    return truth ? truth.words !== words : conduct.includes("wrong_reply");
+  }
+  if (!VOTES.includes(phase))
+    return conduct.includes("lie_view_change") && by === glance.replica && hides(round, said);
+  const isReal = (/** @type {{ digest: string }} */ { digest }) =>
+    ![FORGED, UNKNOWN.letter].includes(round.record.named(digest).letter);
+  if (!isReal(said)) return true;
+  return peers.some((each) => each.from === from && each.digest !== said.digest && isReal(each));
+}
+
+/** @param {Round} round @param {import("./messages.js").Line} said */
+const hides = ({ record }, { phase, from }) =>
+  phase === "new view" || (phase === "view change" && record.preparers.has(from));
+
+/** The slot of the shown number at a node, if it has a request. @param {Round} round @param {number} id */
+export const slotAt = ({ views, seq }, id) => views[id]?.log.find((slot) => slot.seq === seq && slot.digest);
+
+/** A node's prepare and commit certificates for the shown number. @param {Round} round @param {number} id @returns {Certificate[]} */
+export function certificatesAt(round, id) {
+  const { views, record, moment } = round;
+  const slot = slotAt(round, id);
+  if (!slot) return [];
+  const { matching, commits } = neededOf(views[id].quorum, moment.options);
+  const rivals = views
+    .flatMap(({ faulty }, other) => (faulty || views[id].faulty ? [] : (slotAt(round, other) ?? [])))
+    .filter(({ digest }) => digest !== slot.digest);
+  const entered = record.entered[id] ?? 0;
+  const shared = { request: record.named(slot.digest), oldView: entered < round.view ? entered : undefined };
+  const isRival = (/** @type {typeof slot} */ other) =>
+    other.prepared && other.prepared_in === slot.prepared_in;
+  return [
+    {
+      ...{ ...shared, voters: slot.prepares.slice(0, matching), needed: matching, isFull: slot.prepared },
+      isWrong: slot.prepared && rivals.some(isRival),
+    },
+    {
+      ...{ ...shared, voters: slot.commits.slice(0, commits), needed: commits, isFull: slot.committed },
+      isWrong: slot.committed && rivals.some(({ committed }) => committed),
+    },
+  ];
+}
+
+/** The view changes that a node has collected for the shown view. @param {Round} round @param {number} id @returns {Certificate} */
+export function viewChangesAt({ views, view, said }, id) {
+  const { quorum, replica, view: own, view_changes: collected } = views[id];
+  const arrived = said.filter(
+    ({ phase, to, fate }) => phase === "view change" && to === id && fate === "arrived",
+  );
+  const heard = new Set([...(own >= view ? [replica] : []), ...arrived.map(({ by }) => by)]);
+  const voters = (own === view && collected ? collected : [...heard]).slice(0, quorum);
+  return { request: null, voters, needed: quorum, isFull: voters.length === quorum };
+}

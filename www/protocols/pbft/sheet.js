@@ -1,0 +1,179 @@
+// The grid of the picture of phases: one row for each participant, one column for each phase, and the arrows in it.
+
+import { capital } from "../../lib/format.js";
+import { between, boxAround, clamp } from "../../run/picture/geometry.js";
+import { FLAG } from "../../run/stage/frame.js";
+import { isLie, requestOf } from "./round.js";
+
+/** @typedef {import("./messages.js").Said} Said */
+/** @typedef {import("./round.js").Round} Round */
+
+/**
+ * A column has a place for the senders' labels, then the arrows, then a place for the receivers' labels.
+ * @typedef {object} Column
+ * @property {string} phase
+ * @property {string[]} [titles] the default is the phase
+ * @property {number} before the width of the senders' labels
+ * @property {number} after the width of the receivers' labels
+ * @property {number} share its share of the room for arrows
+ */
+
+export const HEADING = 26;
+const PAD = 4;
+const TARGET = { width: 24, height: 24 };
+
+export class Sheet {
+  /** @param {Drawing} drawing @param {Round} round @param {Map<number, Box>} rows the cards; clients have negative numbers @param {Box} area */
+  constructor(drawing, round, rows, area) {
+    this.drawing = drawing;
+    this.round = round;
+    this.rows = rows;
+    this.area = area;
+    /** @type {Map<string, Column & Box>} */
+    this.columns = new Map();
+    /** The messages in flight that are drawn. @type {Set<number>} */
+    this.drawn = new Set();
+  }
+
+  /** Draws the columns with their headings, and a line for each row. @param {Column[]} columns */
+  drawColumns(columns) {
+    const { drawing, area } = this;
+    const free = columns.reduce((rest, { before, after }) => rest - before - after - 2 * PAD, area.width);
+    const unit = free / columns.reduce((sum, { share }) => sum + share, 0);
+    let { x } = area;
+    columns.forEach((column, k) => {
+      const { phase, titles = [capital(phase)], before, after, share } = column;
+      const box = { ...area, x, width: before + after + 2 * PAD + unit * share };
+      this.columns.set(phase, { ...column, ...drawing.part(phase, box) });
+      const isNamed = this.round.moment.mark.focus?.phase === phase;
+      const style = { fill: isNamed ? "mark" : "grid", opacity: isNamed ? 0.22 : 0.45, radius: 8 };
+      if (isNamed || k % 2 === 1) drawing.on("bands", () => drawing.rect(box, style));
+      const at = { x: x + box.width / 2, y: area.y + HEADING / 2 };
+      const size = drawing.width >= 1000 ? 16 : 13;
+      drawing.text([...titles, ""], at, {
+        size,
+        bold: true,
+        colour: isNamed ? "ink" : "soft",
+        align: "middle",
+        room: box.width - 2,
+      });
+      x += box.width;
+    });
+    const last = columns.findLast(({ share }) => share > 0);
+    const end = last ? this.ends(last.phase)[1] : area.x;
+    for (const id of this.rows.keys()) {
+      const y = this.yOf(id);
+      drawing.on("bands", () =>
+        drawing.line({ x: area.x - 10, y }, { x: end, y }, { stroke: "mark", width: 1, opacity: 0.4 }),
+      );
+    }
+  }
+
+  /** @param {number} id */
+  yOf(id) {
+    const { y, height } = /** @type {Box} */ (this.rows.get(id));
+    return y + height / 2;
+  }
+
+  /** Where the arrows of a column begin and end. @param {string} phase */
+  ends(phase) {
+    const { x, width, before, after } = /** @type {Column & Box} */ (this.columns.get(phase));
+    return [x + PAD + before, x + width - PAD - after];
+  }
+
+  /** The place for a label in a row, if the sheet has that row and column. @param {string} phase @param {"before" | "after"} side @param {number} id @returns {Box | null} */
+  place(phase, side, id, tallest = 44) {
+    const [column, row] = [this.columns.get(phase), this.rows.get(id)];
+    if (!column || !row || column[side] === 0) return null;
+    const height = Math.min(tallest, row.height);
+    const x = side === "before" ? column.x + PAD : this.ends(phase)[1];
+    return { x, y: this.yOf(id) - height / 2, width: column[side], height };
+  }
+
+  /** Draws the round's messages. Repeated messages share one arrow. @param {(said: Said) => boolean} [isMinor] */
+  drawArrows(isMinor = () => false) {
+    /** @type {Map<string, Said>} */
+    const arrows = new Map();
+    for (const said of this.round.said) {
+      const key = [said.phase, said.from, said.to, said.digest, said.request, said.flight?.id].join();
+      if (arrows.get(key)?.fate !== "arrived") arrows.set(key, said);
+    }
+    const named = this.round.moment.mark.focus?.phase;
+    const isCrowded = this.rows.size > 7;
+    for (const said of arrows.values()) {
+      if (!this.columns.has(said.phase) || !this.rows.has(said.from) || !this.rows.has(said.to)) continue;
+      const isPale = isMinor(said) || (this.round.moment.isStep && named && named !== said.phase);
+      this.drawArrow(said, isPale ? 0.4 : 0.95, isPale || isCrowded ? 1.2 : 2);
+    }
+    this.drawOtherFlights();
+  }
+
+  /** @param {Said} said @param {number} opacity @param {number} width */
+  drawArrow(said, opacity, width) {
+    const { drawing, round } = this;
+    const { flight, fate } = said;
+    const [left, right] = this.ends(said.phase);
+    const [from, to] = [
+      { x: left + 1, y: this.yOf(said.from) },
+      { x: right - 2, y: this.yOf(said.to) },
+    ];
+    const lies = isLie(round, said);
+    const stroke = lies ? "bad" : (requestOf(round, said)?.colour ?? "soft");
+    const style = { stroke, width, opacity, dash: lies ? "5 3" : undefined };
+    const line = (/** @type {Point} */ end, more = {}) =>
+      drawing.on("lines", () => drawing.line(from, end, { ...style, ...more }));
+    if (fate === "arrived") return line(to, { arrow: true });
+    if (!flight) {
+      const end = between(from, to, fate === "lost" ? this.lossOn(from, to) : 0.86);
+      line(end, fate === "lost" ? { opacity: 0.35 } : {});
+      return void drawing.on("messages", () => drawing.cross(end, 4.5));
+    }
+    const reach = flight.flags & FLAG.lost ? this.lossOn(from, to) : 1;
+    const at = between(from, to, (0.2 + 0.7 * this.shareOf(flight)) * reach);
+    line(between(from, to, reach), { opacity: 0.18 });
+    line(at);
+    drawing.on("messages", () =>
+      drawing.circle(at, 4.5, { fill: flight.flags & FLAG.held ? "panel" : stroke, stroke, opacity }),
+    );
+    const letter = requestOf(round, said)?.letter ?? "";
+    const name = (/** @type {number} */ end) => (end < 0 ? `client ${-1 - end}` : `node ${end}`);
+    this.offer(
+      flight.id,
+      at,
+      `${capital(said.phase)} ${letter}`.trim() + `, from ${name(said.from)} to ${name(said.to)}`,
+    );
+  }
+
+  /** How far a lost message gets: to the first wall, or half the way. @param {Point} from @param {Point} to */
+  lossOn(from, to) {
+    const shares = this.drawing.walls
+      .map(([{ y }]) => (y - from.y) / (to.y - from.y))
+      .filter((share) => share > 0 && share < 1);
+    return shares.length > 0 ? Math.min(...shares) : 0.5;
+  }
+
+  /** @param {import("./messages.js").Flight} flight */
+  shareOf({ flags, sent, due }) {
+    return flags & FLAG.held ? 0.2 : clamp((this.round.moment.now - sent) / (due - sent || 1), 0, 1);
+  }
+
+  /** Lets the user click a message. @param {number} id @param {Point} at @param {string} label */
+  offer(id, at, label) {
+    if (!this.drawn.has(id)) this.drawing.messages.push({ id, box: boxAround(at, TARGET), label });
+    this.drawn.add(id);
+  }
+
+  /** Messages about anything else are dots that pass beside the cards. */
+  drawOtherFlights() {
+    const { drawing, rows, area } = this;
+    for (const flight of this.round.moment.flights) {
+      if (this.drawn.has(flight.id) || !rows.has(flight.from) || !rows.has(flight.to)) continue;
+      const [from, to] = [flight.from, flight.to].map((id) => ({ x: area.x - 5, y: this.yOf(id) }));
+      const at = between(from, to, 0.1 + 0.8 * this.shareOf(flight));
+      drawing.on("messages", () =>
+        drawing.circle(at, 3, { fill: "mark", opacity: this.round.moment.isStep ? 0.3 : 0.8 }),
+      );
+      this.offer(flight.id, at, "");
+    }
+  }
+}
