@@ -14,8 +14,9 @@ const inDoubt = (state) =>
 
 holdClaims("commit", [
   {
-    says: /^Node (\d+) (commit|abort)s trip (\S+)$/,
-    holds: ({ state }, id, decision, trip) => diskOf(state, id).decided[trip] === decision,
+    says: /^Node (\d+) (commit|abort)s trip (\d+) of client (\d+)$/,
+    holds: ({ state }, id, decision, trip, client) =>
+      diskOf(state, id).decided[`c${client}#${trip}`] === decision,
   },
   {
     says: /Nodes? ([\d, and]+) (?:is|are) in doubt\./,

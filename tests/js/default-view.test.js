@@ -52,9 +52,13 @@ function seen(lesson, ms) {
 test("the headline is the latest fact that matters, and the roles stand below", () => {
   const before = seen("all-agree", 10);
   assert.equal(before.headline, "Nothing has happened yet");
-  assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip c0#1");
+  assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip 1 of client 0");
+  assert.equal(
+    view.headline({ ...momentOf(info, seen("all-agree", 38).sim), inFlight: () => ["Yes"] }).watch,
+    "Node 3 has set the places aside. Nodes 1, 2 and 3 are in doubt. Node 0 is the coordinator.",
+  );
   const blocked = seen("coordinator-crashes", 500);
-  assert.match(blocked.headline, /^Node \d is in doubt about trip c0#1/);
+  assert.match(blocked.headline, /^Node \d is in doubt about trip 1 of client 0/);
   assert.equal(
     blocked.watch,
     "Its decision timer has run out. A participant that has voted Yes asks for the decision. Nodes 1, 2 and 3 are in doubt. Node 0 is down.",

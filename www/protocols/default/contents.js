@@ -14,7 +14,7 @@ const CARGO_MAX = 2;
 const COMPARED = 7;
 
 /** Replaces the IDs of requests with words: "c0#1" becomes "request 1 of client 0". @param {string} text */
-export const withoutIds = (text) => text.replace(/\bc(\d+)#(\d+)/g, "request $2 of client $1");
+const withoutIds = (text) => text.replace(/\bc(\d+)#(\d+)/g, "request $2 of client $1");
 
 /** A value in a few words. A map by request gives only its values. @param {unknown} value */
 function briefWords(value) {
@@ -49,8 +49,10 @@ export const fieldRows = (kinds, labels) => (moment, id, count) => {
     const kept = names.toSorted((a, b) => Number(isShared(a)) - Number(isShared(b))).slice(0, count);
     names = names.filter((name) => kept.includes(name));
   }
+  // An empty card would look unfinished, so it says what the node does not have yet.
+  if (names.length === 0) names = (labels ? Object.keys(labels).map(spaced) : [...own.keys()]).slice(-1);
   return names.map((key) => {
-    const value = own.get(key) ?? "";
+    const value = own.get(key) || "none";
     const label = labels?.[key.replaceAll(" ", "_")];
     const name = label ? [label, capital(key)] : shortened(key, LETTERS_MAX);
     return { key, name, value, colour: kindColour(kinds, value) };

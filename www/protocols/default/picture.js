@@ -3,7 +3,7 @@
 import { capital } from "../../lib/format.js";
 import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
 import { groupsOf } from "../../run/picture/cuts.js";
-import { boxAround, rowsOf } from "../../run/picture/geometry.js";
+import { boxAround, grown, rowsOf } from "../../run/picture/geometry.js";
 import { lineLayout, ringLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
@@ -83,13 +83,18 @@ function drawRows(drawing, id, body, rows) {
     const nameStyle = { size: Math.min(16, size), bold: isMain, colour: isMain ? "ink" : "soft" };
     const nameWidth = textWidth([name].flat().at(-1) ?? "", nameStyle.size, isMain) + 6;
     const room = line.width - Math.min(nameWidth, line.width * 0.45);
-    const width = Math.min(room, textWidth(value, size, true) + (colour ? 12 : 4));
+    const width = Math.min(room, textWidth(value, size, true) + 12);
     const box = { x: line.x + line.width - width, y: line.y + 1.5, width, height: line.height - 3 };
     const y = line.y + line.height / 2;
-    drawing.text(name, { x: line.x, y }, { ...nameStyle, room: line.width - width - 4 });
+    // A cell speaks for itself if its name has no room.
+    drawing.text(
+      colour ? [name, ""].flat() : name,
+      { x: line.x, y },
+      { ...nameStyle, room: line.width - width - 4 },
+    );
     if (colour) drawing.cell(box, value, { colour, look, size });
     else
-      drawing.text(value, { x: box.x + width - 2, y }, { size, bold: true, align: "end", room: width - 2 });
+      drawing.text(value, { x: box.x + width - 6, y }, { size, bold: true, align: "end", room: width - 6 });
     drawing.part(`node ${id} ${key}`, box);
   });
 }
@@ -100,5 +105,8 @@ function drawViolation(drawing, { violations, mark }) {
   const cards = violations[0].nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
   for (const card of cards) drawOutline(drawing, card, "bad");
   if (cards.length > 0)
-    drawing.note(`Violated: ${violations[0].invariant}`, cards[0], { colour: "bad", optional: true });
+    drawing.note(`Violated: ${violations[0].invariant}`, grown(cards[0], 6), {
+      colour: "bad",
+      optional: true,
+    });
 }

@@ -18,6 +18,8 @@ const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "
 const FRESH_MS = 150;
 /** The role of a node whose code names none. */
 const NO_ROLE = "node";
+/** A noun and the ID of a request, such as "trip c0#1". */
+const NAMED_REQUEST = /(\w+) c(\d+)#(\d+)/g;
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
 export function defaultView(info) {
@@ -50,7 +52,10 @@ export function defaultView(info) {
       const event = latest(state);
       if (!event) return { headline: "Nothing has happened yet", watch: roles };
       const watch = said(explanation(event, state, helps), roles).join(" ");
-      return { headline: event.text, watch, step: isNews(event) ? undefined : event.kind };
+      // A learner's own text stays as it is.
+      const headline =
+        name === "custom" ? event.text : event.text.replace(NAMED_REQUEST, "$1 $3 of client $2");
+      return { headline, watch, node: event.node, step: isNews(event) ? undefined : event.kind };
     },
     explain: (/** @type {AnyNode} */ { id, status, view }) =>
       status === "crashed"
@@ -121,9 +126,12 @@ function explanation(event, { recent, inFlight }, helps) {
   const step = event.kind === "milestone" ? recent.find(({ id }) => id === event.cause) : event;
   if (!step) return "";
   const arrived = recent.filter(({ cause, message }) => cause === step.id && message != null);
-  const kinds = [...(inFlight?.(step) ?? []), ...arrived.map(({ name }) => name), step.name];
+  const sent = [...(inFlight?.(step) ?? []), ...arrived.map(({ name }) => name)];
+  // A help that begins with a role is about the sender.
+  const own = sent.map((kind) => helps.get(kind)).find(Boolean);
+  const help = own?.replace(/^The \w+(?:er|or|ant) /, `Node ${step.node} `) ?? helps.get(step.name);
   const timer = step !== event && step.kind === "fire" && `Its ${spaced(step.name)} timer has run out.`;
-  return said(timer, kinds.map((kind) => helps.get(kind)).find(Boolean)).join(" ");
+  return said(timer, help).join(" ");
 }
 
 /** Who has which role, and who is down. @param {NodeSummary[]} nodes @param {Map<string, string>} called what each role is called */
@@ -139,7 +147,9 @@ function whoIsWhat(nodes, called) {
   ];
   if (nodes.length > 1 && groups[0].who.length === nodes.length)
     return `All ${counted(nodes.length, "node")} are up.`;
+  // The first role is the ordinary one. The cards show it.
   return groups
+    .slice(1)
     .filter(({ who }) => who.length > 0)
     .map(({ one, many, who }) => `${subject(who, `is ${one}`, `are ${many}`)}.`)
     .join(" ");

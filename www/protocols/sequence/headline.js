@@ -1,7 +1,6 @@
 // What is happening to the text, in one sentence, and what to watch for, in another.
 
 import { counted } from "../../lib/format.js";
-import { fullName } from "../kv/events.js";
 import { quoted } from "./words.js";
 import { news } from "../common/telling.js";
 import { subject } from "../common/words.js";
@@ -75,7 +74,7 @@ function others(up) {
 /** @type {{ [Name in keyof Facts]: (fact: Facts[Name], event: TraceEvent, up: NodeSummary[]) => Headline }} */
 const tell = {
   reborn: ({ name }, { node }) => ({
-    headline: `Node ${node} starts with an empty disk, under the name ${fullName(name)}`,
+    headline: `Node ${node} starts with an empty disk, under ${name.includes("@") ? "a new" : "its old"} name`,
     watch: name.includes("@")
       ? "The others may know edits under its old name. A new name keeps new edits apart from those."
       : "It has used that name before. The others may mistake its next edit for an old one, and ignore it.",

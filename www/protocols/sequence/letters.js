@@ -17,6 +17,8 @@ const CAPTION = 22;
 const ROW_MIN = 26;
 const [CELL_MIN, CELL_MAX] = [20, 54];
 const END_WIDTH = 38;
+const WIDTH_MIN = 680;
+const FOOT = 40;
 
 /** @type {Picture<SequenceView>} */
 export const letters = {
@@ -26,15 +28,14 @@ export const letters = {
     const { origins } = historyOf(moment);
     const edits = focusOf(moment).flatMap((id) => origins.get(id)?.edit ?? []);
     const top = Math.max(1, edits.length) * CAPTION + 8;
+    const height = area.height - top - (isNarrow ? FOOT : 0);
+    if (height / moment.nodes.length < ROW_MIN) return texts.draw(drawing, moment);
+    const longest = Math.max(...moment.nodes.map(({ id }) => lettersOf(moment, id).length));
     // Clients and messages use the room at the left, or below on a phone.
-    const [left, foot] = isNarrow ? [0, 40] : [area.width * 0.14, 0];
-    const rows = {
-      x: area.x + left,
-      y: area.y + top,
-      width: area.width - left,
-      height: area.height - top - foot,
-    };
-    if (rows.height / moment.nodes.length < ROW_MIN) return texts.draw(drawing, moment);
+    const most = area.width * (isNarrow ? 1 : 0.86);
+    const width = Math.min(most, Math.max(WIDTH_MIN, 220 + longest * (CELL_MAX + 6)));
+    const left = Math.max(area.width - most, (area.width - width) / 2);
+    const rows = { x: area.x + left, y: area.y + top, width, height };
     edits.forEach((edit, k) => {
       const style = { size: isNarrow ? 13 : 17, bold: true, colour: authorColour(authorOf(edit.id)) };
       const at = { x: rows.x, y: area.y + (k + 0.5) * CAPTION };
@@ -46,9 +47,11 @@ export const letters = {
       { width: rows.width, height: 150 },
       { area: rows, vertical: true, gap: 8 },
     );
-    const longest = Math.max(...moment.nodes.map(({ id }) => lettersOf(moment, id).length));
     for (const [id, box] of seats) drawReplica(drawing, moment, id, box, { edits, longest });
+    // Notes may stand on the rows, but clients may not.
+    const reserved = drawing.taken.push(rows) - 1;
     drawTypists(drawing, moment);
+    drawing.taken.splice(reserved, 1);
     drawConflict(drawing, moment);
   },
 };
@@ -86,7 +89,11 @@ function drawReplica(drawing, moment, id, box, { edits, longest }) {
 function drawRow(drawing, moment, all, room, longest) {
   const free = room.width - 2 * END_WIDTH;
   const height = clamp(room.height * 0.44, Math.min(CELL_MIN, room.height - 2), CELL_MAX);
-  const step = clamp(free / Math.max(1, longest), CELL_MIN, height + 6);
+  const step = clamp(
+    free / Math.max(1, longest),
+    Math.max(CELL_MIN, Math.min(height * 0.66, free / 16)),
+    height + 6,
+  );
   const count = Math.floor(free / step + 0.001);
   const from = all.length > count ? stretchStart(all.length, focusIndex(moment, all), count) : 0;
   const shown = all.slice(from, from + count);
@@ -129,7 +136,16 @@ function drawAnchors(drawing, all, { cells, start, end }, { id, len, left, right
     [shifted(id, len - 1), right, end],
   ])) {
     const from = cells.get(own);
-    if (!from || (neighbour && !all.some((letter) => letter.id === neighbour))) continue;
+    if (!from) continue;
+    if (neighbour && !all.some((letter) => letter.id === neighbour)) {
+      // A replica that has the neighbour may only have lost track of its ID.
+      if (all.every((letter) => letter.id))
+        drawing.note(`${beyond === start ? "Left" : "Right"} neighbour is missing`, from, {
+          colour: "bad",
+          optional: true,
+        });
+      continue;
+    }
     const [a, b] = [from, (neighbour && cells.get(neighbour)) || beyond].map((box) => centreOf(box).x);
     const depth = Math.min(1.7 * Math.abs(edge - y), 24 + Math.abs(b - a) * 0.3);
     /** @type {import("../../run/picture/geometry.js").Curve} */

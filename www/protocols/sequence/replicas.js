@@ -3,6 +3,7 @@
 import { capital, counted } from "../../lib/format.js";
 import { drawClientsInCorners } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
+import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { authorOf, deletedText, historyOf, knows } from "./document.js";
 import { quoted } from "./words.js";
@@ -29,7 +30,7 @@ function editsIn({ body }) {
 function editWords(moment, edit) {
   const text = edit.kind === "delete" ? deletedText(historyOf(moment), edit) : edit.text;
   return {
-    verb: VERBS[/** @type {keyof VERBS} */ (edit.kind)] ?? "Undo",
+    verb: VERBS[/** @type {keyof typeof VERBS} */ (edit.kind)] ?? "Undo",
     what: text ? quoted(text, QUOTED) : "",
   };
 }
@@ -104,5 +105,6 @@ export function drawConflict(drawing, moment) {
   for (const card of cards) drawOutline(drawing, card, "bad");
   const counts = new Set(pair?.nodes.map((id) => moment.nodes[id].glance.edits));
   const same = counts.size === 1 ? "Same edits" : "Same version vector";
-  if (cards.length > 0) drawing.note(`${same}, different texts`, cards[0], { colour: "bad", optional: true });
+  if (cards.length > 0)
+    drawing.note(`${same}, different texts`, grown(cards[0], 6), { colour: "bad", optional: true });
 }

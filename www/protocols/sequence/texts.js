@@ -1,17 +1,16 @@
 // The picture "Texts": each replica's text on its card, coloured by author, with edits travelling between the cards.
 
 import { drawCard } from "../../run/picture/cards.js";
-import { boxAround, centreOf } from "../../run/picture/geometry.js";
+import { centreOf } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { findPlace } from "../../run/picture/places.js";
 import { focusIndex, lettersOf, stretchStart } from "./document.js";
 import { addKey, authorColour, cardLook, drawConflict, drawTypists, waitingWords } from "./replicas.js";
 
 /** @typedef {import("./document.js").Letter} Letter */
 /** Adjacent letters with one look. `x` and `width` are in units of the font size. @typedef {Letter & { x: number, width: number, line: number }} Piece */
 
-const FONT_SIZES = [44, 36, 30, 25, 21, 18, 15];
+const FONT_SIZES = [64, 44, 36, 30, 25, 21, 18, 15];
 const LINE = 1.35;
 /** The width of an average letter, in units of the font size. */
 const AVERAGE = 0.5;
@@ -152,10 +151,8 @@ function drawAgreement(drawing, { nodes, violations }) {
   const [{ epoch: text, glance }] = nodes;
   const isSame = nodes.every((node) => node.epoch === text && node.glance.edits === glance.edits);
   if (!isSame || glance.edits === 0 || nodes.length < 2 || violations.length > 0) return;
-  const middle = boxAround(centreOf(drawing.area), { width: 0, height: 0 });
-  const width = textWidth("Same text everywhere", 15, true);
-  const place = findPlace(drawing, [{ width, height: 20 }], middle, 60);
-  const style = { size: 15, bold: true, colour: "good", halo: true };
-  if (place)
-    drawing.on("notes", () => drawing.text("Same text everywhere", { x: place.x, y: place.y + 10 }, style));
+  // Between two cards, the middle is on the way of the edits.
+  const { x, y } = centreOf(drawing.area);
+  const near = { x, y: nodes.length === 2 && !drawing.isNarrow ? y - 64 : y, width: 0, height: 0 };
+  drawing.note("Same text everywhere", near, { colour: "good", optional: true });
 }

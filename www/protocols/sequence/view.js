@@ -1,7 +1,6 @@
 // The replicated text as the page sees it: data in, data out. Only `diagram` draws.
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
-import { fullName } from "../kv/events.js";
 import { COMPARE } from "../common/parts.js";
 import { drawSequence } from "./diagram.js";
 import { sequenceHeadline } from "./headline.js";
@@ -133,24 +132,30 @@ function explain(detail, now = detail.clock_ms) {
       ? `It has not heard yet that ${nodesListed(lacking)} ${lacking.length === 1 ? "has" : "have"} all its edits.`
       : view.edits > 0 && view.peers.length > 0 && "All other nodes have reported that they have its edits.",
     view.name.includes("@") &&
-      `It numbers its edits under the name ${fullName(view.name)}, because it started with an empty disk.`,
+      `It numbers its edits under a new name, because it started with an empty disk.`,
     status === "paused"
       ? "It is paused; incoming messages wait."
       : due && `It compares with another node in ${duration(Math.max(0, due.due_ms - now))}.`,
   );
 }
 
+/** A replica's name in words: "1@700.000" is "node 1 since 700 ms". @param {string} name */
+function nameWords(name) {
+  const [node, born] = name.split("@");
+  return born ? `node ${node} since ${duration(Number(born))}` : `node ${node}`;
+}
+
 /** @param {TextNode} detail */
 function facts({ status, drift_ppm: drift, view }) {
   const state = view.role === "behind" ? "is missing edits" : "up to date, as far as it knows";
-  const vector = view.version.map(({ name, count }) => `${name}:${count}`);
+  const vector = view.version.map(({ name, count }) => `${count} from ${nameWords(name)}`);
   const carets = view.carets.map(({ client, at }) => `client ${client} at ${at}`);
   /** @type {[string, string][]} */
   const rows = [
     ["State", status === "up" ? state : status],
     ["Text", view.length ? quoted(view.text, 120) : "empty"],
-    ["Name for its edits", view.name],
-    ["Edits it has", `{${vector.join(", ")}}`],
+    ["Edits under the name", nameWords(view.name)],
+    ["Edits it has", listed(vector) || "none"],
     ["Deleted letters kept", String(view.deleted)],
     ["Waiting edits", view.waiting > 0 ? String(view.waiting) : ""],
     ["Cursors", listed(carets.slice(0, 6))],
