@@ -1,11 +1,14 @@
 // What the default picture shows of two-phase commit, of counters and sets, and of any state.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { encloses } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
 import { fieldRows } from "../../www/protocols/default/contents.js";
 import { clusterPicture } from "../../www/protocols/default/picture.js";
+import { Program } from "../../www/protocols/custom/program.js";
+import { setOwnCodeLoader } from "../../www/wasm/simulator.js";
 import { SIZES, directorOf, faultsOf, lessonsOf, painted } from "./lessons.js";
 
 async function at(protocol, name, ms) {
@@ -46,4 +49,17 @@ test("any state stays text and stays on its card, and the field that differs is 
     assert.equal([0, 1, 2, 3].flatMap((id) => cardOf(drawing, id)).length, drawing.texts.length);
     assert.ok(cardOf(drawing, 2).includes("42"));
   }
+});
+
+test("the steps of a learner's own code show its variables and messages", async () => {
+  // The code runs in this process instead of the sandbox.
+  const shownRun = (Simulation, scenario) => new Simulation(scenario);
+  setOwnCodeLoader(async () => ({ known: new Program({ traced: true }), shownRun }));
+  const read = (path) => JSON.parse(readFileSync(`www/content/${path}/pass-it-on.json`, "utf8"));
+  const lesson = { scenario: read("exercises/free"), guide: read("steps/custom"), rules: [] };
+  const director = await directorOf(lesson.scenario, lesson);
+  const drawings = director.steps.map((_, k) => (director.goTo(k), painted(director, SIZES.laptop)));
+  assert.deepEqual(drawings.flatMap(faultsOf), []);
+  assert.deepEqual(cardOf(drawings[1], 1), ["Node 1", "count", "1"]);
+  assert.ok(drawings[1].messages.some(({ label }) => label === "Pass count 2, from node 1 to node 2"));
 });
