@@ -24,10 +24,9 @@ const replicas = (all, which) => new Set(all.filter(which).map(({ replica }) => 
 
 holdClaims("pbft", [
   {
-    says: /^(\d+) of (\d+) replicas (?:has|have) executed it/,
-    holds: ({ state, headline }, count, all) =>
-      replicas(views(state), (view) => view.executed >= numbersIn(headline)[0]) === count &&
-      views(state)[0].replicas === all,
+    says: /^(\d+) replicas? (?:has|have) collected \d+ commits and executed it/,
+    holds: ({ state, headline }, count) =>
+      replicas(views(state), (view) => view.executed >= numbersIn(headline)[0]) === count,
   },
   {
     says: /^(\d+) replicas? (?:has|have) \d+ matching messages for it\./,
@@ -39,6 +38,11 @@ holdClaims("pbft", [
   {
     says: /^Request number (\d+)(?: \(.+\))? is being prepared$/,
     holds: ({ state }, number) => views(state).every((view) => view.executed < number),
+  },
+  {
+    says: /and no replica has more than (\d+) yet/,
+    holds: ({ state, headline }, most) =>
+      state.nodes.every(({ glance }) => glance.number !== numbersIn(headline)[0] || glance.prepares <= most),
   },
   {
     // Whatever was executed stays so.
@@ -110,14 +114,14 @@ holdClaims("pbft", [
       ),
   },
   {
-    says: /It keeps (\d+) numbers? from before/,
+    says: /It carries over (\d+) prepared requests?/,
     holds: ({ state, run }, count) =>
       facts(run, "view_entered", state.now).some((/** @type {any} */ { text }) =>
         new RegExp(`with ${count} numbers? kept from before`).test(text),
       ),
   },
   {
-    says: /It keeps no request from earlier views\./,
+    says: /so none carries over\.|It carries over no request\./,
     holds: ({ state, run }) =>
       facts(run, "view_entered", state.now).some((/** @type {any} */ { text }) =>
         /as its primary$/.test(text),

@@ -152,14 +152,17 @@ function takenOver({ chosen, nulls }, { options }) {
   const kept = chosen - nulls;
   return said(
     kept > 0 &&
-      `It keeps ${counted(kept, "number")} from before, because a request that may have been executed must keep its number.`,
+      `It carries over ${counted(kept, "prepared request")}, because a request that may have been executed must keep its number.`,
     nulls > 0 && `It leaves ${counted(nulls, "number")} empty.`,
-    chosen === 0 && "It keeps no request from earlier views.",
+    chosen === 0 &&
+      (options?.mutant === "drops_prepared"
+        ? "It carries over no request."
+        : "No view change reports a prepared request, so none carries over."),
     options?.mutant === "drops_prepared"
       ? "It should keep every prepared request, but that rule is left out."
       : options?.mutant === "new_view_unchecked"
-        ? "Each backup should compare this with the view changes, but that rule is left out."
-        : "Each backup compares this with the view changes.",
+        ? "The backups should verify this, but that rule is left out."
+        : "The backups verify this.",
   ).join(" ");
 }
 
@@ -235,7 +238,7 @@ function working(state, up) {
   if (done > 0)
     return {
       headline: `Request number ${number} is executed`,
-      watch: `${done} of ${replicasOf(state.nodes)} replicas ${done === 1 ? "has" : "have"} executed it, each after ${commits} commits. The client waits for ${answers(state, quorum)}.${rest}`,
+      watch: `${counted(done, "replica has", "replicas have")} collected ${commits} commits and executed it. The client waits for ${answers(state, quorum)}.${rest}`,
       step: "executed",
     };
   if (prepared > 0)
@@ -245,9 +248,12 @@ function working(state, up) {
       step: "prepared",
     };
   const best = Math.max(...at.map((node) => node.glance.prepares));
+  // A faulty replica or one that has left the view may have more, and the picture shows that.
+  const isAhead = state.nodes.some(({ glance }) => glance.number === number && glance.prepares > best);
+  const who = isAhead ? "honest, active replica" : "replica";
   return {
     headline: `${request} is being prepared`,
-    watch: `The backups compare what the primary sent them. Each replica needs ${matching} matching messages, and no replica has more than ${best} yet.${rest}`,
+    watch: `The backups compare what the primary sent them. Each replica needs ${matching} matching messages, and no ${who} has more than ${best} yet.${rest}`,
     step: "ordered",
   };
 }

@@ -35,7 +35,7 @@ export const CHANGES = ["view change", "acknowledgement", "new view"];
  * @property {string} words the operation of a pre-prepare, or the result of a reply
  * @property {Claim[]} claims what a view change or a new view carries
  * @property {Flight} [flight] while it is under way
- * @property {boolean} [forged] its proof does not hold, while it is under way
+ * @property {boolean} [forged] its proof does not hold
  */
 
 /** A request at a number. @typedef {{ seq: number, digest: string }} Claim */
@@ -143,7 +143,9 @@ export class PhaseMessages extends Follower {
       const fate = event.kind === "lose" ? "lost" : "arrived";
       for (const line of parseLine(event.line)) this.said.push({ ...line, event: event.id, fate });
     } else if (event.kind === "ignore" && isRefusal(event.name)) {
-      for (const said of this.said) if (said.event === event.cause) said.fate = "refused";
+      const forged = /^an invalid (signature|authenticator)/.test(event.name);
+      for (const said of this.said)
+        if (said.event === event.cause) Object.assign(said, { fate: "refused", forged });
     }
   }
 
@@ -163,7 +165,8 @@ export class PhaseMessages extends Follower {
         )
           lines.forEach((line) => (line.forged = true));
       }
-      for (const line of lines) said.push({ ...line, event: Infinity, fate: "under way", flight });
+      for (const line of lines)
+        said.push({ ...line, event: Infinity, fate: "under way", flight: /** @type {Flight} */ (flight) });
     }
     return said;
   }

@@ -17,13 +17,16 @@ function columnsOf({ drawing: { width }, round }) {
     : logColumn(round);
   const acks = { phase: "acknowledgement", titles: ["Acknowledge", "Ack"], before: 0, after: 0, share: 0.8 };
   const hasAcks = round.moment.options.auth === "macs";
-  return [
+  const hasRoom = width >= (hasAcks ? 1000 : 520);
+  // A step about the last column gets it even on a phone, in place of the reports.
+  const isNeeded = last.phase === "timeout" || round.moment.mark.focus?.phase === last.phase;
+  const columns = [
     { phase: "prepared", titles: ["Has prepared", "Prepared", "Has"], before: 0, after: claims, share: 0 },
     { phase: "view change", before: 0, after: meter, share: 1 },
     ...(hasAcks ? [acks] : []),
     { phase: "new view", before: 0, after: claims, share: 0.8 },
-    ...(width >= (hasAcks ? 1000 : 520) ? [last] : []),
   ];
+  return hasRoom ? [...columns, last] : isNeeded ? [...columns.slice(1), last] : columns;
 }
 
 /** @param {Sheet} sheet */

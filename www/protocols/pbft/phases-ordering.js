@@ -18,7 +18,8 @@ export const logColumn = (round) => ({
 function columnsOf({ drawing: { width }, round }) {
   const isWide = width >= 1000;
   const meter = isWide ? 112 : width >= 760 ? 92 : width >= 520 ? 64 : 46;
-  const sender = isWide ? 2 * LETTER : 0;
+  const hasLies = round.said.some((each) => each.phase === "prepare" && isLie(round, each));
+  const sender = width >= 760 && hasLies ? 2 * LETTER : 0;
   const votes = [
     { phase: "pre-prepare", before: 0, after: LETTER + 2, share: 1.15 },
     { phase: "prepare", before: sender, after: meter, share: 1 },
@@ -28,7 +29,7 @@ function columnsOf({ drawing: { width }, round }) {
   return [
     { phase: "request", before: LETTER, after: 0, share: 0.65 },
     ...votes,
-    { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 56 : 0, share: width >= 760 ? 0.6 : 1 },
+    { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 56 : 0, share: width >= 760 ? 0.7 : 1 },
     ...(isWide ? [logColumn(round)] : []),
   ];
 }
@@ -87,20 +88,22 @@ function drawProposal(sheet, id) {
   );
   const draw = (
     /** @type {import("./record.js").Request} */ request,
-    /** @type {"solid" | "struck" | "dashed"} */ look,
+    /** @type {"solid" | "dashed"} */ look,
   ) =>
     drawing.part(
       `proposal ${id}`,
       drawLetter(drawing, request, centreOf(box), look, Math.min(LETTER, box.height)),
     );
-  if (slot) return draw(record.named(slot.digest), "solid");
-  if (refused) return draw(record.named(refused.digest), "struck");
-  const [waiting] = views[id].waiting;
+  if (slot) return void draw(record.named(slot.digest), "solid");
+  const waiting = round.seq === 0 && views[id].role !== "primary" && views[id].waiting[0];
+  const request = refused
+    ? record.named(refused.digest)
+    : waiting && record.withId(record.inText(waiting).id);
   const beside = sheet.place("prepare", "after", id);
-  if (!waiting || !beside || round.seq > 0 || views[id].role === "primary") return;
-  draw(record.withId(record.inText(waiting).id), "dashed");
+  if (!request || !beside) return;
+  draw(request, "dashed");
   const at = { x: box.x + box.width + 6, y: centreOf(box).y };
-  drawing.text(["waits for a number", "waits"], at, {
+  drawing.text(refused ? "dropped" : ["waits for a number", "waits"], at, {
     size: 13,
     colour: "soft",
     halo: true,
@@ -114,23 +117,21 @@ function drawVotes(sheet, id) {
   const box = sheet.place("prepare", "before", id);
   const votes = round.said.filter(({ phase, from }) => phase === "prepare" && from === id);
   const digests = [...new Set(votes.map(({ digest }) => digest))].slice(0, 2);
-  if (!box || digests.every((digest) => digest === slotAt(round, id)?.digest)) return;
+  if (!box || !slotAt(round, id) || digests.every((digest) => digest === slotAt(round, id)?.digest)) return;
   digests.forEach((digest, k) => {
     const centre = { x: box.x + box.width - 10 - k * LETTER, y: centreOf(box).y };
     drawLetter(drawing, round.record.named(digest), centre, "open", 20);
   });
 }
 
-/** A faulty replica's certificates are pale, because nothing depends on them. @param {Sheet} sheet @param {number} id */
+/** @param {Sheet} sheet @param {number} id */
 function drawCertificates(sheet, id) {
   const { drawing, round } = sheet;
-  const isPale = round.moment.nodes[id].conduct.length > 0 || round.moment.nodes[id].status === "crashed";
   certificatesAt(round, id).forEach((certificate, k) => {
     const box = sheet.place(["prepare", "commit"][k], "after", id);
     if (!box || certificate.voters.length === 0) return;
     drawing.part(`${["prepares", "commits"][k]} ${id}`, box);
-    drawing.rect(box, { fill: "paper" });
-    drawing.faded(isPale ? 0.6 : 1, () => drawCertificate(drawing, certificate, box));
+    drawCertificate(drawing, certificate, box);
   });
 }
 

@@ -11,11 +11,14 @@ import { neededOf } from "./words.js";
 /** @typedef {import("./round.js").Round} Round */
 /** A line of a card: its names, longest first, and what draws its value. @typedef {[string[], (box: Box) => void]} Line */
 
+const RING_WIDTH = 940;
 const SIZES = [
+  { width: 300, height: 144 },
   { width: 270, height: 132 },
   { width: 230, height: 112 },
   { width: 150, height: 130 },
   { width: 176, height: 64 },
+  { width: 150, height: 78 },
 ];
 
 /** @type {Picture<PbftView>} */
@@ -25,10 +28,13 @@ export const cluster = {
     const round = roundOf(moment);
     const { area } = drawing;
     const legend = { ...area, y: area.y + area.height - LEGEND, height: LEGEND };
-    const room = grown({ ...area, height: area.height - LEGEND }, drawing.isNarrow ? 0 : -6, -6);
+    // Four cards stand in the corners. A narrower ring leaves those corners to the clients.
+    const isSmall = moment.nodes.length <= 4 && moment.cuts.length === 0;
+    const margin = Math.max(drawing.isNarrow ? 0 : 6, isSmall ? (area.width - RING_WIDTH) / 2 : 0);
+    const room = grown({ ...area, height: area.height - LEGEND }, -margin, -8);
     drawing.colourOfEpoch = () => "soft";
     for (const [id, box] of ringLayout(drawing, moment, SIZES, { area: room }))
-      drawReplica(drawing, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
+      drawReplica(drawing, moment, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
     if (round.views.length > 0) drawLegend(drawing, round, legend, false);
     else drawing.text(tallyOf(moment), { x: legend.x, y: centreOf(legend).y }, { room: legend.width });
     drawClientsInCorners(drawing, moment);
@@ -52,12 +58,12 @@ function drawBody(drawing, round, id, body) {
   const own = (checkpoints ? checkpointLines : round.isChange ? changeLines : voteLines)(drawing, round, id);
   /** @type {Line[]} */
   const lines = [...own, [["executed", "done"], (box) => drawLog(drawing, round, id, box)]];
-  const rows = rowsOf(body, Math.max(1, Math.min(3, Math.floor(body.height / 22))), 2);
-  const indent = body.width >= 200 ? 104 : 62;
+  const rows = rowsOf(body, Math.max(1, Math.min(3, Math.floor(body.height / 22))), body.height > 80 ? 5 : 2);
+  const indent = body.width >= 200 ? 110 : 62;
   lines.slice(0, rows.length).forEach(([names, draw], k) => {
     const row = rows[k];
     const isLog = k === own.length;
-    const left = isLog ? Math.min(indent, 66) : indent;
+    const left = isLog && body.width < 240 ? Math.min(indent, 66) : indent;
     drawing.text(names, { x: row.x, y: centreOf(row).y }, { size: 13, colour: "soft", room: left - 3 });
     draw({ ...row, x: row.x + left, width: row.width - left });
   });

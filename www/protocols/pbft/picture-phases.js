@@ -90,7 +90,7 @@ function drawRows(drawing, round, area, width) {
     const box = { ...seat, x: area.x, width };
     const node = moment.nodes[id];
     rows.set(id, box);
-    drawReplica(drawing, node, box);
+    drawReplica(drawing, moment, node, box);
     const bar = { x: box.x + 10, y: box.y + box.height - 5, width: width - 20, height: 2 };
     if (node.role !== "primary" && node.glance.waiting > 0 && box.height >= 34)
       drawTimer(drawing, moment, node, bar);

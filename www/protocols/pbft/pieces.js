@@ -10,7 +10,9 @@ import { certificatesAt, isLie, requestOf } from "./round.js";
 
 export const LETTER = 22;
 export const LEGEND = 24;
-/** A certificate with more votes has one bar, and names no voters. */
+/** A larger certificate does not name its voters. */
+const NAMED_MAX = 3;
+/** A larger certificate has one bar, and not one for each vote. */
 const VOTERS_MAX = 5;
 
 /** @param {NodeSummary} node */
@@ -21,13 +23,14 @@ function faultOf({ id, conduct, glance }) {
   return glance.faulty ? "Was faulty" : undefined;
 }
 
-/** Colours belong to requests, so the primary is dark, or red if it is faulty. @param {Drawing} drawing @param {NodeSummary} node @param {Box} box @param {(body: Box) => void} [drawBody] */
-export function drawReplica(drawing, node, box, drawBody) {
+/** Colours belong to requests, so the primary is dark, or red if it is faulty. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} box @param {(body: Box) => void} [drawBody] */
+export function drawReplica(drawing, { nodes }, node, box, drawBody) {
   const { view } = node.glance;
   const lies = faultOf(node);
-  const leads = node.role === "primary";
+  const isReplaced = nodes.some(({ role, glance }) => role === "primary" && glance.view > view);
+  const leads = node.role === "primary" && !isReplaced;
   const active = node.role === "changing view";
-  const name = leads ? "Primary" : "Backup";
+  const name = leads ? "Primary" : node.role === "primary" ? "Old primary" : "Backup";
   const role = active ? [`Wants view ${view}`, `to view ${view}`] : [`${name} · view ${view}`, name];
   drawCard(drawing, node, box, { role, lies, leads, active, colour: lies ? "bad" : "ink" }, drawBody);
 }
@@ -39,10 +42,10 @@ export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid"
 }
 
 /** Draws a certificate as a box that fills up: "A, 2 of 3". @param {Drawing} drawing @param {import("./round.js").Certificate} certificate @param {Box} box */
-export function drawCertificate(drawing, { request, voters, needed, isFull, isWrong, oldView }, box) {
-  const colour = isWrong ? "bad" : (request?.colour ?? "ink");
+export function drawCertificate(drawing, { request, voters, needed, isFull, isWrong, isGrey, oldView }, box) {
+  const colour = isWrong ? "bad" : isGrey ? "soft" : (request?.colour ?? "ink");
   drawing.rect(drawing.take(box), { fill: isFull ? colour : "panel", stroke: colour });
-  const isTall = box.height >= 38 && box.width >= 88;
+  const isTall = box.height >= 40 && box.width >= 88 && voters.length > 0 && needed <= NAMED_MAX;
   const count = `${voters.length} of ${needed}`;
   const texts = request
     ? [`${request.letter}: ${count}`, `${request.letter} ${voters.length}/${needed}`, count]
@@ -74,7 +77,7 @@ export function drawClaims(drawing, { record }, claims, box, stroke) {
   const { x, y } = centreOf(box);
   const style = { size: 13, colour: stroke === "bad" ? "bad" : "soft", room: box.width - 4 };
   if (claims.length === 0)
-    return void drawing.text(["nothing", "none"], { x, y }, { ...style, align: "middle" });
+    return void drawing.text(["no request", "none"], { x, y }, { ...style, align: "middle" });
   const size = Math.min(LETTER, box.height - 4);
   const shown = claims.slice(-Math.max(1, Math.min(3, Math.floor((box.width - 6) / (size + 2)))));
   const [first, last] = [claims[0].seq, claims[claims.length - 1].seq];
@@ -116,7 +119,13 @@ export function drawLog(drawing, round, id, box) {
 
 /** What is wrong with the shown number, in a few words. @param {Round} round */
 function verdictOf(round) {
-  const all = round.views.map((_, id) => certificatesAt(round, id));
+  const { record, views } = round;
+  const seq = round.seq || record.violated;
+  const executed = views.flatMap(({ faulty, executed }, id) =>
+    faulty || executed < seq ? [] : (record.committed[id]?.[seq] ?? []),
+  );
+  if (new Set(executed).size > 1) return [`Replicas disagree about number ${seq}`, "They disagree"];
+  const all = views.map((_, id) => certificatesAt(round, id));
   for (const [k, verb] of /** @type {const} */ ([
     [1, "committed"],
     [0, "prepared"],

@@ -18,18 +18,26 @@ import { goesOn, neededOf } from "./words.js";
  * @property {number} needed
  * @property {boolean} isFull
  * @property {boolean} [isWrong] whether it conflicts with that of another honest replica
+ * @property {boolean} [isGrey] whether its replica misbehaves, so that nothing depends on it
  * @property {number} [oldView] its view, if that is not the one shown
  */
 
+/** @type {WeakMap<Moment, Round>} */
+const rounds = new WeakMap();
+
 /** A step chooses with `focus.number` or `focus.change`. @param {Moment<PbftView>} moment @returns {Round} */
 export function roundOf(moment) {
+  const known = rounds.get(moment);
+  if (known) return known;
   const knowledge = knowledgeOf(moment);
   const { number, change } = moment.mark.focus ?? {};
   const seq = number ?? (knowledge.record.violated || undefined);
   const view = change ?? (seq === undefined ? changingView(moment, knowledge) : -1);
   const said = knowledge.said.filter((each) => CHANGES.includes(each.phase) && each.view === view);
   const choice = view >= 0 ? { isChange: true, seq: 0, view, said } : ordering(moment, knowledge, seq);
-  return { ...knowledge, ...choice, moment };
+  const round = { ...knowledge, ...choice, moment };
+  rounds.set(moment, round);
+  return round;
 }
 
 /** The view that the replicas are changing to, or -1. @param {Moment} moment @param {Knowledge} knowledge */
@@ -112,7 +120,11 @@ export function certificatesAt(round, id) {
     .flatMap(({ faulty }, other) => (faulty || views[id].faulty ? [] : (slotAt(round, other) ?? [])))
     .filter(({ digest }) => digest !== slot.digest);
   const entered = record.entered[id] ?? 0;
-  const shared = { request: record.named(slot.digest), oldView: entered < round.view ? entered : undefined };
+  const shared = {
+    request: record.named(slot.digest),
+    isGrey: moment.nodes[id].conduct.length > 0,
+    oldView: entered < round.view ? entered : undefined,
+  };
   const isRival = (/** @type {typeof slot} */ other) =>
     other.prepared && other.prepared_in === slot.prepared_in;
   return [

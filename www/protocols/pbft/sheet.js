@@ -20,6 +20,8 @@ import { isLie, requestOf } from "./round.js";
 
 export const HEADING = 26;
 const PAD = 4;
+/** A lie ends this far below its row, so that a true message on the same link does not hide it. */
+const LIE_SHIFT = 7;
 const TARGET = { width: 24, height: 24 };
 
 export class Sheet {
@@ -95,14 +97,23 @@ export class Sheet {
     /** @type {Map<string, Said>} */
     const arrows = new Map();
     for (const said of this.round.said) {
-      const key = [said.phase, said.from, said.to, said.digest, said.request, said.flight?.id].join();
+      const key = [
+        said.phase,
+        said.from,
+        said.to,
+        said.by,
+        said.digest,
+        said.request,
+        said.flight?.id,
+      ].join();
       if (arrows.get(key)?.fate !== "arrived") arrows.set(key, said);
     }
     const named = this.round.moment.mark.focus?.phase;
     const isCrowded = this.rows.size > 7;
     for (const said of arrows.values()) {
       if (!this.columns.has(said.phase) || !this.rows.has(said.from) || !this.rows.has(said.to)) continue;
-      const isPale = isMinor(said) || (this.round.moment.isStep && named && named !== said.phase);
+      const isOffTopic = this.round.moment.isStep && named && named !== said.phase;
+      const isPale = isMinor(said) || (isOffTopic && (said.flight || !isLie(this.round, said)));
       this.drawArrow(said, isPale ? 0.4 : 0.95, isPale || isCrowded ? 1.2 : 2);
     }
     this.drawOtherFlights();
@@ -112,12 +123,13 @@ export class Sheet {
   drawArrow(said, opacity, width) {
     const { drawing, round } = this;
     const { flight, fate } = said;
+    const lies = isLie(round, said);
     const [left, right] = this.ends(said.phase);
     const [from, to] = [
       { x: left + 1, y: this.yOf(said.from) },
-      { x: right - 2, y: this.yOf(said.to) },
+      { x: right - 2, y: this.yOf(said.to) + (lies ? LIE_SHIFT : 0) },
     ];
-    const lies = isLie(round, said);
+
     const stroke = lies ? "bad" : (requestOf(round, said)?.colour ?? "soft");
     const style = { stroke, width, opacity, dash: lies ? "5 3" : undefined };
     const line = (/** @type {Point} */ end, more = {}) =>

@@ -1,0 +1,108 @@
+// What the pictures of PBFT must show.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { describe } from "../../www/pkg/pbft.js";
+import { isRefusal } from "../../www/protocols/pbft/messages.js";
+import { isLie, roundOf } from "../../www/protocols/pbft/round.js";
+import { centreOf, contains } from "../../www/run/picture/geometry.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "./lessons.js";
+
+const lessons = lessonsOf("pbft");
+
+async function atStep(lesson, step) {
+  const director = await guided(lessons.find(({ name }) => name === lesson));
+  director.goTo(director.steps.findIndex(({ name }) => name === step));
+  return director;
+}
+
+const textsIn = ({ texts, parts }, part) =>
+  texts.filter(({ box }) => contains(parts.get(part), centreOf(box))).map(({ text }) => text);
+
+test("a certificate names its request, its count and its voters", async () => {
+  const drawing = painted(await atStep("three-phases", "First certificate"), SIZES.laptop);
+  assert.deepEqual(textsIn(drawing, "prepares 1"), ["A: 3 of 3", "nodes 0, 1, 3"]);
+  assert.deepEqual(textsIn(drawing, "prepares 2"), ["A: 2 of 3", "nodes 0, 2"]);
+});
+
+test("two conflicting certificates are red without a step, and only liars send lies", async () => {
+  const director = await atStep("two-liars", "Both are prepared");
+  director.player.seek(122);
+  const drawing = painted(director, SIZES.laptop, "phases");
+  assert.deepEqual(
+    [1, 2].map((id) => textsIn(drawing, `prepares ${id}`)[0]),
+    ["A: 3 of 3", "B: 3 of 3"],
+  );
+  assert.equal(drawing.markup.cards.match(/<rect[^>]*height="44"[^>]*fill="var\(--bad\)"/g).length, 2);
+  const round = roundOf(momentOf(director.player));
+  const liars = new Set(round.said.filter((said) => isLie(round, said)).map(({ from }) => from));
+  assert.deepEqual([...liars].sort(), [0, 3]);
+});
+
+test("an honest replica that votes for a forged request is no liar", async () => {
+  const { player } = await guided(
+    lessons.find(({ name }) => name === "forged-signature"),
+    0,
+  );
+  player.seek(125);
+  player.frame();
+  const round = roundOf(momentOf(player));
+  assert.ok(round.said.some(({ phase }) => phase === "commit"));
+  assert.deepEqual(
+    round.said.filter((said) => isLie(round, said)).map(({ from }) => from),
+    [0, 0, 0],
+  );
+});
+
+test("a view change shows what each replica reports, and what the new view keeps", async () => {
+  const drawing = painted(await atStep("kept-through-a-view-change", "B carries over"), SIZES.laptop);
+  assert.deepEqual(textsIn(drawing, "report 1"), ["B", "as number 1"]);
+  assert.deepEqual(textsIn(drawing, "report 3"), ["no request"]);
+  assert.deepEqual(textsIn(drawing, "start 3"), ["B", "as number 1"]);
+  assert.deepEqual(textsIn(drawing, "log 2"), ["B"]);
+});
+
+test("every message in flight can be clicked", async () => {
+  const director = await atStep("two-liars", "Both are prepared");
+  const drawn = painted(director, SIZES.laptop).messages.map(({ id }) => id);
+  const flying = director.player
+    .frame()
+    .everyFlight()
+    .map(({ id }) => id);
+  assert.ok(flying.length > 10);
+  assert.deepEqual(drawn.sort(), flying.sort());
+});
+
+test("every reason for a refusal counts as one", async () => {
+  await directorOf(lessons[0].scenario);
+  assert.deepEqual(
+    describe("pbft").details.refusals.filter((reason) => !isRefusal(reason)),
+    [],
+  );
+  assert.ok(!isRefusal("a vote that this node already has"));
+});
+
+test("both pictures are whole at any moment, and at any size of the cluster", async () => {
+  const crashes = (nodes) => [...Array(nodes).keys()].map((node) => ({ at_ms: 300, do: "crash", node }));
+  const busy = [1, 2, 7, 13, 31].map((nodes) => ({
+    ...{ version: 2, protocol: "pbft", nodes, until_ms: 400 },
+    ...{ clients: { count: 3 }, script: crashes(nodes) },
+  }));
+  const broken = ["executes-twice", "proofs-unchecked", "lowest-view-wins"].map((name) =>
+    JSON.parse(readFileSync(`www/content/counterexamples/pbft/mutant-${name}.json`, "utf8")),
+  );
+  const faults = [];
+  for (const scenario of [...busy, ...broken, ...lessons.map((lesson) => lesson.scenario)]) {
+    const director = await directorOf(scenario);
+    for (const share of [0, 0.3, 0.55, 1]) {
+      director.player.seek(share * scenario.until_ms);
+      for (const picture of ["phases", "cluster"])
+        for (const [where, size] of Object.entries(SIZES))
+          for (const fault of faultsOf(painted(director, size, picture)))
+            faults.push(`${scenario.title ?? scenario.nodes}, ${share}, ${picture}, ${where}: ${fault}`);
+    }
+    director.player.simulation.free();
+  }
+  assert.deepEqual(faults.slice(0, 20), []);
+});
