@@ -135,7 +135,9 @@ export function knowledgeOf(moment) {
   if (moment.nodes.length > DETAILED_MAX) return knowledge;
   const source = { ...moment, summaries: moment.nodes, flights: () => moment.flights };
   messages.read(source);
-  knowledge.said = messages.all(source);
+  // Only a step or a violation asks for an old number. Otherwise the messages of the last few requests are enough.
+  const isRecent = !moment.mark.focus && record.violated === 0;
+  knowledge.said = messages.all(source).slice(isRecent ? -(100 + 10 * moment.nodes.length ** 2) : 0);
   knowledge.views = moment.nodes.map(({ id }) => moment.detail(id).view);
   for (const { digest, text } of knowledge.views.flatMap(({ log }) => log))
     if (digest && !record.digests.has(digest) && text.endsWith(")"))
