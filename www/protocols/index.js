@@ -26,28 +26,12 @@ export async function loadView(info) {
   return view;
 }
 
-/** The rings of nodes: which shape the legend shows, and what it says of it. */
-const RINGS = {
-  plain: ["node", "one ring"],
-  double: ["leader", "two rings"],
-  halo: ["candidate", "dashed halo"],
-  "faint-halo": ["candidate", "faint halo"],
-  dashed: ["learner", "dashed"],
-};
-
-/** @type {[shape: string, words: string]} */
-const FORGER_SIGN = ["liar", "horns: this node forges messages"];
-
 /** @param {ProtocolInfo} info @returns {View} */
 export function viewOf(info) {
   const { details, common } = info;
   const view = loaded.get(info.name);
   if (!view) throw new Error(`The view of “${info.name}” has not been fetched`);
-  const { glyphs = {}, rings = {}, signs = [] } = view;
-  /** @type {Map<string, MessageLook>} */
-  const looks = new Map(
-    details.messages.map((kind) => [kind.name, { ...kind, glyph: glyphs[kind.name] ?? "disc" }]),
-  );
+  const looks = new Map(details.messages.map((kind) => [kind.name, kind]));
   return {
     wantsDetail: () => false,
     actions: [],
@@ -66,18 +50,7 @@ export function viewOf(info) {
     diagram: (host, data) => view.diagram(host, data, details),
     epochName: details.epoch,
     heartbeats: details.heartbeats,
-    message: (kind) => looks.get(kind) ?? { label: kind, glyph: "disc", help: "" },
-    legend: [
-      ...details.roles.map(({ name, label, help }) => {
-        const [shape, ring] = RINGS[rings[name] ?? "plain"];
-        return /** @type {[string, string]} */ ([shape, `${label} (${ring}): ${help}`]);
-      }),
-      ...signs,
-      ...(info.conducts.length === 0 ? [FORGER_SIGN] : []),
-      ["crashed", "dotted: crashed"],
-      ["paused", "two bars: paused"],
-      ["arc", "the time left on its timer"],
-    ],
+    message: (kind) => looks.get(kind) ?? { label: kind, help: "" },
     options: details.options,
     terms: TERMS[info.name] ?? [],
     common,

@@ -1,21 +1,27 @@
-// A scene shows a run anywhere on a page, with a headline, the stage and playback controls but no panels. The home
-// page, the course, comparisons and embedded runs use it.
+// A scene shows a run anywhere on a page: headline, picture, and Back, Play and Next, without panels. The home page,
+// the course, comparisons, the hunt and embedded runs use it.
 
-import { html, render } from "../lib/dom.js";
+import { Pause, Play, RotateCcw } from "lucide";
+import { html, nothing, render } from "../lib/dom.js";
 import { drawSoon } from "../lib/frames.js";
-import { speedWords } from "../lib/format.js";
-import { clientCuts, pausedClients } from "./clients.js";
+import { inMs, speedWords } from "../lib/format.js";
+import { icon } from "../lib/icons.js";
 import { openMenu } from "../lib/menu.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
-import { icon, speedSlider } from "./panels/clock.js";
+import { goToPlace, ruleIndex } from "./links/place.js";
+import { speedSlider } from "./panels/clock.js";
+import { drawSteps, drawTransport } from "./panels/transport.js";
 import { errorWords, notice } from "../lib/notices.js";
 import { Player } from "./player.js";
 import { Stage } from "./stage/stage.js";
+import { Director, scenarioOf } from "./story/director.js";
+import { lessonsOf } from "./story/lessons.js";
+import { openingOf } from "./story/narrator.js";
 import { TITLES } from "./titles.js";
 import { loadProtocol, viewOf } from "./views.js";
 import { prepareRun, protocolInfo } from "../wasm/simulator.js";
-import { diagramData, messageMenu, nodeMenu, storyOf } from "./page/data.js";
+import { messageMenu, nodeMenu } from "./page/data.js";
 
 /** The interval between updates of the headline during playback, in real milliseconds. */
 const STORY_MS = 120;
@@ -27,7 +33,8 @@ const SPEED_MAX = 1;
  * @typedef {object} SceneCallbacks
  * @property {(node: NodeSummary) => { label: string, danger?: boolean, run: () => void }[]} [actions] returns the
  *   entries of a node's menu
- * @property {boolean} [cuts] whether the user can partition the cluster by drawing a line across the stage
+ * @property {boolean} [cuts] whether the user can partition the cluster and lose messages by dragging
+ * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
  * @property {boolean} [endless] whether playback continues past the scenario's end
  * @property {() => void} [followed] called after each frame
  * @property {() => void} [acted] called after an action was applied to the cluster
@@ -57,8 +64,17 @@ export class Scene {
     this.player = null;
     /** @type {View | null} */
     this.view = null;
-    /** `marked`: the node that is highlighted for the user to click, or -1. */
-    this.state = new Store({ diagram: {}, marked: -1, message: -1 }, () => this.player?.changed());
+    /** @type {Director | null} */
+    this.director = null;
+    /** The words and marks on screen. @type {Story} */
+    this.story = { headline: "", watch: "", mark: {}, isStep: false };
+    /** Opens the run again as it was first opened. @type {() => unknown} */
+    this.restart = () => {};
+    /** `picture`: "" lets the steps choose. `notes`: the page's own words beside parts of the picture, which it also outlines. */
+    this.state = new Store(
+      { picture: "", notes: /** @type {Record<string, string>} */ ({}), presents: false },
+      () => this.player?.changed(),
+    );
     this.speed = 1 / 30;
     /** The real time and the player's version at the last update of the headline. */
     this.writtenAt = 0;
@@ -68,10 +84,8 @@ export class Scene {
       focusNode: () => {},
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (client, at) => this.openClient(client, at),
-      cut: (groups) => {
-        if (callbacks.cuts && this.act({ do: "partition", groups })) this.player?.play();
-      },
-      preview: () => this.redraw(),
+      act: callbacks.cuts ? (action) => this.act(action) && this.player?.play() : undefined,
+      hold: () => this.player?.pause(),
       redraw: () => this.redraw(),
     });
   }
@@ -90,11 +104,37 @@ export class Scene {
       if (this.player?.info.name !== protocol) this.turn(protocol);
       const player = /** @type {Player} */ (this.player);
       player.load(scenario, how);
+      this.director?.begin();
+      this.restart = () => this.open(scenario, how);
       player.speed = this.speed;
     } catch (error) {
       return errorWords(error);
     }
     this.redraw();
+    return "";
+  }
+
+  /**
+   * Loads a ready scenario with its steps, and pauses. Returns an error message, or "" on success.
+   * @param {string} protocol
+   * @param {string} name
+   * @param {Partial<Pick<Route, "rule" | "step" | "at">>} [place] the default is the first step
+   */
+  async openLesson(protocol, name, place = {}) {
+    const lessons = Object.hasOwn(TITLES, protocol) ? await lessonsOf(protocol) : [];
+    const lesson = lessons.find((each) => each.name === name);
+    if (!lesson) return `There is no scenario “${name}” of ${protocol} here.`;
+    const rule = ruleIndex(lesson, place.rule ?? null);
+    const scenario = scenarioOf(lesson, rule);
+    const wrong = await this.open(scenario, { at_ms: openingOf(scenario) });
+    const { director } = this;
+    if (wrong || !director) return wrong;
+    director.begin(lesson, rule);
+    director.player.pause();
+    if (director.isGuided) director.goTo(0);
+    this.restart = () => this.openLesson(protocol, name, { rule: place.rule });
+    const missing = goToPlace(director, place);
+    if (missing) notice(missing, { bad: true });
     return "";
   }
 
@@ -105,14 +145,14 @@ export class Scene {
     this.view = viewOf(info);
     this.player = new Player(info, {
       onChange: () => this.redraw(),
-      onJump: () => this.stage.jump(),
+      onJump: () => (this.writtenAt = 0),
       onTrouble: (kind, error) => {
         const words = kind === "budget" ? "The run has become too long. Start it again." : errorWords(error);
         notice(words, { bad: true });
       },
       onForgotten: () => {},
     });
-    this.stage.turn(this.view, info.kinds);
+    this.director = new Director(this.player, this.view);
   }
 
   /** Whether a run is loaded and visible. */
@@ -126,45 +166,76 @@ export class Scene {
 
   /** @type {import("../lib/frames.js").Draw} */
   draw = (realNow) => {
-    const { player } = this;
-    if (!player || !this.isSeen) return;
+    const { player, director } = this;
+    if (!player || !director || !this.isSeen) return;
     const played = player.playing;
-    const frame = player.tick(realNow);
+    director.tick(realNow);
     if (player.dead) return;
     if (this.callbacks.endless && played && !player.playing) player.play();
-    this.stage.clientCuts = clientCuts(player.scenario.script ?? [], frame.now);
-    this.stage.draw(frame, realNow, this.state.now, (id) => player.simulation.node(id));
     player.judge(realNow);
     this.callbacks.followed?.();
+    // The callback may have moved the player.
+    player.frame();
+    const isDue = realNow - this.writtenAt > STORY_MS || this.story.isStep !== director.index >= 0;
+    if (player.playing ? isDue : player.version !== this.writtenVersion) {
+      [this.writtenAt, this.writtenVersion] = [realNow, player.version];
+      this.drawStory(director);
+      render(this.drawBar(director), this.bar);
+    }
+    const { picture, notes, presents } = this.state.now;
+    const { mark, isStep } = this.story;
+    const own = {
+      outline: [...(mark.outline ?? []), ...Object.keys(notes)],
+      notes: { ...mark.notes, ...notes },
+    };
+    this.stage.draw(director, { mark: { ...mark, ...own }, isStep }, realNow, {
+      picture: picture || director.picture,
+      presents,
+    });
     if (player.playing || this.stage.isMoving) this.redraw();
-    if (player.playing ? realNow - this.writtenAt <= STORY_MS : player.version === this.writtenVersion)
-      return;
-    [this.writtenAt, this.writtenVersion] = [realNow, player.version];
-    this.stage.nodes.markStill(pausedClients(player.scenario.script ?? [], player.now));
-    this.drawStory(player, /** @type {View} */ (this.view));
-    render(this.drawBar(player), this.bar);
   };
 
-  /** Draws the headline and the sentence below it. @param {Player} player @param {View} view */
-  drawStory(player, view) {
-    const { headline, watch } = storyOf(player, view);
-    setWords(this.headline, headline, view.terms);
-    setWords(this.watch, watch, view.terms);
-    this.watch.classList.toggle("broken", player.violationNow !== null);
+  /** Draws the headline and the sentence below it. @param {Director} director */
+  drawStory(director) {
+    const story = (this.story = director.story());
+    const { violationNow: past } = director.player;
+    // A scene has no line of properties, so its sentence names an earlier violation.
+    const isPast = past && !story.broken && !story.isStep;
+    const watch = isPast
+      ? `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`
+      : story.watch;
+    setWords(this.headline, story.headline, []);
+    setWords(this.watch, watch, story.isStep ? [] : director.view.terms);
+    this.headline.classList.toggle("broken", story.broken === true);
+    this.watch.classList.toggle("broken", Boolean(isPast || story.broken));
   }
 
-  /** @param {Player} player */
-  drawBar(player) {
+  /** @param {Director} director */
+  drawBar(director) {
+    const { player } = director;
     const { playing, speed, now } = player;
+    const more = this.callbacks.more?.() ?? nothing;
+    if (this.callbacks.moves) {
+      const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
+      const next = { label: "Next step", isPossible: director.hasNext, run: () => director.move(1) };
+      return html`<div class="transport">
+          ${drawTransport(player, back, next)}
+          <button aria-label="Restart" title="Restart" @click=${() => this.restart()}>
+            ${icon(RotateCcw)}
+          </button>
+        </div>
+        <div class="steps-host">${drawSteps(director, (index) => director.goTo(index))}</div>
+        ${more}`;
+    }
     const change = (/** @type {number} */ next) => player.setSpeed((this.speed = next));
     return html`<button class="scene-play" @click=${() => player.toggle()}>
-        ${icon(playing ? "pause" : "play")} ${playing ? "Pause" : "Play"}
+        ${icon(playing ? Pause : Play)} ${playing ? "Pause" : "Play"}
       </button>
       <span class="scene-now">${now.toFixed(0)} ms</span>
       <label class="scene-speed"
         ><span>${speedWords(speed)}</span> ${speedSlider(speed, SPEED_MAX, change)}</label
       >
-      ${this.callbacks.more?.()}`;
+      ${more}`;
   }
 
   /** Applies an action at the current time. Returns false if it was refused. @param {Action} action */
@@ -177,7 +248,6 @@ export class Scene {
       notice(errorWords(error), { bad: true });
       return false;
     }
-    this.stage.refresh();
     this.callbacks.acted?.();
     return true;
   }
@@ -220,21 +290,37 @@ export class Scene {
       onClose: () => void (plays && this.player === player && player?.play()),
     });
   }
-
-  /** Returns the input for the protocol's diagram. @returns {DiagramData | null} */
-  diagramData() {
-    const { player } = this;
-    if (!player?.sim || player.dead) return null;
-    return diagramData(player, this.state, {
-      act: (action) => this.act(action),
-      go: (id) => player.seekEvent(id),
-      openClient: (client, at) => this.openClient(client, at),
-    });
-  }
 }
 
-/** The space bar plays and pauses. @param {Scene} scene @returns {import("../lib/keys.js").Command[]} */
-export function timeKeys({ player }) {
-  if (!player?.sim) return [];
-  return [{ id: "play", label: "Play or pause", group: "Time", keys: ["Space"], run: () => player.toggle() }];
+/** The keys of playback. A scene with Back and Next also follows a clicker. @param {Scene} scene @returns {import("../lib/keys.js").Command[]} */
+export function timeKeys({ director, callbacks }) {
+  if (!director?.player.sim) return [];
+  const group = "Time";
+  const play = {
+    id: "play",
+    label: "Play or pause",
+    group,
+    keys: ["Space"],
+    run: () => director.player.toggle(),
+  };
+  if (!callbacks.moves) return [play];
+  return [
+    play,
+    {
+      id: "next",
+      label: "Next step",
+      group,
+      keys: ["PageDown", "ArrowDown"],
+      run: () => director.move(1),
+      when: () => director.hasNext,
+    },
+    {
+      id: "previous",
+      label: "Previous step",
+      group,
+      keys: ["PageUp", "ArrowUp"],
+      run: () => director.move(-1),
+      when: () => director.hasPrevious,
+    },
+  ];
 }

@@ -2,12 +2,11 @@
 
 import { said, subject } from "./words.js";
 
-/** Adds horns and a name to the look of a forger. @param {NodeSummary} node @param {NodeLook} look @returns {NodeLook} */
+/** Names a forger as such. @param {NodeSummary} node @param {NodeLook} look @returns {NodeLook} */
 export function forgerLook({ forges, status }, look) {
   if (!forges) return look;
   return {
     ...look,
-    mark: "horns",
     label: said(status !== "crashed" && "forger", look.label).join(", "),
     state: `${look.state}, forges messages`,
     spoken: `${look.spoken}, forges messages`,

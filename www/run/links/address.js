@@ -1,6 +1,8 @@
 // Builds the addresses that several pages need: short links, comparisons and embedded runs.
 
 import { pageAddress, parseRoute, routeHash, withFields } from "./route.js";
+import { scenarioOf } from "../story/director.js";
+import { lessonFields } from "./place.js";
 import { packRun } from "./share.js";
 import { withSimulation } from "../../wasm/simulator.js";
 
@@ -8,23 +10,29 @@ import { withSimulation } from "../../wasm/simulator.js";
 const FRAME = { width: 720, height: 560 };
 
 /**
- * Returns a short link to the ready scenario at the current time, or "" if such a link cannot reproduce the current
+ * Returns a short link to the ready scenario at the current step or time, or "" if such a link cannot reproduce the current
  * state.
  * @param {RunPage} run
  */
-export function lessonLink({ player, lesson, lessons, info, current }) {
-  const found =
-    player.touched || current.turned >= 0 ? undefined : lessons.find(({ name }) => name === lesson);
-  if (!found) return "";
+export function lessonLink({ player, director, info, shown }) {
+  const { lesson, rule, index, loaded } = director;
+  if (!lesson || player.touched || player.current !== loaded?.branch) return "";
+  const link = (/** @type {Record<string, string>} */ more) =>
+    withFields(`${pageAddress()}${routeHash(info.name)}`, {
+      ...lessonFields(director),
+      ...more,
+      view: shown.face,
+    });
+  if (index >= 0) return link({});
+  // A step may have replaced the script, and only a step's name says so.
+  if (director.steps.some(({ script, scenario }) => script && scenario === loaded.scenario)) return "";
   const at = Number(player.now.toFixed(3));
   // A link to a time shows all events at that time, but the user may have stopped between them.
-  const position = withSimulation(info.name, found.scenario, (sim) => {
+  const position = withSimulation(info.name, scenarioOf(lesson, rule), (sim) => {
     sim.seek_ms(at);
     return sim.position;
   });
-  if (position !== player.position) return "";
-  const address = routeHash(info.name, { lesson: found.name, at: String(at) });
-  return `${pageAddress()}${address}`;
+  return position === player.position ? link({ at: String(at) }) : "";
 }
 
 /** Pauses a run, and returns the address of that moment. @param {Player} player */

@@ -24,6 +24,9 @@ export function parseRoute(hash) {
     without: fields.get("without"), // the kinds of faults that the hunt leaves out, separated by commas
     question: fields.get("question"), // the name of an experiment
     at: fields.get("at"), // the moment of a ready scenario, in virtual milliseconds
+    rule: fields.get("rule"), // the number of the ready scenario's rule that is left out or put back
+    step: fields.get("step"), // the name or the number of a step
+    view: fields.get("view"), // the name of a picture
     title: fields.get("title"), // a title for the link's receiver
     note: fields.get("note"), // a note from the link's sender
     query, // all fields, for pages with settings of their own

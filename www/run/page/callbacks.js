@@ -2,7 +2,7 @@
 
 import { clientClock, clientCuts, pausedClients } from "../clients.js";
 import { byId } from "../../lib/dom.js";
-import { inMs, listed, nodesListed } from "../../lib/format.js";
+import { inMs, nodesListed } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { openClientLinks } from "../panels/client-links.js";
 import { openConduct } from "../panels/conduct.js";
@@ -11,7 +11,6 @@ import { refusalWords, notice } from "../../lib/notices.js";
 import { FLAG } from "../stage/frame.js";
 import { messageMenu, nodeMenu } from "./data.js";
 
-/** @typedef {{ x: number, y: number }} Point */
 /** @typedef {{ label: string, danger?: boolean, run: () => void }} MenuAction */
 
 const DELAY_MS = 20;
@@ -57,7 +56,6 @@ export class Callbacks {
       if (cut) notice("You changed the past. The old run is kept as a branch.");
       // What was to come there is no more.
       if (cut && this.page.shown.cursor >= this.player.position) this.page.state.set({ cursor: -1 });
-      this.page.stage.refresh();
     });
   }
 
@@ -141,13 +139,9 @@ export class Callbacks {
   /** @param {MessageDetail} message @returns {MenuAction[]} */
   messageActions({ id, fate, from, to }) {
     if (fate !== "flying" && fate !== "waiting") return [];
-    const drop = () => {
-      this.page.stage.strike(id);
-      this.act({ do: "drop", message: id });
-    };
     const actions = [
       this.action("Deliver now", { do: "deliver", message: id }),
-      { label: "Drop", run: drop },
+      this.action("Drop", { do: "drop", message: id }),
     ];
     if (fate === "flying")
       actions.push(this.action(`Delay by ${DELAY_MS} ms`, { do: "delay", message: id, by_ms: DELAY_MS }));
@@ -162,12 +156,21 @@ export class Callbacks {
     this.page.redraw();
   }
 
+  hold() {
+    this.player.pause();
+  }
+
   /** @param {number} id */
   openNode(id) {
     const { page } = this;
     page.pin(id);
     page.inspectNode(id);
-    openMenu({ ...nodeMenu(page, id), items: this.nodeActions(this.player.frame().node(id)) });
+    const inspect = { label: "Inspect", run: () => page.reveal("inspect") };
+    const actions = this.nodeActions(this.player.frame().node(id));
+    openMenu({
+      ...nodeMenu(page, id),
+      items: page.isOpen("inspect") ? actions : [...actions.slice(0, 1), inspect, ...actions.slice(1)],
+    });
   }
 
   /** @param {number} id */
@@ -176,12 +179,12 @@ export class Callbacks {
     if (this.page.shown.node !== id) this.page.inspectNode(id);
   }
 
-  /** Focuses the selected node on the ring. */
+  /** Focuses the selected node in the picture. */
   focusNodes() {
     const { page } = this;
-    if (!["ring", "both"].includes(page.shown.face)) page.show("ring");
+    if (page.face.isShown) page.face.turn();
     page.drawPanelsNow();
-    page.stage.nodes.focus(page.shown.node);
+    page.stage.targets.focus(page.shown.node);
   }
 
   /** @param {number} id @param {Point} at */
@@ -193,7 +196,7 @@ export class Callbacks {
     openMenu({
       ...at,
       ...messageMenu(message),
-      items: [{ label: "Inspect", run: () => this.page.inspectMessage(id) }, ...this.messageActions(message)],
+      items: [{ label: "Inspect", run: () => this.page.reveal("inspect") }, ...this.messageActions(message)],
     });
   }
 
@@ -261,19 +264,10 @@ export class Callbacks {
     this.act({ do: "partition", groups });
   }
 
-  /** @param {[number[], number[]] | null} groups */
-  preview(groups) {
-    if (!groups) return this.player.changed();
-    const [these, those] = groups.map((side) => listed(side) || "nobody");
-    byId("watch").textContent = `Release to cut ${these} off from ${those}.`;
-    this.redraw();
-  }
-
   /** @param {number} id shows the ways in which a node can misbehave */
   openConduct(id) {
     this.page.inspectNode(id);
-    this.page.showTab("inspect");
-    this.page.drawPanelsNow();
+    this.page.reveal("inspect");
     openConduct();
   }
 
@@ -304,7 +298,7 @@ export class Callbacks {
   /** @param {number} [node] */
   focusRequest(node) {
     if (node !== undefined) this.page.state.set({ whom: String(node) });
-    this.page.drawPanelsNow();
+    this.page.reveal("act");
     /** @type {HTMLElement | null} */ (document.querySelector("#request select"))?.focus();
   }
 

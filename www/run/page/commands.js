@@ -4,7 +4,7 @@ import { openBranches } from "../panels/branches.js";
 import { openHelp } from "../panels/help.js";
 import { openSaving } from "../panels/saving.js";
 import { openSharing } from "../panels/sharing.js";
-import { toHeadline } from "./beats.js";
+import { backOf, nextOf } from "./moves.js";
 import { openOptions } from "./options.js";
 
 /** The keys with spaces between. @typedef {[id: string, label: string, key: string, run: () => void, when?: () => boolean]} Row */
@@ -25,8 +25,14 @@ export function commandsOf(page) {
       ["play", "Play or pause", "Space", go((player) => player.toggle())],
       ["on", "Next event", "ArrowRight", go((player) => player.stepOn())],
       ["back", "Previous event", "ArrowLeft", go((player) => player.stepBack()), hasBegun],
-      ["next", "Next headline", "ArrowDown PageDown", () => toHeadline(page, 1)],
-      ["previous", "Previous headline", "ArrowUp PageUp", () => toHeadline(page, -1), hasBegun],
+      ["next", "Next step", "ArrowDown PageDown", () => nextOf(page).run(), () => nextOf(page).isPossible],
+      [
+        "previous",
+        "Previous step",
+        "ArrowUp PageUp",
+        () => backOf(page).run(),
+        () => backOf(page).isPossible,
+      ],
       ["start", "Go to the start", "Home", go((player) => player.seek(0))],
       ["end", "Go to the end", "End", go((player) => player.seek(player.end))],
       ["slower", "Slower", "[", go((player) => player.setSpeed(player.speed / 1.5))],
@@ -52,7 +58,7 @@ export function commandsOf(page) {
         () => page.shown.presents,
       ],
       ["face", "Space-time diagram: on or off", "t", () => page.face.turn()],
-      ["save", "Save pictures and the trace", "x", () => openSaving(page)],
+      ["save", "Save as a picture or a trace", "x", () => openSaving(page)],
       ["events", "All events", "e", () => page.toggleEvents()],
       ["violation", "Go to the first violation", "v", toViolation],
       ["branches", "Branches", "b", () => openBranches(page)],

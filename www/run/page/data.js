@@ -2,7 +2,7 @@
 
 import { brokenWords, violationWords } from "../broken.js";
 import { pausedClients } from "../clients.js";
-import { inMs, peerName } from "../../lib/format.js";
+import { peerName } from "../../lib/format.js";
 import { openDialog } from "../../lib/dialog.js";
 import { recentEvents } from "../picture/moment.js";
 import { toResponse } from "../story/news.js";
@@ -55,21 +55,6 @@ export function headlineOf(player, view) {
 }
 
 /**
- * The same for a scene. It has no bar of properties, so its sentence names an earlier violation, with its time.
- * @param {Player} player
- * @param {View} view
- */
-export function storyOf(player, view) {
-  const story = headlineOf(player, view);
-  const { violationNow: past } = player;
-  if (!past || story.broken) return story;
-  return {
-    ...story,
-    watch: `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`,
-  };
-}
-
-/**
  * What a protocol's diagram is drawn from.
  * @param {Player} player
  * @param {import("../../lib/store.js").Store<{ diagram: DiagramData["choices"] }>} state
@@ -110,7 +95,7 @@ export function diagramData(player, state, callbacks, isSeen = () => true) {
  * @param {number} id
  */
 export function nodeMenu({ player, view, stage }, id) {
-  const box = stage.nodes.rectOf(id);
+  const box = stage.targets.rectOf(id);
   const { state } = view.node(player.frame().node(id), player.simulation.node(id));
   return {
     x: box ? box.right - 10 : 0,

@@ -1,60 +1,52 @@
 // The page of a run: one state, the panels that are drawn from it, and the frame in which they are drawn.
 
 import { momentAddress, withAndWithout } from "../links/address.js";
-import { byId, dropClickFocus, html, render } from "../../lib/dom.js";
+import { byId, dropClickFocus, render } from "../../lib/dom.js";
+import { duration } from "../../lib/format.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { listenForKeys } from "../../lib/keys.js";
+import { prefer } from "../../lib/preferences.js";
 import { Store } from "../../lib/store.js";
-import { TITLES } from "../titles.js";
-import { readStored, watchOf } from "../counterexamples.js";
 import { drawBranchName } from "../panels/branches.js";
 import { drawClock } from "../panels/clock.js";
 import { drawDialog } from "../../lib/dialog.js";
-import { offerOtherDefault } from "../panels/earlier-default.js";
 import { EventList } from "../panels/events.js";
-import { drawFaces, drawPanelTabs, layOut } from "../panels/faces.js";
-import { foldedNow, listenForFolds, markFolds } from "../panels/folds.js";
-import { drawGallery, showLesson } from "../panels/gallery.js";
-import { openHelp } from "../panels/help.js";
+import { drawMoves, drawNamedSteps, drawOpeners } from "../panels/foot.js";
+import { drawAbout } from "../panels/gallery.js";
+import { TIMELINE, drawCrumbs, drawFaces, drawTools } from "../panels/head.js";
 import { drawInspector } from "../panels/inspector.js";
 import { errorWords, notice } from "../../lib/notices.js";
+import { addCloseButtons, layOut, rememberedPanels } from "../panels/open-panels.js";
 import { drawRecap } from "../panels/recap.js";
-import { openSharing } from "../panels/sharing.js";
 import { drawSpacetimeBar, drawSpacetimeLegend } from "../panels/spacetime-bar.js";
 import { drawStageBar } from "../panels/stage-bar.js";
 import { drawVerdict } from "../panels/verdict.js";
-import { pageAddress, parseRoute, routeHash } from "../links/route.js";
-import { openServedScenario } from "../links/served-file.js";
-import { packRun, unpackRun } from "../links/share.js";
-import { Flashes } from "../stage/flashes.js";
+import { pageAddress, routeHash, withFields } from "../links/route.js";
+import { packRun } from "../links/share.js";
+import { pictureName } from "../picture/paint.js";
 import { Stage } from "../stage/stage.js";
 import { Timeline } from "../stage/timeline.js";
-import { leftOut, loadProtocol, rulesOf } from "../views.js";
-import { prepareRun } from "../../wasm/simulator.js";
-import { tellStory } from "./beats.js";
+import { leftOut } from "../views.js";
 import { commandsOf } from "./commands.js";
 import { diagramData } from "./data.js";
 import { RunNoReturn } from "./no-return.js";
 import { openFailure, takeOver } from "./failure.js";
 import { Callbacks } from "./callbacks.js";
-import { openOptions } from "./options.js";
+import { fetchRuns, openLesson, openRoute, openScenario, writeAddress } from "./opening.js";
 import { ProtocolState } from "./protocol.js";
 import { SpacetimeFace } from "./spacetime.js";
-import { bothWays, without } from "../story/rules.js";
-import { openingOf } from "./story.js";
+import { bothWays } from "../story/rules.js";
+import { tellStory } from "./story.js";
+
+/** @typedef {import("../panels/open-panels.js").PanelName} PanelName */
 
 /** How often panels and the headline are drawn again while time goes on, in real milliseconds. */
 const PANEL_MS = 220;
 const STORY_MS = 120;
 /** How many nodes a diagram shows of a large cluster, at least. */
 const DIAGRAM_NODES = 12;
-/** Below this width panels are tabs: as in www/run/page/narrow.css. */
-const NARROW = "(max-width: 1100px)";
-
-/**
- * What the picture is: the protocol's own diagram, the cluster as a ring, both, or the run as lines and arrows.
- * @typedef {"own" | "ring" | "both" | "time"} Face
- */
+/** How long the page says that playback has skipped idle time, in virtual milliseconds. */
+const SKIPPED_MS = 40;
 
 /** An empty selection: no message, no explained event and no keyboard cursor. */
 const NOTHING = { message: -1, event: -1, cursor: -1 };
@@ -68,42 +60,43 @@ const INITIAL_STATE = {
   why: { event: -1, steps: 0 }, // the event of which more causes were asked for, and how many
   verb: "", // of the next request; empty for the first kind
   whom: "", // the next request is for: a node's number, or "" for any
-  face: /** @type {Face} */ ("own"),
-  faces: /** @type {Record<string, Face>} */ ({}), // of the protocols that were left
-  faceBefore: /** @type {Face} */ ("both"), // the one that the space-time diagram has replaced
+  face: "", // the picture that the user has chosen; "" lets the steps choose
+  faces: /** @type {Record<string, string>} */ ({}), // of the protocols that were left
+  faceBefore: "", // the one that the space-time diagram has replaced
   follows: true, // whether the space-time diagram moves with time
   quiet: false, // whether it leaves out heartbeats
   diagram: /** @type {DiagramData["choices"]} */ ({}),
-  tab: "inspect", // the panel that is seen where there is room for one
-  events: false, // whether the list of events is open
+  panels: rememberedPanels(), // the open panels, separated by spaces
   filter: { kind: "milestone", node: "", text: "" }, // which events it lists
   legend: false, // whether the legend of the space-time diagram is open
-  folded: foldedNow(), // the panels that are folded away, with spaces between
-  presents: false, // whether nothing is seen but the headline, the picture and what goes from one headline to the next
+  presents: false, // whether the presentation view is on
 };
 /** @typedef {typeof INITIAL_STATE} Shown */
 
 /** What a panel shows, as things stand. @typedef {(run: RunPage) => unknown} Panel */
 
-/** The panels, by where they stand. @type {[id: string, panel: Panel][]} */
-const PANELS = [
-  ["tabs", drawPanelTabs],
+/** The parts of the page that are always shown, by the ids of their elements. @type {[id: string, panel: Panel][]} */
+const PARTS = [
+  ["crumbs", drawCrumbs],
   ["faces", drawFaces],
-  ["clock", drawClock],
-  ["gallery", drawGallery],
-  ["branch-name", drawBranchName],
-  ["verdict", drawVerdict],
+  ["tools", drawTools],
   ["recap", drawRecap],
-  ["stage-bar", drawStageBar],
-  ["inspector", drawInspector],
+  ["verdict", drawVerdict],
+  ["branch-name", drawBranchName],
+  ["transport", drawMoves],
+  ["steps", drawNamedSteps],
+  ["openers", drawOpeners],
 ];
 
-/** Those that are drawn only where they are seen. @type {[id: string, draw: (run: RunPage) => void][]} */
-const LARGE_PANELS = [
-  ["diagram", (run) => run.drawDiagram()],
-  ["events", (run) => run.events.draw()],
-  ["spacetime-legend", (run) => render(drawSpacetimeLegend(run), byId("spacetime-legend"))],
-];
+/** The panels that open on demand. @type {Record<PanelName, (run: RunPage) => unknown>} */
+const PANELS = {
+  about: (run) => render(drawAbout(run), byId("about")),
+  act: (run) => render(drawStageBar(run), byId("stage-bar")),
+  inspect: (run) => render(drawInspector(run), byId("inspector")),
+  time: (run) => render(drawClock(run), byId("clock")),
+  events: (run) => run.events.draw(),
+  tables: (run) => run.drawDiagram(),
+};
 
 export class RunPage {
   /**
@@ -116,8 +109,7 @@ export class RunPage {
     /** Whether the user had changed the run in the address before the page reloaded. */
     this.workedOn = touched;
     this.state = new Store(INITIAL_STATE, () => {
-      layOut(this.shown);
-      markFolds(this.shown);
+      layOut(this);
       this.hurry();
     });
     /** When the headline and the panels were drawn, and what they showed. */
@@ -129,7 +121,6 @@ export class RunPage {
     this.player.adopt(branches);
     this.callbacks = new Callbacks(this);
     this.stage = new Stage(byId("stage"), this.callbacks);
-    this.flashes = new Flashes(byId("stamp"), this.stage.nodes);
     this.timeline = new Timeline(byId("timeline"), {
       seek: (ms) => this.player.seek(ms),
       show: (branch) => this.showBranch(branch),
@@ -143,13 +134,8 @@ export class RunPage {
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
     byId("diagram").addEventListener("click", dropClickFocus, true);
     listenForKeys(() => (this.isShown && this.player.sim ? this.commands : []));
-    listenForFolds(this.state);
-    render(
-      html`<button @click=${() => openHelp(this)}>Help</button
-        ><button @click=${() => openOptions(this)}>Options</button
-        ><button @click=${() => openSharing(this)}>Share</button>`,
-      byId("tools"),
-    );
+    addCloseButtons(this);
+    layOut(this);
     this.settle();
   }
 
@@ -179,6 +165,18 @@ export class RunPage {
     return this.current.player;
   }
 
+  get director() {
+    return this.current.director;
+  }
+
+  /** The name of the picture that is shown. */
+  get picture() {
+    const { shown, view, player, director } = this;
+    return shown.face === TIMELINE
+      ? TIMELINE
+      : pictureName(view, player.scenario.options, shown.face || director.picture);
+  }
+
   get lessons() {
     return this.current.lessons;
   }
@@ -206,7 +204,13 @@ export class RunPage {
     return lesson && rule && bothWays(lesson.scenario, rule);
   }
 
-  /** Whether no other page is turned to. */
+  /** The picture that a link must name: one that the user has chosen, or one that the link's run would not choose itself. */
+  get chosenView() {
+    const { shown, view, player, picture } = this;
+    return shown.face || (picture === pictureName(view, player.scenario.options) ? "" : picture);
+  }
+
+  /** Whether the page of a run is the current page. */
   get isShown() {
     return document.body.dataset.page === "run";
   }
@@ -229,174 +233,47 @@ export class RunPage {
 
   /** Another protocol is shown from now on. */
   settle() {
-    const face = this.shown.faces[this.info.name] ?? this.view.face ?? "own";
+    const face = this.shown.faces[this.info.name] ?? "";
     const quiet = this.shown.quiet && this.view.heartbeats !== "";
     this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face, quiet });
-    this.stage.turn(this.view, this.info.kinds);
     this.face.diagram.reset();
     this.onTurn(this.info.name);
     this.onJump();
     this.player.changed();
-    drawSoon(showLesson);
   }
 
   // Opening runs.
 
-  /**
-   * Opens a ready scenario where it says: shortly before what it is about.
-   * @param {string} name
-   * @param {number} [turned] which of its rules is left out, or put back where it is missing
-   */
+  /** Opens a ready scenario at its first step. @param {string} name @param {number} [turned] the rule to leave out or put back */
   openLesson(name, turned = -1) {
-    const lesson = this.lessons.find((each) => each.name === name);
-    if (!lesson) {
-      notice(`There is no scenario “${name}” here. Choose one from the list of scenarios.`, {
-        bad: true,
-        stays: true,
-      });
-      history.replaceState(null, "", routeHash(this.info.name));
-      this.openFirst();
-      return;
-    }
-    const scenario = turned < 0 ? lesson.scenario : without(lesson.scenario, lesson.rules[turned]);
-    if (this.open(scenario, { at_ms: openingOf(scenario), lesson: name, turned })) return;
-    this.player.play();
-    // Where panels are tabs, the stage may be out of sight.
-    if (matchMedia(NARROW).matches) scrollTo(0, 0);
+    openLesson(this, name, turned);
   }
 
-  /** Opens the first ready scenario where nothing else is open. */
-  openFirst() {
-    const [first] = this.lessons;
-    if (!this.player.sim && first) this.openLesson(first.name);
+  /** Fetches what a scenario needs. Returns an error message, or "". @param {Scenario | null} scenario not yet validated */
+  fetchRuns(scenario) {
+    return fetchRuns(scenario);
   }
 
-  /**
-   * Opens the stored run that shows what a rule is for.
-   * @param {string} mutant the rule that is left out in it
-   * @param {() => boolean} isLeft whether another page or protocol has been turned to
-   */
-  async openStored(mutant, isLeft) {
-    const { title, protocol } = this.view;
-    const known = mutant !== "" && rulesOf(this.view).some(([key]) => key === mutant);
-    const stored = known ? await readStored(protocol, mutant).catch(() => null) : null;
-    if (isLeft()) return;
-    const wrong = stored
-      ? this.open({ ...stored, watch: watchOf(stored.about ?? "") }, { ahead_ms: stored.until_ms })
-      : known
-        ? `The run that is stored for “${mutant}” cannot be fetched.`
-        : `${title} has no rule “${mutant}” to break.`;
-    if (!wrong) return this.player.play();
-    notice(wrong, { bad: true, stays: true });
-    this.openFirst();
+  /** Opens a scenario whose protocol is loaded. Returns an error message, or "". @param {Scenario} scenario @param {import("./opening.js").How} [how] */
+  open(scenario, how) {
+    return openScenario(this, scenario, how);
   }
 
-  /**
-   * Fetches what a scenario needs that is not there yet. Answers what went wrong, or nothing.
-   * @param {Scenario | null} scenario as it came, from anywhere
-   */
-  async fetchRuns(scenario) {
-    const { protocol = "" } = scenario ?? {};
-    if (!Object.hasOwn(TITLES, protocol)) return "";
-    const { page } = parseRoute(location.hash);
-    try {
-      await loadProtocol(protocol);
-    } catch (error) {
-      return `The simulator for ${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`;
-    }
-    const wrong = await prepareRun(scenario ?? {}).then(() => "", errorWords);
-    const isLeft = ![page, protocol].includes(parseRoute(location.hash).page);
-    return wrong || (isLeft ? "The scenario was not opened, because you went to another page." : "");
+  /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route */
+  go(route) {
+    return openRoute(this, route);
   }
 
-  /**
-   * Puts a scenario on the stage, whose protocol has been fetched. Answers what is wrong with it, or nothing.
-   * @param {Scenario} scenario
-   * @param {{ at_ms?: number, position?: number, lesson?: string | null, turned?: number, keep?: boolean, ahead_ms?: number }} [how]
-   * @returns {string}
-   */
-  open(scenario, { lesson = null, turned = -1, ...how } = {}) {
-    const { protocol = this.info.name } = scenario;
-    if (protocol !== this.info.name && Object.hasOwn(TITLES, protocol)) {
-      this.turn(protocol);
-      this.current.read.catch((error) => notice(errorWords(error), { bad: true }));
-      history.replaceState(null, "", routeHash(protocol));
-    }
-    try {
-      const { exact } = this.player.load(scenario, how);
-      const reopen = (/** @type {Scenario[]} */ [other]) => void this.open(other, how);
-      if (!offerOtherDefault([{ ...scenario, protocol }], how.at_ms ?? 0, reopen) && !exact)
-        notice(
-          `This version of Synod does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,
-          { bad: true, stays: true },
-        );
-    } catch (error) {
-      if (this.player.dead) this.onTrouble("panic", error);
-      return errorWords(error);
-    }
-    Object.assign(this.current, {
-      lesson,
-      turned,
-      opens: true,
-      opening: "",
-      movedOnAt: Infinity,
-      newsAt: 0,
-      writtenAt: 0,
-    });
-    this.state.set({ pinned: "no" });
-    this.inspectNode(this.shown.node);
-    // A link to this scenario may say more.
-    const shown = parseRoute(location.hash);
-    if (lesson && (shown.lesson !== lesson || shown.page !== this.info.name))
-      history.replaceState(null, "", routeHash(this.info.name, { lesson }));
-    drawSoon(showLesson);
-    return "";
+  /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
+  move(way) {
+    this.director.move(way);
+    writeAddress(this);
   }
 
-  /**
-   * Opens what the address says, whose protocol has been fetched. Answers what is wrong with the run that it holds, and leaves
-   * what was shown as it was; or nothing.
-   * @param {Route} route
-   */
-  async go(route) {
-    const { page, run, lesson, counterexample, at } = route;
-    this.turn(Object.hasOwn(TITLES, page) ? page : this.info.name);
-    // What has changed while another page was shown was not drawn.
-    this.redraw();
-    const { current } = this;
-    const { hash } = location;
-    // While something is on its way, another protocol or page may have been turned to.
-    const isLeft = () => current !== this.current || !this.isShown || location.hash !== hash;
-    await current.read;
-    if (isLeft()) return;
-    if (route.file !== null) return openServedScenario(this, route.file, isLeft);
-    if (run === null && lesson === null && counterexample === null && this.player.sim)
-      return current.resume();
-    if (counterexample !== null) return this.openStored(counterexample, isLeft);
-    if (run !== null) return this.openShared(run, isLeft);
-    this.openLesson(lesson ?? this.lessons[0]?.name ?? "");
-    if (at === null || this.lesson !== lesson) return;
-    this.player.pause();
-    this.player.seek(Number(at));
-  }
-
-  /**
-   * Opens the run of a link where the link says. Answers what is wrong with it, or nothing; throws where it is damaged.
-   * @param {string} packed
-   * @param {() => boolean} isLeft
-   */
-  async openShared(packed, isLeft) {
-    const { scenario, now_ms: at_ms, position, ahead_ms } = await unpackRun(packed);
-    const missing = await this.fetchRuns(scenario);
-    if (isLeft()) return "";
-    if (missing) return missing;
-    const wrong = this.open(scenario, { at_ms, position, ahead_ms });
-    if (wrong) return `The run of this link cannot be played here. ${wrong}`;
-    this.player.branch.touched = this.workedOn;
-    this.workedOn = false;
-    if (position === 0 && at_ms === 0) this.player.play();
-    else this.player.pause();
-    return "";
+  /** @param {number} index */
+  goToStep(index) {
+    this.director.goTo(index);
+    writeAddress(this);
   }
 
   /** The address of this very event of this run, or of another branch at its end. */
@@ -406,10 +283,10 @@ export class RunPage {
       branch.id === player.current
         ? player.moment
         : player.atEnd(branch.id, ({ position, now_ms }) => ({ position, now_ms }));
-    // What to watch for was said of the run as it was before a hand acted.
+    // The scenario's own sentence describes the run before the user changed it.
     const { watch: _, open_ms: __, ...rest } = branch.scenario;
     const run = await packRun({ ...place, scenario: branch.touched ? rest : branch.scenario });
-    return `${pageAddress()}${routeHash(this.info.name, { run })}`;
+    return withFields(`${pageAddress()}${routeHash(this.info.name, { run })}`, { view: this.chosenView });
   }
 
   /** Goes to where the clients' history is drawn, as far as the run is shown. */
@@ -447,49 +324,52 @@ export class RunPage {
 
   /** @type {import("../../lib/frames.js").Draw} */
   draw = (realNow) => {
-    const { player, stage, face, shown } = this;
+    const { player, director, stage, face, current } = this;
     if (!player.sim || player.dead || !this.isShown) return;
     // The opening is shown before any time passes, or playback could skip its lead-in.
-    const frame = this.current.opens ? player.frame() : player.tick(realNow);
+    if (current.opens) player.frame();
+    else director.tick(realNow);
     if (player.dead) return;
     player.judge(realNow);
     this.doom.follow();
-    const isSteady = player.playing && realNow - this.panelsAt <= PANEL_MS;
-    // The timeline measures its room. After the stage has changed, that would lay the page out twice in each frame.
-    if (!isSteady || this.timeline.hasMoved(player.now)) this.timeline.draw(player, this.doom.doom);
-    if (face.isShown) face.draw();
-    else if (shown.face !== "own") {
-      stage.clientCuts = this.callbacks.clientCuts;
-      stage.draw(frame, realNow, shown, (id) => player.simulation.node(id), isSteady);
-    }
-    this.flashes.follow(player);
-    if (player.playing || (stage.isMoving && shown.face !== "own" && !face.isShown)) this.redraw();
-    const { version, playing } = player;
-    // Update the headline more often during fast-forward.
-    const pace = Math.max(1, player.fastForward / 3);
-    if (playing ? (realNow - this.storyAt) * pace > STORY_MS : version !== this.storyVersion) {
+    const { version, playing, skipped, now } = player;
+    // Update the headline more often during fast-forward, and at once when a step begins or ends.
+    const isDue = (realNow - this.storyAt) * Math.max(1, player.fastForward / 3) > STORY_MS;
+    if (playing ? isDue || current.story.isStep !== director.index >= 0 : version !== this.storyVersion) {
       [this.storyAt, this.storyVersion] = [realNow, version];
       tellStory(this);
     }
-    if (playing ? realNow - this.panelsAt > PANEL_MS : version !== this.seen) {
+    const isSteady = playing ? realNow - this.panelsAt <= PANEL_MS : version === this.seen;
+    if (!isSteady) {
       [this.panelsAt, this.seen] = [realNow, version];
       this.drawPanels();
     }
-    const now = document.getElementById("now");
-    if (now) now.textContent = `${player.now.toFixed(1)} ms`;
+    // The timeline measures its room. After the stage has changed, that would lay out the page twice in each frame.
+    if (!playing || !isSteady || this.timeline.hasMoved(now)) this.timeline.draw(player, this.doom.doom);
+    const { marked, message, presents } = this.shown;
+    const node = this.isOpen("inspect") && !presents ? marked : -1;
+    if (face.isShown) face.draw();
+    else stage.draw(director, current.story, realNow, { picture: this.picture, node, message, presents });
+    if (player.playing || (stage.isMoving && !face.isShown)) this.redraw();
+    setText("now", `${now.toFixed(1)} ms`);
+    setText(
+      "skipped",
+      playing && now >= skipped.to && now - skipped.to < SKIPPED_MS && skipped.ms > 0
+        ? `${duration(skipped.ms)} later`
+        : "",
+    );
     if (face.isShown) render(drawSpacetimeBar(this), byId("spacetime-bar"));
   };
 
   drawPanels() {
-    this.stage.nodes.markStill(this.callbacks.pausedClients);
-    // What is seen is asked first: to ask in between would lay the page out each time.
-    const seen = LARGE_PANELS.filter(([id]) => byId(id).offsetParent !== null);
-    for (const [id, panel] of PANELS) render(panel(this), byId(id));
-    for (const [, draw] of seen) draw(this);
+    for (const [id, part] of PARTS) render(part(this), byId(id));
+    for (const [name, draw] of Object.entries(PANELS))
+      if (this.isOpen(/** @type {PanelName} */ (name)) && !this.shown.presents) draw(this);
+    if (this.shown.legend && this.face.isShown) render(drawSpacetimeLegend(this), byId("spacetime-legend"));
     drawDialog();
   }
 
-  /** Draws the protocol's own diagram alone. */
+  /** Draws the protocol's tables. */
   drawDiagram() {
     const { player, view, callbacks, shown } = this;
     if (player.dead) return;
@@ -503,21 +383,48 @@ export class RunPage {
         go: (id) => this.openEvent(id),
         openClient: (client, at) => callbacks.openClient(client, at),
       },
-      (node) => node.id < most || node.id === shown.marked || view.node(node).ring === "double",
+      (node) => node.id < most || node.id === shown.marked || ["leader", "primary"].includes(node.role),
     );
     view.diagram(byId("diagram"), data);
   }
 
   // Selection.
 
-  /** Switches to another picture, until the user changes the protocol. @param {Face} face */
+  /**
+   * Switches to another picture, until the user changes the protocol.
+   * @param {string} face its name. The deprecated names "own" and "both" open the tables, and "ring" closes them.
+   */
   show(face) {
-    this.state.set({ face });
+    const isOld = ["own", "both", "ring"].includes(face);
+    if (isOld) this.togglePanel("tables", face !== "ring");
+    this.state.set({ face: isOld ? "" : face });
   }
 
-  /** @param {string} tab the panel that is seen where there is room for one */
+  /** @deprecated Use `togglePanel`. @param {"inspect" | "events" | "scenarios"} tab */
   showTab(tab) {
-    this.state.set({ tab });
+    this.togglePanel(tab === "scenarios" ? "about" : tab, true);
+  }
+
+  /** @param {PanelName} name */
+  isOpen(name) {
+    return this.shown.panels.split(" ").includes(name);
+  }
+
+  /** Opens or closes a panel, and remembers that. @param {PanelName} name @param {boolean} [open] the default is the opposite of now */
+  togglePanel(name, open = !this.isOpen(name)) {
+    if (open === this.isOpen(name)) return;
+    const others = this.shown.panels.split(" ").filter((other) => other !== "" && other !== name);
+    this.state.set({ panels: [...others, ...(open ? [name] : [])].join(" ") });
+    // A run in a frame of the exercises has other needs than the page itself.
+    if (!document.body.dataset.within) prefer("panels", this.shown.panels);
+    if (open) this.reveal(name);
+  }
+
+  /** Opens a panel, and scrolls to it if it is below the picture. @param {PanelName} name */
+  reveal(name) {
+    if (!this.isOpen(name)) return this.togglePanel(name);
+    this.drawPanelsNow();
+    document.querySelector(`[data-panel="${name}"]`)?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {number} id */
@@ -546,31 +453,22 @@ export class RunPage {
     player.seekEvent(id);
     const [event] = player.guard(() => player.simulation.trace(id, id + 1)) ?? [];
     this.state.set({ ...NOTHING, event: id, cursor: id, marked: event?.node ?? this.shown.node });
-    if (!matchMedia(NARROW).matches) return;
-    this.showTab("inspect");
-    this.drawPanelsNow();
-    byId("inspector").scrollIntoView();
+    this.reveal("inspect");
   }
 
-  /** @param {boolean} [open] whether the list of events is to be seen; left out, the other way */
-  toggleEvents(open) {
-    const narrow = matchMedia(NARROW).matches;
-    const events = open ?? (narrow || !this.shown.events);
-    this.state.set(narrow ? { tab: events ? "events" : "inspect" } : { events });
-    if (!events) return;
-    this.drawPanelsNow();
-    this.events.focus();
+  /** @param {boolean} [open] whether to show the list of events; the default is the opposite of now */
+  toggleEvents(open = !this.isOpen("events")) {
+    this.togglePanel("events", open);
+    if (open) this.events.focus();
   }
 
-  // What the player tells.
+  // The player's callbacks.
 
   onChange() {
     this.redraw();
   }
 
   onJump() {
-    this.flashes.jump();
-    this.stage.jump();
     this.storyAt = this.panelsAt = 0;
   }
 
@@ -593,4 +491,10 @@ export class RunPage {
       notice(errorWords(error), { bad: true });
     }
   }
+}
+
+/** Writes into an element, if it exists and has another text. @param {string} id @param {string} text */
+function setText(id, text) {
+  const element = document.getElementById(id);
+  if (element && element.textContent !== text) element.textContent = text;
 }

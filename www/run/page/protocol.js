@@ -1,22 +1,10 @@
-// What belongs to one protocol on the page of a run: it stays as it was left while another one is shown.
+// One protocol's part of the page of a run. It stays as the user left it while another protocol is shown.
 
-import { once } from "../../lib/once.js";
-import { Repeats } from "../story/repeats.js";
-import { loadAdvice } from "../../lib/single-file.js";
-import { Player } from "../player.js";
-import { viewOf } from "../views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
-
-/**
- * A ready scenario, with what it teaches.
- * @typedef {object} Lesson
- * @property {string} name
- * @property {Scenario} scenario
- * @property {string} answer to what it asks
- * @property {import("../story/rules.js").Rule[]} rules
- */
-
-const NO_CONNECTION = loadAdvice("try again");
+import { Player } from "../player.js";
+import { Director } from "../story/director.js";
+import { lessonsOf } from "../story/lessons.js";
+import { viewOf } from "../views.js";
 
 export class ProtocolState {
   /** @param {string} protocol @param {import("../player.js").Listener} listener */
@@ -25,62 +13,39 @@ export class ProtocolState {
     this.view = viewOf(this.info);
     this.player = new Player(this.info, listener);
     this.player.narrates = true;
-    /** The ready scenarios, once they are read. @type {Lesson[]} */
+    this.director = new Director(this.player, this.view);
+    /** The ready scenarios, once they have arrived. @type {Lesson[]} */
     this.lessons = [];
-    /** Fetches them once; after a failure it tries again. */
-    this.load = once(() => this.readLessons());
-    /** The one that is shown. @type {string | null} */
-    this.lesson = null;
-    /** Which of its rules was turned: left out, or put back; -1 for none. */
-    this.turned = -1;
-    /** Which of its steps have been shown often enough. */
-    this.steps = new Repeats();
-    /** When something but everyday work was shown last, in virtual milliseconds. */
+    /** The words and marks on screen. @type {Story} */
+    this.story = { headline: "", watch: "", mark: {}, isStep: false };
+    /** The time of the last headline that was not routine, in virtual milliseconds. */
     this.newsAt = 0;
-    /** When the headline was written last while time went on, in real milliseconds. */
+    /** When the headline was written last, in real milliseconds. */
     this.writtenAt = 0;
-    /** The nodes that it and the sentence below it are about. @type {Pick<Headline, "node" | "watched">} */
-    this.about = {};
-    /** Whether it was just opened, and its first headline is still to be drawn. */
+    /** Whether the run was just opened, and its first headline is still to be drawn. */
     this.opens = false;
-    /** The headline with which it opened. */
-    this.opening = "";
-    /** When another headline first took its place, in virtual milliseconds. */
-    this.movedOnAt = Infinity;
-    /** The steps from headline to headline that led to the moment shown. @type {Record<"from" | "to", import("./beats.js").Place>[]} */
-    this.pressed = [];
-    /** Whether it was playing when it was left. */
+    /** The scenarios that Next has left, so that Back can return. @type {{ name: string, rule: number, to: string }[]} */
+    this.trail = [];
+    /** Whether the run was playing when the user left it. */
     this.resumes = false;
+  }
+
+  /** The name of the ready scenario that is shown. */
+  get lesson() {
+    return this.director.lesson?.name ?? null;
+  }
+
+  /** The index of its rule that is left out or put back; -1 for none. */
+  get turned() {
+    return this.director.rule;
   }
 
   /** Resolves when the ready scenarios have arrived. */
   get read() {
-    return this.load();
-  }
-
-  async readLessons() {
-    const failure = (/** @type {string} */ why) => (/** @type {unknown} */ cause) =>
-      Promise.reject(new Error(`The scenarios of ${this.view.title} could not be loaded. ${why}`, { cause }));
-    const read = async (/** @type {string} */ name) => {
-      const path = `${name}.json`;
-      const answer = await fetch(new URL(path, document.baseURI)).catch(failure(NO_CONNECTION));
-      const fault = answer.status === 404 ? "is missing" : `was refused with status ${answer.status}`;
-      if (!answer.ok) return failure(`The file ${path} ${fault}.`)(answer);
-      const text = await answer.text().catch(failure(NO_CONNECTION));
-      try {
-        return JSON.parse(text);
-      } catch (cause) {
-        return failure(`The file ${path} is not valid JSON.`)(cause);
-      }
-    };
-    const { name: protocol } = this.info;
-    /** @type {[Pick<Lesson, "name" | "scenario">[], Record<string, Partial<Lesson>>]} */
-    const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
-    this.lessons = all.map(({ name, scenario }) => {
-      const { answer = "", rules = [] } = points[name] ?? {};
-      return { name, scenario, answer, rules };
+    return lessonsOf(this.info.name).then((lessons) => {
+      this.lessons = lessons;
+      this.player.changed();
     });
-    this.player.changed();
   }
 
   /** Time stands still while another page or protocol is shown. */

@@ -1,4 +1,4 @@
-// The second face of the stage: the run as a space-time diagram.
+// The picture "Timeline": the run as a space-time diagram.
 
 import { byId } from "../../lib/dom.js";
 import { Spacetime } from "../stage/spacetime.js";

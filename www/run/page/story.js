@@ -1,78 +1,60 @@
-// The headline of a run and the sentence below it: what is happening, and what to watch for.
+// Writes the headline of a run and the sentence below it. Playback waits at each new headline until the user can have read it.
 
 import { byId } from "../../lib/dom.js";
 import { setWords } from "../../lib/terms.js";
-import { headlineOf, storyOf } from "./data.js";
+import { READING_SPEED_MAX, readingTime } from "../story/director.js";
 
-/** How long an everyday headline is left alone, in real milliseconds. */
+/** A routine headline stays at least this long, in real milliseconds. */
 const SEEN_MS = 900;
-/** For how long a scenario's own sentence is news, in virtual milliseconds. */
-const HINT_MS = 10;
-/** An action of the script that comes later than this is not what that sentence announces, in virtual milliseconds. */
-const ANNOUNCED_MS = 500;
+/** Routine work plays faster and faster: the first factor, the last one, and the virtual milliseconds that add 1 to it. */
+const [FAST_FORWARD, FAST_FORWARD_MAX, FAST_FORWARD_MS] = [3, 9, 50];
 
-/** Draws both, and answers whether what happens is everyday work. @param {RunPage} run @returns {boolean} */
-export function drawStory({ player, view, current }) {
-  const { now, violationNow } = player;
-  // Inside another page there is no bar of properties that could name an earlier violation.
-  const describe = document.body.dataset.within ? storyOf : headlineOf;
-  let { headline, watch, node, watched, calm = false, broken = false, step } = describe(player, view);
-  current.steps.follow(`${player.histories} ${player.scenario.script?.length}`);
-  calm ||= current.steps.isKnown(step, headline, now);
-  if (!violationNow) {
-    const sinceOpening = now - openingOf(player.scenario);
-    const isEarly = sinceOpening >= 0 && sinceOpening < HINT_MS;
-    if (isEarly) current.opening ||= headline;
-    if (sinceOpening > 0 && headline !== current.opening)
-      current.movedOnAt = Math.min(current.movedOnAt, now);
-    const hint = hintNow(player, current.movedOnAt);
-    const isNew = hint !== "" && isEarly;
-    const isOpening = isNew && headline === current.opening;
-    if (hint && (calm || headline === current.opening)) {
-      const action = announced(player.scenario);
-      watch = hint;
-      watched = action && "node" in action ? action.node : null;
-    }
-    calm &&= !isOpening;
-  }
-  // Everyday headlines stay long enough to be seen.
-  const isShort =
-    calm &&
-    !byId("watch").classList.contains("broken") &&
-    player.playing &&
-    player.held === 0 && // no later frame would correct it
-    performance.now() - current.writtenAt < SEEN_MS;
-  if (isShort) return calm;
+const textOf = (/** @type {string} */ id) => byId(id).textContent ?? "";
+
+/** @param {RunPage} run */
+export function tellStory(run) {
+  const { player, current, director } = run;
+  // Two scenarios may open with the same words.
+  const [before, watched] = current.opens ? ["", ""] : [textOf("headline"), textOf("watch")];
+  current.opens = false;
+  const { calm = false } = write(run);
+  // The director sets the pace from step to step.
+  const isPaced = director.isGuided && director.reached < director.steps.length - 1;
+  if (!calm || player.now < current.newsAt) current.newsAt = player.now;
+  const factor = Math.min(FAST_FORWARD_MAX, FAST_FORWARD + (player.now - current.newsAt) / FAST_FORWARD_MS);
+  if (!isPaced) player.fastForward = calm && player.speed <= READING_SPEED_MAX ? factor : 1;
+  if (textOf("headline") === before) return;
+  followStory(run);
+  if (!player.playing || player.speed > READING_SPEED_MAX || calm || isPaced || current.story.isStep) return;
+  // The panels must show the same moment as the headline.
+  run.panelsAt = 0;
+  player.hold(
+    readingTime(textOf("headline").length + (textOf("watch") === watched ? 0 : textOf("watch").length)),
+  );
+}
+
+/** @param {RunPage} run */
+function write({ player, view, current, director }) {
+  const story = director.story();
+  const isTooSoon = performance.now() - current.writtenAt < SEEN_MS;
+  // While playback waits, no later frame would correct the headline.
+  if (story.calm && !current.story.broken && player.playing && player.held === 0 && isTooSoon) return story;
   current.writtenAt = performance.now();
-  current.about = { node, watched };
-  setWords(byId("headline"), headline, view.terms);
-  setWords(byId("watch"), watch, view.terms);
-  byId("watch").classList.toggle("broken", broken);
-  return calm;
+  current.story = story;
+  setWords(byId("headline"), story.headline, []);
+  setWords(byId("watch"), story.watch, story.isStep ? [] : view.terms);
+  for (const id of ["headline", "watch"]) byId(id).classList.toggle("broken", story.broken === true);
+  return story;
 }
 
-/**
- * The scenario's own sentence of what to watch for, from where it opens until that begins. Playback stops there for it to be read, and
- * other news takes its place.
- * @param {Player} player
- * @param {number} movedOnAt when the first headline was replaced: where no action of the script is near, the event has begun by then
- */
-function hintNow({ scenario, now, touched, marks }, movedOnAt) {
-  if (touched || !scenario.watch) return "";
-  const opens = openingOf(scenario);
-  const scripted = announced(scenario)?.at_ms;
-  const marked = marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
-  const begins = scripted ?? Math.min(marked, movedOnAt);
-  return now >= opens && now < begins ? scenario.watch : "";
-}
-
-/** The action that a scenario's own sentence announces, if one is near its opening. @param {Scenario} scenario */
-function announced(scenario) {
-  const opens = openingOf(scenario);
-  return scenario.script?.find(({ at_ms }) => at_ms > opens && at_ms <= opens + ANNOUNCED_MS);
-}
-
-/** Where a scenario opens, in milliseconds. @param {Scenario} scenario */
-export function openingOf(scenario) {
-  return scenario.open_ms ?? 0;
+/** The inspector goes to the node that the story is about, unless the user has chosen something else. @param {RunPage} run */
+function followStory(run) {
+  const { node, watched } = run.current.story;
+  const isDown = run.isDown(run.shown.node);
+  const isUsersNode = run.player.acted !== null && node === run.shown.node;
+  if (isDown && run.shown.pinned === "while up" && !isUsersNode) run.state.set({ pinned: "no" });
+  const next = node ?? (run.player.violationNow || isDown ? watched : null);
+  const { pinned, message, event } = run.shown;
+  if (pinned === "no" && next != null && message < 0 && event < 0)
+    run.state.set({ node: next, marked: next });
 }

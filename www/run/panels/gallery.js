@@ -1,43 +1,51 @@
-// The ready scenarios, with a paragraph on the one that is shown.
+// The gallery of ready scenarios, and the panel about the one that is shown.
 
-import { byId, html, nothing } from "../../lib/dom.js";
+import { openDialog } from "../../lib/dialog.js";
+import { html, nothing } from "../../lib/dom.js";
 import { withTerms } from "../../lib/terms.js";
+import { galleryGroups } from "../story/lessons.js";
+import { lessonThumbnail } from "../thumbnail.js";
 import { drawRules } from "./rules.js";
 
-/** @type {Panel} */
-export function drawGallery(run) {
-  const { lessons, lesson: current } = run;
-  return html`<ul class="lessons">
-    ${lessons.map(
-      ({ name, scenario, rules }) =>
-        html`<li>
-          <button
-            aria-current=${name === current ? "true" : nothing}
-            data-lesson=${name}
-            @click=${() => run.openLesson(name)}
-          >
-            <b>${scenario.title ?? name}</b>
-          </button>
-          ${
-            name === current
-              ? html`<div class="about">
-                  <p>${withTerms(rules[run.current.turned]?.then ?? scenario.about ?? "", run.view.terms)}</p>
-                  ${drawRules(run, rules)}
-                </div>`
-              : nothing
-          }
-        </li>`,
-    )}
-  </ul>`;
+/** @param {RunPage} run */
+export function openGallery(run) {
+  const { player, lessons, view } = run;
+  player.pause();
+  openDialog("Scenarios", (close) => {
+    const card = (/** @type {Lesson} */ lesson) => {
+      const open = () => {
+        close();
+        run.openLesson(lesson.name);
+      };
+      return html`<li>
+        <button
+          data-lesson=${lesson.name}
+          aria-current=${lesson.name === run.lesson ? "true" : nothing}
+          @click=${open}
+        >
+          ${lessonThumbnail(lesson)} <span>${lesson.scenario.title ?? lesson.name}</span>
+        </button>
+      </li>`;
+    };
+    return html`<div id="gallery">
+      <h1>${view.title}: scenarios</h1>
+      ${[...galleryGroups(lessons)].map(
+        ([title, group]) =>
+          html`<section>
+            <h2>${title}</h2>
+            <ul class="lessons">
+              ${group.map(card)}
+            </ul>
+          </section>`,
+      )}
+    </div>`;
+  });
 }
 
-/** Brings the one that is shown into sight: it may have been opened from elsewhere. */
-export function showLesson() {
-  const gallery = byId("gallery");
-  const list = gallery.parentElement;
-  // On small screens the list scrolls with the page.
-  if (!list || list.scrollHeight <= list.clientHeight) return;
-  // Its rules come last. If there is not room for everything, they are what must be in sight.
-  for (const part of gallery.querySelectorAll("[aria-current], .about > :last-child"))
-    part.scrollIntoView({ block: "nearest" });
+/** @type {Panel} */
+export function drawAbout(run) {
+  const { player, director, view } = run;
+  return html`<h2>About this run</h2>
+    <p>${withTerms(player.scenario.about || "This run has no description.", view.terms)}</p>
+    ${drawRules(run, director.lesson?.rules ?? [])}`;
 }

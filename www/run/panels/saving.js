@@ -3,6 +3,7 @@
 import { currentPalette } from "../../lib/color.js";
 import { html, nothing, saveBlob } from "../../lib/dom.js";
 import { fileName } from "../../lib/format.js";
+import { slideCanvas, slideSvg } from "../save-slide.js";
 import { jsonLines, shivizLines } from "../trace-lines.js";
 import { canvasOf, svgOf } from "../stage/spacetime-picture.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
@@ -14,7 +15,7 @@ const PICTURE_MIN = 900;
 const BREATH_MS = 12;
 
 /** @param {RunPage} run */
-export function openSaving({ player, view, face }) {
+export function openSaving({ player, view, face, director, picture }) {
   player.pause();
   const { simulation, length: events } = player;
   const { diagram } = face;
@@ -32,9 +33,18 @@ export function openSaving({ player, view, face }) {
   };
   /** By the endings of their names. @type {Record<string, () => Promise<Blob | null>>} */
   const files = {
-    svg: async () =>
-      new Blob([svgOf(diagram.sceneFor(how.width), currentPalette(), how)], { type: "image/svg+xml" }),
-    png: () => pngOf(canvasOf(diagram.sceneFor(how.width), currentPalette(), how)),
+    svg: async () => {
+      const svg = face.isShown
+        ? svgOf(diagram.sceneFor(how.width), currentPalette(), how)
+        : await slideSvg(director, picture);
+      return new Blob([svg], { type: "image/svg+xml" });
+    },
+    png: async () =>
+      pngOf(
+        face.isShown
+          ? canvasOf(diagram.sceneFor(how.width), currentPalette(), how)
+          : await slideCanvas(await slideSvg(director, picture)),
+      ),
     jsonl: () => gather(jsonLines(simulation), "application/jsonl", tell),
     log: () => gather(shivizLines(simulation), "text/plain", (lines) => tell(lines / 2)),
   };
@@ -44,7 +54,8 @@ export function openSaving({ player, view, face }) {
       try {
         const file = await files[ending]();
         if (file) {
-          saveBlob(`${fileName(title)}.${ending}`, file);
+          const isSlide = !face.isShown && director.index >= 0 && file.type.startsWith("image");
+          saveBlob(`${fileName(title)}${isSlide ? `-${director.index + 1}` : ""}.${ending}`, file);
           close();
         }
       } catch (error) {
@@ -54,13 +65,16 @@ export function openSaving({ player, view, face }) {
       redrawDialog();
     };
     const busy = share !== null;
-    const button = (/** @type {string} */ ending, /** @type {string} */ name, there = true) =>
-      html`<button ?disabled=${busy || !there} @click=${() => keep(ending)}>${name}</button>`;
+    const button = (/** @type {string} */ ending, /** @type {string} */ name) =>
+      html`<button ?disabled=${busy} @click=${() => keep(ending)}>${name}</button>`;
     return html`<h1>Save</h1>
       <section>
-        <h2>The visible part as a picture</h2>
-        <div class="actions">${button("svg", "SVG", face.isShown)} ${button("png", "PNG", face.isShown)}</div>
-        <p class="note">The picture has a title, times and a legend, in the colours of the page.</p>
+        <h2>${face.isShown ? "The visible part as a picture" : "This step as a slide"}</h2>
+        <div class="actions">${button("svg", "SVG")} ${button("png", "PNG")}</div>
+        <p class="note">
+          ${face.isShown ? "The picture has a title, times and a legend" : "The slide has the headline, the sentence and the picture"},
+          in the colours of the page.
+        </p>
       </section>
       <section>
         <h2>The whole trace, ${events.toLocaleString("en")} events</h2>

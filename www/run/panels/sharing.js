@@ -8,6 +8,7 @@ import { NOTE_MAX, TITLE_MAX } from "../links/greeting.js";
 import { collect } from "../links/kept-playlists.js";
 import { routeHash, withFields } from "../links/route.js";
 import { LONG_LINK } from "../links/share.js";
+import { openSaving } from "./saving.js";
 import { copyText } from "../../lib/copying.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
 import { errorWords, notice } from "../../lib/notices.js";
@@ -62,6 +63,7 @@ export async function openSharing(run) {
           <button @click=${() => saveFile(`${fileName(scenario.title || "run")}.json`, json)}>
             Save as a file
           </button>
+          <button @click=${() => openSaving(run)}>Save as a picture</button>
         </div>
         ${full ? html`<p class="wrong" role="alert">${full}</p>` : nothing}
         <div class="share-words">

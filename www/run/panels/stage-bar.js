@@ -1,4 +1,4 @@
-// The bar under the stage: a request, and what concerns the whole cluster.
+// The panel "Requests and network".
 
 import { html, keyed, nothing, onSubmit } from "../../lib/dom.js";
 import { choice, nodeOptions, toggle } from "../../lib/fields.js";
@@ -74,6 +74,6 @@ function requestForm({ callbacks, view, player, shown, state }) {
     ${choice("Whom to ask", whom, [["", "any node"], ...nodeOptions(nodes)], (whom) => state.set({ whom }), {
       name: "node",
     })}
-    <button type="submit" class="primary">Ask</button>
+    <button type="submit">Ask</button>
   </form>`;
 }

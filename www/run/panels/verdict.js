@@ -1,10 +1,10 @@
 // The invariants, and the order of what clients were answered: held so far, or the first that did not.
 
-import { compareAddress } from "../links/address.js";
 import { brokenWords } from "../broken.js";
 import { LONG_WAIT_MS } from "../clients.js";
 import { html, nothing } from "../../lib/dom.js";
 import { capital, counted, inMs } from "../../lib/format.js";
+import { compareRule } from "./rules.js";
 
 const NOTES_SHOWN = 5;
 
@@ -12,7 +12,7 @@ const NOTES_SHOWN = 5;
 export function drawVerdict(run) {
   const { player, view, info, leftOut: left } = run;
   const { position, violations, longestWait: waits, scenario } = player;
-  const history = html`<button class="link" @click=${() => void run.openHistory()}>
+  const history = html`<button class="link expert" @click=${() => void run.openHistory()}>
     History as intervals
   </button>`;
   const broken = html`${left ? html`<span class="left-out">Deliberate bug: ${left}.</span>` : nothing}
@@ -22,7 +22,7 @@ export function drawVerdict(run) {
   if (first) {
     const more = violations.length > 1 ? `${counted(violations.length - 1, "more violation")}.` : "";
     const words = brokenWords(first.invariant, first.text);
-    return html`<span class="broken"
+    return html`<span class="broken ${now.length ? "now" : ""}"
         >✕
         ${now.length ? words : `Later in this run: ${words.charAt(0).toLowerCase()}${words.slice(1)}`}.</span
       >
@@ -55,13 +55,11 @@ function drawNotes(notes) {
 }
 
 /** @param {RunPage} run */
-function compareButton({ player, withAndWithoutRule: pair }) {
-  if (!pair) return nothing;
-  const compare = async () => {
-    player.pause();
-    location.hash = await compareAddress(...pair, player.now);
-  };
-  return html`<button class="link" @click=${() => void compare()}>With and without the rule</button>`;
+function compareButton(run) {
+  if (!run.withAndWithoutRule) return nothing;
+  return html`<button class="link expert" @click=${() => void compareRule(run)}>
+    With and without the rule
+  </button>`;
 }
 
 /** @param {string[]} held the properties that hold so far, named when somebody asks */

@@ -45,3 +45,18 @@ async function readLessons(protocol) {
   const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
   return all.map((lesson) => ({ answer: "", rules: [], ...points[lesson.name], ...lesson }));
 }
+
+/** Returns the groups of the gallery: the first scenarios to try, and then the others by idea. @param {Lesson[]} lessons */
+export function galleryGroups(lessons) {
+  /** @type {Map<string, Lesson[]>} */
+  const groups = new Map();
+  const rank = (/** @type {Lesson} */ { guide }) => guide?.first ?? lessons.length + 1;
+  for (const lesson of lessons.filter(({ guide }) => !guide?.replaced_by).sort((a, b) => rank(a) - rank(b))) {
+    const title = lesson.guide?.first ? "Try these first" : (lesson.guide?.idea ?? "More");
+    groups.set(title, [...(groups.get(title) ?? []), lesson]);
+  }
+  return groups;
+}
+
+/** @param {Lesson[]} lessons */
+export const galleryOrder = (lessons) => [...galleryGroups(lessons).values()].flat();

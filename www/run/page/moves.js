@@ -1,0 +1,60 @@
+// What Back and Next do on the page of a run. After a recap, Next goes on to the variant without the rule, and then to the next scenario.
+
+import { galleryOrder } from "../story/lessons.js";
+
+/** @typedef {import("../panels/transport.js").Move} Move */
+
+/** While a playlist is presented, it decides what follows a run. */
+const isInPlaylist = () => document.body.classList.contains("lecturing");
+
+/** @param {RunPage} run @returns {Move} */
+export function nextOf(run) {
+  const { director, player } = run;
+  const step = { label: "Next step", isPossible: director.hasNext, run: () => run.move(1) };
+  // A run without an end would hold a clicker for ever.
+  if (isInPlaylist())
+    return {
+      ...step,
+      isPossible:
+        step.isPossible && (director.isGuided || (player.now < player.until && player.until < Infinity)),
+    };
+  const sequel = director.isRecap ? sequelOf(run) : undefined;
+  if (!sequel || !director.lesson) return step;
+  const { lesson, rule } = director;
+  const open = () => {
+    run.openLesson(sequel.name, sequel.rule);
+    run.current.trail.push({ name: lesson.name, rule, to: `${sequel.name} ${sequel.rule}` });
+  };
+  return { label: sequel.label, isPossible: true, run: open };
+}
+
+/** @param {RunPage} run @returns {Move} */
+export function backOf(run) {
+  const { director, current } = run;
+  const from = current.trail.at(-1);
+  const canReturn =
+    !isInPlaylist() && director.isGuided && from?.to === `${director.lesson?.name} ${director.rule}`;
+  if (director.hasPrevious || !canReturn)
+    return { label: "Back", isPossible: director.hasPrevious, run: () => run.move(-1) };
+  const open = () => {
+    current.trail.pop();
+    run.openLesson(from.name, from.rule);
+    run.goToStep(director.steps.length);
+  };
+  return { label: "Back", isPossible: true, run: open };
+}
+
+/** @param {RunPage} run */
+function sequelOf({ director: { lesson, rule }, lessons }) {
+  if (!lesson) return undefined;
+  const following = lesson.rules[rule + 1];
+  if (following)
+    return {
+      name: lesson.name,
+      rule: rule + 1,
+      label: following.missing ? "Restore the rule" : "Break a rule",
+    };
+  const order = galleryOrder(lessons);
+  const next = order[order.indexOf(lesson) + 1];
+  return next && { name: next.name, rule: -1, label: "Next scenario" };
+}

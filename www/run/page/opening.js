@@ -1,0 +1,178 @@
+// Opens runs on the page: ready scenarios, links, files and stored counterexamples.
+
+import { errorWords, notice } from "../../lib/notices.js";
+import { prepareRun } from "../../wasm/simulator.js";
+import { readStored, watchOf } from "../counterexamples.js";
+import { goToPlace, lessonFields, ruleIndex } from "../links/place.js";
+import { parseRoute, routeHash, withFields } from "../links/route.js";
+import { openServedScenario } from "../links/served-file.js";
+import { unpackRun } from "../links/share.js";
+import { offerOtherDefault } from "../panels/earlier-default.js";
+import { TIMELINE } from "../panels/head.js";
+import { scenarioOf } from "../story/director.js";
+import { openingOf } from "../story/narrator.js";
+import { TITLES } from "../titles.js";
+import { loadProtocol, rulesOf } from "../views.js";
+
+/** @typedef {{ at_ms?: number, position?: number, lesson?: string | null, turned?: number, keep?: boolean, ahead_ms?: number }} How */
+/** Returns whether the user has meanwhile gone to another page or protocol. @typedef {() => boolean} IsLeft */
+
+const LASTING = { bad: true, stays: true };
+
+/** @param {RunPage} run @param {string} name @param {number} [turned] */
+export function openLesson(run, name, turned = -1) {
+  const lesson = run.lessons.find((each) => each.name === name);
+  if (!lesson) {
+    notice(`There is no scenario “${name}” here. Choose one from the list of scenarios.`, LASTING);
+    history.replaceState(null, "", routeHash(run.info.name));
+    return openFirst(run);
+  }
+  const scenario = scenarioOf(lesson, turned);
+  if (openScenario(run, scenario, { at_ms: openingOf(scenario), lesson: name, turned })) return;
+  // The new scenario's steps choose the picture again.
+  if (run.shown.face !== TIMELINE) run.state.set({ face: "" });
+  if (run.director.isGuided) run.director.goTo(0);
+  else run.player.play();
+  document.querySelector(".run-page")?.scrollTo(0, 0);
+}
+
+/** Opens the first ready scenario, unless a run is open. @param {RunPage} run */
+function openFirst(run) {
+  const [first] = run.lessons;
+  if (!run.player.sim && first) openLesson(run, first.name);
+}
+
+/** Opens the stored run that shows what a rule is for. @param {RunPage} run @param {string} mutant @param {IsLeft} isLeft */
+async function openStored(run, mutant, isLeft) {
+  const { title, protocol } = run.view;
+  const known = mutant !== "" && rulesOf(run.view).some(([key]) => key === mutant);
+  const stored = known ? await readStored(protocol, mutant).catch(() => null) : null;
+  if (isLeft()) return;
+  const wrong = stored
+    ? openScenario(run, { ...stored, watch: watchOf(stored.about ?? "") }, { ahead_ms: stored.until_ms })
+    : known
+      ? `The run that is stored for “${mutant}” cannot be fetched.`
+      : `${title} has no rule “${mutant}” to break.`;
+  if (!wrong) return run.player.play();
+  notice(wrong, LASTING);
+  openFirst(run);
+}
+
+/** @param {Scenario | null} scenario */
+export async function fetchRuns(scenario) {
+  const { protocol = "" } = scenario ?? {};
+  if (!Object.hasOwn(TITLES, protocol)) return "";
+  const { page } = parseRoute(location.hash);
+  try {
+    await loadProtocol(protocol);
+  } catch (error) {
+    return `The simulator for ${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`;
+  }
+  const wrong = await prepareRun(scenario ?? {}).then(() => "", errorWords);
+  const isLeft = ![page, protocol].includes(parseRoute(location.hash).page);
+  return wrong || (isLeft ? "The scenario was not opened, because you went to another page." : "");
+}
+
+/** @param {RunPage} run @param {Scenario} scenario @param {How} [options] @returns {string} */
+export function openScenario(run, scenario, { lesson = null, turned = -1, ...how } = {}) {
+  const { protocol = run.info.name } = scenario;
+  if (protocol !== run.info.name && Object.hasOwn(TITLES, protocol)) {
+    run.turn(protocol);
+    run.current.read.catch((error) => notice(errorWords(error), { bad: true }));
+    history.replaceState(null, "", routeHash(protocol));
+  }
+  try {
+    const { exact } = run.player.load(scenario, how);
+    const reopen = (/** @type {Scenario[]} */ [other]) => void openScenario(run, other, how);
+    if (!offerOtherDefault([{ ...scenario, protocol }], how.at_ms ?? 0, reopen) && !exact)
+      notice(
+        `This version of Synod does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,
+        LASTING,
+      );
+  } catch (error) {
+    if (run.player.dead) run.onTrouble("panic", error);
+    return errorWords(error);
+  }
+  try {
+    run.director.begin(
+      run.lessons.find(({ name }) => name === lesson),
+      turned,
+    );
+  } catch (error) {
+    notice(errorWords(error), LASTING);
+  }
+  Object.assign(run.current, { opens: true, newsAt: 0, writtenAt: 0 });
+  run.state.set({ pinned: "no" });
+  run.inspectNode(run.shown.node);
+  // The address stays if it already names this run, because it may say more.
+  const route = parseRoute(location.hash);
+  const isNamed =
+    route.lesson === lesson && route.page === run.info.name && Number(route.rule) - 1 === turned;
+  if (lesson && !isNamed)
+    history.replaceState(
+      null,
+      "",
+      withFields(routeHash(run.info.name), { ...lessonFields(run.director), step: "" }),
+    );
+  return "";
+}
+
+/** Writes the current step into the address, so that a reload returns to it. @param {RunPage} run */
+export function writeAddress({ director, info, shown }) {
+  // A playlist recognises its moments by their addresses.
+  if (director.index < 0 || document.body.classList.contains("lecturing")) return;
+  const fields = { ...lessonFields(director), ...(director.index === 0 && { step: "" }), view: shown.face };
+  try {
+    history.replaceState(null, "", withFields(routeHash(info.name), fields));
+  } catch {
+    // Safari refuses more than 100 changes in a few seconds, which a held key can cause.
+  }
+}
+
+/** @param {RunPage} run @param {Route} route @returns {Promise<string | void>} */
+export async function openRoute(run, route) {
+  const { page, run: packed, lesson, counterexample, file, view } = route;
+  run.turn(Object.hasOwn(TITLES, page) ? page : run.info.name);
+  // The page drew nothing while another page was shown.
+  run.redraw();
+  const { current } = run;
+  const { hash } = location;
+  const isLeft = () => current !== run.current || !run.isShown || location.hash !== hash;
+  await current.read;
+  if (isLeft()) return;
+  if (file !== null) return openServedScenario(run, file, isLeft);
+  if (packed === null && lesson === null && counterexample === null && run.player.sim)
+    return current.resume();
+  if (counterexample !== null) await openStored(run, counterexample, isLeft);
+  else if (packed !== null) {
+    const wrong = await openShared(run, packed, isLeft);
+    if (wrong) return wrong;
+  } else openPlace(run, route);
+  // A moment of a playlist must not inherit the picture of the moment before it.
+  if (current === run.current && (view !== null || document.body.classList.contains("lecturing")))
+    run.state.set({ face: view ?? "" });
+}
+
+/** Opens a ready scenario at the step or time of a link. @param {RunPage} run @param {Route} route */
+function openPlace(run, route) {
+  const name = route.lesson ?? run.lessons[0]?.name ?? "";
+  const lesson = run.lessons.find((each) => each.name === name);
+  openLesson(run, name, lesson ? ruleIndex(lesson, route.rule) : -1);
+  const wrong = lesson && run.lesson === name ? goToPlace(run.director, route) : "";
+  if (wrong) notice(wrong, LASTING);
+}
+
+/** Opens the run of a link. Returns an error message, or "". Throws if the link is damaged. @param {RunPage} run @param {string} packed @param {IsLeft} isLeft */
+async function openShared(run, packed, isLeft) {
+  const { scenario, now_ms: at_ms, position, ahead_ms } = await unpackRun(packed);
+  const missing = await fetchRuns(scenario);
+  if (isLeft()) return "";
+  if (missing) return missing;
+  const wrong = openScenario(run, scenario, { at_ms, position, ahead_ms });
+  if (wrong) return `The run of this link cannot be played here. ${wrong}`;
+  run.player.branch.touched = run.workedOn;
+  run.workedOn = false;
+  if (position === 0 && at_ms === 0) run.player.play();
+  else run.player.pause();
+  return "";
+}

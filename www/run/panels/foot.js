@@ -1,0 +1,52 @@
+// The bar below the picture: Back, Play and Next, the steps, and the buttons that open everything else.
+
+import { Minimize } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { menuButton } from "../../lib/menu.js";
+import { backOf, nextOf } from "../page/moves.js";
+import { PANEL_LABELS, panelButton } from "./open-panels.js";
+import { ruleItems } from "./rules.js";
+import { drawSteps, drawTransport } from "./transport.js";
+
+/** @type {Panel} */
+export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
+
+/** @type {Panel} */
+export const drawNamedSteps = (run) => drawSteps(run.director, (index) => run.goToStep(index));
+
+/** @type {Panel} */
+export function drawOpeners(run) {
+  const { director, shown, state } = run;
+  if (shown.presents)
+    return html`<button
+      class="quiet"
+      aria-label="Leave the presentation view"
+      title="Leave the presentation view (Esc)"
+      @click=${() => state.set({ presents: false })}
+    >
+      ${icon(Minimize)}
+    </button>`;
+  const canReturn = director.steps.length > 0 && !director.isGuided;
+  return html`${canReturn ? html`<button @click=${() => run.goToStep(Math.max(0, director.last))}>Back to the steps</button>` : nothing}
+  ${panelButton(run, "act", "Act")}
+  ${ruleItems(run).length > 0 ? menuButton("Rules", () => ruleItems(run), { title: "Break a rule" }) : nothing}
+  ${menuButton("More", () => moreItems(run), { id: "more" })}`;
+}
+
+/** @param {RunPage} run @returns {import("../../lib/menu.js").MenuItem[]} */
+function moreItems(run) {
+  const panels = /** @type {const} */ (["inspect", "events", "tables", "time"]);
+  const commands = ["options", "branches", "save"].flatMap((id) =>
+    run.commands.filter((command) => command.id === id),
+  );
+  return [
+    ...panels.map((name) => ({
+      label: PANEL_LABELS[name],
+      checked: run.isOpen(name),
+      run: () => run.togglePanel(name),
+    })),
+    ...commands.map(({ label, keys, run: start }) => ({ label, hint: keys[0], run: start })),
+    { label: "History as intervals", run: () => void run.openHistory() },
+  ];
+}

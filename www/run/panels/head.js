@@ -1,0 +1,53 @@
+// The row above the headline: the protocol, the scenario, the choice of picture, and Present, Share and Help.
+
+import { ChevronDown } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { toggle } from "../../lib/fields.js";
+import { icon } from "../../lib/icons.js";
+import { menuButton } from "../../lib/menu.js";
+import { routeHash } from "../links/route.js";
+import { picturesOf } from "../picture/paint.js";
+import { TITLES } from "../titles.js";
+import { openGallery } from "./gallery.js";
+import { openHelp } from "./help.js";
+import { panelButton } from "./open-panels.js";
+import { openSharing } from "./sharing.js";
+
+/** The name of the space-time diagram among the pictures. */
+export const TIMELINE = "time";
+
+/** @type {Panel} */
+export function drawCrumbs(run) {
+  const { view, player, lessons, lesson } = run;
+  // Exercises and links open users' code.
+  const protocols = () =>
+    Object.entries(TITLES)
+      .filter(([name]) => name !== "custom")
+      .map(([name, label]) => ({ label, run: () => void (location.hash = routeHash(name)) }));
+  const title =
+    lessons.find(({ name }) => name === lesson)?.scenario.title ?? (player.scenario.title || "Scenarios");
+  return html`${menuButton(view.title, protocols, { kind: "quiet", title: "Protocols", id: "protocols" })}
+    <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
+      <span>${title}</span> ${icon(ChevronDown)}
+    </button>
+    ${player.scenario.about || lesson ? panelButton(run, "about", "About", "quiet") : nothing}`;
+}
+
+/** @type {Panel} */
+export function drawFaces(run) {
+  const pictures = picturesOf(run.view, run.player.scenario.options).map(([name, { title }]) => [
+    name,
+    title,
+  ]);
+  return [...pictures, [TIMELINE, "Timeline"]].map(([name, title]) =>
+    toggle(title, name === run.picture, () => run.state.set({ face: name }), {
+      title: name === TIMELINE ? "The run as a space-time diagram (t)" : undefined,
+    }),
+  );
+}
+
+/** @type {Panel} */
+export const drawTools = (run) =>
+  html`<button class="quiet" @click=${() => run.state.set({ presents: true })}>Present</button>
+    <button class="quiet" @click=${() => openSharing(run)}>Share</button>
+    <button class="quiet" @click=${() => openHelp(run)}>Help</button>`;

@@ -1,0 +1,90 @@
+// Back, Play and Next, and the named steps of a run. The page of a run and each scene show them.
+
+import { Pause, Play } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+
+/** The timeline names at most this many steps at a time. */
+const NAMES_MAX = 6;
+
+/** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void }} Move */
+
+/**
+ * @param {Player} player
+ * @param {Move} back
+ * @param {Move} next
+ * @param {boolean} [isPrimary] whether Next is the page's dark button
+ */
+export function drawTransport(player, back, next, isPrimary = true) {
+  const plays = player.playing && player.held !== Infinity;
+  // A disabled button would lose the focus, and with it the keyboard's place.
+  const button = (/** @type {Move} */ { label, isPossible, run }, /** @type {string} */ kind) =>
+    html`<button class=${kind} aria-disabled=${!isPossible} @click=${() => isPossible && run()}>
+      ${label}
+    </button>`;
+  return html`${button(back, "back")}
+    <button class="play" aria-label=${plays ? "Pause" : "Play"} @click=${() => player.toggle()}>
+      ${icon(plays ? Pause : Play)} <span>${plays ? "Pause" : "Play"}</span>
+    </button>
+    ${button(next, isPrimary ? "next primary" : "next")}`;
+}
+
+/** Returns "4 of 9", or "Recap". @param {Director} director */
+export function stepCount({ steps, reached, isRecap }) {
+  return isRecap ? "Recap" : `${Math.max(0, reached + 1)} of ${steps.length}`;
+}
+
+/**
+ * The steps as one slider: a click or an arrow key chooses a step.
+ * @param {Director} director
+ * @param {(index: number) => void} goTo
+ */
+export function drawSteps(director, goTo) {
+  const { steps, reached, index, isGuided } = director;
+  if (!isGuided) return nothing;
+  const at = Math.max(0, Math.min(reached, steps.length - 1));
+  const firstNamed = Math.max(0, Math.min(at - 2, steps.length - NAMES_MAX));
+  const onKey = (/** @type {KeyboardEvent} */ event) => {
+    const to = {
+      ArrowRight: at + 1,
+      ArrowDown: at + 1,
+      ArrowLeft: at - 1,
+      ArrowUp: at - 1,
+      Home: 0,
+      End: steps.length - 1,
+    }[event.key];
+    if (to === undefined || event.shiftKey) return;
+    event.preventDefault();
+    goTo(Math.max(0, Math.min(steps.length, to)));
+  };
+  return html`<div
+      class="steps"
+      role="slider"
+      tabindex="0"
+      aria-label="Steps"
+      aria-valuemin="1"
+      aria-valuemax=${steps.length}
+      aria-valuenow=${at + 1}
+      aria-valuetext=${`${stepCount(director)}: ${steps[at].name}`}
+      @keydown=${onKey}
+    >
+      ${steps.map(({ name, mark }, k) => {
+        const isNamed = k >= firstNamed && k < firstNamed + NAMES_MAX;
+        const kind = [
+          k <= reached && "passed",
+          k === index && "current",
+          mark?.wrong?.length && "harm",
+          isNamed && "named",
+        ];
+        return html`<div
+          class=${kind.filter(Boolean).join(" ")}
+          title=${name}
+          data-step=${k + 1}
+          @click=${() => goTo(k)}
+        >
+          ${isNamed ? html`<span>${name}</span>` : nothing}
+        </div>`;
+      })}
+    </div>
+    <span class="step-count">${stepCount(director)}</span>`;
+}

@@ -1,0 +1,33 @@
+// Saves the current moment as a slide: its headline, its sentence and its picture.
+
+import { embeddedFonts } from "../lib/fonts.js";
+import { momentOf } from "./picture/moment.js";
+import { paint } from "./picture/paint.js";
+import { SLIDE, SLIDE_PICTURE, slideOf } from "./picture/slide.js";
+
+/** A PNG has this many pixels for each pixel of the slide. */
+const PNG_SCALE = 2;
+
+/** Returns an SVG document in the colours of the current theme. @param {Director} director @param {string} picture */
+export async function slideSvg(director, picture) {
+  const story = director.story();
+  const drawing = paint(director.view, picture, momentOf(director.player, story), SLIDE_PICTURE);
+  const style = getComputedStyle(document.documentElement);
+  return slideOf(
+    drawing,
+    story,
+    (colour) => style.getPropertyValue(`--${colour}`).trim(),
+    await embeddedFonts(),
+  );
+}
+
+/** @param {string} svg of a slide */
+export async function slideCanvas(svg) {
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+  await image.decode();
+  const canvas = document.createElement("canvas");
+  [canvas.width, canvas.height] = [SLIDE.width * PNG_SCALE, SLIDE.height * PNG_SCALE];
+  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return canvas;
+}

@@ -1,0 +1,75 @@
+// A small picture of a ready scenario's key step. The page draws it from the run, one picture in each frame.
+
+import { unsafeSVG } from "lit-html/directives/unsafe-svg.js";
+import { until } from "lit-html/directives/until.js";
+import { html, nothing } from "../lib/dom.js";
+import { protocolInfo } from "../wasm/simulator.js";
+import { momentOf } from "./picture/moment.js";
+import { paint } from "./picture/paint.js";
+import { markupOf } from "./picture/slide.js";
+import { Player } from "./player.js";
+import { Director } from "./story/director.js";
+import { viewOf } from "./views.js";
+
+const SIZE = { width: 704, height: 396 };
+const SILENT = { onChange() {}, onJump() {}, onTrouble() {}, onForgotten() {} };
+
+/** The pictures wait for each other, so that the page stays responsive. */
+let queue = Promise.resolve("");
+/** @type {WeakMap<Lesson, Promise<unknown>>} */
+const known = new WeakMap();
+
+/**
+ * Returns the SVG markup of a moment. The protocol must be loaded.
+ * @param {Scenario} scenario
+ * @param {(director: Director) => void} go moves to the moment
+ * @param {string} [picture]
+ */
+export function sketch(scenario, go, picture) {
+  const draw = async () => {
+    await new Promise((done) => setTimeout(done));
+    const info = protocolInfo(scenario.protocol ?? "");
+    const player = new Player(info, SILENT);
+    const director = new Director(player, viewOf(info));
+    try {
+      player.load(scenario);
+      go(director);
+      player.frame();
+      return markupOf(
+        paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE),
+      );
+    } finally {
+      player.sim?.free();
+    }
+  };
+  return (queue = queue.then(draw, draw));
+}
+
+/** An empty frame that shows a picture when it is ready. @param {Promise<string>} markup */
+export const thumbnail = (markup) => frameOf(contentOf(markup));
+
+/** A picture that fails stays empty: its title says the same. @param {Promise<string>} markup */
+const contentOf = (markup) =>
+  markup.then(unsafeSVG, (error) => {
+    console.warn("Synod could not draw a small picture:", error);
+    return nothing;
+  });
+
+/** @param {Promise<unknown>} content */
+const frameOf = (content) =>
+  html`<svg class="thumbnail" viewBox="0 0 ${SIZE.width} ${SIZE.height}" aria-hidden="true">
+    ${until(content)}
+  </svg>`;
+
+/** The protocol must be loaded. @param {Lesson} lesson */
+export function lessonThumbnail(lesson) {
+  // A user's code runs only on request.
+  if (lesson.scenario.protocol === "custom") return nothing;
+  const go = (/** @type {Director} */ director) => {
+    director.begin(lesson);
+    if (director.isGuided) director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
+  };
+  const content = known.get(lesson) ?? contentOf(sketch(lesson.scenario, go));
+  known.set(lesson, content);
+  return frameOf(content);
+}
