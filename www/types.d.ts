@@ -114,7 +114,6 @@ export interface NodeLook {
 /** How a kind of message looks. */
 export interface MessageLook {
   label: string;
-  glyph: "disc" | "diamond" | "triangle" | "square" | "hexagon" | "pill";
   help: string;
   /** Whether the message is a reply. The stage draws replies hollow. */
   reply?: boolean;
@@ -157,7 +156,6 @@ export interface Description {
    */
   heartbeats: string;
   message: (kind: string) => MessageLook;
-  legend: [shape: string, words: string][];
   options: OptionInfo[];
   /** The protocol's terms and their definitions. */
   terms: import("./lib/terms").Term[];
@@ -176,8 +174,8 @@ export interface OwnView {
   pictures: Record<string, Picture>;
   /** Says what a message is and what it carries. The default is the label of its kind. */
   label?: (message: MessageDetail, moment: Moment) => MessageLabel | undefined;
-  /** The shape of each kind of message. The default is a disc. */
-  glyphs?: Record<string, MessageLook["glyph"]>;
+  /** Unused; to be deleted from the views. */
+  glyphs?: Record<string, string>;
   /** The ring of each role. The default is a single ring. */
   rings?: Record<string, NodeLook["ring"]>;
   /** More legend entries for nodes. */
@@ -209,7 +207,7 @@ export interface OwnView {
   question: (node: NodeSummary) => string;
   diagramTitle: string;
   /** The initial layout, if it is not the diagram alone. */
-  face?: import("./run/page/page").Face;
+  face?: string;
   /** How many nodes of a large cluster the diagram shows. Overrides the page's default. */
   diagramNodes?: number;
   diagram(host: HTMLElement, data: DiagramData, details?: Details): void;

@@ -146,7 +146,7 @@ export class ComparePage {
     const [left, right] = this.sides.map(({ scene }) => scene.player);
     if (!left?.sim || !right?.sim) return;
     if (right.now !== left.now) right.seek(left.now);
-    this.draw(this.sides[0].scene.drawBar(left), this.drawWords(this.markDiffering()));
+    this.draw(this.sides[0].scene.drawBar(/** @type {Director} */ (this.sides[0].scene.director)), this.drawWords(this.markDiffering()));
   }
 
   /** @param {unknown} bar the playback controls @param {unknown} words */

@@ -186,13 +186,13 @@ export class Guide {
     const [first] = this.step.way ?? [];
     const isNew = this.scene.player?.scenario.script?.length === this.start?.scenario.script?.length;
     const node = isNew && first?.node !== undefined ? resolveNode(first.node, nodes) : undefined;
-    this.scene.state.set({ marked: node?.id ?? -1 });
+    this.scene.state.set({ notes: node ? { [`node ${node.id}`]: "Click this node" } : {} });
   }
 
   finish() {
     this.done = true;
     this.stuck = "";
-    this.scene.state.set({ marked: -1 });
+    this.scene.state.set({ notes: {} });
     this.stopShowing();
     this.finished(this.number);
     if (this.step.then === undefined && !this.isLast) return void this.next();
