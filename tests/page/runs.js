@@ -22,8 +22,7 @@ export const withoutPauses = (page) =>
   page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-pace", "none"));
 
 /**
- * Opens a ready scenario, or the first one, and holds it: at a moment, or where it opens. The protocol's diagram and the ring
- * are both there to be used.
+ * Opens a ready scenario, or the first one, with the panels that an expert keeps open. It pauses at a time, or at the first step.
  * @param {import("@playwright/test").Page} page
  * @param {string} protocol
  * @param {string} [lesson]
@@ -35,11 +34,25 @@ export async function openLesson(page, protocol, lesson, ms) {
     (name) => window.synod?.page?.info.name === name && window.synod.player.sim,
     protocol,
   );
-  await page.evaluate(() => {
-    window.synod.player.pause();
-    window.synod.page.show("both");
-  });
+  await page.evaluate(() => window.synod.player.pause());
+  await openPanels(page, "tables", "inspect", "act", "time");
   if (ms !== undefined) await seek(page, ms);
+}
+
+/** Opens a route of a run as a newcomer sees it, and waits for its picture. */
+export async function openRun(page, route) {
+  await page.goto(`./#/${route}`);
+  await expect(page.locator("#stage [data-node]").first()).toBeAttached();
+}
+
+/** Opens panels by their names in www/run/panels/open-panels.js. */
+export const openPanels = (page, ...names) =>
+  page.evaluate((all) => all.forEach((name) => window.synod.page.togglePanel(name, true)), names);
+
+/** Chooses a scenario in the gallery. */
+export async function chooseLesson(page, name) {
+  await page.locator("#scenarios").click();
+  await page.locator(`[data-lesson="${name}"]`).first().click();
 }
 
 /**
