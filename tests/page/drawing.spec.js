@@ -10,21 +10,20 @@ test("the page draws once in an animation frame, and not at all while nothing ch
   const drawn = await page.evaluate(async () => {
     const { synod } = window;
     const { player, page: run } = synod;
-    const { context } = run.stage.canvas;
-    const { clearRect } = context;
-    let cleared = 0;
-    context.clearRect = (/** @type {Parameters<typeof clearRect>} */ ...box) => {
-      cleared++;
-      clearRect.apply(context, box);
+    const { draw } = run.stage;
+    let pictures = 0;
+    run.stage.draw = (...all) => {
+      pictures++;
+      draw.apply(run.stage, all);
     };
     player.play();
     const seen = [];
     for (let k = 0; k < 20; k++) {
-      const [frames, before] = [synod.frames, cleared];
+      const [frames, before] = [synod.frames, pictures];
       run.inspectNode(k % 5);
       for (let n = 1; n < 5; n++) player.setSpeed(player.speed);
       await new Promise(requestAnimationFrame);
-      seen.push([synod.frames - frames, cleared - before]);
+      seen.push([synod.frames - frames, pictures - before]);
     }
     player.pause();
     return seen;
@@ -67,16 +66,17 @@ test("the selection is marked everywhere, wherever it was chosen", async ({ page
   const [first, second] = facts;
   const third = facts.findLast((/** @type {any} */ event) => event.name === "elected");
   expect(third.id).toBeGreaterThan(second.id);
-  const face = (/** @type {string} */ name) => page.getByRole("button", { name, exact: true }).click();
+  const face = (/** @type {string} */ name) =>
+    page.locator("#faces").getByRole("button", { name, exact: true }).click();
   /** @param {{ id: number, text: string, node: number }} event */
   const isMarked = async ({ id, text, node }) => {
     await expect(page.locator("#inspector h3")).toHaveText(text);
     await expect(page.locator(`#events [data-event="${id}"]`)).toHaveAttribute("aria-current", "true");
     await expect(page.locator("#events [aria-current=true]")).toHaveCount(1);
-    await face("Space-time");
+    await face("Timeline");
     await expect.poll(() => page.evaluate(() => window.synod.page.face.diagram.scene?.focus)).toBe(id);
-    await face("Ring");
-    await expect(page.locator(".node.selected [data-node]")).toHaveAttribute("data-node", String(node));
+    await face("Cluster");
+    await expect(page.locator("#stage .node.selected")).toHaveAttribute("data-node", String(node));
   };
   // In the list of events.
   await page.locator(`#events [data-event="${first.id}"]`).click();
@@ -85,7 +85,7 @@ test("the selection is marked everywhere, wherever it was chosen", async ({ page
   await page.evaluate((id) => window.synod.page.openEvent(id), second.id);
   await isMarked(second);
   // In the diagram.
-  await face("Space-time");
+  await face("Timeline");
   const at = await page.evaluate((event) => {
     const { diagram } = window.synod.page.face;
     diagram.show(event.at_ms - 20, 40);
@@ -103,7 +103,7 @@ test("the selection is marked everywhere, wherever it was chosen", async ({ page
   await page.keyboard.press("Escape");
   await expect(page.locator("#inspector h2").first()).toHaveText(`Node ${other}`);
   await expect(page.locator("#events [aria-current=true]")).toHaveCount(0);
-  await face("Space-time");
+  await face("Timeline");
   await expect
     .poll(() =>
       page.evaluate(() => {

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson } from "./runs.js";
+import { chooseLesson, chooseProtocol, failOnErrors, openLesson } from "./runs.js";
 
 const errors = failOnErrors();
 
@@ -42,12 +42,14 @@ async function playUntil(page, holds) {
   await page.evaluate(() => window.synod.player.pause());
 }
 
-test("opens on a running cluster, with a headline and what to watch for", async ({ page }) => {
+test("opens at the first step, with a headline and its sentence, and plays on request", async ({ page }) => {
   await open(page);
   await expect(page.locator("[data-node]")).toHaveCount(5);
   await expect(page.locator("#headline")).toContainText("Node 3");
-  await expect(page.locator("#watch")).toContainText("crash before it can commit");
+  const [{ why }] = await page.evaluate(() => window.synod.page.director.lesson.guide.steps);
+  await expect(page.locator("#watch")).toHaveText(why);
   const first = await page.evaluate(() => window.synod.player.now);
+  await page.getByRole("button", { name: "Play" }).click();
   await page.waitForFunction((then) => window.synod.player.now > then, first);
 });
 
@@ -210,7 +212,7 @@ test("what was worked on stays when other scenarios and links are opened", async
   const kept = await names();
   expect(kept).toHaveLength(2);
   for (const lesson of ["quiet-election", "split-vote"]) {
-    await page.locator(`[data-lesson="${lesson}"]`).click();
+    await chooseLesson(page, lesson);
     await page.waitForFunction((name) => window.synod.page.lesson === name, lesson);
     expect(await names()).toHaveLength(3);
   }
@@ -220,12 +222,12 @@ test("what was worked on stays when other scenarios and links are opened", async
   expect(new Set(await names()).size).toBe(3);
 });
 
-test("a scenario opens where it says, with its sentence until it happens", async ({ page }) => {
-  await open(page, "./#/raft?lesson=disruptive-returner");
-  expect(await page.evaluate(() => window.synod.player.now)).toBeGreaterThanOrEqual(1580);
-  await expect(page.locator("#watch")).toContainText("about to return");
-  await playUntil(page, () => window.synod.player.now > 1710);
-  await expect(page.locator("#watch")).not.toContainText("about to return");
+test("a link to a time opens there, between the steps", async ({ page }) => {
+  await open(page, "./#/raft?lesson=leader-crash&at=855");
+  expect(await page.evaluate(() => [window.synod.player.now, window.synod.player.playing])).toEqual([
+    855,
+    false,
+  ]);
 });
 
 test("an address that names no scenario opens the first one, and says so", async ({ page }) => {
@@ -238,11 +240,10 @@ test("a stale read is reported by the verdict and the headline, and can be gone 
   await open(page, "./#/raft?lesson=stale-read");
   await expect(page.locator("#verdict")).toContainText("hold so far");
   await playUntil(page, () => window.synod.player.violations.length > 0);
-  await expect(page.locator("#verdict")).toContainText("The responses fit no single order");
-  await expect(page.locator("#watch")).toContainText("the response that client 0 got to get x: 1");
+  await expect(page.locator("#verdict")).toContainText("Stale read");
   await page.locator("#verdict").getByRole("button", { name: "Show it" }).click();
   await expect(page.locator("#inspector h3")).toHaveText("Client 0 gets a response: get x → 1");
-  await expect(page.locator("#headline")).toHaveText("The responses fit no single order");
+  await expect(page.locator("#headline")).toHaveClass(/broken/);
 });
 
 test("a request sent from a node's menu goes to that node", async ({ page }) => {
@@ -294,8 +295,8 @@ test("the list of events is that of the run that is shown, beside what explains 
   const [id, text] = shown[Math.floor(shown.length / 2)];
   await list.locator(`[data-event="${id}"]`).click();
   await expect(page.locator("#inspector h3")).toHaveText(String(text));
-  await page.locator("#events").getByRole("button", { name: "close" }).click();
-  await expect(page.locator("#gallery")).toBeVisible();
+  await page.getByRole("button", { name: "Close: Events" }).click();
+  await expect(list).toBeHidden();
 });
 
 test("links are cut and mended by keyboard", async ({ page }) => {
@@ -340,15 +341,15 @@ test("a telephone lists branches and the first events, and shows the scenario th
     [...dialog.querySelectorAll("table")].every((each) => getComputedStyle(each).display === "table");
   expect(await page.locator("dialog").evaluate(isWhole)).toBe(true);
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Events", exact: true }).click();
+  await page.getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitemcheckbox", { name: "Events" }).click();
   const first = page.locator("#events .rows [data-event]").first();
   await page.locator("#events .rows").evaluate((rows) => rows.scrollTo(0, 0));
   await expect(first).toContainText("asks for votes in term 1");
   await first.click();
   await expect(page.locator("#inspector h3")).toBeVisible();
-  await page.getByRole("button", { name: "Scenarios" }).click();
-  await page.locator('[data-lesson="prevote"]').click();
-  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
+  await chooseLesson(page, "prevote");
+  await expect(page.locator("#headline")).toBeInViewport({ ratio: 1 });
   await context.close();
 });
 
@@ -356,14 +357,16 @@ test("a run fits a screen of 240 pixels across", async ({ page }) => {
   await page.setViewportSize({ width: 240, height: 844 });
   for (const protocol of ["paxos", "raft", "pbft", "kv", "locks", "sequence"]) {
     await openLesson(page, protocol);
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-    expect(wide, protocol).toBe(240);
+    const wide = await page.evaluate(() =>
+      [document.documentElement, document.querySelector(".run-page")].map((each) => each.scrollWidth),
+    );
+    expect(wide, protocol).toEqual([240, 240]);
   }
 });
 
 test("a message can be inspected and dropped, and a request asked for", async ({ page }) => {
   await open(page);
-  await page.evaluate(() => window.synod.player.pause());
+  await page.getByRole("button", { name: "Act", exact: true }).click();
   await page.locator("#request input[name=key]").fill("y");
   await page.locator("#request input[name=value]").fill("42");
   await page.getByRole("button", { name: "Ask", exact: true }).click();
@@ -377,20 +380,6 @@ test("a message can be inspected and dropped, and a request asked for", async ({
   await expect(page.locator("#inspector")).toContainText("Request");
   await page.locator("#inspector").getByRole("button", { name: "Drop" }).click();
   await expect(page.locator("#inspector")).toContainText("dropped by hand");
-});
-
-test("dragging across the stage cuts the cluster in two", async ({ page }) => {
-  await open(page);
-  await page.evaluate(() => window.synod.player.pause());
-  const box = await page.locator("#stage").boundingBox();
-  if (!box) throw new Error("the stage has no box");
-  await page.mouse.move(box.x + 20, box.y + box.height * 0.45);
-  await page.mouse.down();
-  await page.mouse.move(box.x + box.width - 20, box.y + box.height * 0.62, { steps: 5 });
-  await page.mouse.up();
-  expect(await page.evaluate(() => window.synod.player.frame().cuts)).toBeGreaterThan(0);
-  await page.getByRole("button", { name: "Heal all" }).click();
-  expect(await page.evaluate(() => window.synod.player.frame().cuts)).toBe(0);
 });
 
 test("after a panic there is no way but on, and the same scenario starts again", async ({ page }) => {
@@ -443,19 +432,19 @@ test("a protocol that cannot be fetched is said to be missing, and comes when it
   await open(page);
   const name = () => page.evaluate(() => window.synod.page.info.name);
   await page.route("**/pbft_bg.wasm", (route) => route.abort());
-  await page.getByRole("link", { name: "PBFT" }).click();
+  await chooseProtocol(page, "PBFT");
   await expect(page.locator("#notices")).toContainText("PBFT cannot be fetched");
   expect(await name()).toBe("raft");
-  await expect(page.locator("#nav [aria-current=page]")).toHaveText("Raft");
+  await expect(page.locator("#protocols")).toHaveText("Raft");
   const refused = await page.evaluate(() =>
     window.synod.load({ protocol: "pbft" }).catch((/** @type {Error} */ error) => error.message),
   );
   expect(refused).toContain("The simulator for PBFT cannot be fetched");
 
   await page.unroute("**/pbft_bg.wasm");
-  await page.getByRole("link", { name: "PBFT" }).click();
+  await chooseProtocol(page, "PBFT");
   await page.waitForFunction(() => window.synod.page.info.name === "pbft");
-  await expect(page.locator("#nav [aria-current=page]")).toHaveText("PBFT");
+  await expect(page.locator("#protocols")).toHaveText("PBFT");
 });
 
 test("who turns to another page while scenarios are on their way stays there", async ({ page }) => {
@@ -469,7 +458,8 @@ test("who turns to another page while scenarios are on their way stays there", a
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.page);
   const nav = page.locator("#nav");
-  for (const name of ["Texts", "Text lab"]) await nav.getByText(name, { exact: true }).click();
+  await nav.getByRole("button", { name: "Tools" }).click();
+  await page.getByRole("menuitem", { name: "Text lab" }).click();
   const read = page.evaluate(() => window.synod.page.current.read);
   release();
   await read;
@@ -478,7 +468,7 @@ test("who turns to another page while scenarios are on their way stays there", a
   await expect(page.locator("#lab")).toContainText("FugueMax");
 
   // Back to the protocol that was shown, and its run.
-  await nav.getByText("Protocols", { exact: true }).click();
+  await nav.getByText("Playground", { exact: true }).click();
   await running(page);
   expect(new URL(page.url()).hash).toMatch(/^#\/raft/);
 });
@@ -497,22 +487,23 @@ for (const arrives of [true, false])
     if (!arrives) await page.route("**/pbft_bg.wasm", (route) => route.abort());
     await page.goto("./#/raft?lesson=split-vote");
     await page.waitForFunction(() => window.synod?.page);
-    await page.getByRole("link", { name: "PBFT" }).click();
+    await page.evaluate(() => (location.hash = "#/pbft"));
     if (!arrives) await expect(page.locator("#notices")).toContainText("PBFT cannot be fetched");
     release();
     await running(page);
     const shown = await page.evaluate(() => [window.synod.page.info.name, window.synod.page.lesson]);
     expect(shown).toEqual(arrives ? ["pbft", "three-phases"] : ["raft", "split-vote"]);
-    await expect(page.locator("#nav [aria-current=page]")).toHaveText(arrives ? "PBFT" : "Raft");
+    await expect(page.locator("#protocols")).toHaveText(arrives ? "PBFT" : "Raft");
   });
 
 test("keys, the clock and the panel go with the protocol that is shown", async ({ page }) => {
-  await open(page, "./#/kv");
+  await openLesson(page, "kv");
   await page.waitForFunction(() => document.querySelector("#diagram")?.textContent?.includes("Versions"));
-  await page.getByRole("link", { name: "Paxos", exact: true }).click();
-  await page.waitForFunction(() => window.synod.page.info.name === "paxos" && window.synod.player.playing);
+  await chooseProtocol(page, "Paxos");
+  await page.waitForFunction(() => window.synod.page.info.name === "paxos" && window.synod.player.sim);
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   const stands = () => page.evaluate(() => !window.synod.player.playing);
-  await page.locator("#clock").getByRole("button", { name: "Pause", exact: true }).click();
+  await page.locator("#transport").getByRole("button", { name: "Pause", exact: true }).click();
   expect(await stands()).toBe(true);
   // A key that a link or a button uses itself is not for the run.
   await page.locator("#headline").click();

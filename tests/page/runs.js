@@ -64,3 +64,21 @@ export const seek = (page, ms) =>
     window.synod.player.pause();
     window.synod.player.seek(at);
   }, ms);
+
+/** Opens a ready scenario as if it were the user's own file, so that its headlines come from the trace. It pauses at its opening. */
+export async function openWithoutSteps(page, protocol, name) {
+  await openLesson(page, protocol, name);
+  await page.evaluate(() => {
+    const { page: run, player } = window.synod;
+    const { scenario } = run.director.lesson;
+    run.open(scenario, { at_ms: scenario.open_ms ?? 0 });
+    player.pause();
+    run.drawPanelsNow();
+  });
+}
+
+/** Goes to a protocol through the menu above the headline. */
+export async function chooseProtocol(page, title) {
+  await page.locator("#protocols").click();
+  await page.getByRole("menuitem", { name: title, exact: true }).click();
+}

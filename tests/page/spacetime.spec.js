@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { readFile } from "node:fs/promises";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { failOnErrors, openLesson, openWithoutSteps, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -12,8 +12,10 @@ failOnErrors();
  * @param {import("@playwright/test").Page} page
  */
 async function openDiagram(page) {
-  await openLesson(page, "raft", undefined, 1000);
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await openWithoutSteps(page, "raft", "leader-crash");
+  await page.evaluate(() => ["tables", "act"].forEach((name) => window.synod.page.togglePanel(name, false)));
+  await seek(page, 1000);
+  await page.getByRole("button", { name: "Timeline" }).click();
   await expect(page.getByRole("application", { name: "Space-time diagram of the run" })).toBeVisible();
   // It stands there before it has been drawn for the first time.
   await page.waitForFunction(() => window.synod.page.face.diagram?.state);
@@ -306,7 +308,7 @@ test("an empty place is a moment: a click goes there", async ({ page }) => {
 
 test("a diagram that is open when a run begins widens with it, until it is moved", async ({ page }) => {
   await openLesson(page, "raft", "split-vote", 0);
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await page.getByRole("button", { name: "Timeline" }).click();
   const sight = () =>
     page.evaluate(() => {
       const { from, to, scene } = window.synod.page.face.diagram;
@@ -407,7 +409,7 @@ test("what is open over a page goes with it", async ({ page }) => {
   await page.goto("./#/hunt");
   await expect(page.locator("#hunt-start")).toBeVisible();
   await openLesson(page, "raft", undefined, 200);
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await page.getByRole("button", { name: "Timeline" }).click();
   await page.getByRole("button", { name: "Save…" }).click();
   await expect(page.locator("#dialog")).toBeVisible();
   await page.evaluate(() => {
@@ -421,10 +423,10 @@ for (const protocol of ["raft", "locks"])
   test(`on a narrow screen neither the diagram of ${protocol} nor the clock is covered`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await openLesson(page, protocol, undefined, 1000);
-    await page.getByRole("button", { name: "Space-time" }).click();
+    await page.getByRole("button", { name: "Timeline" }).click();
     await page.getByRole("button", { name: "Legend" }).click();
     await expect(page.locator("#spacetime-legend")).toBeVisible();
-    const clock = () => page.locator("footer.time").boundingBox();
+    const clock = () => page.locator(".run-foot").boundingBox();
     const diagram = await page.locator(".spacetime-diagram").boundingBox();
     expect((diagram?.y ?? 0) + (diagram?.height ?? 0)).toBeLessThanOrEqual((await clock())?.y ?? 0);
     // Nor when it is moved under the clock, which stays.
@@ -432,7 +434,7 @@ for (const protocol of ["raft", "locks"])
       await page.locator("#spacetime").evaluate((it, top) => (it.style.marginTop = `${-top}px`), by);
       const top = (await clock())?.y ?? 0;
       const seen = await page.evaluate(
-        (y) => document.elementFromPoint(200, y)?.closest("footer") !== null,
+        (y) => document.elementFromPoint(200, y)?.closest(".run-foot") !== null,
         top + 4,
       );
       expect(seen).toBe(true);

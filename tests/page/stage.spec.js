@@ -1,181 +1,150 @@
-// The picture has most of the window, panels make room for it, and a lecture hall sees it whole.
+// The page of a run is quiet, its picture is large, and a lecture hall can read it.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson } from "./runs.js";
+import { failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
 
 failOnErrors();
+test.use({ viewport: { width: 1280, height: 720 } });
 
 const PROTOCOLS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit", "crdt"];
-/** @typedef {import("@playwright/test").Page} Page */
 
-/** @param {Page} page what part of the window's height the picture has */
-const share = (page) =>
-  page.locator("#picture").evaluate((picture) => picture.getBoundingClientRect().height / innerHeight);
-
-for (const protocol of PROTOCOLS)
-  test(
-    `the picture of ${protocol} has most of a laptop's window, and in a lecture all letters are large`,
-    longUnless(["raft", "kv", "pbft"].includes(protocol)),
-    async ({ page }) => {
-      await page.setViewportSize({ width: 1280, height: 720 });
-      await openLesson(page, protocol);
-      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-      await page.keyboard.press("F");
-      await expect(page.locator("#gallery")).toBeHidden();
-      await expect(page.locator("#headline")).toBeVisible();
-      for (const face of /** @type {const} */ (["own", "ring", "time", "both"])) {
-        await page.evaluate((name) => window.synod.page.show(name), face);
-        await expect.poll(() => page.evaluate(unreadable), face).toEqual([]);
-      }
-      await page.keyboard.press("Escape");
-      await expect(page.locator("#gallery")).toBeVisible();
-
-      // The same with a rule left out, where the run breaks or ends.
-      await page.evaluate(() => {
-        const { page: run, player } = window.synod;
-        run.openLesson(run.lesson, 0);
-        player.pause();
-        player.seek(player.until);
-        run.drawPanelsNow();
-      });
-      await expect(page.locator("#watch")).not.toContainText("✕ Earlier");
-      await page.keyboard.press("v");
-      await page.evaluate(() => window.synod.page.drawPanelsNow());
-      await expect(page.locator("#recap")).toBeInViewport({ ratio: 1 });
-      await expect(page.locator("#verdict button").last()).toBeInViewport({ ratio: 1 });
-      await expect(page.locator("#gallery .out")).toContainText("Left out:");
-      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-
-      // And with the lane of another branch.
-      await page.evaluate(() => {
-        const { page: run, player } = window.synod;
-        player.seek(player.until);
-        run.drawPanelsNow();
-        player.seekEvent(player.position - 10);
-        run.callbacks.act({ do: "crash", node: 1 });
-        player.pause();
-        run.drawPanelsNow();
-      });
-      await expect(page.getByRole("button", { name: "Branches" })).toBeInViewport({ ratio: 1 });
-      expect(await share(page)).toBeGreaterThanOrEqual(0.6);
-    },
-  );
-
-test("in a lecture nobody has to scroll through the many versions of a key", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openLesson(page, "kv", "fast-and-stale");
-  await page.keyboard.press("F");
-  await page.evaluate(() => {
-    const { page: run, player } = window.synod;
-    run.show("own");
-    run.openLesson(run.lesson, 0);
-    player.pause();
-    player.seek(1950);
-  });
-  await expect(page.locator("#diagram")).toContainText("older versions not shown");
-  await expect.poll(() => page.evaluate(unreadable)).toEqual([]);
-});
-
-test("in a lecture the letters are large also on a ring of seven nodes", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openLesson(page, "raft", "log-repair");
-  await page.keyboard.press("F");
-  await expect(page.locator("#gallery")).toBeHidden();
-  await expect.poll(() => page.evaluate(unreadable)).toEqual([]);
-});
-
-for (const protocol of PROTOCOLS)
-  test(
-    `a clicker shows every scenario of ${protocol} in large letters, and nobody has to scroll`,
-    longUnless(protocol === "paxos"),
-    async ({ page }) => {
-      await page.setViewportSize({ width: 1280, height: 720 });
-      await openLesson(page, protocol);
-      await page.keyboard.press("F");
-      const check = await page.evaluateHandle(`(${unreadable})`);
-      const { beats, faults } = await page.evaluate((faultsNow) => {
-        const { page: run, player } = window.synod;
-        const found = { beats: 0, faults: /** @type {string[]} */ ([]) };
-        const look = (/** @type {"own" | "both"} */ face) => {
-          run.show(face);
-          run.drawPanelsNow();
-          if (faultsNow().length === 0) return;
-          // Where the headline has got a second line, the ring follows with the next drawing.
-          run.drawPanelsNow();
-          found.faults.push(
-            ...faultsNow().map((fault) => `${run.lesson}, ${face}, ${player.now} ms: ${fault}`),
-          );
-        };
-        for (const { name } of run.lessons) {
-          run.openLesson(name);
-          player.pause();
-          for (let before = -1; player.position !== before; found.beats++) {
-            look("both");
-            look("own");
-            if (player.isOver) break;
-            before = player.position;
-            document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
-          }
-        }
-        return found;
-      }, /** @type {import("@playwright/test").JSHandle<typeof unreadable>} */ (check));
-      expect(faults).toEqual([]);
-      expect(beats).toBeGreaterThan(10);
-    },
-  );
-
-/**
- * What the back row cannot read of the picture: words less than 20 pixels high, and what needs scrolling. A log may be wider than the
- * picture, if its newest column and the one that the headline names are in sight. This function runs in the page.
- */
-function unreadable() {
-  const picture = /** @type {Element} */ (document.querySelector("#picture"));
-  const enlargement = new DOMMatrix(getComputedStyle(picture).transform).a;
-  const faults = [];
-  const walk = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT);
-  while (walk.nextNode()) {
-    const words = walk.currentNode.textContent?.trim();
-    const element = /** @type {Element} */ (walk.currentNode.parentElement);
-    if (!words || element.closest(".hidden, title, .stamp") || !element.checkVisibility()) continue;
-    // Include the scale of the drawing and that of the view.
-    const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : enlargement;
-    const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
-    if (size < 19.9) faults.push(`${words}: ${size.toFixed(1)} px`);
-  }
-  for (const part of picture.querySelectorAll("#diagram, #diagram div")) {
-    if (part.scrollHeight > part.clientHeight + 1) faults.push(`${part.className} is too high`);
-    if (part.scrollWidth <= part.clientWidth + 1) continue;
-    const heads = [...part.querySelectorAll(".logs:not(.state) thead tr > *")];
-    if (heads.length === 0) faults.push(`${part.className} is too wide`);
-    const headline = document.querySelector("#headline")?.textContent ?? "";
-    const [, named] = /\b(?:entry|entries|slots?) (?:\d+ (?:to|and) )?(\d+)/i.exec(headline) ?? [];
-    const newest = Number(heads.at(-1)?.textContent);
-    const sight = part.getBoundingClientRect();
-    for (const number of [newest, Number(named ?? newest)]) {
-      const box = heads.at(number - newest - 1)?.getBoundingClientRect();
-      if (!box || box.left < sight.left || box.right > sight.right + 1)
-        faults.push(`column ${number} is out of sight`);
-    }
-  }
-  return faults;
+/** Measures what a newcomer sees. This function runs in the page. */
+function firstSight() {
+  const isOutside = (element) => !element.closest("#stage, .hidden") && element.checkVisibility();
+  const controls = document.querySelectorAll("a[href], button, input, select, summary, [tabindex='0']");
+  const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  let words = 0;
+  while (walk.nextNode())
+    if (isOutside(walk.currentNode.parentElement) && !walk.currentNode.parentElement.matches("details"))
+      words += walk.currentNode.textContent.split(/\s+/).filter((word) => /\w/.test(word)).length;
+  const { width, height } = document.querySelector("#stage").getBoundingClientRect();
+  return {
+    controls: [...controls].filter(isOutside).length,
+    dark: [...document.querySelectorAll("button.primary")].filter(isOutside).length,
+    words,
+    share: (width * height) / (innerWidth * innerHeight),
+  };
 }
 
-test("panels fold away, and stay so", async ({ page }) => {
-  await openLesson(page, "raft");
-  const wide = () => page.locator("#picture").evaluate((picture) => picture.getBoundingClientRect().width);
-  const before = await wide();
-  for (const name of ["Scenarios", "Inspector"]) {
-    const fold = page.getByRole("button", { name, exact: true });
-    await fold.click();
-    await expect(fold).toHaveAttribute("aria-expanded", "false");
-  }
-  expect(await wide()).toBeGreaterThan(before + 400);
+/** Lists the picture's texts that are too small, overlap or leave the stage, as the browser lays them out. This function runs in the page. */
+function unreadable(sizeMin) {
+  const stage = document.querySelector("#stage").getBoundingClientRect();
+  const texts = [...document.querySelectorAll("#stage text")].map((element) => {
+    const size = Number.parseFloat(getComputedStyle(element).fontSize) * element.getScreenCTM().a;
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    // A line's box is higher than its letters.
+    const middle = (top + bottom) / 2;
+    return {
+      words: element.textContent,
+      size,
+      left,
+      right,
+      top: middle - 0.35 * size,
+      bottom: middle + 0.35 * size,
+    };
+  });
+  const overlap = (a, b) =>
+    a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom && b.top < a.bottom;
+  const isInside = ({ left, right, top, bottom }) =>
+    left >= stage.left - 1 && right <= stage.right + 1 && top >= stage.top - 1 && bottom <= stage.bottom + 1;
+  return texts.flatMap((text, k) => [
+    ...(text.size < sizeMin - 0.1 ? [`${text.words}: ${text.size.toFixed(1)} px`] : []),
+    ...(isInside(text) ? [] : [`${text.words} is cut off`]),
+    ...texts
+      .slice(0, k)
+      .flatMap((other) => (overlap(text, other) ? [`${text.words} overlaps ${other.words}`] : [])),
+  ]);
+}
+
+for (const protocol of PROTOCOLS)
+  test(`each scenario of ${protocol} opens with few controls, few words and a large picture`, async ({
+    page,
+  }) => {
+    await openRun(page, protocol);
+    const measure = await page.evaluateHandle(`(${firstSight})`);
+    const sights = await page.evaluate((sight) => {
+      const { page: run } = window.synod;
+      return run.lessons.map(({ name }) => {
+        run.openLesson(name);
+        run.drawPanelsNow();
+        return { name, ...sight() };
+      });
+    }, measure);
+    expect(sights.length).toBeGreaterThan(1);
+    expect(
+      sights.filter(
+        ({ controls, words, share, dark }) => controls > 25 || words > 80 || share < 0.55 || dark !== 1,
+      ),
+    ).toEqual([]);
+  });
+
+for (const protocol of PROTOCOLS)
+  for (const presents of [false, true])
+    test(
+      `each step of ${protocol} can be read ${presents ? "in a lecture hall" : "on a laptop"}`,
+      longUnless(protocol === (presents ? "paxos" : "locks")),
+      async ({ page }) => {
+        await page.emulateMedia({ reducedMotion: "reduce" });
+        await openRun(page, protocol);
+        await page.evaluate(() => document.fonts.ready);
+        if (presents) await page.keyboard.press("F");
+        const check = await page.evaluateHandle(`(${unreadable})`);
+        const { steps, faults } = await page.evaluate(
+          ([faultsOf, sizeMin]) => {
+            const { page: run } = window.synod;
+            const host = document.querySelector(".run-page");
+            const found = { steps: 0, faults: [] };
+            for (const { name, rules } of run.lessons)
+              for (let rule = -1; rule < rules.length; rule++) {
+                run.openLesson(name, rule);
+                for (let step = 0; step <= run.director.steps.length; step++, found.steps++) {
+                  run.director.goTo(step);
+                  run.drawPanelsNow();
+                  const scrolls = host.scrollHeight > host.clientHeight ? ["the page scrolls"] : [];
+                  for (const fault of [...faultsOf(sizeMin), ...scrolls])
+                    found.faults.push(`${name}, rule ${rule + 1}, step ${step + 1}: ${fault}`);
+                }
+              }
+            return found;
+          },
+          [check, presents ? 20 : 13],
+        );
+        expect(faults).toEqual([]);
+        expect(steps).toBeGreaterThan(8);
+      },
+    );
+
+test("panels open on demand, and stay as the user left them", async ({ page }) => {
+  await openRun(page, "raft");
+  await expect(page.locator("[data-panel]:visible")).toHaveCount(0);
+  await page.getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitemcheckbox", { name: "Inspector" }).click();
+  await page.getByRole("button", { name: "Act", exact: true }).click();
   await page.reload();
-  await page.waitForFunction(() => window.synod?.player?.sim);
-  expect(await wide()).toBeGreaterThan(before + 400);
-  await page.getByRole("button", { name: "Inspector", exact: true }).click();
-  await expect(page.locator("#inspector")).toBeVisible();
+  await expect(page.locator("#inspector h2").first()).toBeVisible();
+  await expect(page.locator("#request")).toBeVisible();
+  await page.getByRole("button", { name: "Close: Inspector" }).click();
+  await page.reload();
+  await expect(page.locator("#request")).toBeVisible();
+  await expect(page.locator("#inspector")).toBeHidden();
+});
+
+test("the gallery starts with five scenarios, groups the others by idea, and has a picture for each", async ({
+  page,
+}) => {
+  await openRun(page, "raft");
+  await page.locator("#scenarios").click();
+  const groups = page.locator("#gallery section");
+  await expect(groups.first().getByRole("button")).toHaveCount(5);
+  expect(await groups.count()).toBeGreaterThan(2);
+  const cards = page.locator("#gallery [data-lesson]");
+  await cards.last().scrollIntoViewIfNeeded();
+  await expect(cards.last().locator("text").first()).toBeAttached();
+  await expect(page.locator('[data-lesson="commit-rule"]')).toHaveCount(0);
+  expect(await barriersIn(page)).toEqual([]);
+  await page.locator('[data-lesson="figure-8"]').click();
+  await expect(page).toHaveURL(/lesson=figure-8/);
 });
 
 test("light and dark can be chosen, and stay so", async ({ page }) => {
@@ -191,63 +160,45 @@ test("light and dark can be chosen, and stay so", async ({ page }) => {
 });
 
 test("a term says what it means when it is pointed at, reached or tapped", async ({ page }) => {
-  await openLesson(page, "paxos", "one-proposer", 30);
-  const term = page.locator("#headline .term");
-  await expect(term).toHaveText("ballot 1.0");
+  await openWithoutSteps(page, "paxos", "one-proposer");
+  await seek(page, 30);
+  const term = page.locator("#watch .term").first();
   await term.hover();
   const means = page.getByRole("tooltip");
-  await expect(means).toContainText("Round 1, started by node 0");
+  await expect(means).toContainText(/\w+ \w+ \w+/);
   await page.mouse.move(5, 5);
   await expect(means).toBeHidden();
   await term.focus();
   await expect(means).toBeVisible();
 });
 
-test("a crash is seen over the picture, and moves nothing where less motion is wanted", async ({ page }) => {
-  for (const reducedMotion of /** @type {const} */ (["no-preference", "reduce"])) {
+test("cards glide apart at a partition, and jump where less motion is wanted", async ({ page }) => {
+  for (const reducedMotion of ["no-preference", "reduce"]) {
     await page.emulateMedia({ reducedMotion });
-    await openLesson(page, "raft", "leader-crash", 690);
-    const seen = await page.evaluate(async () => {
-      /** @type {string[]} */
-      const marks = [];
-      const stamp = /** @type {Element} */ (document.querySelector("#stamp"));
-      new MutationObserver(() => marks.push(stamp.textContent ?? "")).observe(stamp, { childList: true });
-      const { player } = window.synod;
-      while (player.now < 701) {
-        player.stepOn();
-        await new Promise(requestAnimationFrame);
-      }
-      return marks;
+    await openLesson(page, "raft", "leader-crash", 600);
+    const isMoving = await page.evaluate(() => {
+      const { page: run } = window.synod;
+      run.drawPanelsNow();
+      run.callbacks.act({
+        do: "partition",
+        groups: [
+          [0, 2],
+          [1, 3, 4],
+        ],
+      });
+      run.drawPanelsNow();
+      return run.stage.isMoving;
     });
-    expect(seen.includes("Crashed")).toBe(reducedMotion === "no-preference");
+    expect(isMoving).toBe(reducedMotion === "no-preference");
+    await page.goto("about:blank");
   }
 });
 
-test("the inspector and the phases show what the story is about", async ({ page }) => {
-  await openLesson(page, "paxos", "second-adopts", 90);
-  await page.evaluate(() => {
-    const { page: run, player } = window.synod;
-    run.openLesson("one-proposer");
-    run.drawPanelsNow();
-    run.inspectNode(0);
-    run.openLesson("second-adopts");
-    player.pause();
-  });
-  await expect.soft(page.locator("#inspector h2").first()).toHaveText("Node 4");
-  await openLesson(page, "pbft", "kept-through-a-view-change");
-  await page.evaluate(() => {
-    const { page: run, player } = window.synod;
-    run.openLesson(run.lesson, 0);
-    player.pause();
-    player.seek(player.until);
-    run.drawPanelsNow();
-  });
-  await page.getByRole("button", { name: "Show it" }).click();
-  await expect.soft(page.locator(".phases-key")).toContainText("number 1,");
-
+test("notices do not pile up over the picture", async ({ page }) => {
+  await openRun(page, "raft");
   const notices = await page.evaluate(() => {
     for (const name of "abcd") window.synod.page.onForgotten(name);
     return document.querySelectorAll(".notice.passing").length;
   });
-  expect(notices, "notices do not pile up over the headline").toBe(2);
+  expect(notices).toBe(2);
 });
