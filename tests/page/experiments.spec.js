@@ -8,7 +8,7 @@ import { rules } from "../../www/features/experiments/questions/rules.js";
 import { initialSettings } from "../../www/features/experiments/settings.js";
 import { started } from "../js/modules.js";
 import { barriersIn } from "./barriers.js";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -61,6 +61,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
     return simulation.report().history.filter((/** @type {any} */ { result }) => result === "done").length;
   });
   expect(done).toBe(granted);
+  await chooseMore(page, "Tables");
   await expect(page.getByRole("region", { name: "The copy of each node" })).toContainText(
     `and ${granted - 3} more`,
   );
@@ -208,10 +209,10 @@ test("a red cell of forgery opens a run that marks its forger", async ({ page })
   const row = page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "1", exact: true }) });
   await row.getByRole("cell").nth(1).getByRole("link", { name: "✗ unsafe" }).click({ timeout: PLAYED_MS });
   await page.waitForFunction(() => window.synod.simulation?.scenario().protocol === "raft");
-  const forgers = page.locator("#stage .node:has(.horns)");
+  const forgers = page.locator("#stage .art").getByText("Forger", { exact: true });
   await seek(page, 600);
   await expect(forgers).toHaveCount(1);
-  await expect(forgers.getByRole("button")).toHaveAccessibleName(/^Node 1, .*forges messages$/);
+  await expect(page.locator("#stage [data-node='1']")).toHaveAccessibleName(/^Node 1, .*forges messages$/);
   await expect(page.locator("#watch")).toContainText("Node 1 also sends each of its messages in the names");
   await seek(page, 50);
   await expect(forgers).toHaveCount(0);

@@ -1,14 +1,14 @@
 // What a field shows is what the page uses, also when its panel is drawn again.
 
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson } from "./runs.js";
 import { openTab } from "./tabs.js";
 
 failOnErrors();
 
 test("Enter in an option runs with the value that was typed", async ({ page }) => {
   await openLesson(page, "raft");
-  await page.getByRole("button", { name: "Options" }).click();
+  await chooseMore(page, "Options");
   await page.locator("#option-batch").fill("7");
   await page.evaluate(() => window.synod.page.drawPanelsNow());
   await expect(page.locator("#option-batch")).toHaveValue("7");
@@ -19,7 +19,7 @@ test("Enter in an option runs with the value that was typed", async ({ page }) =
 
 test("a branch that is given no name shows the one that it keeps", async ({ page }) => {
   await openLesson(page, "raft", "leader-crash", 500);
-  await page.getByRole("button", { name: "Options" }).click();
+  await chooseMore(page, "Options");
   await page.getByRole("button", { name: "Run with these" }).click();
   await page.getByRole("button", { name: "Branches" }).click();
   const field = page.getByLabel("Name of the branch").first();

@@ -3,6 +3,7 @@ import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { chooseProtocol } from "./runs.js";
 
 test("a page whose code cannot be fetched says so, and a reload brings it with the run that was open", async ({
   page,
@@ -34,10 +35,10 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.player?.sim);
   await page.route("**/pkg/kv.js*", (route) => route.abort());
-  await page.getByRole("link", { name: "Key-value" }).click();
+  await chooseProtocol(page, "Key-value");
   await expect(page.locator("#notices")).toContainText("cannot be fetched");
   await page.unroute("**/pkg/kv.js*");
-  await page.getByRole("link", { name: "Key-value" }).click();
+  await chooseProtocol(page, "Key-value");
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
@@ -50,6 +51,7 @@ test("a run opens with few requests, and at most 700 KB gzipped", async ({ page 
   expect(requests.length, requests.join("\n")).toBeLessThan(20);
   const paths = requests.map((url) => new URL(url).pathname.replace(/\/$/, "/index.html"));
   expect(paths).toContain("/pkg/raft_bg.wasm");
+  expect(paths.filter((path) => path.endsWith(".woff2"))).toHaveLength(2);
   const bytes = paths.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   test.info().annotations.push({ type: "gzipped", description: `${bytes} bytes` });
   expect(bytes).toBeLessThanOrEqual(700_000);
@@ -59,7 +61,7 @@ test("a view is fetched with its protocol, and the page says so if that fails", 
   await page.route(/\/kv-\w+\.js$/, (route) => route.abort());
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.player?.sim);
-  await page.getByRole("link", { name: "Key-value" }).click();
+  await chooseProtocol(page, "Key-value");
   await expect(page.locator("#notices")).toContainText("Key-value cannot be fetched. Check the connection");
   await expect(page).toHaveURL(/#\/raft/);
 });
@@ -68,8 +70,9 @@ test("scenarios that could not be fetched come at the next try", async ({ page }
   await page.route("**/points/paxos.json", (route) => route.abort(), { times: 1 });
   await page.goto("./#/paxos");
   await expect(page.locator("#notices")).toContainText("The scenarios of Paxos could not be loaded");
-  await page.locator("#nav a[href='#/paxos']").first().click();
-  await expect(page.locator("#gallery .rules")).toBeVisible();
+  await page.getByRole("link", { name: "Playground" }).click();
+  await page.getByRole("button", { name: "About", exact: true }).click();
+  await expect(page.locator("#about .rules")).toBeVisible();
 });
 
 test("a file of the scenarios that is missing or damaged is named", async ({ page }) => {
@@ -92,7 +95,7 @@ test("a scenario whose protocol arrives late does not replace the one that was c
   const asked = page.waitForRequest("**/pkg/kv.js*");
   const loaded = page.evaluate(() => window.synod.load({ protocol: "kv" }).catch(String));
   await asked;
-  await page.getByRole("link", { name: "Paxos" }).click();
+  await chooseProtocol(page, "Paxos");
   await expect(page).toHaveURL(/paxos\?lesson/);
   release();
   expect(await loaded).toContain("you went to another page");

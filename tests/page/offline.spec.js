@@ -13,9 +13,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import sirv from "sirv";
 import { textOf as textOfExercise } from "../../www/features/exercises/format.js";
+import { TITLES } from "../../www/run/titles.js";
 import { listen } from "../../tools/listen.js";
 import { writeServiceWorker } from "../../tools/offline.js";
 import { serveFolder } from "../../tools/serve.js";
+import { expectFonts } from "./fonts.js";
 import { longUnless } from "./long.js";
 import { controlled, installed } from "./service-worker.js";
 import { errors, openIn, put, reload, stored, textOf, watchErrors } from "./tabs.js";
@@ -36,14 +38,9 @@ for (const isSample of [true, false])
       page.on("pageerror", (error) => errors.push(String(error)));
       await page.goto("./#/raft");
       await installed(page);
-      const protocols = await page
-        .locator("#nav [aria-label=Protocols] a")
-        .evaluateAll((links) => links.map((each) => String(each.getAttribute("href")).slice(2)));
-      expect(protocols.length).toBeGreaterThan(5);
-      protocols.push("custom", "crdt"); // The menu does not list them.
       const others = ["home", "learn", "editor", "lab", "histories", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
       await context.setOffline(true);
-      for (const name of isSample ? SAMPLE : [...protocols, ...others]) {
+      for (const name of isSample ? SAMPLE : [...Object.keys(TITLES), ...others]) {
         await page.goto("about:blank");
         await page.goto(`./#/${name}`);
         await page.reload();
@@ -53,6 +50,8 @@ for (const isSample of [true, false])
           /** @type {const} */ ([name, others.includes(name)]),
         );
         await expect(page.locator(".missing")).toHaveCount(0);
+        await expectFonts(page);
+        if (name in TITLES) await expect(page.getByRole("slider", { name: "Steps" })).toBeVisible();
       }
     },
   );

@@ -2,7 +2,7 @@
 
 import { expect, test } from "@playwright/test";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
 
@@ -14,7 +14,7 @@ for (const protocol of PROTOCOLS)
     longUnless(["pbft", "locks"].includes(protocol)),
     async ({ page }) => {
       await openLesson(page, protocol);
-      await page.getByRole("button", { name: "Options" }).click();
+      await chooseMore(page, "Options");
       const { options, common } = await page.evaluate(() => {
         const { info } = window.synod.page;
         return { options: info.details.options, common: info.common };
@@ -33,7 +33,7 @@ test("what a rule is for is reported where it is left out, and a limit where it 
   page,
 }) => {
   await openLesson(page, "raft");
-  await page.getByRole("button", { name: "Options" }).click();
+  await chooseMore(page, "Options");
   const rule = page.locator(".field").filter({ hasText: "Break a rule" });
   await expect(rule.locator(".warning")).toHaveCount(0);
   await rule.locator("select").selectOption("half_quorum");

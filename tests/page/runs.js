@@ -49,6 +49,18 @@ export async function openRun(page, route) {
 export const openPanels = (page, ...names) =>
   page.evaluate((all) => all.forEach((name) => window.synod.page.togglePanel(name, true)), names);
 
+/** Chooses a protocol by its title. */
+export async function chooseProtocol(page, title) {
+  await page.locator("#protocols").click();
+  await page.getByRole("menuitem", { name: title, exact: true }).click();
+}
+
+/** Chooses an item of the menu "More". */
+export async function chooseMore(page, label) {
+  await page.locator("#more").click();
+  await page.getByRole("menu", { name: "More" }).getByText(label, { exact: true }).click();
+}
+
 /** Chooses a scenario in the gallery. */
 export async function chooseLesson(page, name) {
   await page.locator("#scenarios").click();

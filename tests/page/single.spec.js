@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { serveFolder } from "../../tools/serve.js";
 import { makeSingle } from "../../tools/single.js";
 import { textOf as textOfExercise } from "../../www/features/exercises/format.js";
+import { expectFonts } from "./fonts.js";
 import { converge, errors, opened, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
@@ -32,7 +33,15 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
       (name) => window.synod.page?.info.name === name && window.synod.player.sim,
       protocol,
     );
+    await expect(page.getByRole("slider", { name: "Steps" })).toBeVisible();
   }
+  await expectFonts(page);
+  await page.keyboard.press("x");
+  const [slide] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "PNG" }).click(),
+  ]);
+  expect(readFileSync(await slide.path(), "latin1")).toMatch(/^\x89PNG/);
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("dialog")).toContainText("this link works only on this computer");
   expect(await page.getByLabel("Link", { exact: true }).inputValue()).toContain(`${address}#/kv`);

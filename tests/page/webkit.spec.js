@@ -8,6 +8,7 @@ import { serveFolder } from "../../tools/serve.js";
 import { makeSingle } from "../../tools/single.js";
 import { textOf } from "../../www/features/exercises/format.js";
 import { TITLES } from "../../www/run/titles.js";
+import { FONTS, loadedFonts } from "./fonts.js";
 import { WebKit, patiently } from "./webkit.js";
 
 const driver = process.env.WEBKIT_DRIVER || "/usr/bin/WebKitWebDriver";
@@ -60,25 +61,28 @@ async function openRun(protocol, ms) {
   }, ms);
 }
 
-/** The number of colours on a canvas. An empty one has one. @param {string} selector */
-const coloursOn = (selector) =>
-  browser.evaluate((wanted) => {
-    const canvas = /** @type {HTMLCanvasElement | null} */ (document.querySelector(wanted));
-    const pixels = canvas?.width && canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height);
-    return pixels ? new Set(new Uint32Array(pixels.data.buffer)).size : 0;
-  }, selector);
+/** Waits until a picture has nodes, and text that takes up room. @param {string} stage a selector */
+const showsPicture = (stage) =>
+  browser.until(
+    (wanted) =>
+      !!document.querySelector(`${wanted} [data-node]`) &&
+      [...document.querySelectorAll(`${wanted} .art text`)].some((text) => text.getBBox().width > 0),
+    stage,
+  );
 
 /** @param {string} protocol */
 async function playsRun(protocol) {
   await openRun(protocol, 500);
-  await browser.evaluate(() => window.synod.page.show("both"));
+  await browser.evaluate(() => window.synod.page.togglePanel("tables", true));
   await browser.shows("#diagram", /\w/);
-  await patiently.poll(() => coloursOn("#stage canvas"), protocol).toBeGreaterThan(1);
+  await browser.evaluate(() => window.synod.page.togglePanel("tables", false));
+  await showsPicture("#stage");
+  await patiently.poll(() => browser.evaluate(loadedFonts)).toEqual(FONTS);
   expect(await browser.evaluate(() => window.synod.player.position), protocol).toBeGreaterThan(0);
 }
 
 /** @param {string} page waits until that page has drawn a cluster */
-const showsCluster = (page) => patiently.poll(() => coloursOn(`#${page} .stage canvas`)).toBeGreaterThan(1);
+const showsCluster = (page) => showsPicture(`#${page} .stage`);
 
 /** What each page must do. @type {Record<string, () => Promise<void>>} */
 const PAGES = {
@@ -154,7 +158,7 @@ const PAGES = {
 test("WebKit: no page is left out of these tests", async () => {
   await browser.open(`${places.site}#/playlist`);
   const pages = await browser.evaluate(() =>
-    [...document.querySelectorAll("body > [class$='-page']")].map(({ id }) => id),
+    [...document.querySelectorAll("body > div[class$='-page']")].map(({ id }) => id),
   );
   expect(Object.keys(PAGES).sort()).toEqual(pages.sort());
   expect(await browser.evaluate(() => document.querySelector(".old-browser"))).toBeNull();
@@ -182,7 +186,7 @@ test("WebKit: the single file works from a web server, with its workers and exer
   for (const name of ["histories", "exercises"]) await PAGES[name]();
 });
 
-/** Shows the first run of Raft in the presentation view. @param {"ring" | "time"} face */
+/** Shows the first run of Raft in the presentation view. @param {"" | "time"} face */
 async function present(face) {
   await browser.open(`${places.site}#/learn`);
   await openRun("raft", 1000);
@@ -210,23 +214,23 @@ function inWindow(selector, x, y) {
 }
 
 test("WebKit: in the presentation view a drag cuts off the node that it passes", async () => {
-  await present("ring");
-  const seats = await browser.evaluate(() => window.synod.page.stage.ring.nodes);
-  const [first, second] = seats.toSorted((/** @type {any} */ a, /** @type {any} */ b) => a.y - b.y);
-  const y = (first.y + second.y) / 2;
-  const [from, to] = [
-    await browser.evaluate(inWindow, "#stage", first.x - 150, y),
-    await browser.evaluate(inWindow, "#stage", first.x + 150, y),
-  ];
-  expect(from.scale).toBeCloseTo(1.6, 1);
-  await browser.press(from, { x: (from.x + to.x) / 2, y: from.y }, to);
-  // The top node loses its links to the four others, in both directions.
-  await patiently.poll(() => browser.evaluate(() => window.synod.player.frame().cuts)).toBe(8);
-  const sharpness = await browser.evaluate(() => {
-    const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector("#stage canvas"));
-    return canvas.width / canvas.offsetWidth;
+  await present("");
+  const { scale, boxes } = await browser.evaluate(() => {
+    const { stage } = window.synod.page;
+    const nodes = stage.targets.all.filter(({ kind }) => kind === "node");
+    return { scale: stage.scale, boxes: nodes.map(({ box }) => box) };
   });
-  expect(sharpness).toBeCloseTo(1.6, 1);
+  expect(scale).toBeGreaterThan(1.5);
+  // The line passes between the leftmost node and the next one.
+  const [first, second] = boxes.map(({ x, width }) => x + width / 2).sort((a, b) => a - b);
+  const x = ((first + second) / 2) * scale;
+  const [from, to] = [
+    await browser.evaluate(inWindow, "#stage", x, 2),
+    await browser.evaluate(inWindow, "#stage", x, 300),
+  ];
+  await browser.press(from, { x: from.x, y: (from.y + to.y) / 2 }, to);
+  // That node loses its links to the four others, in both directions.
+  await patiently.poll(() => browser.evaluate(() => window.synod.player.frame().cuts)).toBe(8);
 });
 
 test("WebKit: in the presentation view a click goes to the event under the pointer", async () => {

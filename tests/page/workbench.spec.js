@@ -119,8 +119,9 @@ test("words about a failure leave the choice of pictures free", async ({ page })
   await expect(frame.locator("#watch")).toContainText("✕");
   const words = await frame.locator("#watch").boundingBox();
   const faces = await frame.locator("#faces").boundingBox();
-  expect((words?.y ?? 0) + (words?.height ?? 0)).toBeLessThanOrEqual(faces?.y ?? 0);
-  await frame.getByRole("button", { name: "Space-time" }).click();
+  expect(faces.y + faces.height).toBeLessThanOrEqual(words.y);
+  await frame.getByRole("button", { name: "Timeline" }).click();
+  await expect(frame.locator("#spacetime-diagram")).toBeVisible();
 });
 
 test("Undo does not bring in the code of another exercise, and a part's link leads below its comment", async ({
