@@ -49,12 +49,6 @@ export async function openRun(page, route) {
 export const openPanels = (page, ...names) =>
   page.evaluate((all) => all.forEach((name) => window.synod.page.togglePanel(name, true)), names);
 
-/** Chooses a protocol by its title. */
-export async function chooseProtocol(page, title) {
-  await page.locator("#protocols").click();
-  await page.getByRole("menuitem", { name: title, exact: true }).click();
-}
-
 /** Chooses an item of the menu "More". */
 export async function chooseMore(page, label) {
   await page.locator("#more").click();
