@@ -308,7 +308,7 @@ test("a protocol with all its rules is tried until one has enough, and no more i
 /** @type {[string, string, string][]} */
 const UNAVOIDABLE = [
   ["an invariant", "mutant-keeps-leading", "One term has two leaders"],
-  ["the clients' history", "mutant-reused-read-token", "The responses fit no single order"],
+  ["the clients' history", "mutant-reused-read-token", "Stale read"],
 ];
 for (const [what, name, broken] of UNAVOIDABLE)
   test(`a run says from when on a violation of ${what} could not be avoided`, async ({ page }) => {

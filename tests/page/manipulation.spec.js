@@ -18,7 +18,10 @@ const POINTERS = {
   finger: {
     async drag(page, from, to) {
       const session = await page.context().newCDPSession(page);
-      const touch = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+      // A fast finger would start a fling, and the next tap would only stop it.
+      let timestamp = Date.now() / 1000 - 3;
+      const touch = (type, ...touchPoints) =>
+        session.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: (timestamp += 0.5) });
       await touch("touchStart", from);
       for (const part of [0.2, 0.6, 1])
         await touch("touchMove", { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });

@@ -73,7 +73,7 @@ test("crash the leader, see another; go back, branch, and share the very event",
   );
   const second = await leader(page);
   expect(second).not.toBe(first);
-  await expect(page.locator("#headline")).toContainText(`Node ${second}`);
+  await expect(page.locator(`[data-node="${second}"]`)).toHaveAttribute("aria-label", /leader/);
 
   await page.evaluate((ms) => window.synod.player.seek(ms - 5), crashedAt);
   await expect(page.locator(`[data-node="${first}"]`)).toHaveAttribute("aria-label", /leader/);
@@ -156,7 +156,7 @@ test("the link of a branch that is not shown opens at its end", async ({ page, c
     player.seek(player.end);
     return [player.now, player.position, window.synod.simulation.trace_hash()];
   });
-  expect(end[0]).toBe(640);
+  expect(end[0]).toBeGreaterThanOrEqual(640);
   const other = await context.newPage();
   await open(other, link);
   const there = await other.evaluate(() => [

@@ -79,9 +79,7 @@ test("what breaks without a rule is reported where it is chosen, and its stored 
 
 test("answers that no order explains are known from the beginning of a stored run too", async ({ page }) => {
   await page.goto("./#/raft?counterexample=reused_read_token");
-  await expect(page.locator("#verdict")).toContainText(
-    "Later in this run: the responses fit no single order",
-  );
+  await expect(page.locator("#verdict")).toContainText("Later in this run: stale read");
   const later = await page.evaluate(() => window.synod.player.speed);
   // Other runs play as fast as they did.
   await page.goto("./#/raft?lesson=leader-crash");

@@ -1,12 +1,13 @@
 // Plain descriptions of violated properties, for readers who do not know the properties' names.
 
 import { capital } from "../lib/format.js";
+import { STALE } from "./stale-read.js";
 import { PROTOCOLS } from "./titles.js";
 
 /** The keys are the properties' names in reports and scenarios. @type {Record<string, string>} */
 const BROKEN = {
   ...Object.fromEntries(Object.values(PROTOCOLS).flatMap(({ broken = {} }) => Object.entries(broken))),
-  linearizability: "The responses fit no single order",
+  linearizability: "No order of the operations explains the responses",
   // Raft
   "election safety": "One term has two leaders",
   "leader append-only": "A leader has removed entries from its own log",
@@ -65,6 +66,8 @@ const BROKEN = {
 export function brokenWords(property, text = "") {
   if (property === "certificate validity" && /prepared (two )?different requests/.test(text))
     return "Two requests are prepared for the same number";
+  if (property === "linearizability" && text.endsWith(STALE))
+    return `Stale read: ${text.split(" read ")[0]} got an old value`;
   return BROKEN[property] ?? `“${property}” is violated`;
 }
 

@@ -7,6 +7,7 @@ import { LONG_WAIT_MS } from "./clients.js";
 import { actionWords } from "../lib/format.js";
 import { responseEvent, seekToPosition } from "./places.js";
 import { withSimulation, simulate, errorKind } from "../wasm/simulator.js";
+import { staleRead } from "./stale-read.js";
 
 /**
  * A run that the user can return to: a scenario and how far it has run.
@@ -514,7 +515,7 @@ export class Player {
       at_ms,
       invariant: "linearizability",
       nodes: [],
-      text: report.blame ?? "",
+      text: staleRead(report.history, report.history[report.blamed]) || (report.blame ?? ""),
     };
     this.marks.push(this.historyViolation.event, at_ms, VIOLATION);
     this.addHistoryViolation();
