@@ -40,5 +40,6 @@ export type PaxosFacts = {
 };
 
 export type RaftFacts = {
-  committed: { first: number; index: number };
+  committed: { first: number; index: number; term: number };
+  elected: { term: number; votes: number[] };
 };

@@ -1,6 +1,5 @@
 // Raft as the page sees it: data in, data out. Only `diagram` draws.
 
-import { cluster } from "../default/picture.js";
 import { capital, counted, duration, inMs, listed, nodesListed } from "../../lib/format.js";
 import {
   answerDots,
@@ -12,8 +11,12 @@ import {
   said,
   valuesOf,
 } from "../common/words.js";
+import { membership } from "./card.js";
 import { candidacy, electionNeeds, isStanding, raftHeadline } from "./headline.js";
+import { label } from "./label.js";
 import { drawLogs } from "./log.js";
+import { clusterPicture } from "./picture-cluster.js";
+import { logsPicture } from "./picture-logs.js";
 
 /** @type {NonNullable<OwnView["rings"]>} */
 const rings = { leader: "double", candidate: "halo", "pre-candidate": "faint-halo", learner: "dashed" };
@@ -36,7 +39,8 @@ export const raft = {
   explain,
   facts,
   question,
-  pictures: { cluster },
+  pictures: { cluster: clusterPicture, logs: logsPicture },
+  label,
   diagramTitle: "Logs",
   face: "both",
   diagram: drawLogs,
@@ -54,26 +58,14 @@ export const raft = {
 /** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const { glance, epoch, role } = node;
-  const label = labelOf(node, detail);
+  const words = labelOf(node, detail);
   return nodeLook(node, {
-    label,
+    label: words,
     figure: `term ${epoch}`,
     ring: rings[role],
     dots: isStanding(node) ? votes(node, detail?.view) : [],
-    spoken: `${label || role}, term ${epoch}, log up to ${glance.last}, committed up to ${glance.commit}`,
+    spoken: `${words || role}, term ${epoch}, log up to ${glance.last}, committed up to ${glance.commit}`,
   });
-}
-
-/**
- * Whether a node without a vote is one that has left, or one that has yet to be let in: by the
- * members that its own log names.
- * @param {NodeDetail<RaftView> | null} [detail]
- */
-function membership(detail) {
-  if (!detail) return "learner";
-  const { voters, learners } = detail.view.config;
-  if (learners.includes(detail.id)) return "learner";
-  return voters.length === 0 ? "not a member yet" : "has left";
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] */

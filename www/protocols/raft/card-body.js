@@ -1,0 +1,108 @@
+// The body of a node's card in the picture of the cluster: a line of status, and the end of its log.
+
+import { Timer } from "lucide";
+import { counted } from "../../lib/format.js";
+import { drawTimer } from "../../run/picture/cards.js";
+import { colourOf } from "../../run/picture/drawing.js";
+import { centreOf, clamp, columnsOf } from "../../run/picture/geometry.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { drawValue } from "./card.js";
+import { drawIndices, drawLog, indicesFrom } from "./cells.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {{ texts: string[], colour?: Colour, votes?: number, needed?: number }} Status */
+
+const [STATUS, INDICES, CELL_GAP] = [20, 17, 4];
+/** A lower body has no line of its own for the status. */
+const STATUS_FROM = 62;
+/** The room for the words "entry" and "term", and the least width of a body that has them. */
+const [LEGEND, LEGEND_FROM] = [38, 210];
+/** A wider body shows commands, while the log has at most this many entries. */
+const COMMANDS = { from: 310, count: 5 };
+/** A candidate that needs more votes shows no dot for each. */
+const DOTS_MAX = 5;
+
+/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} body @param {number[]} stressed the indices that the moment is about */
+export function drawBody(drawing, scene, node, body, stressed) {
+  const hasLine = body.height >= STATUS_FROM;
+  const status = statusOf(scene, node);
+  const top = hasLine ? STATUS : 0;
+  const row = { ...body, y: body.y + top + INDICES, height: body.height - top - INDICES - 3 };
+  if (row.height < 14) return;
+  const hasCommands = body.width >= COMMANDS.from && row.height >= 36 && scene.last <= COMMANDS.count;
+  const slots = slotsOf(scene, node, row, hasCommands, stressed);
+  const y = row.y - INDICES / 2;
+  // In a low card, an election or a value takes the place of the indices.
+  const isReplaced = !hasLine && (status.colour !== undefined || scene.key !== undefined);
+  if (hasLine || isReplaced) drawStatus(drawing, scene, node, { ...body, y: body.y - 1, height: 16 }, status);
+  else if (node.role !== "leader")
+    drawTimer(drawing, scene.moment, node, { ...body, y: body.y - 5, height: 2.5 });
+  if (!isReplaced) drawIndices(drawing, slots, y, stressed);
+  if (slots[0].box.x > row.x) {
+    const style = { size: 13, colour: "faint" };
+    if (!isReplaced) drawing.text("entry", { x: row.x, y }, style);
+    drawing.text("term", { x: row.x, y: centreOf(row).y }, style);
+  }
+  for (const { index, box } of slots)
+    if (index > node.glance.last) drawing.rect(box, { fill: "grid", opacity: 0.5 });
+  drawLog(drawing, scene, node.id, slots);
+  drawing.part(`node ${node.id} log`, row);
+}
+
+/** All cards show the same indices, except that of a node that is far behind. @param {Scene} scene @param {NodeSummary} node @param {Box} row @param {boolean} hasCommands @param {number[]} stressed */
+function slotsOf(scene, { glance }, row, hasCommands, stressed) {
+  const left = !hasCommands && row.width >= LEGEND_FROM ? LEGEND : 0;
+  const room = { ...row, x: row.x + left, width: row.width - left };
+  const width = Math.max(clamp(row.height, 22, 40), textWidth(String(scene.last), 13, true));
+  const count = hasCommands
+    ? COMMANDS.count
+    : Math.max(1, Math.floor((room.width + CELL_GAP) / (width + CELL_GAP)));
+  const shared = Math.min(scene.last - count + 1, ...stressed.map((index) => index - (count > 2 ? 1 : 0)));
+  const first = glance.last < shared && stressed.length === 0 ? glance.last - count + 2 : shared;
+  const boxes = columnsOf(room, count, CELL_GAP);
+  return indicesFrom(Math.max(1, first), count).map((index, k) => ({ index, box: boxes[k] }));
+}
+
+/** The status of an election has a colour. @param {Scene} scene @param {NodeSummary} node @returns {Status} */
+function statusOf(scene, { id, role, epoch, status, glance }) {
+  const { votes, needed, voted_for: vote, leader, commit, last } = glance;
+  if (status === "crashed") return { texts: [last > 0 ? "Its log stays on disk" : "", ""] };
+  if (role.endsWith("candidate")) {
+    const noun = role === "candidate" ? "vote" : "pre-vote";
+    const texts = [`${counted(votes, noun)}, needs ${needed}`, counted(votes, noun)];
+    return { texts, colour: colourOf(epoch), votes, needed };
+  }
+  if (role === "leader") {
+    const reads = scene.view(id).reads_waiting;
+    if (reads > 0 && scene.key) return { texts: [`${counted(reads, "read")} waiting`, ""] };
+    return { texts: commit > 0 ? [`Committed up to entry ${commit}`, `Commit index ${commit}`, ""] : [""] };
+  }
+  if (leader < 0 && vote >= 0 && vote !== id && scene.nodes[vote]?.glance.voted_for === vote) {
+    const { role: itsRole, epoch: itsTerm } = scene.nodes[vote];
+    if (itsTerm === epoch && itsRole !== "follower")
+      return { texts: [`Voted for node ${vote}`, `Voted for ${vote}`], colour: colourOf(epoch) };
+  }
+  const behind = scene.last - last;
+  return { texts: [behind > COMMANDS.count ? `${behind} entries behind` : "", ""] };
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} line @param {Status} status */
+function drawStatus(drawing, scene, node, line, { texts, colour, votes = 0, needed = 0 }) {
+  const { y } = centreOf(line);
+  const { key } = scene;
+  const value = key && node.status !== "crashed" ? drawValue(drawing, scene, node.id, key, line) + 10 : 0;
+  const right = line.x + line.width - value;
+  const dots = needed <= DOTS_MAX && right - line.x >= 130 ? needed : 0;
+  for (let k = 0; k < dots; k++)
+    drawing.circle({ x: line.x + 6 + 14 * k, y }, 5, { fill: k < votes ? colour : "panel", stroke: colour });
+  const x = line.x + (dots > 0 ? 14 * dots + 4 : 0);
+  const style = { size: 13, bold: colour !== undefined, colour: colour ?? "soft", room: right - x };
+  const { width } = drawing.text([...texts, ""], { x, y }, style);
+  const left = x + (width > 0 ? width + 10 : 0);
+  const hasTimer = node.role !== "leader" && node.status !== "crashed" && node.timerDue > node.timerSet;
+  if (!hasTimer || right - left < 44) return;
+  drawing.icon(Timer, { x: left + 6, y }, 13, "mark");
+  const bar = { x: left + 17, y: y - 2, width: right - left - 17, height: 4 };
+  drawTimer(drawing, scene.moment, node, bar);
+  drawing.part(`node ${node.id} timer`, { ...line, x: left - 2, width: right - left + 4 });
+}

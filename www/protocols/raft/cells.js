@@ -1,0 +1,92 @@
+// Draws one node's log as a row of cells. A cell has the colour and the number of its entry's term.
+
+import { colourOf } from "../../run/picture/drawing.js";
+import { boundsOf, centreOf } from "../../run/picture/geometry.js";
+import { fitText, textWidth } from "../../run/picture/measure.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./scene.js").Entry} Entry */
+/** A place in a row. The index GAP stands for entries that are left out. @typedef {{ index: number, box: Box }} Slot */
+
+export const GAP = 0;
+/** A cell of at least this size shows its command too. */
+const ROOMY = { width: 58, height: 36 };
+
+const KEY = {
+  solid: "committed",
+  open: "committed, but not known here",
+  dashed: "not committed",
+};
+
+/** @param {number} first @param {number} count */
+export const indicesFrom = (first, count) => Array.from({ length: count }, (_, k) => first + k);
+
+/** Draws a log, and makes each slot the part "node N entry I". @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Slot[]} slots */
+export function drawLog(drawing, scene, id, slots) {
+  const { snapshot, last } = scene.view(id).log;
+  const covered = slots.findLastIndex(({ index }) => index !== GAP && index <= (snapshot?.index ?? 0)) + 1;
+  if (snapshot && covered > 0) {
+    const box = boundsOf(slots.slice(0, covered).map((slot) => slot.box));
+    const texts = [`Snapshot up to entry ${snapshot.index}`, "Snapshot", "Snap", "S"];
+    drawing.cell(drawing.part(`node ${id} snapshot`, box), texts, { size: 14 });
+  }
+  slots.forEach(({ index, box }, k) => {
+    if (index !== GAP) drawing.part(`node ${id} entry ${index}`, box);
+    if (k < covered) return;
+    const entry = scene.entry(id, index);
+    if (entry) drawEntry(drawing, box, entry, scene.lookOf(id, entry));
+    else if ((index === GAP ? slots[k - 1].index + 1 : index) <= last)
+      drawing.text("…", centreOf(box), { colour: "soft", align: "middle" });
+  });
+}
+
+/** @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {keyof KEY} look */
+function drawEntry(drawing, box, entry, look) {
+  const colour = colourOf(entry.term);
+  const term = [`term ${entry.term}`, String(entry.term), ""];
+  if (!drawing.key.some((known) => known.text === KEY[look])) addToKey(drawing, look);
+  if (box.width < ROOMY.width || box.height < ROOMY.height) {
+    const isNamed = textWidth(term[0], 14, true) + 8 <= box.width;
+    const size = isNamed || entry.term > 9 ? 14 : undefined;
+    return void drawing.cell(box, box.height < 14 ? "" : term.slice(isNamed ? 0 : 1), { colour, look, size });
+  }
+  drawing.cell(box, "", { colour, look });
+  const size = box.height >= 50 && box.width >= 84 ? 18 : 14;
+  const { x, y } = centreOf(box);
+  const room = box.width - 4;
+  const style = { align: /** @type {const} */ ("middle"), colour: look === "solid" ? "on" : colour, room };
+  drawing.text(term, { x, y: y - size * 0.55 }, { ...style, size, bold: true });
+  const small = size - 3;
+  drawing.text(
+    fitText(commandOf(entry), room, Math.max(13, small)),
+    { x, y: y + size * 0.6 },
+    { ...style, size: small },
+  );
+}
+
+/** What an entry holds, from the longest wording to the shortest. @param {Entry} entry */
+function commandOf({ kind, text }) {
+  if (kind === "noop") return ["empty"];
+  if (kind !== "config") return [text, text.split(" ").slice(0, 2).join(" ")];
+  if (text.includes("old members")) return ["old + new", "joint"];
+  return text.includes("learners") ? ["add learner", "learner"] : ["new members", "members"];
+}
+
+/** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof KEY} look */
+function addToKey({ key }, look) {
+  const order = Object.values(KEY);
+  key.push({ look, colour: "soft", text: KEY[look] });
+  key.sort((a, b) => order.indexOf(a.text) - order.indexOf(b.text));
+}
+
+/** Writes the indices above a row of slots. @param {Drawing} drawing @param {Slot[]} slots @param {number} y @param {number[]} stressed @param {number} [size] */
+export function drawIndices(drawing, slots, y, stressed, size = 13) {
+  const isNamed = slots.every(({ index, box }) => textWidth(`entry ${index}`, size, true) <= box.width);
+  for (const { index, box } of slots) {
+    const bold = stressed.includes(index);
+    const text = index === GAP ? "…" : `${isNamed ? "entry " : ""}${index}`;
+    const style = { size, bold, colour: bold ? "ink" : "soft", room: box.width + 2 };
+    drawing.text([text, ""], { x: centreOf(box).x, y }, { ...style, align: "middle" });
+  }
+  return isNamed;
+}

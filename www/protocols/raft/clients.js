@@ -1,0 +1,48 @@
+// The clients in the picture of the cluster. Where a script sends the requests, each client lists its last operations.
+
+import { CLIENT_SIZE, HEAD, drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
+import { boxAround, centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
+import { findPlace } from "../../run/picture/places.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+
+/** More clients than this list no operations. */
+const LISTING_MAX = 3;
+const [WIDTH, LINE] = [160, 24];
+/** A client stays this near to its corner, if it can. */
+const REACH = 50;
+
+/** Call it after the nodes. @param {Drawing} drawing @param {Scene} scene */
+export function drawClients(drawing, { moment, past }) {
+  if (moment.clients > LISTING_MAX + 1) return drawClientsInCorners(drawing, moment);
+  const isScripted = !moment.scenario.clients?.count && moment.clients <= LISTING_MAX && !drawing.isNarrow;
+  const { x, y, width, height } = drawing.area;
+  const corners = [y, y + height].flatMap((top) =>
+    [x, x + width].map((left) => boxAround({ x: left, y: top }, { width: 0, height: 0 })),
+  );
+  for (let id = 0; id < moment.clients; id++) {
+    const operations = isScripted ? (past.operations.get(id) ?? []) : [];
+    const listing = { width: WIDTH, height: HEAD + operations.length * LINE + 8 };
+    const sizes = operations.length > 0 ? [listing, CLIENT_SIZE] : [CLIENT_SIZE];
+    let box = null;
+    for (const size of sizes)
+      for (const reach of [0, REACH])
+        for (const corner of corners) box ??= findPlace(drawing, [size], corner, reach + 1);
+    if (!box) drawClientsInCorners(drawing, moment, [id]);
+    else drawClient(drawing, moment, id, box, {}, (body) => drawOperations(drawing, id, body, operations));
+  }
+}
+
+/** Each line is the part "operation E", where E is its latest event. @param {Drawing} drawing @param {number} client @param {Box} body @param {import("./record.js").Operation[]} operations */
+function drawOperations(drawing, client, body, operations) {
+  rowsOf({ ...body, y: body.y - 3 }, operations.length).forEach((line, k) => {
+    const { id, text, result } = operations[k];
+    const { y } = centreOf(line);
+    const style = { size: 14, bold: result !== null, colour: result === null ? "soft" : "ink" };
+    const at = { x: line.x + line.width, y };
+    const end = drawing.text(result ?? "waiting", at, { ...style, align: "end", room: line.width / 2 });
+    drawing.text(text, { x: line.x, y }, { size: 14, room: line.width - end.width - 6 });
+    const box = drawing.part(`operation ${id}`, grown(line, 1, -2));
+    drawing.part(`client ${client} ${text}`, box);
+  });
+}

@@ -1,0 +1,76 @@
+// Finds the two things that conflict in a violation, and marks them in red.
+
+import { grown } from "../../run/picture/geometry.js";
+import { drawOutline } from "../../run/picture/marks.js";
+import { resultOf } from "./record.js";
+import { areSame } from "./scene.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+
+/**
+ * @typedef {object} Harm
+ * @property {string[][]} sides for each thing in conflict, the parts that may show it, best first
+ * @property {string} text
+ * @property {number} [index] the index at which two logs conflict
+ */
+
+/** @param {Scene} scene @returns {Harm | null} */
+export function harmOf(scene) {
+  const [first] = scene.moment.violations;
+  if (!first) return null;
+  if (first.invariant === "linearizability") return wrongResponse(scene, first);
+  const nodes = [...new Set(first.nodes)];
+  const sides = nodes.map((id) => [`node ${id}`]);
+  if (first.invariant === "election safety")
+    return { sides, text: `Two leaders in term ${/term (\d+)/.exec(first.text)?.[1]}` };
+  return (
+    (nodes.length === 2 ? conflictOf(scene, nodes) : null) ?? { sides, text: `Violated: ${first.invariant}` }
+  );
+}
+
+/** The first entry that one node has committed and that the other contradicts. @param {Scene} scene @param {number[]} pair @returns {Harm | null} */
+function conflictOf(scene, pair) {
+  for (const [id, other] of [pair, pair.toReversed()].sort(
+    ([a], [b]) => scene.nodes[a].epoch - scene.nodes[b].epoch,
+  ))
+    for (const entry of scene.view(id).log.entries) {
+      const { index, term } = entry;
+      const rival = scene.entry(other, index);
+      const isLacking = scene.leaders[0]?.id === other && index > scene.view(other).log.last;
+      if (!isLacking && (!rival || areSame(entry, rival))) continue;
+      const sides = [other, id].map((node) => [`node ${node} entry ${index}`, `node ${node}`]);
+      if (rival?.term === term)
+        return { sides, index, text: `Two different entries ${index} of term ${term}` };
+      if (!scene.isCommitted(entry)) continue;
+      const what = rival ? `has another entry ${index}` : `lacks entry ${index}`;
+      return { sides, index, text: `Node ${other} ${what}\nNode ${id} has the committed one.` };
+    }
+  return null;
+}
+
+/** A response that no order of the operations explains, and the write that a read has missed. @param {Scene} scene @param {Violation} violation @returns {Harm} */
+function wrongResponse({ moment }, { event }) {
+  const [answer] = moment.trace(event, event + 1);
+  const [, key] = /^get (.+)/.exec(answer.name) ?? [];
+  const result = resultOf(answer);
+  const write = moment
+    .facts()
+    .findLast(({ id, kind, name }) => id < event && kind === "answer" && name.startsWith(`put ${key} `));
+  const missed = write && write.name !== `put ${key} ${result}` ? [write] : [];
+  const sides = [answer, ...missed].map(({ id, client }) => [`operation ${id}`, `client ${client}`]);
+  const after = missed.map(({ name }) => `\nBut ${name} had finished.`).join("");
+  const what = key ? `read ${key} = ${result}` : `got “${result}” for ${answer.name}`;
+  return { sides, text: `Client ${answer.client} ${what}${after}` };
+}
+
+/** Outlines the things in conflict, and says what is wrong. A step may do either itself. @param {Drawing} drawing @param {Scene} scene @param {Harm | null} harm */
+export function drawHarm(drawing, { moment }, harm) {
+  if (!harm) return;
+  const { mark, isStep } = moment;
+  const boxes = harm.sides.flatMap(
+    (names) => names.flatMap((name) => drawing.parts.get(name) ?? [])[0] ?? [],
+  );
+  if (!isStep || !mark.wrong) for (const box of boxes) drawOutline(drawing, box, "bad");
+  if (boxes.length > 0 && !(isStep && mark.notes))
+    drawing.note(harm.text, grown(boxes[0], 3), { colour: "bad" });
+}

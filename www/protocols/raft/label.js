@@ -1,0 +1,69 @@
+// The labels of Raft's messages.
+
+import { colourOf } from "../../run/picture/drawing.js";
+
+/** @typedef {{ index: number, term: number }} Position */
+
+/**
+ * The fields of all kinds of messages. Each kind has only some of them.
+ * @typedef {object} Body
+ * @property {number} term
+ * @property {boolean} granted
+ * @property {Position} prev
+ * @property {{ term: number }[]} entries
+ * @property {{ accepted?: { matched: number }, refused?: { prev: number } }} result
+ * @property {{ last: Position }} snapshot
+ */
+
+/** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */
+export function label(message, moment) {
+  const body = /** @type {Body} */ (/** @type {unknown} */ (message.body));
+  const words = message.text.replace(/^\w+ c\d+#\d+ /, "");
+  // A garbled message may lack any field.
+  if (message.from.node != null && message.to.node != null && !body?.term) return undefined;
+  switch (message.kind) {
+    case "RequestVote":
+      return { text: "Vote for me" };
+    case "RequestVoteReply":
+      return { text: body.granted ? "Vote: yes" : "Vote: no" };
+    case "PreVote":
+      return { text: "Could I win?" };
+    case "PreVoteReply":
+      return { text: body.granted ? "Pre-vote: yes" : "Pre-vote: no" };
+    case "AppendEntries":
+      return appendLabel(body);
+    case "AppendEntriesReply":
+      return replyLabel(message, body, moment);
+    case "InstallSnapshot":
+      return { text: `Snapshot up to entry ${body.snapshot.last.index}` };
+    case "InstallSnapshotReply":
+      return { text: "Snapshot stored" };
+    case "TimeoutNow":
+      return { text: "Start an election now" };
+    case "Reply":
+      return { text: `Response: ${words}`, colour: "soft", routine: words.startsWith("ask ") };
+    default:
+      return undefined;
+  }
+}
+
+/** @param {Body} body @returns {MessageLabel} */
+function appendLabel({ prev, entries }) {
+  if (entries.length === 0) return { text: "Heartbeat", routine: true };
+  const last = entries.length > 1 ? `–${prev.index + entries.length}` : "";
+  return {
+    text: `Append ${prev.index + 1}${last}`,
+    cargo: entries.map(({ term }) => ({ text: String(term), colour: colourOf(term) })),
+  };
+}
+
+/** @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
+function replyLabel({ to, sent_by }, { term, result: { accepted, refused } }, moment) {
+  if (accepted) {
+    const isNews = accepted.matched > (moment.nodes[to.node ?? 0]?.glance.commit ?? 0);
+    return { text: `Stored ${accepted.matched}`, routine: !isNews };
+  }
+  const asked = moment.trace(sent_by, sent_by + 1)[0]?.message;
+  const isOutdated = asked != null && moment.message(asked).epoch < term;
+  return { text: isOutdated ? `Refused: I am in term ${term}` : `No match at entry ${refused?.prev}` };
+}

@@ -1,0 +1,120 @@
+// What the picture of the logs draws on its rows: commit marks, conflicts, the consistency check and quorums.
+
+import { Check, Equal, EqualNot } from "lucide";
+import { xy } from "../../run/picture/drawing.js";
+import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
+import { drawOutline } from "../../run/picture/marks.js";
+import { areSame } from "./scene.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./picture-logs.js").Table} Table */
+/** The leader compares its entry at `index` with the follower's. @typedef {{ leader: number, follower: number, index: number }} Comparison */
+
+/** Draws a mark after the last entry that each node knows to be committed. @param {Drawing} drawing @param {Scene} scene @param {Table} table */
+export function drawCommitMarks(drawing, { nodes }, { rows }) {
+  const marks = [...rows].flatMap(([id, { slots }]) => {
+    const slot = slots.find(({ index }) => index > 0 && index === nodes[id].glance.commit);
+    const gap = slots.length > 1 ? slots[1].box.x - slots[0].box.x - slots[0].box.width : 6;
+    return slot && nodes[id].status !== "crashed"
+      ? [{ ...slot.box, x: slot.box.x + slot.box.width + gap / 2 }]
+      : [];
+  });
+  if (marks.length > 0 && !drawing.isNarrow) {
+    const { x, y, height } = drawing.area;
+    marks.push({ x: x + 6, y: y + height - 16, width: 0, height: 14 });
+    drawing.text("commit index", { x: x + 16, y: y + height - 10 }, { size: 13, colour: "soft" });
+  }
+  for (const { x, y, height } of marks)
+    drawing.path(`M${xy({ x: x - 4.5, y: y - 4 })}h9l-3.5 6v${height - 2}h-2v${2 - height}Z`, {
+      fill: "ink",
+    });
+}
+
+/** Frames the entries that differ from those of the newest leader. @param {Drawing} drawing @param {Scene} scene @param {Table} table */
+export function drawConflicts(drawing, scene, { rows }) {
+  const [leader] = scene.leaders;
+  if (!leader) return;
+  let count = 0;
+  for (const [id, { slots }] of rows) {
+    const from = slots.findIndex(({ index }) => {
+      const [own, leaders] = [id, leader.id].map((node) => scene.entry(node, index));
+      return own && leaders && !areSame(own, leaders);
+    });
+    if (from < 0) continue;
+    const held = slots.slice(from).filter(({ index }) => index > 0 && index <= scene.nodes[id].glance.last);
+    const box = drawing.part(`node ${id} conflict`, boundsOf(held.map((slot) => slot.box)));
+    drawing.rect(grown(box, 2.5), { stroke: "bad", width: 2, radius: 8 });
+    count++;
+  }
+  if (count > 0) drawing.key.push({ look: "open", colour: "bad", text: "conflicts with the leader" });
+}
+
+/** The consistency check that a step asks for, or else that of the first follower whose log needs repair. @param {Scene} scene @param {number[]} ids the nodes that have a row @returns {Comparison | null} */
+export function checkOf(scene, ids) {
+  const [leader] = scene.leaders;
+  if (!leader) return null;
+  const { focus, nodes, moment } = scene;
+  const peer = scene.view(leader.id).peers?.find(({ node, mode, next }) => {
+    if (focus || !ids.includes(node)) return node === focus?.check;
+    const isCut = moment.cuts.some(([from, to]) => from === leader.id && to === node);
+    const entry = scene.entry(leader.id, next - 1);
+    return mode === "probe" && nodes[node].status === "up" && !isCut && entry && !scene.stores(node, entry);
+  });
+  return peer ? { leader: leader.id, follower: peer.node, index: peer.next - 1 } : null;
+}
+
+/** Joins the two entries that the consistency check compares, and says whether they match. @param {Drawing} drawing @param {Scene} scene @param {Table} table @param {Comparison} check */
+export function drawCheck(drawing, scene, { rows }, { leader, follower, index }) {
+  const [a, b] = [leader, follower].map((id) => drawing.parts.get(`node ${id} entry ${index}`));
+  const [ours, theirs] = [leader, follower].map((id) => scene.entry(id, index));
+  const log = drawing.parts.get(`node ${follower} log`);
+  if (!a || !b || !log || !ours || !rows.has(follower)) return;
+  const isMatch = ours.term === theirs?.term;
+  const colour = isMatch ? "good" : "bad";
+  for (const box of [a, b]) drawOutline(drawing, box, colour);
+  const x = a.x - 3;
+  const edge = b.y < a.y ? b.y + b.height + 4 : b.y - 4;
+  drawing.on("notes", () => {
+    drawing.line({ x, y: centreOf(a).y }, { x, y: centreOf(b).y }, { stroke: colour, width: 3 });
+    drawing.circle({ x, y: edge }, 11, { fill: colour, stroke: "paper" });
+    drawing.icon(isMatch ? Equal : EqualNot, { x, y: edge }, 15, "on");
+  });
+  const found = theirs ? `Term ${theirs.term} here` : "Missing here";
+  const text = isMatch
+    ? `Entry ${index} matches\nBoth have term ${ours.term}.`
+    : `Entry ${index} does not match\n${found}, term ${ours.term} at the leader.`;
+  drawing.note(text, grown(log, 4), { colour });
+}
+
+/** Tints the rows of each quorum, and ticks them beside the logs. @param {Drawing} drawing @param {Table} table @param {import("./quorums.js").Quorum[]} quorums */
+export function drawQuorums(drawing, { rows, lane }, quorums) {
+  quorums.forEach(({ nodes, among, colour, label, index }, k) => {
+    const members = (among ?? nodes).flatMap((id) => {
+      const row = rows.get(id);
+      return row ? [{ id, stripe: row.stripe, y: centreOf(row.stripe).y }] : [];
+    });
+    if (members.length === 0) return;
+    const x = lane.x + 14 + (among ? k * Math.min(200, lane.width / 2) : 0);
+    const radius = Math.min(11, members[0].stripe.height / 2);
+    const [top, bottom] = [Math.min, Math.max].map((pick) => pick(...members.map(({ y }) => y)));
+    drawing.line({ x, y: top }, { x, y: bottom }, { stroke: colour, width: 2.5 });
+    for (const { id, stripe, y } of members) {
+      const isIn = nodes.includes(id);
+      drawing.circle({ x, y }, radius, { fill: isIn ? colour : "panel", stroke: colour });
+      if (!isIn) continue;
+      drawing.icon(Check, { x, y }, radius * 1.3, "on");
+      const cell = drawing.parts.get(`node ${id} entry ${index}`);
+      drawing.on("bands", () => {
+        if (!among)
+          drawing.rect({ ...stripe, width: x + 20 - stripe.x }, { fill: colour, opacity: 0.13, radius: 10 });
+        if (cell)
+          drawing.rect(
+            { ...grown(cell, 5), y: stripe.y, height: stripe.height },
+            { fill: colour, opacity: 0.25 },
+          );
+      });
+    }
+    const rail = drawing.take(grown({ x, y: top, width: 0, height: bottom - top }, radius));
+    drawing.note(label, grown(rail, 6, 0), { colour });
+  });
+}

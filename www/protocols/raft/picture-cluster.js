@@ -1,0 +1,93 @@
+// The picture of the cluster: a card for each node with its log, and a band around each quorum.
+
+import { BAND_PAD, drawBand } from "../../run/picture/bands.js";
+import { drawCard } from "../../run/picture/cards.js";
+import { centreOf, exitOf, grown, pointsAlong, straight } from "../../run/picture/geometry.js";
+import { ringLayout } from "../../run/picture/layout.js";
+import { drawBody } from "./card-body.js";
+import { cardLook } from "./card.js";
+import { drawClients } from "./clients.js";
+import { drawHarm, harmOf } from "./harm.js";
+import { quorumsOf } from "./quorums.js";
+import { Scene } from "./scene.js";
+
+const SIZES = [
+  { width: 440, height: 148 },
+  { width: 340, height: 140 },
+  { width: 280, height: 118 },
+  { width: 240, height: 112 },
+  { width: 204, height: 104 },
+  { width: 204, height: 82 },
+  { width: 160, height: 100 },
+  { width: 122, height: 94 },
+];
+/** A larger cluster shows no links. */
+const LINKED_MAX = 7;
+
+/** @type {Picture<RaftView>} */
+export const clusterPicture = {
+  title: "Cluster",
+  draw(drawing, moment) {
+    const scene = new Scene(moment);
+    const harm = harmOf(scene);
+    const quorums = quorumsOf(scene);
+    const stressed = [harm?.index ?? [], ...quorums.map(({ index }) => index ?? [])].flat();
+    const area = grown(drawing.area, -BAND_PAD / 2);
+    for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene), { area, gap: 18 })) {
+      const node = moment.nodes[id];
+      drawCard(drawing, node, box, cardLook(scene, node), (body) => {
+        if (!scene.isLarge) drawBody(drawing, scene, node, body, stressed);
+      });
+    }
+    drawClients(drawing, scene);
+    if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene);
+    drawHarm(drawing, scene, harm);
+    quorums.forEach(({ nodes, colour, label }, k) =>
+      drawBand(drawing, { nodes, colour, label, pad: BAND_PAD - 4 * (quorums[k].among ? k : 0) }),
+    );
+    noteClocks(drawing, scene);
+  },
+};
+
+/** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene */
+function sizesFor({ area, isNarrow }, { nodes, isLarge }) {
+  if (isLarge) return [];
+  const [across, down] = nodes.length > 4 ? [3.6, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
+  const fitting = SIZES.filter(
+    ({ width, height }) =>
+      width * (isNarrow ? Math.min(across, 2.2) : across) <= area.width && height * down <= area.height,
+  );
+  return isNarrow && nodes.length > 4 ? SIZES.slice(-1) : [...fitting.slice(0, -1), ...SIZES.slice(-1)];
+}
+
+/** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene */
+function drawLinks(drawing, { moment, nodes }) {
+  const { cuts, mark, isStep, isStill } = moment;
+  const showsAll = cuts.length > 0 && drawing.walls.length === 0;
+  if (isStep && mark.messages && !showsAll) return;
+  const follows = (/** @type {NodeSummary} */ node, /** @type {NodeSummary} */ leader) =>
+    node.glance.leader === leader.id && leader.role === "leader" && leader.status === "up";
+  for (const a of nodes)
+    for (const b of nodes.slice(0, a.id)) {
+      const isCut = cuts.some((link) => link.includes(a.id) && link.includes(b.id));
+      const [p, q] = [a, b].map(({ id }) => drawing.parts.get(`node ${id}`));
+      if (!p || !q || isCut || !(showsAll || follows(a, b) || follows(b, a))) continue;
+      const line = straight(exitOf(p, centreOf(p), centreOf(q)), exitOf(q, centreOf(q), centreOf(p)));
+      drawing.on("lines", () => drawing.curve(line, { stroke: "mark", opacity: showsAll ? 0.8 : 0.35 }));
+      if (isStill) drawing.linePoints.push(...pointsAlong(line));
+    }
+}
+
+/** Says which leader has a clock that drifts, where leases depend on it. @param {Drawing} drawing @param {Scene} scene */
+function noteClocks(drawing, { moment, leaders }) {
+  if (moment.options.reads !== "lease") return;
+  for (const { id } of leaders) {
+    const { drift_ppm: drift, clock_ms: clock, view } = moment.detail(id);
+    const card = drawing.parts.get(`node ${id}`);
+    if (!card || drift === 0) continue;
+    const left = Math.ceil((view.lease_until_ms ?? 0) - clock);
+    const lease = left > 0 ? `By it, the lease has ${left} ms left.` : "The lease has ended.";
+    const clockWords = `Its clock is ${Math.abs(drift) / 10000} % ${drift < 0 ? "slow" : "fast"}`;
+    drawing.note(`${clockWords}\n${lease}`, grown(card, 6), { colour: "warn", optional: true });
+  }
+}

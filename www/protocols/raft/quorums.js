@@ -1,0 +1,88 @@
+// The groups of nodes that a picture holds together: those that store an entry, and those that voted for a node.
+
+import { counted } from "../../lib/format.js";
+import { colourOf } from "../../run/picture/drawing.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./scene.js").Entry} Entry */
+
+/**
+ * @typedef {object} Quorum
+ * @property {number[]} nodes
+ * @property {Colour} colour
+ * @property {string} label lines are separated by "\n"
+ * @property {number} [index] the entry that they store
+ * @property {number[]} [among] while the members change: the old or the new members
+ */
+
+/** More bands than this would hide each other. */
+const QUORUMS_MAX = 2;
+
+/** @param {Scene} scene @returns {Quorum[]} */
+export function quorumsOf(scene) {
+  const { focus, leaders, candidates } = scene;
+  const votes = (/** @type {NodeSummary[]} */ nodes) => nodes.flatMap((node) => votersOf(scene, node));
+  if (!focus) {
+    const pending = leaders.slice(0, QUORUMS_MAX).flatMap((leader) => pendingOf(scene, leader));
+    return [...votes(candidates.slice(0, QUORUMS_MAX)), ...pending].slice(0, QUORUMS_MAX);
+  }
+  const { entry, of } = focus;
+  const owners = of?.map((id) => scene.nodes[id]);
+  if (focus.votes) return votes(owners ?? [...candidates, ...leaders]).slice(0, QUORUMS_MAX);
+  return entry ? (owners ?? leaders.slice(0, 1)).flatMap((node) => holdersOf(scene, node, entry)) : [];
+}
+
+/** What a leader waits for. A new leader shows its voters until a follower responds. @param {Scene} scene @param {NodeSummary} leader */
+function pendingOf(scene, leader) {
+  const { commit, log, peers, term } = scene.view(leader.id);
+  if (peers?.length && peers.every(({ heard_ms }) => heard_ms === null)) return votersOf(scene, leader);
+  if (commit >= log.last) return [];
+  const own = log.entries.find((entry) => entry.index > commit && entry.term === term);
+  return holdersOf(scene, leader, own?.index ?? log.last);
+}
+
+/** @param {Scene} scene @param {NodeSummary} node a candidate or a leader @returns {Quorum[]} */
+function votersOf(scene, { id, epoch, role, glance }) {
+  const { election, config } = scene.view(id);
+  const nodes = election?.granted ?? scene.past.voters.get(id) ?? [];
+  if (nodes.length < 2 || glance.voted_for !== id) return [];
+  const count = `${nodes.length} of ${new Set([...config.voters, ...config.outgoing]).size}`;
+  const lacks = config.outgoing.length > 0 ? "It needs old and new members." : `It needs ${glance.needed}.`;
+  const label =
+    role === "leader" ? `${count} votes elected node ${id}` : `${count} votes for node ${id}\n${lacks}`;
+  return [{ nodes, colour: colourOf(epoch), label }];
+}
+
+/** The members that store a node's entry. While the members change, the old and the new ones count separately. @param {Scene} scene @param {NodeSummary} owner @param {number} index @returns {Quorum[]} */
+function holdersOf(scene, owner, index) {
+  const entry = scene.entry(owner.id, index);
+  if (!entry) return [];
+  const { config, peers } = scene.view(owner.id);
+  const confirmed = [owner.id, ...(peers ?? []).flatMap(({ node, match }) => (match >= index ? node : []))];
+  const stores = (/** @type {number} */ id) =>
+    scene.isLarge ? confirmed.includes(id) : id < scene.nodes.length && scene.stores(id, entry);
+  const colour = colourOf(entry.term);
+  if (config.outgoing.length > 0)
+    return [config.outgoing, config.voters].map((among, k) => {
+      const nodes = among.filter(stores);
+      const label = `${["Old", "New"][k]} members\n${nodes.length} of ${among.length} store entry ${index}.`;
+      return { nodes, among, index, colour: k === 0 ? "soft" : colour, label };
+    });
+  const nodes = config.voters.filter(stores);
+  const count = `${nodes.length} of ${config.voters.length} ${nodes.length === 1 ? "stores" : "store"} entry ${index}`;
+  const known = config.voters.filter((id) => confirmed.includes(id)).length;
+  return [
+    { nodes, index, colour, label: `${count}\n${verdictOn(scene, owner, entry, nodes.length, known)}` },
+  ];
+}
+
+/** Says whether an entry is committed, or why not. @param {Scene} scene @param {NodeSummary} owner @param {Entry} entry @param {number} copies @param {number} known the copies that the owner knows of */
+function verdictOn(scene, owner, entry, copies, known) {
+  const { needed } = owner.glance;
+  if (scene.isCommitted(entry)) return "It is committed.";
+  if (copies < needed) return `Not committed: it needs ${counted(needed, "copy", "copies")}.`;
+  if (!scene.leaders.includes(owner)) return "A majority, but no leader has committed it.";
+  if (entry.term < owner.epoch && scene.moment.options.mutant !== "old_term_commit")
+    return "A majority, but not committed: it is from an older term.";
+  return `The leader knows of ${known}. It needs ${needed}.`;
+}
