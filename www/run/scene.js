@@ -35,6 +35,7 @@ const SPEED_MAX = 1;
  *   entries of a node's menu
  * @property {boolean} [cuts] whether the user can partition the cluster and lose messages by dragging
  * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
+ * @property {boolean} [quiet] whether Next is a plain button, because the page has another dark one
  * @property {boolean} [endless] whether playback continues past the scenario's end
  * @property {() => void} [followed] called after each frame
  * @property {() => void} [acted] called after an action was applied to the cluster
@@ -70,9 +71,17 @@ export class Scene {
     this.story = { headline: "", watch: "", mark: {}, isStep: false };
     /** Opens the run again as it was first opened. @type {() => unknown} */
     this.restart = () => {};
-    /** `picture`: "" lets the steps choose. `notes`: the page's own words beside parts of the picture, which it also outlines. */
+    /**
+     * `picture`: "" lets the steps choose. `notes`: the page's own words beside parts of the picture, which it also outlines.
+     * `wrong`: the parts that the page marks in red.
+     */
     this.state = new Store(
-      { picture: "", notes: /** @type {Record<string, string>} */ ({}), presents: false },
+      {
+        picture: "",
+        notes: /** @type {Record<string, string>} */ ({}),
+        wrong: /** @type {string[]} */ ([]),
+        presents: false,
+      },
       () => this.player?.changed(),
     );
     this.speed = 1 / 30;
@@ -182,11 +191,12 @@ export class Scene {
       this.drawStory(director);
       render(this.drawBar(director), this.bar);
     }
-    const { picture, notes, presents } = this.state.now;
+    const { picture, notes, wrong, presents } = this.state.now;
     const { mark, isStep } = this.story;
     const own = {
       outline: [...(mark.outline ?? []), ...Object.keys(notes)],
       notes: { ...mark.notes, ...notes },
+      wrong: [...(mark.wrong ?? []), ...wrong],
     };
     this.stage.draw(director, { mark: { ...mark, ...own }, isStep }, realNow, {
       picture: picture || director.picture,
@@ -219,7 +229,7 @@ export class Scene {
       const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
       const next = { label: "Next step", isPossible: director.hasNext, run: () => director.move(1) };
       return html`<div class="transport">
-          ${drawTransport(player, back, next)}
+          ${drawTransport(player, back, next, !this.callbacks.quiet)}
           <button aria-label="Restart" title="Restart" @click=${() => this.restart()}>
             ${icon(RotateCcw)}
           </button>

@@ -158,6 +158,13 @@ export function drawCaption(name, run, failure) {
   </p>`;
 }
 
+/** The caption of the run that the stage shows at first. @param {string} name of its check */
+export const drawPreviewCaption = (name) =>
+  html`<p>
+    <strong>${name}</strong>
+    <span class="soft">These nodes run your code. Press Play, or choose “Watch” beside a check.</span>
+  </p>`;
+
 /**
  * The caption of a run whose code the learner has since edited.
  * @param {string} name

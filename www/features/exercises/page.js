@@ -5,27 +5,15 @@ import { choice } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
 import { prefer, preference } from "../../lib/preferences.js";
-import { IS_SINGLE_FILE } from "../../lib/single-file.js";
-import {
-  drawCaption,
-  drawChecks,
-  drawOutdatedCaption,
-  drawHelp,
-  drawHunt,
-  drawRunActions,
-  drawText,
-} from "./drawing.js";
-import { readExercise, scenarioOf, textOf } from "./format.js";
+import { drawChecks, drawHelp, drawHunt, drawText } from "./drawing.js";
+import { readExercise, textOf } from "./format.js";
 import { Grader } from "./grader.js";
 import { Hunter } from "./hunter.js";
-import { Stage, openPage } from "./stage.js";
+import { StagePanel } from "./stage-panel.js";
 import { WorkStore, readWorks } from "./work.js";
-import { programsOf } from "../../protocols/custom/options.js";
 import { fetchText } from "../../protocols/custom/sandbox.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { openSharing } from "../../run/panels/sharing.js";
 import { onRoute, routeHash } from "../../run/links/route.js";
-import { Scene } from "../../run/scene.js";
 
 /** @typedef {import("./work.js").Work} Work */
 
@@ -54,25 +42,9 @@ export class ExercisesPage {
     this.work = { code: "", hints: 0, shown: false, passed: [] };
     /** The ID of the exercise that the learner chose last. */
     this.wanted = "";
-    /** Counts the requests to play a run. The stage shows only the last one. */
-    this.requests = 0;
-    /** The name of the check on the stage, or "Hunt"; "" if the stage is empty. */
-    this.playing = "";
-    /** The run itself, once the stage shows it. @type {Scenario | null} */
-    this.shownRun = null;
-    /** The failure in that run. @type {Failure | undefined} */
-    this.shownFailure = undefined;
+    this.panel = new StagePanel(this);
+    this.stage = this.panel.stage;
     this.draw();
-    // The single file shows the run in the page itself. A frame would load the file again, and a page opened from disk
-    // cannot access its frames.
-    const [frame, place] = ["iframe", ".exercise-scene"].map((it) => host.querySelector(it));
-    this.stage = new Stage(
-      () =>
-        IS_SINGLE_FILE
-          ? openScene(/** @type {HTMLElement} */ (place))
-          : openPage(/** @type {HTMLIFrameElement} */ (frame)),
-      (lines, run) => this.editor?.markRan(this.isOfThisCode(run) ? lines : []),
-    );
     onRoute(() => this.stage.pause());
     followPersistence(() => this.draw());
     this.shelf.onChange(() => {
@@ -116,9 +88,7 @@ export class ExercisesPage {
     const { exercise } = this;
     if (!exercise) return;
     this.language = language;
-    this.playing = "";
-    this.requests++;
-    this.stage.pause();
+    this.panel.clear();
     prefer(LANGUAGE, language);
     this.work = this.savedWork(exercise);
     this.editor?.show(this.work.code, language);
@@ -164,54 +134,8 @@ export class ExercisesPage {
     }
     this.editor?.mark(grader.verdicts.find(({ failure }) => failure?.line)?.failure);
     this.draw();
-  }
-
-  /** Whether the nodes of a run have the code that is in the editor. @param {Scenario} run */
-  isOfThisCode(run) {
-    const { exercise, language, work } = this;
-    const [options] = programsOf(run);
-    return options.language === language && options.code === work.code + exercise?.library[language];
-  }
-
-  /** Plays the smallest run in which this code fails a check, or the check's own run. @param {string} name */
-  async watch(name) {
-    const { exercise } = this;
-    const check = exercise?.checks.find((each) => each.name === name);
-    if (!exercise || !check) return;
-    await this.play(name, async () => {
-      const verdict = await this.grader.smallest(name);
-      // The learner may have typed while the run was being shrunk.
-      if (verdict?.scenario && this.isOfThisCode(verdict.scenario)) return verdict;
-      return { scenario: scenarioOf(exercise, check, this.language, this.work.code) };
-    });
-  }
-
-  /**
-   * Plays the run that `find` returns on the stage.
-   * @param {string} name the name of the run's check
-   * @param {() => Promise<Partial<Verdict>>} find
-   */
-  async play(name, find) {
-    const request = ++this.requests;
-    this.stage.pause();
-    this.playing = name;
-    this.shownRun = null;
-    this.shownFailure = undefined;
-    this.draw();
-    this.host.querySelector(".exercise-stage")?.scrollIntoView({ block: "nearest" });
-    try {
-      const [{ scenario, failure }] = await Promise.all([find(), this.stage.open()]);
-      if (request !== this.requests || !scenario) return;
-      await this.stage.play(scenario, failure?.at_ms);
-      if (request !== this.requests) return this.stage.pause();
-      this.shownRun = scenario;
-      this.shownFailure = failure;
-    } catch (error) {
-      if (request !== this.requests) return;
-      this.playing = "";
-      notice(`The run cannot be shown. ${errorWords(error)}`, { bad: true });
-    }
-    this.draw();
+    // The stage waits for the first verdict, so that it does not delay it.
+    if (grader.verdicts.length > 0) void this.panel.preview();
   }
 
   export() {
@@ -257,14 +181,6 @@ export class ExercisesPage {
     this.draw();
   }
 
-  drawCaption() {
-    const { playing, shownRun, shownFailure, exercise } = this;
-    if (!shownRun) return html`<p><strong>${playing}</strong> Preparing the run…</p>`;
-    if (this.isOfThisCode(shownRun)) return drawCaption(playing, shownRun, shownFailure);
-    const isCheck = exercise?.checks.some(({ name }) => name === playing);
-    return drawOutdatedCaption(playing, isCheck ? () => void this.watch(playing) : null);
-  }
-
   /**
    * Draws the storage warning. It takes up space even while hidden, so that typing does not move the editor.
    */
@@ -277,16 +193,8 @@ export class ExercisesPage {
     </p>`;
   }
 
-  drawRunActions() {
-    const { page } = this.stage;
-    return drawRunActions({
-      share: page && (() => void openSharing(page)),
-      enlarge: async () => void (location.hash = await this.stage.address()),
-    });
-  }
-
   draw() {
-    const { exercise, work, grader, language } = this;
+    const { exercise, work, grader, language, panel } = this;
     const goTo = (/** @type {number} */ line) => this.editor?.goTo(line);
     render(
       html`<main class="exercises">
@@ -324,8 +232,8 @@ export class ExercisesPage {
         <section class="exercise-checks" aria-label="Checks">
           ${
             exercise
-              ? drawChecks(exercise, grader, this.playing, {
-                  watch: (name) => void this.watch(name),
+              ? drawChecks(exercise, grader, panel.watched, {
+                  watch: (name) => void panel.watch(name),
                   goTo,
                 })
               : nothing
@@ -338,47 +246,16 @@ export class ExercisesPage {
                     this.hunter.stop();
                     this.draw();
                   },
-                  watch: () => void this.play("Hunt", async () => this.hunter.verdict ?? {}),
+                  watch: () => void panel.show("Hunt", async () => this.hunter.verdict ?? {}),
                 })
               : nothing
           }
         </section>
-        <section
-          class="exercise-stage ${this.playing ? "playing" : ""}"
-          aria-label="The run"
-          aria-busy=${this.playing && !this.shownRun ? "true" : "false"}
-        >
-          <p class="soft" ?hidden=${this.playing !== ""}>
-            Choose “Watch” next to a check to see your nodes run.
-          </p>
-          ${this.playing ? this.drawCaption() : nothing}
-          ${
-            IS_SINGLE_FILE
-              ? html`<div class="exercise-scene" ?hidden=${this.playing === ""}></div>`
-              : html`<iframe title="The run of your nodes" ?hidden=${this.playing === ""}></iframe>`
-          }
-          ${this.playing ? this.drawRunActions() : nothing}
-        </section>
+        ${panel.draw()}
       </main>`,
       this.host,
     );
   }
-}
-
-/**
- * Opens a scene, which plays a run without the panels of the run's page.
- * @param {HTMLElement} place
- * @returns {Promise<import("./stage.js").RunHost>}
- */
-async function openScene(place) {
-  const scene = new Scene(place);
-  return {
-    load: async (scenario) => {
-      const problem = await scene.open(scenario);
-      if (problem || !scene.player) throw new Error(problem);
-      return scene.player;
-    },
-  };
 }
 
 const read = (/** @type {string} */ path) => fetchText(`exercises/${path}`);

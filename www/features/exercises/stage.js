@@ -4,8 +4,10 @@ import { once } from "../../lib/once.js";
 import { loadAdvice } from "../../lib/single-file.js";
 import { programsOf } from "../../protocols/custom/options.js";
 import { trustCode } from "../../protocols/custom/trust.js";
+import { momentAddress } from "../../run/links/address.js";
 import { routeHash } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
+import { Scene } from "../../run/scene.js";
 
 /** How often the marked lines are updated, in milliseconds. */
 const UPDATE_MS = 150;
@@ -14,6 +16,8 @@ const UPDATE_MS = 150;
  */
 const BEFORE_MS = 5;
 const AFTER_MS = 50;
+/** A preview stands this long after the first entry, while a request is on its way, in virtual milliseconds. */
+const PREVIEW_MS = 2;
 /** The intended playing time, in real milliseconds. Pauses for headlines add to it. */
 const PLAYS_MS = 15_000;
 /** In a faster run, messages cross the stage too quickly to be seen. */
@@ -28,7 +32,7 @@ const START_MS = 60_000;
 
 export class Stage {
   /**
-   * @param {() => Promise<RunHost>} open called when a run is played for the first time
+   * @param {() => Promise<RunHost>} open called when a run is shown for the first time
    * @param {(lines: number[], scenario: Scenario) => void} onLines called with the lines of the learner's code that ran
    *   last, and with the current run
    */
@@ -39,6 +43,8 @@ export class Stage {
     this.player = null;
     /** The page around the player, if there is one. @type {RunPage | undefined} */
     this.page = undefined;
+    /** Runs load one at a time, so that a slow one cannot replace a later one. @type {Promise<unknown>} */
+    this.loading = Promise.resolve();
     setInterval(() => {
       if (!this.player?.sim || this.player.sim.position === this.position) return;
       this.position = this.player.sim.position;
@@ -61,20 +67,39 @@ export class Stage {
    * @param {number} [at_ms] when it fails
    */
   async play(scenario, at_ms = Infinity) {
-    trustCode(scenario);
     const until_ms = Math.min(scenario.until_ms, at_ms + AFTER_MS);
     // Built-in clients send requests from the start, whatever the script says.
     const skipsStart = at_ms < Infinity && scenario.script.length > 0 && !scenario.clients?.count;
     const first = skipsStart ? Math.min(at_ms, ...scenario.script.map((entry) => entry.at_ms)) : 0;
+    const player = await this.load({ ...scenario, until_ms }, first);
+    player.seek(Math.max(0, first - BEFORE_MS));
+    player.play();
+  }
+
+  /** Shows a run paused, just after its first request or fault. It marks no lines yet. @param {CodeScenario} scenario */
+  async preview(scenario) {
+    const first = scenario.script[0]?.at_ms ?? 0;
+    const player = await this.load(scenario, first);
+    player.pause();
+    player.seek(first + PREVIEW_MS);
+    this.position = player.position;
+  }
+
+  /** @param {CodeScenario} scenario @param {number} from_ms where playback will begin */
+  async load(scenario, from_ms) {
     const host = await this.open();
-    const player = await host.load({ ...scenario, until_ms });
+    const loaded = this.loading.then(() => {
+      trustCode(scenario);
+      return host.load(scenario);
+    });
+    this.loading = loaded.catch(() => {});
+    const player = await loaded;
     this.player = player;
     this.page = host.page;
     this.position = -1;
-    player.lookAhead(until_ms);
-    player.seek(Math.max(0, first - BEFORE_MS));
-    player.setSpeed(Math.min((until_ms - first) / PLAYS_MS, SPEED_MAX));
-    player.play();
+    player.lookAhead(scenario.until_ms);
+    player.setSpeed(Math.min((scenario.until_ms - from_ms) / PLAYS_MS, SPEED_MAX));
+    return player;
   }
 }
 
@@ -108,20 +133,30 @@ export async function openPage(frame) {
   const copyTheme = () => (inner.documentElement.dataset.theme = root.dataset.theme);
   new MutationObserver(copyTheme).observe(root, { attributeFilter: ["data-theme"] });
   copyTheme();
-  // The panels are below the visible part of the frame, so a click on a tab scrolls to them.
-  const view = frame.contentWindow;
-  inner.getElementById("tabs")?.addEventListener("click", () => {
-    void synod.page; // this getter draws the chosen panel at once
-    view.scrollTo(0, view.innerHeight / 2);
-  });
-  synod.page.show("ring"); // there is room for one picture
+  const { page } = synod;
+  // The frame is too small for the panels that the user keeps open elsewhere.
+  page.state.set({ panels: "" });
+  // The frame has no way back from another page.
+  page.openHistory = async () => void (location.hash = await momentAddress(page.player, "histories"));
   return {
-    page: synod.page,
+    page,
     load: async (scenario) => {
       trustCode(scenario, frame);
-      view.scrollTo(0, 0);
+      inner.querySelector(".run-page")?.scrollTo(0, 0);
       await synod.load(scenario);
       return synod.player;
+    },
+  };
+}
+
+/** Opens a scene, which plays a run without the panels of the run's page. @param {HTMLElement} place @returns {Promise<RunHost>} */
+export async function openScene(place) {
+  const scene = new Scene(place);
+  return {
+    load: async (scenario) => {
+      const problem = await scene.open(scenario);
+      if (problem || !scene.player) throw new Error(problem);
+      return scene.player;
     },
   };
 }

@@ -1,8 +1,12 @@
-// The card of one counterexample: the progress of shrinking, and then the explanation.
+// The card of one counterexample: the progress of shrinking, and then its picture and explanation.
 
 import { html, nothing, saveFile } from "../../lib/dom.js";
 import { capital, counted, inMs } from "../../lib/format.js";
+import { loadProtocol, viewOf } from "../../run/views.js";
+import { protocolInfo } from "../../wasm/simulator.js";
+import { explanationOf } from "./explanation.js";
 import { drawNoReturn } from "./no-return-chart.js";
+import { ViolationScene } from "./violation-scene.js";
 import { STRATEGIES, breachName, number, paragraph } from "./words.js";
 
 /** A list with more steps than this scrolls. */
@@ -18,6 +22,8 @@ export class Counterexample {
   shrunk = null;
   /** @type {import("./explanation.js").Explanation | null} */
   explanation = null;
+  /** @type {ViolationScene | null} */
+  scene = null;
   /** @type {import("../../run/fates.js").NoReturn | null} */
   noReturn = null;
   /** The link that opens the run at the point of no return. */
@@ -28,6 +34,21 @@ export class Counterexample {
   constructor(found) {
     this.found = found;
     this.progress = { entries: found.scenario.script?.length ?? 0, tried: 0, again: false };
+  }
+
+  /**
+   * Explains the shrunk run, and opens it in a scene.
+   * @param {string} protocol
+   * @param {string | null} left the label of the rule that is left out
+   */
+  async explain(protocol, left) {
+    const { found, shrunk } = this;
+    if (!shrunk) return;
+    await loadProtocol(shrunk.scenario.protocol ?? protocol);
+    this.explanation = await explanationOf(found, shrunk, left, viewOf(protocolInfo(protocol)));
+    const scene = new ViolationScene();
+    await scene.show(this.explanation.scenario, found.breach === "silence");
+    this.scene = scene;
   }
 
   /** @deprecated The former name of `explanation`, for scripts that use `window.synod.hunt`. */
@@ -43,7 +64,7 @@ export class Counterexample {
  * @param {{ shrink: (counterexample: Counterexample) => void, showNoReturn: (counterexample: Counterexample) => void }} callbacks
  */
 export function drawCounterexample(counterexample, k, left, callbacks) {
-  const { found, state, progress, errorText } = counterexample;
+  const { found, state, progress, errorText, explanation, scene } = counterexample;
   const { strategy, run, scenario } = found;
   const entries = (/** @type {number} */ count) => counted(count, "entry", "entries");
   const doing = progress.again ? "Looking for a shorter run" : "Shrinking the run";
@@ -61,33 +82,38 @@ export function drawCounterexample(counterexample, k, left, callbacks) {
     failed: nothing,
   }[state];
   return html`<section class="counterexample" aria-label=${`Counterexample ${k + 1}`}>
-    <h2><span class="broken">✕</span> ${capital(breachName(found.breach))}</h2>
-    ${status} ${errorText ? html`<p class="broken">${errorText}</p>` : nothing}
-    ${drawExplanation(counterexample, k === 0, left, () => callbacks.showNoReturn(counterexample))}
+    <header>
+      <h2><span class="broken">✕</span> ${capital(breachName(found.breach))}</h2>
+      ${explanation ? drawPlayLink(explanation.link, k === 0) : nothing}
+    </header>
+    ${status} ${errorText ? html`<p class="broken">${errorText}</p>` : nothing} ${scene?.host ?? nothing}
+    ${drawExplanation(counterexample, left, () => callbacks.showNoReturn(counterexample))}
   </section>`;
 }
+
+/** @param {string} link @param {boolean} isFirst the first counterexample has the page's dark button */
+const drawPlayLink = (link, isFirst) =>
+  html`<a class=${isFirst ? "button" : nothing} id=${isFirst ? "hunt-play" : nothing} href=${link}
+    >Play with all tools</a
+  >`;
 
 /**
  * The summary and the steps of a shrunk counterexample.
  * @param {Counterexample} counterexample
- * @param {boolean} isFirst the first counterexample has the page's dark button
  * @param {string | null} left
  * @param {() => void} showNoReturn
  */
-function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, isFirst, left, showNoReturn) {
+function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, left, showNoReturn) {
   if (!shrunk || !explanation) return nothing;
   const { scenario, minimal, tried } = shrunk;
   const { breach, strategy, run } = found;
-  const { steps, differences, said, link } = explanation;
+  const { steps, differences, said } = explanation;
   const of = { breach, said, left, minimal, strategy, run, nodes: scenario.nodes ?? 0 };
   const save = () =>
     saveFile(`${scenario.protocol}-counterexample.json`, JSON.stringify(explanation.scenario, null, 2));
   return html`<p class="paragraph">${paragraph({ ...of, steps: scenario.script?.length ?? 0 })}</p>
     ${differences.length > 0 ? html`<p class="differences">Settings that differ from the defaults: ${differences.join("; ")}.</p>` : nothing}
     <div class="hunt-bar">
-      <a class=${isFirst ? "button" : nothing} id=${isFirst ? "hunt-play" : nothing} href=${link}
-        >Play this run</a
-      >
       <button type="button" @click=${save}>Save as a file</button>
       <button type="button" ?disabled=${noReturn !== null && !noReturn.done} @click=${showNoReturn}>
         When was it unavoidable?

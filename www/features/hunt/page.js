@@ -12,7 +12,6 @@ import { drawForm } from "./form.js";
 import { headlineOf } from "./headline.js";
 import { Counterexample, drawCounterexample } from "./counterexample.js";
 import { readStored } from "../../run/counterexamples.js";
-import { explanationOf } from "./explanation.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { leftOut, loadProtocol, rulesOf, viewOf } from "../../run/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
@@ -160,6 +159,7 @@ export class HuntPage {
 
   start() {
     this.end();
+    for (const { scene } of this.counterexamples) scene?.close();
     this.counterexamples = [];
     this.caught = 0;
     this.errorText = "";
@@ -286,18 +286,11 @@ export class HuntPage {
     this.redraw();
   }
 
-  /** Loads the protocol's module and explains a counterexample. @param {Counterexample} counterexample */
+  /** @param {Counterexample} counterexample */
   async explain(counterexample) {
-    if (!counterexample.shrunk) return;
     try {
       const { protocol, left } = this.hunted;
-      await loadProtocol(counterexample.shrunk.scenario.protocol ?? protocol);
-      counterexample.explanation = await explanationOf(
-        counterexample.found,
-        counterexample.shrunk,
-        left,
-        viewOf(protocolInfo(protocol)),
-      );
+      await counterexample.explain(protocol, left);
     } catch (error) {
       counterexample.errorText = errorWords(error);
     }

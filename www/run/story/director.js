@@ -177,8 +177,8 @@ export class Director {
     if (shown < 0) {
       const words = this.narrator.tell();
       const named = namedIn(words.headline);
-      const nodes = words.broken ? (player.violationNow?.nodes ?? []).map((id) => `node ${id}`) : [];
-      return { ...words, mark: { outline: words.calm ? [] : named, wrong: nodes }, isStep: false };
+      const wrong = words.broken ? partsAtFault(player) : [];
+      return { ...words, mark: { outline: words.calm ? [] : named, wrong }, isStep: false };
     }
     const { headline, why, mark = {} } = steps[Math.min(shown, steps.length - 1)];
     const broken = (mark.wrong ?? []).length > 0 || player.isBroken;
@@ -192,6 +192,15 @@ export class Director {
   get recap() {
     return (this.rule < 0 ? this.lesson?.answer : this.lesson?.rules[this.rule].then) ?? "";
   }
+}
+
+/** The nodes of the first violation, or else the client that got the wrong response. @param {Player} player */
+function partsAtFault({ violationNow, simulation }) {
+  if (!violationNow) return [];
+  const { nodes, event } = violationNow;
+  if (nodes.length > 0) return nodes.map((id) => `node ${id}`);
+  const client = simulation.trace(event, event + 1)[0]?.client;
+  return typeof client === "number" ? [`client ${client}`] : [];
 }
 
 /** The parts that a headline names: "Nodes 1 and 2 beat client 0" gives "node 1", "node 2" and "client 0". @param {string} headline */

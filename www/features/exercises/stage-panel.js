@@ -1,0 +1,139 @@
+// The panel beside the editor. It chooses the run on the stage, and draws the run's caption and buttons.
+
+import { html } from "../../lib/dom.js";
+import { errorWords, notice } from "../../lib/notices.js";
+import { IS_SINGLE_FILE } from "../../lib/single-file.js";
+import { programsOf } from "../../protocols/custom/options.js";
+import { openSharing } from "../../run/panels/sharing.js";
+import { drawCaption, drawOutdatedCaption, drawPreviewCaption, drawRunActions } from "./drawing.js";
+import { scenarioOf } from "./format.js";
+import { Stage, openPage, openScene } from "./stage.js";
+
+export class StagePanel {
+  /** Counts the requests for a run. The stage shows only the last one. */
+  requests = 0;
+  /** The name of the check on the stage, or "Hunt"; "" until there is one. */
+  name = "";
+  /** Whether the page chose that check, and not the learner. */
+  isPreview = false;
+  /** The run itself, once the stage shows it. @type {Scenario | null} */
+  run = null;
+  /** The failure in that run. @type {Failure | undefined} */
+  failure = undefined;
+  /** Why the run cannot be shown, or "". */
+  errorText = "";
+
+  /** @param {import("./page.js").ExercisesPage} page */
+  constructor(page) {
+    this.page = page;
+    const find = (/** @type {string} */ selector) => page.host.querySelector(`.exercise-stage ${selector}`);
+    // The single file shows the run in the page itself. A frame would load the file again, and a page opened from disk
+    // cannot access its frames.
+    this.stage = new Stage(
+      () =>
+        IS_SINGLE_FILE
+          ? openScene(/** @type {HTMLElement} */ (find(".exercise-scene")))
+          : openPage(/** @type {HTMLIFrameElement} */ (find("iframe"))),
+      (lines, run) => page.editor?.markRan(this.isOfThisCode(run) ? lines : []),
+    );
+  }
+
+  /** The name of the run that the learner has chosen, or "". */
+  get watched() {
+    return this.isPreview ? "" : this.name;
+  }
+
+  /** Empties the stage. @param {string} [name] of the run that comes next */
+  clear(name = "", isPreview = false) {
+    Object.assign(this, { name, isPreview, run: null, failure: undefined, errorText: "" });
+    this.stage.pause();
+    return ++this.requests;
+  }
+
+  /** Whether the nodes of a run have the code that is in the editor. @param {Scenario} run */
+  isOfThisCode(run) {
+    const { exercise, language, work } = this.page;
+    const [options] = programsOf(run);
+    return options.language === language && options.code === work.code + exercise?.library[language];
+  }
+
+  /** Fills an empty stage with a paused run. It prefers a check in which several nodes run the learner's code. */
+  async preview() {
+    const { exercise, language, work } = this.page;
+    if (!exercise || this.name) return;
+    const check =
+      exercise.checks.find(({ scenario }) => scenario.nodes > 1 && !scenario.parts) ?? exercise.checks[0];
+    const scenario = scenarioOf(exercise, check, language, work.code);
+    await this.show(check.name, async () => ({ scenario }), true);
+  }
+
+  /** Plays the smallest run in which this code fails a check, or the check's own run. @param {string} name */
+  async watch(name) {
+    const { page } = this;
+    const { exercise } = page;
+    const check = exercise?.checks.find((each) => each.name === name);
+    if (!exercise || !check) return;
+    await this.show(name, async () => {
+      const verdict = await page.grader.smallest(name);
+      // The learner may have typed while the run was being shrunk.
+      if (verdict?.scenario && this.isOfThisCode(verdict.scenario)) return verdict;
+      return { scenario: scenarioOf(exercise, check, page.language, page.work.code) };
+    });
+  }
+
+  /**
+   * Puts the run that `find` returns on the stage. It plays, unless it is a preview.
+   * @param {string} name the name of the run's check
+   * @param {() => Promise<Partial<Verdict>>} find
+   */
+  async show(name, find, isPreview = false) {
+    const { page, stage } = this;
+    const request = this.clear(name, isPreview);
+    page.draw();
+    if (!isPreview) page.host.querySelector(".exercise-stage")?.scrollIntoView({ block: "nearest" });
+    try {
+      const [{ scenario, failure }] = await Promise.all([find(), stage.open()]);
+      if (request !== this.requests || !scenario) return;
+      await (isPreview ? stage.preview(scenario) : stage.play(scenario, failure?.at_ms));
+      if (request !== this.requests) return stage.pause();
+      Object.assign(this, { run: scenario, failure });
+    } catch (error) {
+      if (request !== this.requests) return;
+      this.errorText = `The run cannot be shown. ${errorWords(error)}`;
+      if (!isPreview) notice(this.errorText, { bad: true });
+    }
+    page.draw();
+  }
+
+  drawCaption() {
+    const { name, run, page } = this;
+    if (!run) return html`<p><strong>${name}</strong> ${this.errorText || "Preparing the run…"}</p>`;
+    if (this.isOfThisCode(run))
+      return this.isPreview ? drawPreviewCaption(name) : drawCaption(name, run, this.failure);
+    const isCheck = page.exercise?.checks.some((check) => check.name === name);
+    return drawOutdatedCaption(name, isCheck ? () => void this.watch(name) : null);
+  }
+
+  draw() {
+    const { stage, run } = this;
+    const { page } = stage;
+    return html`<section
+      class="exercise-stage ${run ? "" : "empty"}"
+      aria-label="The run"
+      aria-busy=${!run && !this.errorText}
+    >
+      ${this.drawCaption()}
+      <div class="exercise-frame">
+        ${
+          IS_SINGLE_FILE
+            ? html`<div class="exercise-scene"></div>`
+            : html`<iframe title="The run of your nodes"></iframe>`
+        }
+      </div>
+      ${drawRunActions({
+        share: page && (() => void openSharing(page)),
+        enlarge: async () => void (location.hash = await stage.address()),
+      })}
+    </section>`;
+  }
+}

@@ -1,0 +1,55 @@
+// Shows a counterexample in the protocol's picture, at the moment of its violation.
+
+import { duration } from "../../lib/format.js";
+import { LONG_WAIT_MS } from "../../run/clients.js";
+import { Scene } from "../../run/scene.js";
+
+/** The playing time of a whole counterexample, in real milliseconds. */
+const PLAYS_MS = 15_000;
+
+export class ViolationScene extends Scene {
+  /** The note on a client that gets no response, or "". */
+  waitNote = "";
+
+  constructor() {
+    super(document.createElement("div"), { moves: true, quiet: true });
+  }
+
+  /**
+   * Opens a run at its first violation, or else at its end. Throws if that fails.
+   * @param {Scenario} scenario
+   * @param {boolean} isSilent whether the violation is a missing response
+   */
+  async show(scenario, isSilent) {
+    const until_ms = Number(scenario.until_ms);
+    const problem = await this.open(scenario, { ahead_ms: until_ms });
+    const { player } = this;
+    if (problem || !player) throw new Error(problem);
+    if (isSilent) this.callbacks.followed = () => this.markWaiting(player);
+    player.narrates = true;
+    player.setSpeed(until_ms / PLAYS_MS);
+    this.restart = () => {
+      player.seek(0);
+      player.play();
+    };
+    const [first] = player.violations;
+    if (first) player.seekEvent(first.event);
+    else player.seek(until_ms);
+  }
+
+  /** Marks the client whose request has had no response for a long time. @param {Player} player */
+  markWaiting({ longestWait: { client, ms } }) {
+    const note = ms >= LONG_WAIT_MS ? `No response for ${duration(ms)}` : "";
+    if (note === this.waitNote) return;
+    this.waitNote = note;
+    const part = `client ${client}`;
+    this.state.set(note ? { notes: { [part]: note }, wrong: [part] } : { notes: {}, wrong: [] });
+  }
+
+  /** Frees the run's memory. */
+  close() {
+    const { player } = this;
+    if (!player?.dead) player?.sim?.free();
+    this.player = null;
+  }
+}
