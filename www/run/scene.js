@@ -37,7 +37,10 @@ const SPEED_MAX = 1;
  * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
  * @property {boolean} [quiet] whether Next is a plain button, because the page has another dark one
  * @property {boolean} [endless] whether playback continues past the scenario's end
+ * @property {(realNow: number) => void} [tick] advances playback in place of the director
  * @property {() => void} [followed] called after each frame
+ * @property {() => void} [drawn] called after the picture was drawn
+ * @property {() => unknown} [bar] returns a replacement for the playback controls
  * @property {() => void} [acted] called after an action was applied to the cluster
  * @property {() => unknown} [more] returns more content for the row of playback controls
  */
@@ -178,7 +181,8 @@ export class Scene {
     const { player, director } = this;
     if (!player || !director || !this.isSeen) return;
     const played = player.playing;
-    director.tick(realNow);
+    if (this.callbacks.tick) this.callbacks.tick(realNow);
+    else director.tick(realNow);
     if (player.dead) return;
     if (this.callbacks.endless && played && !player.playing) player.play();
     player.judge(realNow);
@@ -189,7 +193,7 @@ export class Scene {
     if (player.playing ? isDue : player.version !== this.writtenVersion) {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
       this.drawStory(director);
-      render(this.drawBar(director), this.bar);
+      render(this.callbacks.bar?.() ?? this.drawBar(director), this.bar);
     }
     const { picture, notes, wrong, presents } = this.state.now;
     const { mark, isStep } = this.story;
@@ -202,6 +206,7 @@ export class Scene {
       picture: picture || director.picture,
       presents,
     });
+    this.callbacks.drawn?.();
     if (player.playing || this.stage.isMoving) this.redraw();
   };
 
