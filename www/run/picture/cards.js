@@ -24,7 +24,7 @@ export const HEAD_TALL = 46;
 /** A narrower card has its role below its name. */
 const WIDE = 170;
 /** A narrower card has only the node's number. */
-const NAMED = 66;
+export const NAMED = 66;
 export const CLIENT_SIZE = { width: 92, height: 30 };
 /** More clients than this are small squares. */
 const CLIENTS_NAMED_MAX = 6;
