@@ -1,11 +1,16 @@
 // What the views read of an event's `fact`, by the name of the fact. An event has one of them. The schemas do not
 // cover these enums; tests/js/views.test.js checks the names against `describe`.
 
-import type { PaxosBallot, RequestId, SequenceChange, StoredItem } from "../../pkg/types";
+import type { KvContext, PaxosBallot, RequestId, SequenceChange, StoredItem } from "../../pkg/types";
 
 export type KvFacts = {
-  wrote: { version: StoredItem["versions"][number]; dot: string; item: StoredItem };
-  took: { item: StoredItem; sent: StoredItem };
+  wrote: {
+    version: StoredItem["versions"][number];
+    dot: string;
+    context: KvContext | null;
+    item: StoredItem;
+  };
+  took: { from: number; way: string; item: StoredItem; sent: StoredItem };
   conflict: { item: StoredItem };
   overtaken: { key: string; lost: string; winner: string };
   acknowledged: { request: RequestId; key: string; write: string; copies: number };

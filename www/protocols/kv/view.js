@@ -1,11 +1,13 @@
-// The versioned key-value store as the page sees it: data in, data out. Only `diagram` draws.
+// The versioned key-value store as the page sees it: its pictures, words and requests.
 
-import { cluster } from "../default/picture.js";
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { claims, kvOptions } from "./counts.js";
 import { drawKv } from "./diagram.js";
 import { clockWords, fullName, valueWords } from "./events.js";
 import { kvHeadline } from "./headline.js";
+import { label } from "./labels.js";
+import { replicas } from "./replicas-picture.js";
+import { vectors } from "./vectors-picture.js";
 import { COMPARE } from "../common/parts.js";
 import { factsOf, nodeLook, pausedWords, said } from "../common/words.js";
 
@@ -39,7 +41,8 @@ export const kv = {
   facts,
   question: ({ glance }) =>
     glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
-  pictures: { cluster },
+  pictures: { replicas, vectors },
+  label,
   diagramTitle: "Store",
   face: "both",
   diagram: drawKv,

@@ -1,0 +1,102 @@
+// The quorums of the shown key: which nodes have confirmed its write, and which have answered its read.
+
+import { latest } from "./history.js";
+import { isReplaced } from "./scene.js";
+
+/** @typedef {import("./history.js").Call} Call */
+/** @typedef {import("./history.js").Write} Write */
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {{ nodes: number[], coordinator: number, state: "waiting" | "done" | "failed", write?: Write }} Quorum */
+
+/** How far back the responses to a call are searched, in events. */
+const SEARCH_MAX = 2000;
+/** How many busy nodes are asked for their calls. */
+const COORDINATORS_MAX = 8;
+const RESPONSE = / <- n(\d+) (Stored|Fetched) call=(\d+)/;
+
+/** @type {WeakMap<Call, number[]>} */
+const known = new WeakMap();
+
+/** The nodes that had responded when a call ended. Only the trace has them. @param {Moment} moment @param {Call} call */
+function respondersOf({ trace }, { end, began, kind, responses }) {
+  const coordinator = Number(end.node);
+  if (responses === 1) return [coordinator];
+  const arrivals = trace(Math.max(began, end.id - SEARCH_MAX), end.id)
+    .filter((event) => event.kind === "deliver" && event.node === coordinator)
+    .map(({ line }) => RESPONSE.exec(line) ?? [])
+    .filter(([, , name]) => name === (kind === "write" ? "Stored" : "Fetched"));
+  const own = arrivals.filter(([, , , number]) => number === arrivals.at(-1)?.[3]);
+  return [...new Set([coordinator, ...own.map(([, from]) => Number(from))])];
+}
+
+/** @param {Moment} moment @param {Call} call @returns {Quorum} */
+function quorumOf(moment, call) {
+  const nodes = known.get(call) ?? respondersOf(moment, call);
+  known.set(call, nodes);
+  return {
+    nodes,
+    coordinator: Number(call.end.node),
+    state: call.failed ? "failed" : "done",
+    write: call.write,
+  };
+}
+
+/** The calls for the key that still wait for responses, oldest first. @param {Scene} scene */
+function waitingCalls({ moment, history, key }) {
+  const busy = moment.nodes.filter(({ status, glance }) => status !== "crashed" && glance.calls > 0);
+  return busy.slice(0, COORDINATORS_MAX).flatMap(({ id }) =>
+    moment
+      .detail(id)
+      .view.calls.filter((call) => call.key === key && !call.done)
+      .map(({ client, kind, heard }) => {
+        const [request] = latest(history.requests.get(client) ?? [], moment.position, 1);
+        /** @type {Quorum} */
+        const quorum = { nodes: heard, coordinator: id, state: "waiting", write: request?.write };
+        return { kind, began: request?.event ?? 0, quorum: () => quorum };
+      }),
+  );
+}
+
+/** The latest write that was confirmed before an event. @param {Call[]} calls @param {number} event */
+const confirmedBefore = (calls, event) =>
+  calls.findLast((call) => call.kind === "write" && !call.failed && call.event < event);
+
+/** The quorum of the write before, if it is concurrent and stands apart from this one. @param {Scene} scene @param {Quorum} quorum */
+function rivalOf(scene, { write, nodes }) {
+  const call = scene.calls.findLast((each) => each.write && each.write !== write && !each.failed);
+  if (!call?.write || isReplaced(scene, call.write.id)) return undefined;
+  const rival = quorumOf(scene.moment, call);
+  const isApart =
+    Math.max(...rival.nodes) < Math.min(...nodes) || Math.min(...rival.nodes) > Math.max(...nodes);
+  return isApart ? rival : undefined;
+}
+
+/**
+ * The quorum of the latest request. A read comes with the quorum of the write that it has to find.
+ * @param {Scene} scene
+ * @returns {{ write?: Quorum, read?: Quorum, rival?: Quorum }}
+ */
+export function quorumsOf(scene) {
+  const { moment, calls } = scene;
+  const ended = calls.map((call) => ({ ...call, quorum: () => quorumOf(moment, call) }));
+  const last = [...ended, ...waitingCalls(scene)].sort((a, b) => a.began - b.began).at(-1);
+  if (!last) return {};
+  if (last.kind === "write") return { write: last.quorum(), rival: rivalOf(scene, last.quorum()) };
+  const write = confirmedBefore(calls, last.began);
+  return { read: last.quorum(), write: write && quorumOf(moment, write) };
+}
+
+/** The latest write that was confirmed before a read began, if the read has missed it. @param {Scene} scene @param {Call} read @param {string} key */
+export function missedBy({ history, options }, read, key) {
+  const { calls = [], writes = [] } = history.keys.get(key) ?? {};
+  const write = confirmedBefore(calls, read.began)?.write;
+  if (!write) return undefined;
+  const found = (read.found?.versions ?? []).flatMap(({ id }) => history.writes.get(id) ?? []);
+  if (write.value === null)
+    return found.some((each) => each.value !== null && history.descends(write.id, each)) ? write : undefined;
+  const later = latest(writes, read.event, writes.length).slice(write.number);
+  const isSeen =
+    later.some((each) => each.value === null || (options.resolver === "lww" && found.includes(each))) ||
+    found.some(({ id }) => history.descends(id, write));
+  return isSeen ? undefined : write;
+}

@@ -1,0 +1,174 @@
+// The picture "Replicas": clients above, nodes with their versions below, and the quorums as bands.
+
+import { counted, nodesListed } from "../../lib/format.js";
+import { BAND_LABEL, BAND_PAD, drawBand } from "../../run/picture/bands.js";
+import { NAMED, drawCard } from "../../run/picture/cards.js";
+import { boundsOf, clamp, grown } from "../../run/picture/geometry.js";
+import { fitText } from "../../run/picture/measure.js";
+import { drawClients } from "./client-row.js";
+import { quoted } from "./events.js";
+import { keysPainter, showsKeys, writtenKeys } from "./key-cards.js";
+import { chooseNodes, drawOthers, heightOfOthers, seatNodes, standingOf } from "./node-row.js";
+import { quorumsOf } from "./quorums.js";
+import { READ_COLOUR, colourOfWrite, isReplaced, sceneOf } from "./scene.js";
+import { drawVersions } from "./version-cards.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./quorums.js").Quorum} Quorum */
+/** @typedef {ReturnType<typeof quorumsOf>} Quorums */
+/** @typedef {import("../../run/picture/cards.js").CardLook} CardLook */
+
+const CAPTION = 20;
+/** How long a card says how its versions arrived, in virtual milliseconds. */
+const ARRIVAL_MS = 120;
+
+/** @type {Picture<KvView>} */
+export const replicas = { title: "Replicas", draw };
+
+/** @param {Drawing} drawing @param {Moment<KvView>} moment */
+function draw(drawing, moment) {
+  const scene = sceneOf(moment);
+  const { area } = drawing;
+  const hasKeys = showsKeys(scene);
+  const quorums = hasKeys || moment.mark.focus?.quorums === false ? {} : quorumsOf(scene);
+  const members = [...(quorums.write?.nodes ?? []), ...(quorums.read?.nodes ?? [])];
+  const { ids, others } = chooseNodes(
+    scene,
+    area.width,
+    hasKeys ? moment.nodes.map(({ id }) => id) : members,
+  );
+  const rows = rowsIn(area, hasKeys, heightOfOthers(others.length, area.width));
+  drawing.colourOfEpoch = () => "soft";
+  drawClients(drawing, scene, rows.clients);
+  const drawKeys = hasKeys ? keysPainter(drawing, scene, ids) : null;
+  for (const { node, box } of seatNodes(drawing, moment, ids, rows.nodes, rows.between * 0.8)) {
+    const look = hasKeys ? keysLook(moment, node) : lookOf(scene, quorums, node);
+    const drawBody = (/** @type {Box} */ body) => {
+      const room = { ...grown(body, box.width < 170 ? 6 : 0, 0), y: body.y - 2 };
+      if (drawKeys) drawKeys(node.id, room);
+      else drawVersions(drawing, scene, node.id, room);
+    };
+    drawCard(drawing, node, box, look, box.width >= NAMED ? drawBody : undefined);
+    // Messages meet a card at its upper edge, so that their arcs stay above the row.
+    drawing.ports.set(`node ${node.id}`, {
+      x: box.x + box.width * 0.36 - 12,
+      y: box.y,
+      width: 24,
+      height: 12,
+    });
+  }
+  drawOthers(drawing, moment, others, rows.others);
+  if (quorums.rival) drawQuorum(drawing, scene, quorums.rival, "write", ids);
+  if (quorums.write) drawQuorum(drawing, scene, quorums.write, "write", ids);
+  if (quorums.read) drawQuorum(drawing, scene, quorums.read, "read", ids);
+  const at = { x: area.x, y: area.y + area.height - CAPTION / 2 + 2 };
+  const room = drawing.key.length > 0 && !drawing.isNarrow ? area.width - 260 : area.width;
+  drawing.part(
+    "caption",
+    drawing.text(captionOf(scene, quorums, hasKeys), at, { size: 15, bold: true, room }),
+  );
+}
+
+/** Divides the picture's height. @param {Box} area @param {boolean} hasKeys @param {number} others the height of the small boxes */
+function rowsIn(area, hasKeys, others) {
+  const clients = hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 60;
+  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL + 2) + (others && others + 4) + CAPTION;
+  const rest = area.height - clients - below;
+  const height = clamp(rest * (hasKeys ? 0.72 : 0.6), Math.min(rest - 40, 122), hasKeys ? 320 : 184);
+  const bottom = area.y + area.height;
+  const row = grown(area, area.width < 520 ? 0 : -4, 0);
+  return {
+    clients: { ...area, height: clients },
+    between: rest - height,
+    nodes: { ...row, y: bottom - below - height, height },
+    others: { ...area, y: bottom - CAPTION - others - 2, height: others },
+  };
+}
+
+/** @param {Moment} moment @param {NodeSummary} node @returns {CardLook} */
+function keysLook(moment, node) {
+  const standing = standingOf(moment, node);
+  return {
+    role: [...standing, counted(node.glance.keys, "key")],
+    colour: "ink",
+    active: standing.length > 0,
+  };
+}
+
+/** Says what a node is for the shown key. The rarest role wins. @param {Scene} scene @param {Quorums} quorums @param {NodeSummary} node @returns {CardLook} */
+function lookOf(scene, { write, read }, node) {
+  const { id } = node;
+  const { owed = [], versions = [] } = scene.keptBy(id) ?? {};
+  const strong = (/** @type {string[]} */ role, colour = "ink") => ({ role, colour, active: true });
+  const standing = standingOf(scene.moment, node);
+  const arrival = arrivalAt(scene, id);
+  const colour = colourOfWrite(scene.history.writes.get(versions.at(-1)?.id ?? ""));
+  if (standing.length > 0) return strong(standing);
+  if (owed.length > 0)
+    return strong([`Holds a hint for ${nodesListed(owed)}`, `Hint for ${nodesListed(owed)}`, "Hint"], colour);
+  if (arrival) return strong(arrival, arrival.includes("Repaired") ? READ_COLOUR : colour);
+  if (write?.nodes.includes(id) && read?.nodes.includes(id)) return strong(["In both quorums", "In both"]);
+  if (versions.length > 0 && versions.every((version) => isReplaced(scene, version.id)))
+    return { role: ["Outdated", "Old"] };
+  if ((read ?? write)?.coordinator === id) return { role: "Coordinator" };
+  if (versions.length > 1) return { role: [`${versions.length} siblings`] };
+  if (scene.replicas.length === 0) return {};
+  return { role: scene.replicas.includes(id) ? "Replica" : ["Not a replica", "No replica"] };
+}
+
+/** Says how a node has just got its versions, unless a write brought them. @param {Scene} scene @param {number} id */
+function arrivalAt({ changes, moment, writes, calls }, id) {
+  const change = changes.findLast(({ node }) => node === id);
+  const since = Math.max(writes.at(-1)?.event ?? 0, calls.at(-1)?.began ?? 0);
+  if (!change || moment.now - change.at > ARRIVAL_MS || change.event < since) return undefined;
+  const repaired = ["Repaired by a read", "Repaired"];
+  return {
+    read: repaired,
+    repair: repaired,
+    handoff: [`Handoff from node ${change.from}`, "Handoff"],
+    sync: [`Synced with node ${change.from}`, "Synced"],
+  }[change.way];
+}
+
+/** The label of a band, longest first. @param {Quorum} quorum @param {"read" | "write"} kind @param {number} needed */
+function labelsOf({ nodes, state, write }, kind, needed) {
+  const [name, letter] = kind === "write" ? ["Write", "W"] : ["Read", "R"];
+  const count = `${nodes.length} of ${needed}`;
+  if (state === "failed") return [`${name} failed: ${count} responses`, `${name} failed: ${count}`, "Failed"];
+  if (nodes.length < needed) return [`${name} quorum: ${count} responses`, `${name}: ${count}`, count];
+  const size = `${letter} = ${needed}`;
+  const full = kind === "write" && write ? [`Write quorum for ${quoted(write.value)}: ${size}`] : [];
+  return [...full, `${name} quorum: ${size}`, `${name}: ${size}`, size];
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {Quorum} quorum @param {"read" | "write"} kind @param {number[]} ids the nodes with cards */
+function drawQuorum(drawing, { options }, quorum, kind, ids) {
+  const isWrite = kind === "write";
+  const needed = isWrite ? options.w : options.r;
+  const isShort = quorum.state !== "waiting" && quorum.nodes.length < needed;
+  const colour = isShort ? "bad" : isWrite ? colourOfWrite(quorum.write) : READ_COLOUR;
+  const nodes = quorum.nodes.filter((id) => ids.includes(id));
+  for (const id of quorum.nodes) if (!nodes.includes(id)) drawBand(drawing, { nodes: [id], colour, pad: 4 });
+  if (nodes.length === 0) return;
+  const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
+  const pad = cards[0].width < 100 ? 2 : cards[0].width < 170 ? 6 : BAND_PAD;
+  const room = boundsOf(cards).width + 2 * pad - 24;
+  // The read's label is on the side of the messages, so it stays short.
+  const label = fitText(labelsOf(quorum, kind, needed), isWrite ? room : Math.min(room, 210), 15, true);
+  const [side, align] = isWrite
+    ? /** @type {const} */ (["bottom", "start"])
+    : /** @type {const} */ (["top", "end"]);
+  drawBand(drawing, { nodes, colour, label, side, align, pad, name: `${kind} quorum` });
+}
+
+/** Names the key and the sizes of its quorums, longest first. @param {Scene} scene @param {Quorums} quorums @param {boolean} hasKeys */
+function captionOf(scene, { write, read }, hasKeys) {
+  const { n, r, w } = scene.options;
+  if (hasKeys) return [`${counted(writtenKeys(scene).length, "key")}, each on N = ${counted(n, "node")}`];
+  const key = scene.key ? `Key “${scene.key}”` : "No key yet";
+  const sizes = `N = ${n}, W = ${w}, R = ${r}`;
+  const short = [`${key} · ${sizes}`, key];
+  if (!write || !read) return [`${key} · N = ${counted(n, "replica")}, W = ${w}, R = ${r}`, ...short];
+  const sum = `R + W ${r + w > n ? ">" : "≤"} N`;
+  return [`${key} · ${sizes} · ${sum}${scene.options.sloppy ? ", but sloppy" : ""}`, ...short];
+}
