@@ -1,17 +1,19 @@
 // Single-decree Paxos as a table: a row for each ballot, a column for each node.
 
-import { capital, listed, shortened } from "../../lib/format.js";
-import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
+import { capital, counted, listed, shortened } from "../../lib/format.js";
+import { drawCard } from "../../run/picture/cards.js";
 import { boundsOf, boxAround, centreOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { ballotColour, fullName, historyOf, promisersOf } from "./history.js";
+import { drawClients } from "./clients.js";
+import { historyOf, promisersOf } from "./history.js";
+import { ballotColour, fullName } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Round} Round */
 
 const HEAD = 46;
-const ROW = { min: 62, max: 104 };
+const ROW = { min: 62, max: 170 };
 
 /** @type {Picture<PaxosView>} */
 export const ballots = {
@@ -20,7 +22,7 @@ export const ballots = {
   draw(drawing, moment) {
     const history = historyOf(moment);
     const { area, isNarrow } = drawing;
-    const left = isNarrow ? 0 : drawing.width > 1000 ? 250 : 190;
+    const left = isNarrow ? 0 : drawing.width > 1000 ? 290 : 210;
     const head = {
       x: area.x + left,
       y: area.y + (isNarrow ? 34 : 0),
@@ -30,12 +32,12 @@ export const ballots = {
     const seats = lineLayout(
       drawing,
       moment,
-      { width: 168, height: HEAD },
+      { width: 220, height: HEAD },
       { area: head, gap: isNarrow ? 3 : 12, wallGap: 16 },
     );
     for (const [id, box] of seats)
       drawCard(drawing, moment.nodes[id], box, {
-        role: id < history.acceptors ? "Acceptor" : ["No acceptor", "No vote"],
+        role: id < history.acceptors ? "Acceptor" : history.proposers.has(id) ? "Proposer" : "Learner",
       });
     const top = head.y + HEAD + 8;
     const table = drawing.take({ ...area, y: top, height: area.y + area.height - top });
@@ -64,7 +66,11 @@ export const ballots = {
       drawing.text("No ballot has begun", centreOf(table), { size: 17, colour: "soft", align: "middle" });
     drawForcing(drawing, rounds);
     drawing.wantsMessages = false;
-    drawClientsInCorners(drawing, moment);
+    drawClients(drawing, moment, {
+      ...area,
+      width: isNarrow ? area.width : left - 10,
+      height: isNarrow ? 30 : HEAD,
+    });
   },
 };
 
@@ -81,11 +87,10 @@ function drawTitle(drawing, history, { ballot, proposals, tallies, refused }, bo
   const values = (/** @type {{ value: string }[]} */ all) =>
     listed(all.map(({ value }) => shortened(value, 10)));
   const chosen = tallies.filter((tally) => history.chosen.includes(tally));
-  let words =
-    proposals.length === 0
-      ? "Asks for promises"
-      : `${proposals[0].bound ? "Adopts" : "Proposes"} ${values(proposals)}`;
-  if (refused.length > 0) words = proposals.length === 0 ? "Overtaken" : `${words}, overtaken`;
+  const votes = counted(Math.max(0, ...tallies.map(({ nodes }) => nodes.length)), "vote");
+  let words = "Asks for promises";
+  if (proposals.length > 0) words = `${proposals[0].bound ? "Adopts" : "Proposes"} ${values(proposals)}`;
+  if (refused.length > 0) words = tallies.length === 0 ? "Overtaken" : `Overtaken after ${votes}`;
   if (chosen.length > 0) words = `${values(chosen)} ${chosen.length > 1 ? "are" : "is"} chosen`;
   const size = box.width > 220 && !drawing.isNarrow ? 18 : 14;
   const y = drawing.isNarrow ? box.y + 16 : centreOf(box).y;
@@ -108,13 +113,16 @@ function drawCells(drawing, moment, history, round, seats, row) {
   const quorum =
     chosen.length > 0
       ? chosen.flatMap(({ nodes }) => nodes)
-      : round.proposals.length > 0
+      : round.proposals.length > 0 && refused.length === 0
         ? promisersOf(moment, round)
         : [];
   /** @type {Box[]} */
   const members = [];
   for (const [id, seat] of seats) {
-    const size = { width: Math.min(132, seat.width), height: Math.min(60, row.height - 14) };
+    const size = {
+      width: Math.min(190, seat.width),
+      height: Math.min(68, row.height - 14, Math.max(36, row.height - 32)),
+    };
     const box = drawing.part(
       `cell ${ballot} ${id}`,
       boxAround({ x: centreOf(seat).x, y: centreOf(row).y }, size),
@@ -122,8 +130,13 @@ function drawCells(drawing, moment, history, round, seats, row) {
     const value = listed(tallies.filter(({ nodes }) => nodes.includes(id)).map((tally) => tally.value));
     const font = size.width > 120 ? 16 : 13;
     if (value) drawing.cell(box, [`accepted ${value}`, value], { colour, size: font });
-    else if (refused.includes(id)) drawing.cell(box, ["refused", "no", ""], { look: "dashed", size: font });
-    else if (promised.includes(id)) drawing.cell(box, ["promised", ""], { colour, look: "open", size: font });
+    else if (refused.includes(id))
+      drawing.cell(box, [promised.includes(id) ? "promised, then refused" : "refused", "refused", "no", ""], {
+        look: "dashed",
+        size: Math.min(font, 15),
+      });
+    else if (promised.includes(id))
+      drawing.cell(box, ["promised", "yes", ""], { colour, look: "open", size: font });
     if (quorum.includes(id)) members.push(grown(box, Math.min(8, size.width / 12), 6));
   }
   if (members.length === 0) return;
@@ -144,17 +157,16 @@ function drawForcing(drawing, rounds) {
   const from = bound && drawing.parts.get(`cell ${bound[0]} ${bound[1]}`);
   const to = bound && drawing.parts.get(`cell ${rounds[k].ballot} ${bound[1]}`);
   if (!from || !to) return;
+  if (rounds[k - 1]?.ballot !== bound[0] || drawing.isNarrow || to.y - from.y - from.height < 26) return;
   drawOutline(drawing, from, "ink");
-  if (rounds[k - 1]?.ballot !== bound[0] || drawing.isNarrow) return;
   const x = from.x + 16;
   const [start, end] = [from.y + from.height + 4, to.y - 1];
   drawing.on("notes", () => {
     drawing.line({ x, y: start }, { x, y: end }, { stroke: "ink", width: 2.5, arrow: true });
-    if (end - start >= 14)
-      drawing.text(
-        [`forces ${value}`, ""],
-        { x: x + 10, y: (start + end) / 2 + 1 },
-        { bold: true, room: from.width - 20 },
-      );
+    drawing.text(
+      [`forces ${value}`, "forces it", ""],
+      { x: x + 10, y: (start + end) / 2 + 1 },
+      { bold: true, room: from.width - 20 },
+    );
   });
 }

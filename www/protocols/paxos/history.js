@@ -1,6 +1,6 @@
 // The ballots of a run, with what each acceptor did in them. They come from the trace, because a node can forget.
 
-import { colourOf } from "../../run/picture/drawing.js";
+import { fullName, orderOf, shortName } from "./names.js";
 
 /** The acceptors that accepted one value in one ballot. @typedef {{ ballot: string, value: string, nodes: number[] }} Tally */
 /**
@@ -11,21 +11,6 @@ import { colourOf } from "../../run/picture/drawing.js";
  * @property {Tally[]} tallies two if proposers share the ballot
  * @property {{ node: number, value: string, bound: [ballot: string, acceptor: number] | null }[]} proposals
  */
-
-/** A number that is ordered as ballots are. It is the core's epoch. @param {string} ballot */
-export function orderOf(ballot) {
-  const [round, node] = ballot.split(".").map(Number);
-  return round * 1002 + node + 1;
-}
-
-/** All ballots of a proposer have the same colour. @param {string | null} [ballot] */
-export const ballotColour = (ballot) => colourOf(ballot ? orderOf(ballot) : 0);
-
-/** "ballot 2 of node 4". Shared ballots belong to no node. @param {string} ballot @param {ProtocolOptions} [options] */
-export function fullName(ballot, options) {
-  const [round, node] = ballot.split(".");
-  return options?.mutant === "shared_ballots" ? `ballot ${round}` : `ballot ${round} of node ${node}`;
-}
 
 export class History {
   /** @param {TraceEvent[]} facts @param {Moment<PaxosView>} moment */
@@ -44,6 +29,10 @@ export class History {
     this.chosen = [];
     /** What each proposer did last, the most recent proposer last. @type {Map<number, { ballot: string }>} */
     this.proposers = new Map();
+    /** The latest ballot that each acceptor has ever promised. @type {Map<number, string>} */
+    this.promises = new Map();
+    /** The promise that an acceptor's last vote broke. @type {Map<number, string>} */
+    this.brokenPromises = new Map();
     for (const event of facts) this.add(event);
     this.rounds = [...this.byBallot.values()].sort((a, b) => orderOf(a.ballot) - orderOf(b.ballot));
     /** The first choice of a second value. */
@@ -70,7 +59,13 @@ export class History {
     if (name === "promised" && !round.promised.includes(node)) round.promised.push(node);
     if (name === "refused") round.refused.push(node);
     if (name === "proposed") round.proposals.push({ node, value, bound });
+    if (name !== "promised" && name !== "accepted") return;
+    const promise = this.promises.get(node) ?? ballot;
+    const isEarlier = orderOf(ballot) < orderOf(promise);
+    if (!isEarlier) this.promises.set(node, ballot);
     if (name !== "accepted") return;
+    if (isEarlier) this.brokenPromises.set(node, promise);
+    else this.brokenPromises.delete(node);
     if (!round.tallies.some((tally) => tally.value === value))
       round.tallies.push({ ballot, value, nodes: [] });
     const tally = /** @type {Tally} */ (round.tallies.find((each) => each.value === value));
@@ -80,10 +75,10 @@ export class History {
   /** "ballot 2", or "ballot 2 of node 4" if another node has a ballot 2. @param {string} ballot */
   name(ballot) {
     const [round] = ballot.split(".");
-    const hasTwin = this.rounds.some(
-      (other) => other.ballot !== ballot && other.ballot.startsWith(`${round}.`),
+    const hasTwin = [...this.proposers.keys()].some(
+      (id) => `${round}.${id}` !== ballot && this.byBallot.has(`${round}.${id}`),
     );
-    return hasTwin ? fullName(ballot, this.options) : `ballot ${round}`;
+    return hasTwin ? fullName(ballot, this.options) : shortName(ballot);
   }
 }
 

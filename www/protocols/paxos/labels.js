@@ -1,27 +1,40 @@
 // What the messages of Paxos say in a picture.
 
-import { counted, shortened } from "../../lib/format.js";
-import { ballotColour, historyOf } from "./history.js";
+import { shortened } from "../../lib/format.js";
+import { stretch } from "../common/words.js";
+import { historyOf } from "./history.js";
+import { ballotColour, shortName } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
-export function paxosLabel({ kind, body }, moment) {
-  const { ballot, promised, reports = [], values = [], slot, snapshot } = /** @type {any} */ (body ?? {});
+export function paxosLabel({ kind, body, from, to }, moment) {
+  const {
+    ballot,
+    promised,
+    reports = [],
+    values = [],
+    slot,
+    snapshot,
+    chosen,
+  } = /** @type {any} */ (body ?? {});
   const isSingle = moment.options.mode === "single";
-  const name = (/** @type {string} */ each) => historyOf(moment).name(each);
+  const name = (/** @type {string} */ each) => (isSingle ? historyOf(moment).name(each) : shortName(each));
   const cargo = values.map((/** @type {string} */ value) => ({
     text: shortened(value, 12),
     colour: ballotColour(ballot),
   }));
-  const slots = values.length > 1 ? `slots ${slot} to ${slot + values.length - 1}` : `slot ${slot}`;
+  const slots = stretch(["slot", "slots"], slot, slot + values.length - 1);
+  // In a log, only the copy of a broadcast that travels furthest gets a label.
+  const last = moment.nodes.length - 1;
+  const routine = !isSingle && to.node !== (Number(from.node) > last / 2 ? 0 : last);
   switch (kind) {
     case "Prepare":
-      return { text: `Prepare ${name(ballot)}` };
+      return { text: `Prepare ${shortName(ballot)}`, routine };
     case "Promise":
       return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
     case "Accept":
-      return isSingle ? { text: "Accept", cargo } : { text: `Accept ${slots}` };
+      return isSingle ? { text: "Accept", cargo } : { text: `Accept ${slots}`, routine };
     case "Accepted":
-      return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}` };
+      return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}`, routine: true };
     case "Refuse":
       return { text: promised ? `No: I promised ${name(promised)}` : "No" };
     case "Chosen":
@@ -30,9 +43,9 @@ export function paxosLabel({ kind, body }, moment) {
         colour: "good",
       };
     case "Install":
-      return { text: `Snapshot up to slot ${snapshot?.slot}` };
+      return { text: `Snapshot up to slot ${snapshot?.slot ?? slot}` };
     case "Heartbeat":
-      return { text: "Heartbeat", routine: true };
+      return { text: chosen > 0 ? `Chosen up to slot ${chosen}` : "Heartbeat", routine: true };
     case "HeartbeatReply":
       return { text: "Lease granted", routine: true };
     case "Ask":
@@ -56,5 +69,8 @@ function promiseOf(report, name) {
 function promiseOfSlots(reports) {
   const open = reports.filter(({ chosen }) => !chosen);
   if (open.length === 0) return { text: "Promise" };
-  return { text: `I accepted ${open.length === 1 ? `slot ${open[0].slot}` : counted(open.length, "slot")}` };
+  return {
+    text:
+      open.length === 1 ? `I have a vote in slot ${open[0].slot}` : `I have votes in ${open.length} slots`,
+  };
 }

@@ -1,9 +1,10 @@
 // The two quorums that explain a moment of single-decree Paxos, as bands around a row of acceptors.
 
 import { shortened } from "../../lib/format.js";
-import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
+import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { ballotColour, promisersOf } from "./history.js";
+import { promisersOf } from "./history.js";
+import { ballotColour } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Tally} Tally */
@@ -13,25 +14,29 @@ import { ballotColour, promisersOf } from "./history.js";
 export const STRIP = 28;
 
 /** @param {Moment<PaxosView>} moment @param {History} history @returns {Quorum[]} */
-export function quorumsOf(moment, history) {
-  const { rounds, chosen, conflict } = history;
+function quorumsOf(moment, history) {
+  const { rounds, chosen, conflict, acceptors } = history;
   /** @param {Tally} tally @param {string} part @returns {Quorum} */
   const votes = (tally, part) => {
     const value = shortened(tally.value, 12);
-    const verdict = chosen.includes(tally) ? `${value} is chosen` : "too few votes";
-    const texts = [
-      `Accepted ${value} in ${history.name(tally.ballot)}: ${verdict}`,
-      `Accepted ${value}: ${verdict}`,
-    ];
+    const verdict = chosen.includes(tally) ? `${value} is chosen` : "too few";
+    const count = `${tally.nodes.length} of ${acceptors} accepted ${value}`;
+    const texts = [`${count} in ${history.name(tally.ballot)}: ${verdict}`, `${count}: ${verdict}`];
+    texts.push(chosen.includes(tally) ? verdict : `Accepted ${value}`);
     return { part, nodes: tally.nodes, colour: conflict ? "bad" : ballotColour(tally.ballot), texts };
   };
   /** @param {import("./history.js").Round} round @param {string} part @returns {Quorum} */
-  const promises = (round, part) => ({
-    part,
-    nodes: promisersOf(moment, round),
-    colour: ballotColour(round.ballot),
-    texts: [`Promised ${history.name(round.ballot)}`],
-  });
+  const promises = (round, part) => {
+    const nodes = promisersOf(moment, round);
+    const name = history.name(round.ballot);
+    const count = `${nodes.length} of ${acceptors} promised ${name}`;
+    const isQuorum = nodes.length >= moment.detail(0).view.quorums[0];
+    const texts =
+      round.proposals.length > 0
+        ? [`Quorum that promised ${name}`]
+        : [`${count}: ${isQuorum ? "a quorum" : "too few"}`, count];
+    return { part, nodes, colour: ballotColour(round.ballot), texts: [...texts, `Promised ${name}`] };
+  };
   const latest = rounds.at(-1);
   if (!latest) return [];
   if (conflict) return [votes(chosen[0], "votes"), votes(conflict, "other votes")];
@@ -43,17 +48,37 @@ export function quorumsOf(moment, history) {
   const second =
     latest.tallies.find((tally) => tally !== first && chosen.includes(tally)) ??
     (first.ballot === latest.ballot ? tallies.findLast(({ value }) => value !== first.value) : undefined);
-  return [votes(first, "votes"), second ? votes(second, "other votes") : promises(latest, "promises")];
+  if (second) return [votes(first, "votes"), votes(second, "other votes")];
+  if (first.ballot !== latest.ballot) return [votes(first, "votes"), promises(latest, "promises")];
+  // One ballot needs one band: its promises, until another acceptor than its proposer has voted.
+  return [
+    first.nodes.length > 1 || chosen.includes(first) ? votes(first, "votes") : promises(latest, "promises"),
+  ];
 }
 
-/** @param {Drawing} drawing @param {Map<number, Box>} seats in the order of the row @param {Quorum} quorum @param {number} level 0 or 1 */
-export function drawQuorum(drawing, seats, { part, nodes, colour, texts }, level) {
+/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats in the order of the row */
+export function drawQuorums(drawing, moment, history, seats) {
+  const quorums = quorumsOf(moment, history).filter(({ nodes }) => nodes.some((id) => seats.has(id)));
+  const [first, second] = quorums.map(({ nodes }) => boundsOf(nodes.flatMap((id) => seats.get(id) ?? [])));
+  // The upper label keeps away from the lower band.
+  const side =
+    second && overlap(first, second) ? Math.sign(Math.round(centreOf(first).x - centreOf(second).x)) : 0;
+  quorums.forEach((quorum, level) => drawQuorum(drawing, seats, quorum, level, level === 0 ? side : 0));
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Map<number, Box>} seats
+ * @param {Quorum} quorum
+ * @param {number} level 0 or 1
+ * @param {number} side where the label stands: -1 left, 0 in the middle, 1 right
+ */
+function drawQuorum(drawing, seats, { part, nodes, colour, texts }, level, side) {
   /** Runs of neighbouring cards. @type {Box[][]} */
   const runs = [[]];
   for (const [id, box] of seats) nodes.includes(id) ? runs[runs.length - 1].push(box) : runs.push([]);
   const pad = Math.min(5 + 3 * level, drawing.width / seats.size / 16);
   const boxes = runs.filter((run) => run.length > 0).map((run) => grown(boundsOf(run), pad, 6 + 6 * level));
-  if (boxes.length === 0) return;
   const bounds = boundsOf(boxes);
   const bottom = bounds.y + bounds.height - 6 * level + STRIP * (level + 1);
   const strip = { ...bounds, y: bottom - STRIP, height: STRIP };
@@ -63,13 +88,14 @@ export function drawQuorum(drawing, seats, { part, nodes, colour, texts }, level
       drawing.rect(strip, { fill: colour, radius: 14 });
     }),
   );
-  drawing.part(part, drawing.take(strip));
+  drawing.part(part, grown(drawing.take(strip), -4, -3));
   const { area } = drawing;
   const size = drawing.width > 1000 ? 17 : drawing.isNarrow ? 13 : 15;
   const text =
     texts.find((each) => textWidth(each, size, true) <= strip.width - 12) ?? texts[texts.length - 1];
   const half = Math.min(area.width, textWidth(text, size, true)) / 2;
   const { x, y } = centreOf(strip);
-  const at = { x: Math.max(area.x + half, Math.min(area.x + area.width - half, x)), y };
+  const shift = side * Math.max(0, strip.width / 2 - half - 14);
+  const at = { x: clamp(x + shift, area.x + half, area.x + area.width - half), y };
   drawing.text(text, at, { size, bold: true, colour, align: "middle", room: area.width });
 }

@@ -1,0 +1,88 @@
+// The card of an acceptor in single-decree Paxos: its promise and its vote.
+
+import { drawCard } from "../../run/picture/cards.js";
+import { centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
+import { drawOutline } from "../../run/picture/marks.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { ballotColour, shortName } from "./names.js";
+
+/** @typedef {import("./history.js").History} History */
+
+/** A narrower card shows only its vote. */
+const WORDS_WIDTH_MIN = 66;
+/** A narrower card has each value below its label. */
+export const ROWS_WIDTH_MIN = 116;
+
+/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {number} id @param {Box} box */
+export function drawAcceptor(drawing, moment, history, id, box) {
+  const node = moment.nodes[id];
+  if (box.width < 20) return drawCard(drawing, node, box, {});
+  const { promised, accepted, decided } = moment.detail(id).view;
+  if (box.width < WORDS_WIDTH_MIN) {
+    drawCard(drawing, node, box, {});
+    const cell = { x: box.x + 2, y: box.y + box.height - 28, width: box.width - 4, height: 24 };
+    if (accepted) drawing.cell(cell, accepted.value, { colour: ballotColour(accepted.ballot) });
+    return;
+  }
+  const role = decided ? [`Has learnt ${decided}`, `Learnt ${decided}`, "Acceptor"] : "Acceptor";
+  drawCard(drawing, node, box, { role }, (body) => {
+    const [upper, lower] = rowsOf(grown(body, box.width < 170 ? 6 : 0, 1), 2);
+    const size = box.width > 200 ? 15 : 13;
+    /** Draws a row's label, and returns the room for its value. @param {string} label @param {Box} row */
+    const labelled = (label, row) => {
+      const [top, bottom] = rowsOf(row, 2);
+      const isStacked = box.width < ROWS_WIDTH_MIN;
+      const at = { x: row.x, y: centreOf(isStacked ? top : row).y };
+      const { width } = drawing.text(label, at, { size, colour: "soft" });
+      return isStacked ? bottom : { ...row, x: row.x + width + 4, width: row.width - width - 4 };
+    };
+    drawPromise(drawing, history, promised, labelled("promised", drawing.part(`promise ${id}`, upper)), size);
+    const room = labelled("accepted", lower);
+    if (accepted) drawing.part(`vote ${id}`, drawVote(drawing, history, accepted, room));
+    else drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
+  });
+  const broken = moment.violations.length > 0 && history.brokenPromises.get(id);
+  if (!broken || history.conflict) return;
+  drawOutline(drawing, box, "bad");
+  drawing.note(`Breaks its promise of ${history.name(broken)}`, box, { colour: "bad", optional: true });
+}
+
+/** @param {Box} room */
+const endOf = (room) => ({ x: room.x + room.width, y: centreOf(room).y });
+
+/** @param {Drawing} drawing @param {History} history @param {string | null} ballot @param {Box} room @param {number} size */
+function drawPromise(drawing, history, ballot, room, size) {
+  if (!ballot) return void drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
+  const name = history.name(ballot);
+  drawing.text(
+    [name, ...(name.includes(" of ") ? [name.replace("ballot ", "")] : []), shortName(ballot)],
+    endOf(room),
+    {
+      size: textWidth(name, size, true) <= room.width ? size : 13,
+      bold: true,
+      colour: ballotColour(ballot),
+      align: "end",
+      room: room.width,
+    },
+  );
+}
+
+/** Draws the accepted value with its ballot, and returns the value's box. @param {Drawing} drawing @param {History} history @param {NonNullable<PaxosView["accepted"]>} vote @param {Box} room */
+function drawVote(drawing, history, { ballot, value }, room) {
+  const colour = ballotColour(ballot);
+  const { x, y } = endOf(room);
+  const height = Math.min(32, room.height - 2);
+  const width = Math.min(room.width, 96, Math.max(height, textWidth(value, 16, true) + 10));
+  const cell = drawing.cell({ x: x - width, y: y - height / 2, width, height }, value, { colour, size: 16 });
+  const [round, owner] = history.name(String(ballot)).split(" of ");
+  const style = {
+    size: 13,
+    colour,
+    align: /** @type {const} */ ("end"),
+    room: Math.max(0, room.width - width - 5),
+  };
+  const hasOwner = owner && height >= 26 && textWidth(`of ${owner}`, 13) <= style.room;
+  drawing.text([`in ${round}`, round, ""], { x: cell.x - 5, y: y - (hasOwner ? 7 : 0) }, style);
+  if (hasOwner) drawing.text(`of ${owner}`, { x: cell.x - 5, y: y + 7 }, style);
+  return cell;
+}
