@@ -173,6 +173,7 @@ for (const [protocol, lesson, harm] of [
           const seen = [];
           while (!player.isOver && seen.length < 60) {
             document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+            run.drawPanelsNow();
             seen.push(String(document.querySelector("#headline")?.textContent));
           }
           return seen;

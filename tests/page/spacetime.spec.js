@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { readFile } from "node:fs/promises";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson, openWithoutSteps, seek } from "./runs.js";
+import { failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -422,7 +422,7 @@ test("what is open over a page goes with it", async ({ page }) => {
 for (const protocol of ["raft", "locks"])
   test(`on a narrow screen neither the diagram of ${protocol} nor the clock is covered`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await openLesson(page, protocol, undefined, 1000);
+    await openRun(page, `${protocol}?at=1000`);
     await page.getByRole("button", { name: "Timeline" }).click();
     await page.getByRole("button", { name: "Legend" }).click();
     await expect(page.locator("#spacetime-legend")).toBeVisible();
