@@ -4,7 +4,7 @@ import { Timer } from "lucide";
 import { counted } from "../../lib/format.js";
 import { drawTimer } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { centreOf, clamp, columnsOf } from "../../run/picture/geometry.js";
+import { boundsOf, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { drawValue } from "./card.js";
 import { drawIndices, drawLog, indicesFrom } from "./cells.js";
@@ -12,7 +12,7 @@ import { drawIndices, drawLog, indicesFrom } from "./cells.js";
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {{ texts: string[], colour?: Colour, votes?: number, needed?: number }} Status */
 
-const [STATUS, INDICES, CELL_GAP] = [20, 17, 4];
+const [STATUS, INDICES, CELL_GAP] = [19, 19, 5];
 /** A lower body has no line of its own for the status. */
 const STATUS_FROM = 62;
 /** The room for the words "entry" and "term", and the least width of a body that has them. */
@@ -26,39 +26,63 @@ const DOTS_MAX = 5;
 export function drawBody(drawing, scene, node, body, stressed) {
   const hasLine = body.height >= STATUS_FROM;
   const status = statusOf(scene, node);
-  const top = hasLine ? STATUS : 0;
-  const row = { ...body, y: body.y + top + INDICES, height: body.height - top - INDICES - 3 };
+  const top = hasLine ? STATUS : -2;
+  const row = { ...body, y: body.y + top + INDICES, height: body.height - top - INDICES - (hasLine ? 3 : 1) };
   if (row.height < 14) return;
   const hasCommands = body.width >= COMMANDS.from && row.height >= 36 && scene.last <= COMMANDS.count;
-  const slots = slotsOf(scene, node, row, hasCommands, stressed);
-  const y = row.y - INDICES / 2;
+  const slots = slotsOf(scene, row, hasCommands, stressed);
+  const y = row.y - INDICES + 8;
   // In a low card, an election or a value takes the place of the indices.
   const isReplaced = !hasLine && (status.colour !== undefined || scene.key !== undefined);
-  if (hasLine || isReplaced) drawStatus(drawing, scene, node, { ...body, y: body.y - 1, height: 16 }, status);
+  if (hasLine || isReplaced)
+    drawStatus(drawing, scene, node, { ...body, y: body.y - (hasLine ? 1 : 3), height: 16 }, status);
   else if (node.role !== "leader")
-    drawTimer(drawing, scene.moment, node, { ...body, y: body.y - 5, height: 2.5 });
+    drawTimer(
+      drawing,
+      scene.moment,
+      node,
+      drawing.part(`node ${node.id} timer`, { ...body, y: body.y - 6, height: 2.5 }),
+    );
   if (!isReplaced) drawIndices(drawing, slots, y, stressed);
   if (slots[0].box.x > row.x) {
     const style = { size: 13, colour: "faint" };
     if (!isReplaced) drawing.text("entry", { x: row.x, y }, style);
     drawing.text("term", { x: row.x, y: centreOf(row).y }, style);
   }
-  for (const { index, box } of slots)
-    if (index > node.glance.last) drawing.rect(box, { fill: "grid", opacity: 0.5 });
+  drawFreeSlots(drawing, slots, node.glance.last);
   drawLog(drawing, scene, node.id, slots);
-  drawing.part(`node ${node.id} log`, row);
+
+  drawing.part(
+    `node ${node.id} log`,
+    grown({ ...row, y: row.y - INDICES + 2, height: row.height + INDICES - 2 }, 2, 0),
+  );
 }
 
-/** All cards show the same indices, except that of a node that is far behind. @param {Scene} scene @param {NodeSummary} node @param {Box} row @param {boolean} hasCommands @param {number[]} stressed */
-function slotsOf(scene, { glance }, row, hasCommands, stressed) {
+/** A log that ends before the first slot says where it ends. @param {Drawing} drawing @param {import("./cells.js").Slot[]} slots @param {number} last */
+function drawFreeSlots(drawing, slots, last) {
+  const free = slots.flatMap(({ index, box }) => (index > last ? box : []));
+  const isBehind = free.length === slots.length && slots[0].index > 1;
+  for (const box of isBehind ? [boundsOf(free)] : free) drawing.rect(box, { fill: "grid", opacity: 0.5 });
+  if (!isBehind) return;
+  const box = boundsOf(free);
+  const texts =
+    last > 0 ? [`Its log ends at entry ${last}`, `Ends at ${last}`] : ["Its log is empty", "Empty"];
+  drawing.text(texts, centreOf(box), { size: 13, bold: true, align: "middle", room: box.width - 4 });
+}
+
+/** All cards show the same indices. @param {Scene} scene @param {Box} row @param {boolean} hasCommands @param {number[]} stressed */
+function slotsOf(scene, row, hasCommands, stressed) {
   const left = !hasCommands && row.width >= LEGEND_FROM ? LEGEND : 0;
   const room = { ...row, x: row.x + left, width: row.width - left };
-  const width = Math.max(clamp(row.height, 22, 40), textWidth(String(scene.last), 13, true));
+  const width = Math.max(
+    clamp(row.height - 4, row.width < 120 ? 22 : 26, 38),
+    textWidth(String(scene.last), 13, true),
+  );
   const count = hasCommands
     ? COMMANDS.count
     : Math.max(1, Math.floor((room.width + CELL_GAP) / (width + CELL_GAP)));
-  const shared = Math.min(scene.last - count + 1, ...stressed.map((index) => index - (count > 2 ? 1 : 0)));
-  const first = glance.last < shared && stressed.length === 0 ? glance.last - count + 2 : shared;
+  const first = Math.min(scene.last - count + 1, ...stressed.map((index) => index - (count > 2 ? 1 : 0)));
+
   const boxes = columnsOf(room, count, CELL_GAP);
   return indicesFrom(Math.max(1, first), count).map((index, k) => ({ index, box: boxes[k] }));
 }
@@ -74,16 +98,16 @@ function statusOf(scene, { id, role, epoch, status, glance }) {
   }
   if (role === "leader") {
     const reads = scene.view(id).reads_waiting;
-    if (reads > 0 && scene.key) return { texts: [`${counted(reads, "read")} waiting`, ""] };
-    return { texts: commit > 0 ? [`Committed up to entry ${commit}`, `Commit index ${commit}`, ""] : [""] };
+    if (reads > 0 && (scene.key || commit === 0)) return { texts: [`${counted(reads, "read")} waiting`, ""] };
+    const short = `Commit index ${commit}`;
+    return { texts: commit > 0 ? [`Committed up to entry ${commit}`, short] : [short] };
   }
   if (leader < 0 && vote >= 0 && vote !== id && scene.nodes[vote]?.glance.voted_for === vote) {
     const { role: itsRole, epoch: itsTerm } = scene.nodes[vote];
     if (itsTerm === epoch && itsRole !== "follower")
       return { texts: [`Voted for node ${vote}`, `Voted for ${vote}`], colour: colourOf(epoch) };
   }
-  const behind = scene.last - last;
-  return { texts: [behind > COMMANDS.count ? `${behind} entries behind` : "", ""] };
+  return { texts: [] };
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} line @param {Status} status */

@@ -1,7 +1,7 @@
 // Draws one node's log as a row of cells. A cell has the colour and the number of its entry's term.
 
 import { colourOf } from "../../run/picture/drawing.js";
-import { boundsOf, centreOf } from "../../run/picture/geometry.js";
+import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
 import { fitText, textWidth } from "../../run/picture/measure.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -9,12 +9,14 @@ import { fitText, textWidth } from "../../run/picture/measure.js";
 /** A place in a row. The index GAP stands for entries that are left out. @typedef {{ index: number, box: Box }} Slot */
 
 export const GAP = 0;
+/** A cell of at least this width says "term 2", and a narrower one only "2". */
+export const NAMED_FROM = 52;
 /** A cell of at least this size shows its command too. */
-const ROOMY = { width: 58, height: 36 };
+const ROOMY = { width: 58, height: 34 };
 
 const KEY = {
   solid: "committed",
-  open: "committed, but not known here",
+  open: "commit not known",
   dashed: "not committed",
 };
 
@@ -40,23 +42,40 @@ export function drawLog(drawing, scene, id, slots) {
   });
 }
 
+/** Makes the parts "node N entries A to B" that a step outlines. @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Slot[]} slots  */
+export function nameStretches(drawing, { moment }, id, slots) {
+  for (const name of moment.mark.outline ?? []) {
+    const [, node, from, to] = (/^node (\d+) entries (\d+) to (\d+)$/.exec(name) ?? []).map(Number);
+    const boxes = slots.flatMap(({ index, box }) => (node === id && index >= from && index <= to ? box : []));
+    if (boxes.length > 0) drawing.part(name, boundsOf(boxes));
+  }
+}
+
 /** @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {keyof KEY} look */
 function drawEntry(drawing, box, entry, look) {
   const colour = colourOf(entry.term);
   const term = [`term ${entry.term}`, String(entry.term), ""];
   if (!drawing.key.some((known) => known.text === KEY[look])) addToKey(drawing, look);
   if (box.width < ROOMY.width || box.height < ROOMY.height) {
-    const isNamed = textWidth(term[0], 14, true) + 8 <= box.width;
+    const isNamed = box.width >= NAMED_FROM;
     const size = isNamed || entry.term > 9 ? 14 : undefined;
     return void drawing.cell(box, box.height < 14 ? "" : term.slice(isNamed ? 0 : 1), { colour, look, size });
   }
-  drawing.cell(box, "", { colour, look });
-  const size = box.height >= 50 && box.width >= 84 ? 18 : 14;
+  drawing.cell(box, "", { colour: look === "solid" ? colour : "panel" });
+  // A large cell needs a stronger edge to show its colour.
+  if (look !== "solid")
+    drawing.rect(grown(box, -1.5), {
+      fill: "panel",
+      stroke: colour,
+      width: 3,
+      dash: look === "open" ? undefined : "8 6",
+    });
+  const size = box.height >= 50 && box.width >= 84 ? Math.min(24, box.height / 3 + 2) : 14;
   const { x, y } = centreOf(box);
   const room = box.width - 4;
   const style = { align: /** @type {const} */ ("middle"), colour: look === "solid" ? "on" : colour, room };
   drawing.text(term, { x, y: y - size * 0.55 }, { ...style, size, bold: true });
-  const small = size - 3;
+  const small = size * 0.8;
   drawing.text(
     fitText(commandOf(entry), room, Math.max(13, small)),
     { x, y: y + size * 0.6 },
@@ -68,7 +87,7 @@ function drawEntry(drawing, box, entry, look) {
 function commandOf({ kind, text }) {
   if (kind === "noop") return ["empty"];
   if (kind !== "config") return [text, text.split(" ").slice(0, 2).join(" ")];
-  if (text.includes("old members")) return ["old + new", "joint"];
+  if (text.includes("old members")) return ["old + new members", "old + new", "joint"];
   return text.includes("learners") ? ["add learner", "learner"] : ["new members", "members"];
 }
 

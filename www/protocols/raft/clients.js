@@ -1,6 +1,7 @@
 // The clients in the picture of the cluster. Where a script sends the requests, each client lists its last operations.
 
 import { CLIENT_SIZE, HEAD, drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
+import { groupsOf } from "../../run/picture/cuts.js";
 import { boxAround, centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { findPlace } from "../../run/picture/places.js";
 
@@ -8,14 +9,32 @@ import { findPlace } from "../../run/picture/places.js";
 
 /** More clients than this list no operations. */
 const LISTING_MAX = 3;
-const [WIDTH, LINE] = [160, 24];
+const [WIDTH, LINE] = [160, 27];
 /** A client stays this near to its corner, if it can. */
 const REACH = 50;
+/** From this width on, a column of clients fits beside three nodes, or beside more. */
+const COLUMN_FROM = { few: 780, many: 1100 };
+
+/** @param {Moment} moment */
+const areScripted = ({ scenario }) => scenario.clients?.count === 0;
+
+/** The room that the nodes leave at the left for a column of clients. @param {Drawing} drawing @param {Moment} moment */
+export function clientColumn({ width }, moment) {
+  const { clients, scenario, nodes } = moment;
+  if (
+    width < (nodes.length > 3 ? COLUMN_FROM.many : COLUMN_FROM.few) ||
+    (clients === 0 && !scenario.script?.some((entry) => entry.do === "request"))
+  )
+    return 0;
+  if (areScripted(moment)) return WIDTH + 30;
+  // Four nodes, or the groups of a partition, leave no corner free.
+  return nodes.length === 4 || groupsOf(moment).length > 1 ? CLIENT_SIZE.width + 20 : 0;
+}
 
 /** Call it after the nodes. @param {Drawing} drawing @param {Scene} scene */
 export function drawClients(drawing, { moment, past }) {
   if (moment.clients > LISTING_MAX + 1) return drawClientsInCorners(drawing, moment);
-  const isScripted = !moment.scenario.clients?.count && moment.clients <= LISTING_MAX && !drawing.isNarrow;
+  const isScripted = areScripted(moment) && moment.clients <= LISTING_MAX && !drawing.isNarrow;
   const { x, y, width, height } = drawing.area;
   const corners = [y, y + height].flatMap((top) =>
     [x, x + width].map((left) => boxAround({ x: left, y: top }, { width: 0, height: 0 })),
@@ -24,7 +43,10 @@ export function drawClients(drawing, { moment, past }) {
     const operations = isScripted ? (past.operations.get(id) ?? []) : [];
     const listing = { width: WIDTH, height: HEAD + operations.length * LINE + 8 };
     const sizes = operations.length > 0 ? [listing, CLIENT_SIZE] : [CLIENT_SIZE];
-    let box = null;
+    const inColumn = clientColumn(drawing, moment) > 0;
+    let box = inColumn
+      ? { ...sizes[0], x, y: y + 5 + (id * height) / Math.max(LISTING_MAX, moment.clients) }
+      : null;
     for (const size of sizes)
       for (const reach of [0, REACH])
         for (const corner of corners) box ??= findPlace(drawing, [size], corner, reach + 1);
@@ -42,7 +64,7 @@ function drawOperations(drawing, client, body, operations) {
     const at = { x: line.x + line.width, y };
     const end = drawing.text(result ?? "waiting", at, { ...style, align: "end", room: line.width / 2 });
     drawing.text(text, { x: line.x, y }, { size: 14, room: line.width - end.width - 6 });
-    const box = drawing.part(`operation ${id}`, grown(line, 1, -2));
+    const box = drawing.part(`operation ${id}`, grown(line, 3, -4));
     drawing.part(`client ${client} ${text}`, box);
   });
 }

@@ -42,6 +42,8 @@ function conflictOf(scene, pair) {
       if (rival?.term === term)
         return { sides, index, text: `Two different entries ${index} of term ${term}` };
       if (!scene.isCommitted(entry)) continue;
+      if (rival && scene.isCommitted(rival))
+        return { sides, index, text: `Two different entries ${index} are committed` };
       const what = rival ? `has another entry ${index}` : `lacks entry ${index}`;
       return { sides, index, text: `Node ${other} ${what}\nNode ${id} has the committed one.` };
     }
@@ -63,14 +65,16 @@ function wrongResponse({ moment }, { event }) {
   return { sides, text: `Client ${answer.client} ${what}${after}` };
 }
 
-/** Outlines the things in conflict, and says what is wrong. A step may do either itself. @param {Drawing} drawing @param {Scene} scene @param {Harm | null} harm */
-export function drawHarm(drawing, { moment }, harm) {
+/** Outlines the things in conflict, and says what is wrong. A step may do either itself. @param {Drawing} drawing @param {Scene} scene @param {Harm | null} harm @param {string} [beside] the ending of the name of the part that a note about a node stands beside */
+export function drawHarm(drawing, { moment }, harm, beside = "") {
   if (!harm) return;
   const { mark, isStep } = moment;
   const boxes = harm.sides.flatMap(
     (names) => names.flatMap((name) => drawing.parts.get(name) ?? [])[0] ?? [],
   );
-  if (!isStep || !mark.wrong) for (const box of boxes) drawOutline(drawing, box, "bad");
-  if (boxes.length > 0 && !(isStep && mark.notes))
-    drawing.note(harm.text, grown(boxes[0], 3), { colour: "bad" });
+  if (!isStep || !mark.wrong?.every((name) => drawing.parts.has(name)))
+    for (const box of boxes) drawOutline(drawing, box, "bad");
+  const owner = harm.sides[0]?.at(-1);
+  const near = drawing.parts.get(`${owner}${beside}`) ?? drawing.parts.get(`${owner}`);
+  if (near && !(isStep && mark.notes)) drawing.note(harm.text, grown(near, 6), { colour: "bad" });
 }

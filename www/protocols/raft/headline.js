@@ -1,7 +1,7 @@
 // What is happening in a Raft cluster, in one sentence, and what to watch for, in another.
 
-import { capital, counted, duration, listed } from "../../lib/format.js";
-import { stretch, subject } from "../common/words.js";
+import { capital, counted, duration, listed, nodesListed } from "../../lib/format.js";
+import { said, stretch, subject } from "../common/words.js";
 import { fallenLeader, latestFirst, news, nextElection, reachable } from "../common/telling.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
@@ -186,8 +186,8 @@ function leading(state, leader) {
       watch: `It takes no new writes. When node ${heir} has the whole log, it will start an election at once.`,
     };
   const elected = state.recent.findLast((e) => e.class === "leadership" && e.node === id);
-  const saved = savedBy(state, leader, elected);
-  if (saved) return saved;
+  const special = savedBy(state, leader, elected) ?? changing(state, leader) ?? oldOnMajority(state, leader);
+  if (special) return special;
   const everyday =
     last > commit
       ? `Node ${id} copies ${entries(commit + 1, last)} to the others`
@@ -204,6 +204,39 @@ function leading(state, leader) {
     headline: isNew ? `Node ${id} is elected leader of term ${epoch}` : everyday,
     watch: last > commit ? copying(state, leader) : `${done} ${rest}`,
     ...(isNew ? { step: "elected" } : { calm: true }),
+  };
+}
+
+/** A leader whose log ends in a joint configuration. @param {StageState} state @param {NodeSummary} leader */
+function changing(state, leader) {
+  const { voters, outgoing } = viewOf(state, leader.id).config;
+  if (outgoing.length === 0) return null;
+  const only = (/** @type {number[]} */ ids, /** @type {number[]} */ others) =>
+    ids.filter((id) => !others.includes(id));
+  const [added, removed] = [only(voters, outgoing), only(outgoing, voters)];
+  const changes = said(
+    added.length > 0 && `adds ${nodesListed(added)}`,
+    removed.length > 0 && `removes ${nodesListed(removed)}`,
+  );
+  return {
+    node: leader.id,
+    headline: `The cluster ${listed(changes) || "changes its members"}`,
+    watch: copying(state, leader),
+    step: "members",
+  };
+}
+
+/** Figure 8: a majority has confirmed the leader's last entry, but it is from an older term. @param {StageState} state @param {NodeSummary} leader */
+function oldOnMajority(state, leader) {
+  const { commit, last, needed } = leader.glance;
+  const { peers, config, log } = viewOf(state, leader.id);
+  const copies = (peers ?? []).filter(({ node, match }) => match >= last && config.voters.includes(node));
+  if (commit >= last || log.last_term === leader.epoch || copies.length + 1 < needed) return null;
+  return {
+    node: leader.id,
+    headline: `Entry ${last} is on a majority, yet not committed`,
+    watch: copying(state, leader),
+    step: "old entry",
   };
 }
 
@@ -266,22 +299,20 @@ function leaderless(state, up, term) {
   const { needed } = up[0].glance;
   const voters = votersOf(state, up[0].id);
   const able = up.filter((node) => voters.includes(node.id)).length;
-  if (able < needed)
-    return {
-      headline:
-        able === 0
-          ? "No voter is up"
-          : `Only ${able} of ${counted(voters.length, "voter")} ${able === 1 ? "is" : "are"} up`,
-      watch: `A leader needs ${counted(needed, "vote")}, so the cluster has to wait until more voters are up.`,
-    };
+  const few =
+    able === 0
+      ? "No voter is up"
+      : `Only ${able} of ${counted(voters.length, "voter")} ${able === 1 ? "is" : "are"} up`;
+  const wait = `A leader needs ${counted(needed, "vote")}, so the cluster has to wait until more voters are up.`;
   const first = nextElection(state, up, "follower", "asks for votes");
   const fallen = fallenLeader(state);
   if (fallen && fallen.epoch >= term)
     return {
       node: fallen.id,
       headline: `The leader, node ${fallen.id}, ${fallen.status === "paused" ? "is paused" : "has crashed"}`,
-      watch: `The others notice when no more heartbeats arrive. ${first}`,
+      watch: able < needed ? `${few}. ${wait}` : `The others notice when no more heartbeats arrive. ${first}`,
     };
+  if (able < needed) return { headline: few, watch: wait };
   return {
     headline:
       term === 0

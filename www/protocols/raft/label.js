@@ -31,7 +31,7 @@ export function label(message, moment) {
     case "PreVoteReply":
       return { text: body.granted ? "Pre-vote: yes" : "Pre-vote: no" };
     case "AppendEntries":
-      return appendLabel(body);
+      return appendLabel(body, message.copy);
     case "AppendEntriesReply":
       return replyLabel(message, body, moment);
     case "InstallSnapshot":
@@ -41,18 +41,18 @@ export function label(message, moment) {
     case "TimeoutNow":
       return { text: "Start an election now" };
     case "Reply":
-      return { text: `Response: ${words}`, colour: "soft", routine: words.startsWith("ask ") };
+      return { text: `Response “${words}”`, colour: "soft", routine: words.startsWith("ask ") };
     default:
       return undefined;
   }
 }
 
-/** @param {Body} body @returns {MessageLabel} */
-function appendLabel({ prev, entries }) {
+/** @param {Body} body @param {boolean} isCopy @returns {MessageLabel} */
+function appendLabel({ prev, entries }, isCopy) {
   if (entries.length === 0) return { text: "Heartbeat", routine: true };
   const last = entries.length > 1 ? `–${prev.index + entries.length}` : "";
   return {
-    text: `Append ${prev.index + 1}${last}`,
+    text: `${isCopy ? "Duplicate: " : ""}Append ${prev.index + 1}${last}`,
     cargo: entries.map(({ term }) => ({ text: String(term), colour: colourOf(term) })),
   };
 }

@@ -4,11 +4,14 @@ import { Check, Equal, EqualNot } from "lucide";
 import { xy } from "../../run/picture/drawing.js";
 import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
+import { textWidth, wrapText } from "../../run/picture/measure.js";
 import { areSame } from "./scene.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./picture-logs.js").Table} Table */
 /** The leader compares its entry at `index` with the follower's. @typedef {{ leader: number, follower: number, index: number }} Comparison */
+
+const LABEL_GAP = 26;
 
 /** Draws a mark after the last entry that each node knows to be committed. @param {Drawing} drawing @param {Scene} scene @param {Table} table */
 export function drawCommitMarks(drawing, { nodes }, { rows }) {
@@ -88,13 +91,14 @@ export function drawCheck(drawing, scene, { rows }, { leader, follower, index })
 
 /** Tints the rows of each quorum, and ticks them beside the logs. @param {Drawing} drawing @param {Table} table @param {import("./quorums.js").Quorum[]} quorums */
 export function drawQuorums(drawing, { rows, lane }, quorums) {
+  const pitch = Math.min(230, lane.width / 2);
   quorums.forEach(({ nodes, among, colour, label, index }, k) => {
     const members = (among ?? nodes).flatMap((id) => {
       const row = rows.get(id);
       return row ? [{ id, stripe: row.stripe, y: centreOf(row.stripe).y }] : [];
     });
     if (members.length === 0) return;
-    const x = lane.x + 14 + (among ? k * Math.min(200, lane.width / 2) : 0);
+    const x = lane.x + 14 + (among ? k * pitch : 0);
     const radius = Math.min(11, members[0].stripe.height / 2);
     const [top, bottom] = [Math.min, Math.max].map((pick) => pick(...members.map(({ y }) => y)));
     drawing.line({ x, y: top }, { x, y: bottom }, { stroke: colour, width: 2.5 });
@@ -115,6 +119,31 @@ export function drawQuorums(drawing, { rows, lane }, quorums) {
       });
     }
     const rail = drawing.take(grown({ x, y: top, width: 0, height: bottom - top }, radius));
-    drawing.note(label, grown(rail, 6, 0), { colour });
+    const { area, isNarrow } = drawing;
+    const half = area.width / quorums.length;
+    const room = among ? pitch - 14 - LABEL_GAP : quorums.length === 1 ? lane.width - 14 - LABEL_GAP : 0;
+    const below = { x: area.x + k * half, y: area.y + area.height - 64 };
+    const beside = { x: x + LABEL_GAP, y: (top + bottom) / 2 };
+    if (
+      !drawing.on("notes", () =>
+        drawLabel(drawing, label, isNarrow ? below : beside, isNarrow ? half - 8 : room, colour),
+      )
+    )
+      drawing.note(label, grown(rail, 6, 0), { colour });
   });
+}
+
+/** Writes a quorum's label beside its ticks, as large as it fits. Returns false if there is no room. @param {Drawing} drawing @param {string} label @param {Point} at @param {number} room @param {Colour} colour */
+function drawLabel(drawing, label, { x, y }, room, colour) {
+  const [head, rest = ""] = label.split("\n");
+  const size = (room >= 360 ? [22, 16] : [16, 14, 13]).find((each) => textWidth(head, each, true) <= room);
+  if (!size) return false;
+  const small = Math.max(13, size * 0.78);
+  const lines = rest ? wrapText(rest, Math.min(room, 280), small) : [];
+  const top = Math.min(y - lines.length * small * 0.7, drawing.height - 40 - lines.length * small * 1.35);
+  drawing.text(head, { x, y: top }, { size, bold: true, colour, halo: true });
+  lines.forEach((line, k) =>
+    drawing.text(line, { x, y: top + 4 + small * 1.35 * (k + 1) }, { size: small, halo: true }),
+  );
+  return true;
 }

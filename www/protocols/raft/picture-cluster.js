@@ -2,11 +2,19 @@
 
 import { BAND_PAD, drawBand } from "../../run/picture/bands.js";
 import { drawCard } from "../../run/picture/cards.js";
-import { centreOf, exitOf, grown, pointsAlong, straight } from "../../run/picture/geometry.js";
+import {
+  boundsOf,
+  boxAround,
+  centreOf,
+  exitOf,
+  grown,
+  pointsAlong,
+  straight,
+} from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { drawBody } from "./card-body.js";
 import { cardLook } from "./card.js";
-import { drawClients } from "./clients.js";
+import { clientColumn, drawClients } from "./clients.js";
 import { drawHarm, harmOf } from "./harm.js";
 import { quorumsOf } from "./quorums.js";
 import { Scene } from "./scene.js";
@@ -17,9 +25,9 @@ const SIZES = [
   { width: 280, height: 118 },
   { width: 240, height: 112 },
   { width: 204, height: 104 },
-  { width: 204, height: 82 },
+  { width: 204, height: 78 },
   { width: 160, height: 100 },
-  { width: 122, height: 94 },
+  { width: 126, height: 94 },
 ];
 /** A larger cluster shows no links. */
 const LINKED_MAX = 7;
@@ -31,9 +39,14 @@ export const clusterPicture = {
     const scene = new Scene(moment);
     const harm = harmOf(scene);
     const quorums = quorumsOf(scene);
-    const stressed = [harm?.index ?? [], ...quorums.map(({ index }) => index ?? [])].flat();
-    const area = grown(drawing.area, -BAND_PAD / 2);
-    for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene), { area, gap: 18 })) {
+    const stressed = scene.stressed([harm, ...quorums]);
+    const whole = grown(drawing.area, drawing.isNarrow ? 0 : -BAND_PAD / 2, -BAND_PAD / 2);
+    const column = clientColumn(drawing, moment);
+    const area = { ...whole, x: whole.x + column, width: whole.width - column };
+    for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene, area), {
+      area,
+      gap: drawing.isNarrow ? 12 : 18,
+    })) {
       const node = moment.nodes[id];
       drawCard(drawing, node, box, cardLook(scene, node), (body) => {
         if (!scene.isLarge) drawBody(drawing, scene, node, body, stressed);
@@ -42,38 +55,50 @@ export const clusterPicture = {
     drawClients(drawing, scene);
     if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene);
     drawHarm(drawing, scene, harm);
-    quorums.forEach(({ nodes, colour, label }, k) =>
-      drawBand(drawing, { nodes, colour, label, pad: BAND_PAD - 4 * (quorums[k].among ? k : 0) }),
-    );
+    quorums.forEach((quorum, k) => drawQuorum(drawing, quorum, BAND_PAD - (quorum.among ? 4 * k : 0)));
     noteClocks(drawing, scene);
   },
 };
 
-/** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene */
-function sizesFor({ area, isNarrow }, { nodes, isLarge }) {
+/** A band around two cards that stand above each other has its label between them. @param {Drawing} drawing @param {import("./quorums.js").Quorum} quorum @param {number} pad */
+function drawQuorum(drawing, { nodes, colour, label }, pad) {
+  const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
+  const isPair = cards.length === 2 && cards[0].x === cards[1].x;
+  drawBand(drawing, { nodes, colour, pad, label: isPair ? "" : label });
+  // Notes keep off the arms of the band.
+  if (!isPair && cards.length <= LINKED_MAX)
+    for (const [k, card] of cards.entries())
+      for (const other of cards.slice(0, k))
+        drawing.linePoints.push(...pointsAlong(straight(centreOf(card), centreOf(other)), 24));
+  if (isPair) drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
+}
+
+/** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area */
+function sizesFor({ isNarrow }, { nodes, isLarge }, area) {
   if (isLarge) return [];
   const [across, down] = nodes.length > 4 ? [3.6, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
   const fitting = SIZES.filter(
     ({ width, height }) =>
       width * (isNarrow ? Math.min(across, 2.2) : across) <= area.width && height * down <= area.height,
   );
-  return isNarrow && nodes.length > 4 ? SIZES.slice(-1) : [...fitting.slice(0, -1), ...SIZES.slice(-1)];
+  return isNarrow && nodes.length > 4 ? SIZES.slice(-1) : [...new Set([...fitting, ...SIZES.slice(-1)])];
 }
 
 /** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene */
 function drawLinks(drawing, { moment, nodes }) {
   const { cuts, mark, isStep, isStill } = moment;
   const showsAll = cuts.length > 0 && drawing.walls.length === 0;
-  if (isStep && mark.messages && !showsAll) return;
+  if (isStep && (mark.messages || mark.focus?.entry || mark.focus?.votes) && !showsAll) return;
   const follows = (/** @type {NodeSummary} */ node, /** @type {NodeSummary} */ leader) =>
     node.glance.leader === leader.id && leader.role === "leader" && leader.status === "up";
   for (const a of nodes)
     for (const b of nodes.slice(0, a.id)) {
       const isCut = cuts.some((link) => link.includes(a.id) && link.includes(b.id));
       const [p, q] = [a, b].map(({ id }) => drawing.parts.get(`node ${id}`));
-      if (!p || !q || isCut || !(showsAll || follows(a, b) || follows(b, a))) continue;
+      if (!p || !q || !(showsAll || follows(a, b) || follows(b, a))) continue;
       const line = straight(exitOf(p, centreOf(p), centreOf(q)), exitOf(q, centreOf(q), centreOf(p)));
-      drawing.on("lines", () => drawing.curve(line, { stroke: "mark", opacity: showsAll ? 0.8 : 0.35 }));
+      if (!isCut)
+        drawing.on("lines", () => drawing.curve(line, { stroke: "mark", opacity: showsAll ? 0.8 : 0.35 }));
       if (isStill) drawing.linePoints.push(...pointsAlong(line));
     }
 }
@@ -86,7 +111,7 @@ function noteClocks(drawing, { moment, leaders }) {
     const card = drawing.parts.get(`node ${id}`);
     if (!card || drift === 0) continue;
     const left = Math.ceil((view.lease_until_ms ?? 0) - clock);
-    const lease = left > 0 ? `By it, the lease has ${left} ms left.` : "The lease has ended.";
+    const lease = left > 0 ? `By that clock, its lease has ${left} ms left.` : "The lease has ended.";
     const clockWords = `Its clock is ${Math.abs(drift) / 10000} % ${drift < 0 ? "slow" : "fast"}`;
     drawing.note(`${clockWords}\n${lease}`, grown(card, 6), { colour: "warn", optional: true });
   }

@@ -1,11 +1,11 @@
 // The picture of the logs: one row for each node, and one column for each index.
 
 import { CLIENT_SIZE, drawCard, drawClient } from "../../run/picture/cards.js";
-import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
+import { boxAround, centreOf, clamp, columnsOf } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { cardLook, drawValue } from "./card.js";
-import { GAP, drawIndices, drawLog, indicesFrom } from "./cells.js";
+import { GAP, NAMED_FROM, drawIndices, drawLog, indicesFrom, nameStretches } from "./cells.js";
 import { drawHarm, harmOf } from "./harm.js";
 import { checkOf, drawCheck, drawCommitMarks, drawConflicts, drawQuorums } from "./log-marks.js";
 import { quorumsOf } from "./quorums.js";
@@ -20,9 +20,14 @@ import { LOGS_MAX, Scene } from "./scene.js";
  */
 
 const [HEAD, FOOT] = [32, 26];
-const ROW = { min: 26, max: 76 };
-const CELL_WIDTH_MAX = 124;
+/** A narrow picture has its notes below the rows. */
+const NOTES = 62;
+const ROW = { min: 26, max: 126 };
+/** A cell is at most this part of the picture's width. */
+const CELL_SHARE = 0.115;
 const COLUMNS_MIN = 3;
+/** How far a message moves to the right on its way. */
+const SLANT = 76;
 /** The card of a node that has no row. */
 const SPARE = { width: 28, height: 20 };
 
@@ -35,11 +40,11 @@ export const logsPicture = {
     const quorums = quorumsOf(scene);
     const { ids, room } = chooseRows(drawing, scene);
     const check = checkOf(scene, ids);
-    const stressed = [harm, check, ...quorums].flatMap((each) => each?.index ?? []);
+    const stressed = scene.stressed([harm, check, ...quorums]);
     const table = drawTable(drawing, scene, ids, room, stressed);
     drawClients(drawing, moment, table);
     routeMessages(drawing, table);
-    drawHarm(drawing, scene, harm);
+    drawHarm(drawing, scene, harm, " log");
     drawCommitMarks(drawing, scene, table);
     if (scene.focus?.conflicts ?? !scene.focus) drawConflicts(drawing, scene, table);
     if (check) drawCheck(drawing, scene, table, check);
@@ -51,7 +56,11 @@ export const logsPicture = {
 function chooseRows(drawing, scene) {
   const { area } = drawing;
   const { nodes, leaders, candidates, moment } = scene;
-  const room = { ...area, y: area.y + HEAD, height: area.height - HEAD - FOOT };
+  const room = {
+    ...area,
+    y: area.y + HEAD,
+    height: area.height - HEAD - FOOT - (drawing.isNarrow ? NOTES : 0),
+  };
   const fitting = (/** @type {number} */ height) => clamp(Math.floor(height / ROW.min), 1, LOGS_MAX);
   if (nodes.length <= fitting(room.height)) return { ids: nodes.map(({ id }) => id), room };
   const across = Math.floor(area.width / (SPARE.width + 2));
@@ -74,35 +83,50 @@ function chooseRows(drawing, scene) {
 /** @param {Drawing} drawing @param {Scene} scene @param {number[]} ids @param {Box} room @param {number[]} stressed @returns {Table} */
 function drawTable(drawing, scene, ids, room, stressed) {
   const { moment, key } = scene;
-  const height = Math.min(room.height, ids.length * (ROW.max + 22));
+  const height = Math.min(room.height, ids.length * (ROW.max + 6));
   const how = { area: { ...room, height }, ids, vertical: true, gap: 6, wallGap: 14 };
-  const stripes = lineLayout(drawing, moment, { width: room.width, height: ROW.max + 16 }, how);
+  const stripes = lineLayout(drawing, moment, { width: room.width, height: ROW.max }, how);
   const low = Math.min(...[...stripes.values()].map((stripe) => stripe.height));
-  const card = room.width >= 1000 ? 236 : room.width >= 700 ? (low >= 46 ? 140 : 204) : low >= 46 ? 122 : 84;
+  const card = room.width >= 1000 ? 236 : room.width >= 700 ? (low >= 46 ? 140 : 204) : low >= 46 ? 126 : 84;
   const value = key && !drawing.isNarrow ? 76 : 0;
   const left = room.x + card + 12;
-  const spare = drawing.isNarrow ? 44 : clamp(room.width * 0.27, 170, 340);
-  const columns = columnsFor(scene, ids, stressed, left, room.x + room.width - spare - value - left);
+  const spare = drawing.isNarrow
+    ? 44
+    : scene.focus?.columns
+      ? room.width * 0.38
+      : clamp(room.width * 0.27, 170, 340);
+  const columns = columnsFor(
+    scene,
+    ids,
+    stressed,
+    { ...room, x: left, width: room.x + room.width - spare - value - left },
+    Math.max(80, room.width * CELL_SHARE),
+  );
   /** @type {Table["rows"]} */
   const rows = new Map();
   const end = Math.max(...columns.map(({ x, width }) => x + width));
   for (const [id, stripe] of stripes) {
     const node = moment.nodes[id];
-    const inner = grown(stripe, 0, -clamp((stripe.height - 20) / 5, 0, 9));
+    const tall = Math.min(
+      stripe.height - clamp((stripe.height - 20) / 2.5, 0, 18),
+      clamp(columns[0].width, 44, 84),
+    );
+    const inner = boxAround(centreOf(stripe), { width: stripe.width, height: tall });
     const slots = columns.map(({ index, x, width }) => ({ index, box: { ...inner, x, width } }));
     drawing.on("bands", () => drawing.rect(stripe, { fill: "grid", opacity: 0.35, radius: 10 }));
-    const box = { ...(card < 170 && stripe.height < 64 ? stripe : inner), width: card };
+    const box = { ...(card < 170 ? stripe : inner), width: card };
     drawCentredCard(drawing, scene, node, box);
-    drawing.faded(node.status === "crashed" ? 0.6 : 1, () => drawLog(drawing, scene, id, slots));
+    drawing.faded(node.status === "crashed" ? 0.7 : 1, () => drawLog(drawing, scene, id, slots));
     if (key && value && node.status !== "crashed")
       drawValue(drawing, scene, id, key, { ...inner, x: end + 8, width: value - 12 });
-    drawing.part(`node ${id} log`, { ...inner, x: left, width: end + value - left });
+    drawing.take(drawing.part(`node ${id} log`, { ...inner, x: left, width: end + value - left }));
+    nameStretches(drawing, scene, id, slots);
     rows.set(id, { stripe, slots });
   }
   const [{ slots }] = rows.values();
   const y = room.y - 11;
   const isNamed = drawIndices(drawing, slots, y, stressed, slots[0].box.width >= 40 ? 15 : 13);
-  const caption = ["Entry (cells show its term)", "Entry"];
+  const caption = slots[0].box.width < NAMED_FROM ? ["entry (cells show the term)", "entry"] : "entry";
   if (!isNamed)
     drawing.text(caption, { x: left - 8, y }, { size: 13, colour: "soft", align: "end", room: card });
   const x = end + value + 10;
@@ -115,34 +139,36 @@ function drawCentredCard(drawing, scene, node, box) {
   drawCard(drawing, node, boxAround(centreOf(box), size), cardLook(scene, node));
 }
 
-/** The columns show the end of the logs. If an earlier index matters, they show it too, before a gap. @param {Scene} scene @param {number[]} ids @param {number[]} stressed @param {number} left @param {number} room */
-function columnsFor(scene, ids, stressed, left, room) {
+/** @param {Scene} scene @param {number[]} ids @param {number[]} stressed @param {Box} box @param {number} widest */
+function columnsFor(scene, ids, stressed, { x: left, width: room }, widest) {
   const last = Math.max(COLUMNS_MIN, scene.last);
-  const least = Math.max(room > 500 ? 40 : 28, textWidth(String(last), 13, true) + 6);
-  const count = clamp(Math.floor(room / least), 1, last);
-  const first = last - count + 1;
-  const early = Math.max(
+  const least = Math.max(room > 500 ? 40 : 28, textWidth(String(last), 13, true) + 8);
+  const count = clamp(
+    Math.floor(room / Math.max(least, scene.focus?.columns && room > 200 ? 80 : 0)),
     1,
-    Math.min(
-      ...(stressed.some((index) => index < first) ? stressed : ids.map((id) => scene.nodes[id].glance.last)),
-    ),
+    Math.min(last, scene.focus?.columns ?? last),
   );
-  const lead = count >= 12 ? 4 : 2;
-  const start = Math.max(1, early - lead + 2);
-  const rest = count - lead - 1;
-  const indices =
-    early >= first
-      ? indicesFrom(first, count)
-      : rest < 1
-        ? indicesFrom(early, count)
-        : [...indicesFrom(start, lead), GAP, ...indicesFrom(last - rest + 1, rest)];
+  const shortest = Math.min(...ids.map((id) => scene.nodes[id].glance.last));
   const gap = room / count >= 60 ? 10 : 5;
-  const boxes = columnsOf(
-    { x: left, y: 0, width: Math.min(room, count * (CELL_WIDTH_MAX + gap)), height: 0 },
-    count,
-    gap,
-  );
-  return indices.map((index, k) => ({ index, x: boxes[k].x, width: boxes[k].width }));
+  const width = Math.min(room, count * (widest + gap));
+  const boxes = columnsOf({ x: left, y: 0, width, height: 0 }, count, gap);
+  return indicesFor(count, last, shortest, stressed).map((index, k) => ({ ...boxes[k], index }));
+}
+
+/**
+ * The columns show the end of the logs, or the indices that the moment is about. If a log ends before them, its end
+ * comes first, and then a gap.
+ * @param {number} count @param {number} last @param {number} shortest the end of the shortest log @param {number[]} stressed
+ */
+function indicesFor(count, last, shortest, stressed) {
+  const firstOf = (/** @type {number} */ length) =>
+    Math.max(1, Math.min(last - length + 1, ...stressed.map((index) => index - Math.floor(length / 4))));
+  const lead = count >= 12 ? 4 : 2;
+  const rest = count - lead - 1;
+  const start = Math.max(1, shortest - lead + 2);
+  if (shortest === 0 || shortest >= firstOf(count) || rest < 2 || start + lead >= firstOf(rest))
+    return indicesFrom(firstOf(count), count);
+  return [...indicesFrom(start, lead), GAP, ...indicesFrom(firstOf(rest), rest)];
 }
 
 /** Draws the clients above the lane, or below the cards if they need more room. @param {Drawing} drawing @param {Moment} moment @param {Table} table */
@@ -150,40 +176,41 @@ function drawClients(drawing, moment, { lane }) {
   const { area, isNarrow } = drawing;
   const count = moment.clients;
   const room = isNarrow ? { ...area, y: area.y + area.height - FOOT + 4 } : { ...lane, y: area.y - 2 };
-  const pitch = Math.min(CLIENT_SIZE.width + 6, room.width / count);
+  const caption =
+    count * 62 > room.width
+      ? drawing.text("Clients", { x: room.x, y: room.y + 13 }, { size: 13, colour: "soft" }).width + 6
+      : 0;
+  const pitch = Math.min(CLIENT_SIZE.width + 6, (room.width - caption) / count);
   const width = pitch > 12 ? pitch - 4 : pitch;
   for (let id = 0; id < count; id++) {
     const x = room.x + room.width - (count - id) * pitch + pitch - width;
-    drawClient(drawing, moment, id, { x, y: room.y, width, height: 26 });
+    drawClient(drawing, moment, id, {
+      x,
+      y: room.y + 13 - Math.min(13, width / 2),
+      width,
+      height: Math.min(26, width),
+    });
   }
 }
 
-/** Messages travel up and down the lane. Each pair of nodes has its own place in it. @param {Drawing} drawing @param {Table} table */
+/** Messages cross the lane from one row to another, and slant as in a timeline. @param {Drawing} drawing @param {Table} table */
 function routeMessages(drawing, { rows, lane }) {
   const ids = [...rows.keys()];
-  const port = (/** @type {string} */ name, /** @type {number} */ x) => {
-    const row = rows.get(Number(name.slice("node ".length)));
-    if (!name.startsWith("node ") || !row) return name;
-    drawing.ports.set(
-      `${name} at ${x}`,
-      boxAround({ x, y: centreOf(row.stripe).y }, { width: 24, height: 4 }),
-    );
-    return `${name} at ${x}`;
+  const idOf = (/** @type {string} */ name) => (name.startsWith("node ") ? Number(name.slice(5)) : -1);
+  const port = (/** @type {string} */ name, /** @type {number} */ x, key = `${name} at ${x}`) => {
+    const row = rows.get(idOf(name));
+    if (row) drawing.ports.set(key, boxAround({ x, y: centreOf(row.stripe).y }, { width: 2, height: 2 }));
+    return row ? key : name;
   };
-  const width = Math.min(lane.width * 0.5, 300);
-  const xOf = (/** @type {number} */ place) =>
-    lane.x + lane.width - 30 - width + (width * (place + 1)) / ids.length;
-  for (const [id, { stripe }] of rows)
-    drawing.ports.set(
-      `node ${id}`,
-      boxAround({ x: lane.x + lane.width - 40, y: centreOf(stripe).y }, { width: 8, height: 4 }),
-    );
+  const right = lane.x + lane.width - 12;
+  const slant = Math.min(SLANT, lane.width - 20);
+  const pitch = Math.min(lane.width * 0.6 - slant, 260) / ids.length;
+  // Cut links run between these ports.
+  for (const id of ids) port(`node ${id}`, right - slant / 2, `node ${id}`);
   drawing.endsOf = (from, to, isReply) => {
-    const client = drawing.parts.get([from, to].find((name) => name.startsWith("client ")) ?? "");
-    const follower = Number((isReply ? from : to).slice("node ".length));
-    const x = client
-      ? clamp(centreOf(client).x, lane.x + 12, Infinity)
-      : xOf(Math.max(0, ids.indexOf(follower)));
-    return [port(from, x), port(to, x)];
+    const client = drawing.parts.get([from, to].find((name) => idOf(name) < 0) ?? "");
+    if (client) return [port(from, Math.max(lane.x, client.x)), port(to, Math.max(lane.x, client.x))];
+    const x = right - Math.max(0, pitch) * (ids.length - ids.indexOf(idOf(isReply ? from : to)));
+    return [port(from, x - slant), port(to, x)];
   };
 }

@@ -1,6 +1,5 @@
 // The groups of nodes that a picture holds together: those that store an entry, and those that voted for a node.
 
-import { counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -80,7 +79,7 @@ function holdersOf(scene, owner, index) {
 function verdictOn(scene, owner, entry, copies, known) {
   const { needed } = owner.glance;
   if (scene.isCommitted(entry)) return "It is committed.";
-  if (copies < needed) return `Not committed: it needs ${counted(needed, "copy", "copies")}.`;
+  if (copies < needed) return `Not committed. It needs ${needed}.`;
   if (!scene.leaders.includes(owner)) return "A majority, but no leader has committed it.";
   if (entry.term < owner.epoch && scene.moment.options.mutant !== "old_term_commit")
     return "A majority, but not committed: it is from an older term.";

@@ -11,7 +11,7 @@ class Past {
   count = 0;
   /** The highest index that any leader has committed. */
   highest = 0;
-  /** The last entry that each node committed as leader. @type {Map<number, RaftFacts["committed"]>} */
+  /** For each term, the last entry of that term that each leader has committed. @type {Map<number, Map<number, number>>} */
   commits = new Map();
   /** The highest committed index at each node's last crash. @type {Map<number, number>} */
   atCrash = new Map();
@@ -30,8 +30,9 @@ class Past {
     if (kind !== "milestone") return;
     if (name === "elected") this.voters.set(node, fact.elected.votes);
     if (name !== "committed") return;
-    this.commits.set(node, fact.committed);
-    this.highest = Math.max(this.highest, fact.committed.index);
+    const { term, index } = fact.committed;
+    this.commits.set(term, (this.commits.get(term) ?? new Map()).set(node, index));
+    this.highest = Math.max(this.highest, index);
   }
 
   /** @param {number} client @param {TraceEvent} event */

@@ -13,6 +13,7 @@ import { pastOf } from "./record.js";
  * @property {boolean} [votes] whether the voters of candidates and leaders get a band
  * @property {number} [check] the follower whose log the leader compares with its own
  * @property {boolean} [conflicts] whether to mark the entries that conflict with the leader's
+ * @property {number} [columns] how many entries of each log to show, so that their commands have room
  * @property {string} [key] the key whose value each node shows
  */
 
@@ -63,16 +64,22 @@ export class Scene {
 
   /** Whether some leader has committed an entry, whoever knows it. @param {Entry} entry */
   isCommitted(entry) {
-    this.committed ??= new Set(
-      (this.isLarge ? this.leaders.slice(0, 2) : this.nodes).flatMap(({ id, glance }) => {
-        // A restart erases the commit index, but the entries stay committed.
-        const own = this.past.commits.get(id);
-        const earlier = own && this.entry(id, own.index)?.term === own.term ? own.index : 0;
-        const last = Math.max(glance.commit, earlier);
-        return this.view(id).log.entries.flatMap((each) => (each.index <= last ? keyOf(each) : []));
-      }),
-    );
+    const nodes = this.isLarge ? this.leaders.slice(0, 2) : this.nodes;
+    this.committed ??= new Set(nodes.flatMap(({ id }) => this.committedIn(id).map(keyOf)));
     return this.committed.has(keyOf(entry));
+  }
+
+  /** The entries of a log up to the last one that a leader has committed. A restart does not undo that. @param {number} id */
+  committedIn(id) {
+    const { entries } = this.view(id).log;
+    // If a term has two leaders, index and term do not identify an entry.
+    const isUnique = !this.moment.violations.some(({ invariant }) => invariant === "election safety");
+    const last = entries.findLastIndex(({ index, term }) =>
+      [...(this.past.commits.get(term) ?? [])].some(
+        ([leader, end]) => index <= end && (isUnique || leader === id),
+      ),
+    );
+    return entries.slice(0, last + 1);
   }
 
   /** Solid: the node knows that the entry is committed. Open: it does not know yet. @param {number} id @param {Entry} entry */
@@ -81,6 +88,12 @@ export class Scene {
     if (entry.index <= glance.commit) return "solid";
     if (!this.isCommitted(entry)) return "dashed";
     return status === "crashed" && entry.index <= (this.past.atCrash.get(id) ?? 0) ? "solid" : "open";
+  }
+
+  /** The indices that must be in sight: those of the given things, and those that a step marks as wrong. @param {({ index?: number } | null)[]} things */
+  stressed(things) {
+    const wrong = (this.moment.mark.wrong ?? []).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
+    return [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];
   }
 
   /** The key whose value the nodes show, in runs that are about what clients read. */
