@@ -102,7 +102,7 @@ holdClaims("locks", [
   },
   {
     // No smaller token is taken after a greater one, before or later in the run.
-    says: /^The storage remembers the greatest token that it has seen, and refuses smaller ones\./,
+    says: /^The storage remembers the greatest token that it has seen, and rejects smaller ones\./,
     holds: ({ run }) => {
       /** @type {Map<string, number>} */
       const seen = new Map();

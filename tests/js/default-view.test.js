@@ -77,16 +77,10 @@ test("an action without effect is no headline", () => {
   assert.equal(view.headline(state).headline, seen("all-agree", 60).headline);
 });
 
-test("roles differ by their rings, and the legend tells which is which", () => {
-  const { nodes } = seen("all-agree", 38);
-  const rings = nodes.map((node) => view.node(node).ring);
-  assert.deepEqual(rings, ["double", "dashed", "dashed", "dashed"]);
-  assert.ok(view.legend.some(([shape, words]) => shape === "leader" && words.startsWith("coordinator")));
-});
-
-test("each node shows its role and its epoch, however long their names are", () => {
-  const { label, figure } = view.node(seen("all-agree", 60).nodes[1]);
-  assert.deepEqual([label, figure], ["participant", "decisions 1"]);
+test("a screen reader hears each node's role and epoch", () => {
+  const { nodes } = seen("all-agree", 60);
+  assert.equal(view.node(nodes[1]).spoken, "Node 1, participant, decisions 1");
+  assert.match(view.node(nodes[0]).spoken, /^Node 0, coordinator/);
 });
 
 test("of a node that is down only its disk is shown", () => {

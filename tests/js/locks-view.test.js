@@ -4,10 +4,8 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/locks.js";
 import { pausedClients } from "../../www/run/clients.js";
-import { circleWords } from "../../www/protocols/locks/headline.js";
 import { beliefsOf, leaseOf, parting, speaker, LockEvents } from "../../www/protocols/locks/events.js";
 import { strangers } from "../../www/protocols/locks/table.js";
-import { waitsOf } from "../../www/protocols/locks/waits.js";
 import { asks, locks } from "../../www/protocols/locks/view.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 import { ONE_IN } from "./sample.js";
@@ -80,7 +78,6 @@ for (const file of lessons)
           assert.match(parting(lock, client, false, belief, left, true), /thinks|no longer|released/);
         }
       }
-      for (const { from, to } of waitsOf(of).edges) assert.ok(from !== to && from >= 0 && to >= 0);
     }
   });
 
@@ -175,7 +172,7 @@ test("a holder that stands still is reported, and one that has lost its lock in 
   assert.match(reported(1200).watch, /Client 0 is paused, and its session has expired/);
 });
 
-test("a late write is reported as what the resource knows: it may have seen no newer token, or look at none", () => {
+test("a late write is reported as what the storage knows: it may have seen no newer token, or look at none", () => {
   const reported = (/** @type {object} */ machine) => {
     const sleeper = lesson("sleeper.json");
     // Without the next holder's write.
@@ -192,22 +189,14 @@ test("a late write is reported as what the resource knows: it may have seen no n
   );
 });
 
-test("a deadlock stays lit for a while, and its victim is named", () => {
-  const of = at("deadlock", 760);
-  const { cycle, victim, edges } = waitsOf(of);
-  assert.deepEqual([...cycle].sort(), [0, 1]);
-  assert.equal(victim, 1);
-  assert.equal(edges.filter(({ lit }) => lit).length, 2);
-  assert.deepEqual(
-    edges.filter(({ ended }) => ended).map(({ from, to, lock }) => [from, to, lock]),
-    [[1, 0, "a"]],
+test("the headline of a deadlock names its cycle and its victim", () => {
+  const broken = headline(at("deadlock", 760).sim);
+  assert.equal(broken.headline, "Deadlock: the service refuses client 1");
+  assert.match(broken.watch, /^Client 1 waits for client 0, and client 0 for client 1\./);
+  assert.equal(
+    headline(at("detector-off", 1100).sim).headline,
+    "Deadlock: none of these clients can continue",
   );
-  assert.equal(circleWords(cycle), "client 1 waits for 0, 0 for 1");
-  const later = waitsOf(at("deadlock", 1300));
-  assert.deepEqual([later.cycle, later.victim], [[], null]);
-  const endless = waitsOf(at("detector-off", 1100));
-  assert.ok(endless.cycle.length >= 2);
-  assert.equal(endless.victim, null);
 });
 
 test("what a leader applies again after a restart is no headline", () => {

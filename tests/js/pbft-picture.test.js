@@ -20,6 +20,12 @@ async function atStep(lesson, step) {
 const textsIn = ({ texts, parts }, part) =>
   texts.filter(({ box }) => contains(parts.get(part), centreOf(box))).map(({ text }) => text);
 
+function roundAt(player, ms) {
+  player.seek(ms);
+  player.frame();
+  return roundOf(momentOf(player));
+}
+
 test("a certificate names its request, its count and its voters", async () => {
   const drawing = painted(await atStep("three-phases", "First certificate"), SIZES.laptop);
   assert.deepEqual(textsIn(drawing, "prepares 1"), ["A: 3 of 3", "nodes 0, 1, 3"]);
@@ -61,6 +67,30 @@ test("a view change shows what each replica reports, and what the new view keeps
   assert.deepEqual(textsIn(drawing, "report 3"), ["no request"]);
   assert.deepEqual(textsIn(drawing, "start 3"), ["B", "as number 1"]);
   assert.deepEqual(textsIn(drawing, "log 2"), ["B"]);
+});
+
+test("the picture of a number has all of its messages, and no other", async () => {
+  const script = [0, 1].map((k) => ({ at_ms: 100 + 200 * k, do: "request", op: { put: ["x", k] } }));
+  const { player } = await directorOf({ protocol: "pbft", nodes: 4, script });
+  for (const [ms, number] of [
+    [250, 1],
+    [450, 2],
+  ]) {
+    const { seq, said } = roundAt(player, ms);
+    assert.deepEqual([seq, said.length], [number, 1 + 3 + 9 + 12 + 4]);
+    assert.ok(said.every(({ fate }) => fate === "arrived"));
+  }
+  const { said } = roundAt(player, 112);
+  assert.ok(said.some(({ fate }) => fate === "under way") && said.length < 29);
+});
+
+test("a replica that leaves its view alone does not hide the work of the others", async () => {
+  const { player } = await guided(lessons.find(({ name }) => name === "twins"));
+  for (const ms of [530, 600]) {
+    const round = roundAt(player, ms);
+    assert.deepEqual([round.seq, round.view], [2, 0]);
+    assert.ok(!round.said.some((said) => isLie(round, said)), "a forwarded pre-prepare is no forgery");
+  }
 });
 
 test("every message in flight can be clicked", async () => {

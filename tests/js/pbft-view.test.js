@@ -4,9 +4,8 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/run/story/rules.js";
 import { loadView, viewOf } from "../../www/protocols/index.js";
-import { parseLine, PhaseMessages, violatedNumber } from "../../www/protocols/pbft/messages.js";
+import { parseLine, violatedNumber } from "../../www/protocols/pbft/messages.js";
 import { brokenWords } from "../../www/run/broken.js";
-import { Frame } from "../../www/run/stage/frame.js";
 import { momentOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/pbft_bg.wasm") });
@@ -37,29 +36,8 @@ test("lines of the trace are read as what they say", () => {
 /** @param {any} scenario */
 function walk(scenario) {
   const sim = new Simulation(scenario);
-  const frame = new Frame(info.glance, info.roles, info.conducts);
-  const messages = new PhaseMessages();
   const says = () => pbft.headline(momentOf(info, sim));
-  return {
-    sim,
-    says,
-    reported: () => says().headline,
-    picked: () => {
-      frame.read(sim.frame());
-      const nodes = frame.everyNode().map(({ id }) => sim.node(id));
-      const data = /** @type {any} */ ({
-        nodes,
-        summaries: frame.everyNode(),
-        position: sim.position,
-        histories: 0,
-        trace: (/** @type {number} */ from, /** @type {number} */ to) => sim.trace(from, to),
-        flights: () => frame.everyFlight(),
-        message: (/** @type {number} */ id) => sim.message(id),
-      });
-      messages.read(data);
-      return messages.pick(data);
-    },
-  };
+  return { sim, says, reported: () => says().headline };
 }
 
 test("the headline follows a request, and the change of a view", () => {
@@ -96,18 +74,16 @@ test("the headline follows a request, and the change of a view", () => {
 
 test("who leaves a view alone hides nothing of what the others do", () => {
   const twins = JSON.parse(readFileSync("www/content/scenarios/pbft/twins.json", "utf8"));
-  const { sim, reported, says, picked } = walk(twins);
+  const { sim, reported, says } = walk(twins);
   sim.seek_ms(420);
   assert.equal(reported(), "Replicas disagree about request number 1");
   sim.seek_ms(465);
   assert.match(reported(), /disagree about|wants view 1/);
   sim.seek_ms(530);
   assert.match(reported(), /^Request number 2 /);
-  assert.deepEqual([picked().seq, picked().view], [2, 0]);
   sim.seek_ms(600);
   assert.match(reported(), /behind$/);
   assert.match(says().watch, /Only node 1 has left the view/);
-  assert.deepEqual([picked().seq, picked().view], [2, 0]);
   sim.free();
   // The view that it wants is not the one that there is.
   const doubling = JSON.parse(readFileSync("www/content/scenarios/pbft/doubling.json", "utf8"));
@@ -194,24 +170,6 @@ test("liars who do the same are named together, and a client waits for as many a
   }
 });
 
-test("the diagram of a number has all of its messages, and no other", () => {
-  const script = [0, 1].map((k) => ({ at_ms: 100 + 200 * k, do: "request", op: { put: ["x", k] } }));
-  const { sim, picked } = walk({ protocol: "pbft", nodes: 4, script });
-  for (const [at, number] of [
-    [250, 1],
-    [450, 2],
-  ]) {
-    sim.seek_ms(at);
-    const { seq, said, digests } = picked();
-    assert.deepEqual([seq, digests.length, said.length], [number, 1, 1 + 3 + 9 + 12 + 4]);
-    assert.ok(said.every(({ fate }) => fate === "arrived"));
-  }
-  sim.seek_ms(112);
-  const { said } = picked();
-  assert.ok(said.some(({ fate }) => fate === "under way") && said.length < 29);
-  sim.free();
-});
-
 test("the page says that a seal holds, or why it does not", () => {
   const seal = (/** @type {any} */ auth, node = 1) =>
     pbft.seal?.(/** @type {any} */ ({ body: { auth }, from: { node } }));
@@ -224,7 +182,7 @@ test("the page says that a seal holds, or why it does not", () => {
   );
 });
 
-test("the diagram finds the number of a violation without its sentence", () => {
+test("the tables find the number of a violation without its sentence", () => {
   for (const mutant of ["digest-unchecked", "executes-twice", "single-checkpoint"]) {
     const scenario = JSON.parse(
       readFileSync(`www/content/counterexamples/pbft/mutant-${mutant}.json`, "utf8"),

@@ -1,9 +1,9 @@
-// What the page makes of the replicated text: options, sentences, pieces of texts, the part that is shown.
+// What the page makes of the replicated text: options, sentences, pieces of texts.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/sequence.js";
-import { excerpt, groupsOf, pieces, quoted } from "../../www/protocols/sequence/words.js";
+import { groupsOf, pieces, quoted } from "../../www/protocols/sequence/words.js";
 import { asks, sequence } from "../../www/protocols/sequence/view.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 
@@ -69,23 +69,4 @@ test("a text in pieces says whose letters are whose, which are gone, and where c
 test("nodes that show the same text have the same letter", () => {
   assert.deepEqual(groupsOf(["x", "y", "x"]), ["A", "B", "A"]);
   assert.equal([...quoted("one two three", 8)].length, 10);
-});
-
-test("the excerpt of a long text holds the position of the edit, which deleted letters do not move", () => {
-  const piece = { node: 0, deleted: false, fresh: false, carets: [] };
-  const all = [
-    { ...piece, text: "abcde" },
-    { ...piece, text: "YYYYYYYY", deleted: true },
-    { ...piece, text: "fghijklmno", carets: [1] },
-  ];
-  const around = (/** @type {number} */ at, most = 6) => {
-    const { shown, before, after } = excerpt(all, at, most);
-    const texts = shown.map(({ text, carets }) => (carets.length > 0 ? `|${text}` : text));
-    return `${before ? "…" : ""}${texts.join("")}${after ? "…" : ""}`;
-  };
-  assert.equal(around(0), "abcdeY…");
-  assert.equal(around(5), "…YY|fghi…");
-  assert.equal(around(9), "…hijklm…");
-  assert.equal(around(15), "…jklmno");
-  assert.equal(around(9, 40), "abcdeYYYYYYYY|fghijklmno");
 });

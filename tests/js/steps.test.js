@@ -5,6 +5,7 @@ import { picturesOf } from "../../www/run/picture/paint.js";
 import { PROTOCOLS, SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "./lessons.js";
 
 const WORDS_MAX = { name: 3, headline: 10, why: 24, opening: 24, recap: 40 };
+const PBFT_NODES_MAX = 31;
 const wordsIn = (text) => text.split(" ").length;
 
 function wordFaults({ steps, recap }) {
@@ -71,7 +72,7 @@ for (const protocol of PROTOCOLS) {
 
   test(`${protocol}: small, large and partitioned clusters are drawn without overlaps`, async () => {
     const faults = [];
-    for (const nodes of [4, 7, 13, 40]) {
+    for (const nodes of [4, 7, 13, protocol === "pbft" ? PBFT_NODES_MAX : 40]) {
       const ids = [...Array(nodes).keys()];
       const script = [
         {

@@ -30,22 +30,21 @@ const table = (page) =>
     return leader ? simulation.node(leader.id).view.machine : null;
   });
 
-test("a deadlock that one makes is lit, and its victim named", async ({ page }) => {
+test("a deadlock that one makes is drawn, and its victim named", async ({ page }) => {
   await open(page, "deadlock", 560);
-  const graph = page.locator(".locks-waits svg");
-  await expect(graph).toHaveAttribute("aria-label", /Client 0 waits for client 1, which holds b/);
-  await expect(graph.locator(".wait.lit")).toHaveCount(0);
+  const [waits, stage] = [page.locator(".locks-waits"), page.locator("#stage")];
+  await expect(waits).toContainText("Client 0 waits for client 1, which holds lock b");
+  await expect(stage).toContainText("No cycle");
   // Client 1 asks for a before the script lets it.
   await page.getByLabel("Client that asks").fill("1");
   await page.getByLabel("Lock", { exact: true }).fill("a");
   await page.getByRole("button", { name: "Ask", exact: true }).click();
   await seek(page, 620);
   await expect(page.locator("#headline")).toHaveText("Deadlock: the service refuses client 1");
-  await expect(graph.locator(".wait.lit")).toHaveCount(2);
-  await expect(graph.locator(".client.victim")).toContainText("1");
-  await expect(graph.locator(".tag.victim")).toHaveText("victim");
-  await expect(page.locator(".locks-victim")).toContainText(
-    "Victim: client 1. Client 1 waits for 0, 0 for 1.",
+  await expect(stage).toContainText("Cycle broken");
+  await expect(stage).toContainText("Victim");
+  await expect(waits).toContainText(
+    "Last victim: client 1. Client 1 waits for client 0, and client 0 for client 1.",
   );
 });
 
@@ -57,7 +56,7 @@ test("a hundred wait, the leader crashes, and they keep their order", async ({ p
   expect(before.waiting).toBeGreaterThan(50);
   const line = [...before.holders, ...before.queue].map((/** @type {any} */ each) => each.client);
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await expect(page.locator("#headline")).toHaveText(/has crashed/);
+  await expect(page.locator("#headline")).toHaveText("You crashed node 0");
   await seek(page, 4000);
   const after = (await table(page))?.locks[0];
   const rest = [...after.holders, ...after.queue].map((/** @type {any} */ each) => each.client);
@@ -74,12 +73,12 @@ test("a holder that slept is refused by its token, and without a fence writes", 
   await expect(diagram).toContainText("client 0 still thinks it holds a");
   await expect(page.getByRole("button", { name: "Resume client 0" })).toBeVisible();
   await seek(page, 1390);
-  await expect(page.locator("#headline")).toHaveText(/write of client 0 to a is refused: token 1 is too old/);
-  await expect(diagram).toContainText("largest token seen 2");
-  await expect(diagram).toContainText("client 0's write under token 1");
+  await expect(page.locator("#headline")).toHaveText("The storage rejects client 0: token 1 is too old");
+  await expect(diagram).toContainText("newest token seen 2");
+  await expect(diagram).toContainText("client 0's write with token 1");
   await open(page, "sleeper-unfenced", 1390);
-  await expect(page.locator("#headline")).not.toHaveText(/is refused/);
-  await expect(diagram).not.toContainText("last refused");
+  await expect(page.locator("#headline")).not.toHaveText(/rejects/);
+  await expect(diagram).not.toContainText("last rejected");
   expect((await table(page))?.resources[0].value).toBe(11);
 });
 
@@ -94,7 +93,8 @@ test("a client is put to sleep from the diagram, with the keyboard", async ({ pa
 
 test("a scenario that is opened by its address is in sight among the others", async ({ page }) => {
   await open(page, "clock-skew");
-  await expect(page.locator("#gallery [aria-current]")).toBeInViewport({ ratio: 1 });
+  await page.locator("#scenarios").click();
+  await expect(page.locator("#gallery [aria-current]").first()).toBeInViewport({ ratio: 1 });
 });
 
 test("the page warns that a lease is too short to wait with", async ({ page }) => {
@@ -156,16 +156,16 @@ test("a client that waits is put to sleep from the queue, and from the stage its
   await page.locator(".queue").getByRole("button", { name: "Client 1" }).click();
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await expect(page.locator(".queue")).toContainText("paused");
-  await expect(page.locator(".clients rect.still")).toHaveCount(1);
-  const seat = await page.locator(".clients rect").nth(2).boundingBox();
-  await page.mouse.click((seat?.x ?? 0) + 5, (seat?.y ?? 0) + 5);
+  const card = page.locator('#stage [data-client="1"]');
+  await expect(card).toHaveAttribute("aria-label", "Client 1, paused");
+  await page.locator('#stage [data-client="2"]').click();
   await page.getByRole("menuitem", { name: "Run its clock 50% slower" }).click();
   // The same by keys.
   await page.locator("#headline").click();
   await page.keyboard.press("k");
   await page.getByRole("menuitem", { name: /^Client 1/ }).press("Enter");
   await page.getByRole("menuitem", { name: "Resume" }).press("Enter");
-  await expect(page.locator(".clients rect.still")).toHaveCount(0);
+  await expect(card).toHaveAttribute("aria-label", "Client 1");
   const script = await page.evaluate(() => window.synod.simulation.scenario().script ?? []);
   const done = script.filter((/** @type {any} */ entry) => entry.at_ms === 390);
   expect(done.map((/** @type {any} */ entry) => [entry.do, entry.client])).toEqual([

@@ -1,7 +1,7 @@
 // PBFT on the page, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { failOnErrors, openLesson } from "./runs.js";
+import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -33,7 +33,7 @@ test("silence the primary, and force a view change", async ({ page }) => {
   await page.locator('[data-node="0"]').click();
   await page.getByRole("menuitem", { name: "Silence it" }).click();
   await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /liar: silent/);
-  await expect(page.locator("#headline")).toContainText("Node 0 misbehaves: it sends nothing");
+  await expect(page.locator("#headline")).toContainText("You made node 0 misbehave");
   await page.locator('#request input[name="value"], #request input').last().fill("7");
   await page.getByRole("button", { name: "Ask", exact: true }).click();
   await playUntil(page, () =>
@@ -101,22 +101,20 @@ test("a message tells whether its signature holds", async ({ page }) => {
   await expect(page.locator("#inspector")).toContainText("The signature is not valid");
 });
 
-test("the diagram shows the phases, two stories, and the change of a view", async ({ page }) => {
-  await open(page, "three-phases", 250);
-  const diagram = page.locator("#diagram svg");
-  await expect(diagram).toHaveAttribute(
-    "aria-label",
-    /Number 1 of view 0: node 0 has 4 prepares and 4 commits/,
-  );
-  await expect(diagram.locator("path.arrow.arrived:not(.tip)")).toHaveCount(1 + 3 + 9 + 12 + 4);
-  await open(page, "two-stories", 118);
-  await expect(diagram.locator("path.arrow.second:not(.tip)").first()).toBeAttached();
-  await open(page, "silent-primary", 715);
-  await expect(diagram).toHaveAttribute("aria-label", "The change to view 1");
-  // Who left its view alone changes nothing for the others; a pre-prepare that is passed on is no forgery.
+test("the tables show the votes for each number, and the change of a view", async ({ page }) => {
+  const rowOf = (table, node) => page.getByRole("region", { name: table }).locator("tbody tr").nth(node);
+  await open(page, "silent-primary", 704);
+  await expect(rowOf("Logs of the replicas", 1)).toContainText(/wants 1, has \d of 3 view changes/);
+  await seek(page, 1000);
+  await expect(rowOf("Logs of the replicas", 1)).toContainText("1 to 2 executed");
+  await expect(rowOf("Votes for number 2", 1)).toContainText(/executed\s*1, 2 and 3\s*1, 2 and 3/);
+  await page.getByRole("button", { name: "The number before" }).click();
+  await expect(rowOf("Votes for number 1", 1)).toContainText("put x 1");
+});
+
+test("a replica that has left its view alone says why", async ({ page }) => {
   await open(page, "twins", 600);
-  await expect(diagram).toHaveAttribute("aria-label", /^Number 2 of view 0/);
-  await expect(diagram.locator("path.arrow.second")).toHaveCount(0);
+  await expect(page.locator("#stage")).toContainText("Number 2");
   await expect(page.locator("#headline")).toContainText("Nodes 0 and 1 are behind");
   // Why it left is what it says of that, and not what touched it last.
   await page.evaluate(() => window.synod.page.inspectNode(1));

@@ -92,7 +92,7 @@ export const FIRST_HUNTS = [
   [
     "locks",
     "no_fencing_check",
-    "Two clients think that they hold the same lock, and the resource accepts both.",
+    "Two clients think that they hold the same lock, and the storage accepts both.",
   ],
   ["sequence", "tombstones_dropped", "Two people edit one text, and the copies never agree again."],
   ["raft", "", "No rule is broken, so a violation would be a bug."],

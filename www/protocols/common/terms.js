@@ -19,7 +19,7 @@ const everywhere = {
   "stale reads?":
     "A read that returns an old value, although a newer write had finished before the read began.",
   "fencing tokens?":
-    "A number that comes with each grant of a lock. Each new one is larger, and the protected resource refuses smaller numbers than it has seen.",
+    "A number that comes with each grant of a lock. Each new one is larger, and the storage rejects smaller numbers than it has seen.",
 };
 
 /** A source that names a section or a figure, but no paper. */

@@ -22,10 +22,10 @@ export const pausedWords = ({ status, waiting }) =>
 /**
  * How a node looks; one that is down shows nothing but that.
  * @param {NodeSummary} node
- * @param {Partial<NodeLook> & Pick<NodeLook, "label" | "figure" | "spoken">} look
+ * @param {Partial<NodeLook> & Pick<NodeLook, "label" | "spoken">} look
  * @returns {NodeLook}
  */
-export function nodeLook(node, { label, figure, spoken, role = node.role, ring = "plain", dots = [] }) {
+export function nodeLook(node, { label, figure = "", spoken, role = node.role, ring = "plain", dots = [] }) {
   const { id, status, epoch } = node;
   const down = status === "crashed";
   return {

@@ -52,7 +52,7 @@ function drawCopies(host, { nodes, summaries }) {
   const rows = nodes.map(
     ({ id, status }, k) =>
       html`<tr class=${`is-${status}`}>
-        <th scope="row">${id}</th>
+        <th scope="row">Node ${id}</th>
         ${names.map((name) => html`<td>${values[k].get(name) ?? "–"}</td>`)}
       </tr>`,
   );

@@ -57,7 +57,7 @@ export function drawState(host, { nodes, summaries }) {
   const rows = nodes.map((node) => {
     const values = new Map(fieldsOf(node).map(({ name, value }) => [name, valueWords(value)]));
     return html`<tr class=${`is-${node.status}`}>
-      <th scope="row">${node.id}</th>
+      <th scope="row">Node ${node.id}</th>
       ${names.map((name) => html`<td>${shortened(values.get(name) || "–", CELL_MAX)}</td>`)}
     </tr>`;
   });

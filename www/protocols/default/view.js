@@ -10,10 +10,6 @@ import { nodeLook, pausedWords, said, subject } from "../common/words.js";
 
 /** @typedef {NodeDetail<{ role?: string } | undefined>} AnyNode */
 
-/** How roles are distinguished, in the order in which the protocol lists them. */
-const RINGS = /** @type {const} */ (["plain", "dashed", "double", "halo"]);
-/** How kinds of messages are distinguished, in the same way. */
-const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "hexagon"]);
 /** How long a fact is the headline, in virtual milliseconds, though lesser ones have followed. */
 const FRESH_MS = 150;
 /** The role of a node whose code names none. */
@@ -23,16 +19,13 @@ const NAMED_REQUEST = /(\w+) c(\d+)#(\d+)/g;
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
 export function defaultView(info) {
-  const { name, roles, kinds, requests, details } = info;
-  const rings = inTurn(roles, RINGS);
+  const { name, kinds, requests, details } = info;
   const called = new Map(details.roles.map((role) => [role.name, role.label]));
   const roleOf = (/** @type {{ role?: string } | undefined} */ from) =>
     called.get(from?.role ?? "") ?? from?.role ?? "";
   // What a message of a user's own code means is not known, whatever its name.
   const helps = new Map(name === "custom" ? [] : details.messages.map((kind) => [kind.name, kind.help]));
   return {
-    rings,
-    glyphs: inTurn(kinds, GLYPHS),
     node: (node) => {
       const role = roleOf(node);
       const paused = pausedWords(node);
@@ -40,8 +33,6 @@ export function defaultView(info) {
       return nodeLook(node, {
         label: said(node.role !== NO_ROLE && role, paused).join(", "),
         role,
-        figure: epoch,
-        ring: rings[node.role],
         spoken: said(role, paused, epoch).join(", "),
       });
     },
@@ -78,21 +69,11 @@ export function defaultView(info) {
     },
     label: (message) => messageLabel(message, info),
     diagramTitle: "State",
-    face: "both",
     diagram: drawState,
     requests: requests.length > 0,
     asks: () => requestKinds(requests),
   };
 }
-
-/**
- * Gives each name one of the looks, and repeats them if there are too few.
- * @template T
- * @param {string[]} names
- * @param {readonly T[]} looks
- */
-const inTurn = (names, looks) =>
-  Object.fromEntries(names.map((name, place) => [name, looks[place % looks.length]]));
 
 /** Whether a node reports a fact, crashes or restarts. @param {TraceEvent} event */
 const isNews = ({ kind, name, data }) =>

@@ -129,7 +129,7 @@ const news = {
     watch: `${mutant?.startsWith("expires_") ? "One rule about when a session ends is left out. Any" : "By the leader's clock, it was silent for its whole lease, so any"} lock that it held goes to the next client. It may not know that yet.`,
   }),
   written: (fact, table, options) => ({
-    headline: `Client ${fact.client} has written ${fact.value} to ${fact.resource} under token ${fact.token}`,
+    headline: `Client ${fact.client} has written ${fact.value} to storage ${fact.resource} with token ${fact.token}`,
     watch: whyAccepted(fact.token, lockOf(table, fact.resource), options),
   }),
   write_refused: ({ client, resource, token, newest }, table) => {
@@ -145,14 +145,14 @@ const news = {
   },
 };
 
-/** A circle in words: client 1 waits for 0, 0 for 1. @param {number[]} cycle */
+/** A cycle in words: "client 1 waits for client 0, and client 0 for client 1". @param {number[]} cycle */
 export function circleWords(cycle) {
-  if (cycle.length > 6)
+  if (cycle.length > 3)
     return `each of ${cycle.length} clients waits for the next, and the last for the first`;
-  const next = [...cycle.slice(1), cycle[0]];
-  return cycle
-    .map((from, k) => (k === 0 ? `client ${from} waits for ${next[k]}` : `${from} for ${next[k]}`))
-    .join(", ");
+  const waits = cycle.map(
+    (from, k) => `client ${from} ${k === 0 ? "waits " : ""}for client ${cycle[(k + 1) % cycle.length]}`,
+  );
+  return `${waits.slice(0, -1).join(", ")}, and ${waits.at(-1)}`;
 }
 
 /** Who holds a lock, with the verb for several. @param {Lock} lock @param {"hold" | "share"} verb */
@@ -173,7 +173,7 @@ function whyAccepted(token, lock, { machine, mutant }) {
     return `Fencing is off, so the storage accepts any token.${other}`;
   if (holder)
     return `The storage has not seen token ${holder.token} yet, so it still accepts token ${token}.${other}`;
-  return "The storage remembers the greatest token that it has seen, and refuses smaller ones.";
+  return "The storage remembers the greatest token that it has seen, and rejects smaller ones.";
 }
 
 /** @param {Lock | undefined} lock */

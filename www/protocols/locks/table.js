@@ -4,7 +4,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { duration } from "../../lib/format.js";
 import { byName } from "../kv/events.js";
 import { leaseOf, parting } from "./events.js";
-import { more, region } from "../common/parts.js";
+import { more } from "../common/parts.js";
 
 /** How many locks, holders of one, and clients of a queue are shown. */
 const LOCKS = 12;
@@ -39,16 +39,11 @@ export function drawTable(of) {
   const all = [...machine.locks, ...free].sort((a, b) => byName(a.name, b.name));
   // Of more than can be shown those that most wait for come first.
   if (all.length > LOCKS) all.sort((a, b) => b.waiting - a.waiting);
-  if (all.length === 0 && machine.resources.length === 0)
-    return html`<p class="note locks-none">
-      No client holds a lock. <span>Request one in the bar below the picture.</span>
-    </p>`;
-  const rows = html`${all.length === 0 ? html`<p class="note">No client holds a lock.</p>` : nothing}
+  return html`${all.length === 0 ? html`<p class="note">No client holds a lock.</p>` : nothing}
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map((lock) => lockRow(of, lock, lost.get(lock.name) ?? []))}
     </ul>
-    ${more(machine.lock_count + free.length - LOCKS)} ${resources(of)}`;
-  return region("locks-scroll", "Locks, their holders and queues", rows);
+    ${more(machine.lock_count + free.length - LOCKS)} ${storage(of)}`;
 }
 
 /** @param {Of} of @param {Lock} lock @param {number[]} lost */
@@ -66,16 +61,11 @@ function lockRow(of, lock, lost) {
   </li>`;
 }
 
-/** How a client is paused, or resumed. @param {Pick<Of, "data" | "beliefs">} of @param {number} client */
-export function pausing({ data, beliefs }, client) {
-  const paused = beliefs.get(client)?.paused ?? false;
-  const press = () => data.callbacks.act({ do: paused ? "resume_client" : "pause_client", client });
-  return { paused, press, action: paused ? "Resume" : "Pause" };
-}
-
 /** @param {Of} of @param {number} client */
-function pauseButton(of, client) {
-  const { press, action } = pausing(of, client);
+function pauseButton({ data, beliefs }, client) {
+  const paused = beliefs.get(client)?.paused;
+  const press = () => data.callbacks.act({ do: paused ? "resume_client" : "pause_client", client });
+  const action = paused ? "Resume" : "Pause";
   return html`<button class="hold" @click=${press} aria-label=${`${action} client ${client}`}>
     ${action}
   </button>`;
@@ -96,7 +86,7 @@ function holderRow(of, lock, { client, mode, count, token }) {
   const words = parting(lock, client, true, knows ? belief : undefined, left, careful);
   return html`<div class="holder">
     <span class="who">
-      client ${client}${belief?.paused ? html` <em>paused</em>` : nothing},
+      Client ${client}${belief?.paused ? html` <em>paused</em>` : nothing},
       ${mode === "shared" ? "shared" : "exclusive"}${count > 1 ? `, ${count} times` : ""}, token ${token}
     </span>
     ${pauseButton(of, client)} ${bars(left, knows, of.node.view.dials != null)}
@@ -171,21 +161,21 @@ function queueRow({ data, beliefs }, lock) {
 }
 
 /** @param {Of} of */
-function resources({ node, events, data }) {
+function storage({ node, events, data }) {
   const { resources: all } = node.view.machine;
   if (all.length === 0) return nothing;
-  return html`<h3 class="locks-head">Protected resources</h3>
+  return html`<h2 class="locks-head">Storage</h2>
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map(({ name, value, token }) => {
         const refused = events.last("write_refused", data.position, (fact) => fact.resource === name)?.fact;
         return html`<li>
           <b class="lock-name">${name}</b>
           <div class="lock-body">
-            ${value === null ? "nothing written" : `holds ${value}`}, largest token seen ${token}
+            ${value === null ? "nothing written" : `holds ${value}`}, newest token seen ${token}
             ${
               refused
                 ? html`<p class="parted">
-                    × last refused: client ${refused.client}'s write under token ${refused.token}, because
+                    × last rejected: client ${refused.client}'s write with token ${refused.token}, because
                     token ${refused.newest} was already seen
                   </p>`
                 : nothing

@@ -21,9 +21,9 @@ export const locks = {
     [
       "Locks",
       [
-        "Acquire and share wait in the lock's queue: first come, first served. Try does not wait. Click a client, in a queue or on the stage, to pause it or to set its clock.",
-        "Each grant has a fencing token, greater than every earlier one. Each lock protects a resource of the same name. A write to it carries a token.",
-        "The full bar shows the lease as the leader counts it. The hollow bar shows it as the client does, from when it asked. Where the two disagree, a line with ≠ explains how.",
+        "Acquire and share wait in the lock's queue: first come, first served. Try does not wait. Click a client to pause it or to set its clock.",
+        "Each grant has a fencing token, greater than every earlier one. Each lock protects the storage of the same name. A write to it carries a token.",
+        "The leader counts a lease from the last time that it heard from the client. The client counts it from when it asked. Where the two disagree, a line with ≠ in the tables explains how.",
       ],
     ],
   ],
@@ -34,7 +34,7 @@ export const locks = {
   warn: {
     "machine.fencing": (options) =>
       options.machine?.fencing === false
-        ? "The resource accepts any token. A client that was paused past its lease can overwrite what the next holder wrote."
+        ? "The storage accepts any token. A client that was paused past its lease can overwrite what the next holder wrote."
         : null,
     "machine.detect": (options) =>
       options.machine?.detect === false

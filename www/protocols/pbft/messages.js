@@ -1,7 +1,6 @@
-// What was said of each number and of each view, read from the trace's lines: the diagram is drawn from it.
+// What was said of each number and of each view, read from the trace's lines.
 
 import { Follower } from "../common/follow.js";
-import { goesOn } from "./words.js";
 
 /** The phase that each kind of message belongs to. @type {Record<string, string>} */
 const PHASES = {
@@ -97,16 +96,6 @@ export function violatedNumber({ violation, trace }) {
   return /** @type {{ seq?: number } | undefined} */ (facts.at(-1))?.seq;
 }
 
-/**
- * What the diagram shows.
- * @typedef {object} Picked
- * @property {string[]} phases the columns
- * @property {number} seq 0 where a view change is shown, or nothing
- * @property {number} view
- * @property {Said[]} said
- * @property {string[]} digests in the order in which they were first named
- */
-
 /** Whether a replica ignores a message because it is false, and not merely late or repeated. @param {string} reason */
 export const isRefusal = (reason) =>
   /invalid|did not sign|does not match|second request|null request|without enough|replica that is not/.test(
@@ -169,50 +158,5 @@ export class PhaseMessages extends Follower {
         said.push({ ...line, event: Infinity, fate: "under way", flight: /** @type {Flight} */ (flight) });
     }
     return said;
-  }
-
-  /**
-   * A view change, while one goes on and until something is said in the new view; else the newest number that
-   * got a request, or the one that is asked for, in its last view.
-   * @param {DiagramData<PbftView>} data
-   * @param {number} [seq]
-   * @returns {Picked}
-   */
-  pick(data, seq) {
-    const all = this.all(data);
-    const votes = all.filter((s) => VOTES.includes(s.phase));
-    const most = Math.max(-1, ...data.nodes.map(({ view }) => (view.view_changes ? view.view : -1)));
-    // Who left a view alone, while the others go on to order requests there, changes nothing.
-    const left = all.find((s) => s.phase === "view change" && s.view === most)?.event ?? Infinity;
-    const later = votes.some((s) => s.phase === "pre-prepare" && s.request !== "" && s.event > left);
-    const wanted = later && goesOn(data.summaries) ? -1 : most;
-    const newViews = all.filter((s) => s.phase === "new view");
-    const begun = highest("view", newViews, -1);
-    const quiet = !votes.some((s) => (s.phase !== "pre-prepare" || s.request !== "") && s.view >= begun);
-    const change = Math.max(wanted, quiet ? begun : -1);
-    if (seq === undefined && change >= 0) {
-      const said = all.filter((s) => CHANGES.includes(s.phase) && s.view === change);
-      // Where there are signatures nobody has to acknowledge anything.
-      const phases = CHANGES.filter(
-        (phase) => phase !== "acknowledgement" || said.some((s) => s.phase === phase),
-      );
-      return { phases, seq: 0, view: change, said, digests: [] };
-    }
-    const newest = highest("view", votes);
-    const ordered = votes.filter((s) => s.view === newest && s.phase === "pre-prepare");
-    const number = seq ?? highest("seq", ordered);
-    const phases = ["request", ...VOTES, "reply"];
-    const asked = all.filter((s) => s.phase === "request" || s.phase === "reply");
-    if (number === 0) {
-      const said = asked.filter((s) => s.phase === "request").slice(-1);
-      return { phases, seq: 0, view: 0, said, digests: [] };
-    }
-    const voted = votes.filter((s) => s.seq === number);
-    const view = highest("view", voted);
-    const said = voted.filter((s) => s.view === view);
-    const digests = [...new Set(said.map((s) => s.digest))];
-    const requests = new Set(votes.filter((s) => digests.includes(s.digest)).map((s) => s.request));
-    const theirs = asked.filter((s) => requests.has(s.request));
-    return { phases, seq: number, view, said: [...theirs, ...said], digests };
   }
 }

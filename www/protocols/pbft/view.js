@@ -1,34 +1,17 @@
 // PBFT as the page sees it: data in, data out. Only `diagram` draws.
 
-import { capital, counted, duration, listed, nodesListed, peerName } from "../../lib/format.js";
+import { capital, counted, duration, nodesListed, peerName } from "../../lib/format.js";
 import { pbftHeadline } from "./headline.js";
 import { label } from "./label.js";
 import { cluster } from "./picture-cluster.js";
 import { phases } from "./picture-phases.js";
-import { drawPhases } from "./phases.js";
-import { ENDLESS_MS, actionsOf, liarWords, neededOf } from "./words.js";
+import { drawTables } from "./tables.js";
+import { ENDLESS_MS, actionsOf, few, liarWords, neededOf } from "./words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
-
-/** @type {NonNullable<OwnView["rings"]>} */
-const rings = { primary: "double", "changing view": "halo" };
 
 /** @type {OwnView} */
 export const pbft = {
   node: look,
-  glyphs: {
-    PrePrepare: "diamond",
-    Commit: "square",
-    Checkpoint: "hexagon",
-    ViewChange: "triangle",
-    ViewChangeAck: "triangle",
-    ViewChangeQuery: "triangle",
-    NewView: "triangle",
-    Relay: "pill",
-    Status: "hexagon",
-    Fetch: "hexagon",
-    State: "square",
-  },
-  rings,
   headline: pbftHeadline,
   explain,
   facts,
@@ -37,8 +20,8 @@ export const pbft = {
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
   pictures: { phases, cluster },
   label,
-  diagramTitle: "Phases",
-  diagram: drawPhases,
+  diagramTitle: "Votes and logs",
+  diagram: drawTables,
   actions: [
     {
       id: "silence",
@@ -53,7 +36,6 @@ export const pbft = {
       action: (node) => ({ do: "conduct", node: node.id, ways: [] }),
     },
   ],
-  signs: [["liar", "horns: this replica misbehaves; hollow horns: it did before, or it runs twice"]],
   warn: {
     read_only: (options) =>
       options.read_only
@@ -67,11 +49,10 @@ export const pbft = {
 
 /** @param {NodeSummary} node @returns {NodeLook} */
 function look(node) {
-  const { view, faulty, executed } = node.glance;
+  const { view, executed } = node.glance;
   const label = labelOf(node);
   const spoken = `${label || node.role}, view ${view}, executed up to ${executed}`;
-  const mark = node.conduct.length > 0 ? "horns" : faulty ? "hollow horns" : undefined;
-  return { ...nodeLook(node, { label, figure: `view ${view}`, ring: rings[node.role], spoken }), mark };
+  return nodeLook(node, { label, spoken });
 }
 
 /** @param {NodeSummary} node */
@@ -197,9 +178,4 @@ function facts(detail, details) {
 function slotFact({ seq, text, prepares, commits, against }) {
   const others = against.length ? `; against it ${few(against)}` : "";
   return [`Number ${seq}`, `${text}: prepares ${few(prepares)}; commits ${few(commits)}${others}`];
-}
-
-/** @param {number[]} ids named where they are few, counted where they are many */
-function few(ids) {
-  return ids.length > 7 ? `of ${ids.length}` : listed([...ids].sort((a, b) => a - b)) || "none";
 }

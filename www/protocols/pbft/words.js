@@ -24,10 +24,9 @@ export function liarWords(node) {
   return node.glance.replica === node.id ? "has a twin" : `twin of ${node.glance.replica}`;
 }
 
-/** A replica's name: its number, or whose twin it is. @param {NodeSummary} node */
-export function nameOf(node) {
-  return node.glance.replica === node.id ? String(node.id) : `${node.glance.replica}′`;
-}
+/** Names a few nodes, and counts many. @param {number[]} ids */
+export const few = (ids) =>
+  ids.length > 7 ? `${ids.length} nodes` : listed(ids.toSorted((a, b) => a - b)) || "none";
 
 /**
  * How many matching messages prepare a request, how many commits execute it, and how many votes make a checkpoint

@@ -39,7 +39,7 @@ export function sequenceHeadline(state) {
 }
 
 /** The fact that the headline tells, if it tells one. @param {Pick<StageState, "recent" | "now">} state */
-export const freshFact = (state) =>
+const freshFact = (state) =>
   Object.entries(FRESH_MS)
     .map(([name, ms]) => news(state, name, ms, ({ kind }) => kind === "milestone"))
     .find(Boolean);

@@ -13,15 +13,13 @@ import { nodeLook, pausedWords, said } from "../common/words.js";
 /** @typedef {Record<string, string>} Typed */
 /** @typedef {NodeDetail<SequenceView>} TextNode */
 
-/** A text of so many letters at the most stands beside its node. */
+/** A screen reader reads a text of up to this many letters with its node. */
 const SHORT = 18;
 
 /** @type {OwnView} */
 export const sequence = {
   node: look,
   wantsDetail: (node) => node.glance.length > 0 && node.glance.length <= SHORT,
-  glyphs: { Edits: "square", Repair: "diamond" },
-  rings: { behind: "halo" },
   headline: sequenceHeadline,
   explain,
   facts,
@@ -86,12 +84,7 @@ export function asks() {
 function look(node, detail) {
   const label = labelOf(node, detail);
   const size = counted(node.glance.length, "letter");
-  const ring = node.role === "behind" ? "halo" : "plain";
-  // Each node has a colour of its own.
-  return nodeLook(
-    { ...node, epoch: node.id + 1 },
-    { label, figure: size, ring, spoken: `${size}, ${label || "empty"}` },
-  );
+  return nodeLook(node, { label, spoken: `${size}, ${label || "empty"}` });
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] */

@@ -47,30 +47,6 @@ export function pieces(view, tombstones) {
   return found;
 }
 
-/**
- * The stretch of a text around a position, and whether there is more before and after it. Deleted letters take room, but have no position.
- * @param {Piece[]} all
- * @param {number} at
- * @param {number} most letters
- */
-export function excerpt(all, at, most) {
-  const letters = all.map(({ text }) => [...text]);
-  const deleted = all.flatMap((piece, k) => letters[k].map(() => piece.deleted));
-  const place = [...deleted.keys()].filter((k) => !deleted[k])[at] ?? deleted.length;
-  // Inserted text follows the position, so show more after it than before it.
-  const from = Math.max(0, Math.min(place - Math.floor(most / 3), deleted.length - most));
-  const to = from + most;
-  let end = 0;
-  const shown = all.flatMap((piece, k) => {
-    const start = end;
-    end += letters[k].length;
-    const text = letters[k].slice(Math.max(0, from - start), Math.max(0, to - start)).join("");
-    const carets = start >= from && start <= to ? piece.carets : [];
-    return text || carets.length > 0 ? [{ ...piece, text, carets }] : [];
-  });
-  return { shown, before: from > 0, after: to < deleted.length };
-}
-
 /** A letter for each text that nodes show: the same for the same text. @param {string[]} texts */
 export function groupsOf(texts) {
   const known = [...new Set(texts)];
