@@ -58,7 +58,7 @@ holdClaims("kv", [
       form(versions(state.detail(other)?.view, String(key))),
   },
   {
-    says: /^The store confirms client (\d+)'s write to (.+)$/,
+    says: /^The store confirms client (\d+)'s write to “(.+)”$/,
     holds: ({ state, run }, client, key) =>
       run.report.history.some(
         (/** @type {any} */ op) =>
@@ -68,7 +68,7 @@ holdClaims("kv", [
       ),
   },
   {
-    says: /^(\d+) nodes? (?:has|have) confirmed it\.$/,
+    says: /^The coordinator has heard from (\d+) nodes? with a copy/,
     holds: ({ run }, count) =>
       count >= (run.scenario.options?.w ?? 2) && run.scenario.options?.mutant !== "acks_not_ackers",
   },
@@ -81,7 +81,7 @@ holdClaims("kv", [
     holds: ({ run }) => run.scenario.options.resolver === "lww",
   },
   {
-    says: /^It stores (.+) for node (\d+), and delivers it when that node is back\.$/,
+    says: /with a hint for node \d+$|\(hinted handoff\)$/,
     holds: ({ run }) => run.scenario.options?.sloppy !== false,
   },
   {
@@ -106,7 +106,7 @@ holdClaims("kv", [
     holds: ({ run }) => !broken(run, "finality of deletion"),
   },
   {
-    says: /^Node \d+ has handed (.+) over to node (\d+)$/,
+    says: /^Node \d+ hands “(.+)” (?:over|back) to node (\d+)/,
     holds: ({ state }, key, to) => versions(state.detail(to)?.view, String(key)).length > 0,
   },
   {

@@ -8,7 +8,7 @@ import { kv, valueOf } from "../../www/protocols/kv/view.js";
 import { promise } from "../../www/protocols/kv/counts.js";
 import { compare, KeyEvents, unread, versionsOf } from "../../www/protocols/kv/events.js";
 import { columnsOf } from "../../www/protocols/kv/graph.js";
-import { difference } from "../../www/protocols/kv/headline.js";
+import { difference } from "../../www/protocols/kv/state-headline.js";
 import { linesOf } from "../../www/protocols/kv/lines.js";
 import { givenOf, lastConflict, missedBy, putOf, unfit } from "../../www/protocols/kv/resolve.js";
 import { keptKeys } from "../../www/protocols/kv/ring.js";
@@ -80,11 +80,11 @@ test("nodes are said to agree when they do, and not before", () => {
 
 test("the headline says what a resolver has returned to the reader", () => {
   const score = at("highest-score", 250).sim;
-  assert.equal(wordsOf(score).headline, "Client 3 reads score: 90");
+  assert.equal(wordsOf(score).headline, "Client 3 reads “score” and gets 90");
   assert.match(wordsOf(score).watch, /70, 90 and 1 more, and a read returns the greatest of them/);
   assert.match(kv.explain(nodeOf(score, 0)).join(" "), /a client that reads gets the greatest number/);
   const cart = at("cart-union", 490).sim;
-  assert.equal(wordsOf(cart).headline, "Client 2 reads cart: “bread, eggs, milk”");
+  assert.equal(wordsOf(cart).headline, "Client 2 reads “cart” and gets “bread, eggs, milk”");
   const themes = at("two-themes", 530).sim;
   assert.match(wordsOf(themes).watch, /The client has to choose/);
 });
@@ -92,7 +92,7 @@ test("the headline says what a resolver has returned to the reader", () => {
 test("a deletion, a newcomer and a split are called what they are", () => {
   assert.equal(
     wordsOf(at("tombstone", 450).sim).headline,
-    "Client 1 reads secret: nothing, because it was deleted",
+    "Client 1 reads “secret” and gets nothing, because it was deleted",
   );
   assert.match(
     wordsOf(at("newcomer", 425).sim).headline,
@@ -108,6 +108,19 @@ test("a deletion, a newcomer and a split are called what they are", () => {
     const versions = nodeOf(explodes.sim, 0).view.keys[0]?.versions ?? [];
     if (versions.length > 2) assert.doesNotMatch(watch, /had read/, `at ${t}`);
   }
+});
+
+test("writes, handoffs and replica IDs are named in words", () => {
+  const written = wordsOf(at("quorums-overlap", 145).sim);
+  assert.equal(written.headline, "Node 0 stores city = Rome");
+  assert.match(written.watch, /^This is write 2 of node 0\./);
+  assert.equal(
+    wordsOf(at("stand-in", 1285).sim).headline,
+    "Node 2 hands “name” back to node 4 (hinted handoff)",
+  );
+  assert.equal(wordsOf(at("newcomer", 940).sim).headline, "Node 0 hands “item 9” over to node 4");
+  const facts = new Map(kv.facts(at("new-name", 420).nodes[0]));
+  assert.equal(facts.get("Replica ID"), "0 (new ID since 400 ms), counter 1");
 });
 
 test("a resolver learns what its read has missed", () => {

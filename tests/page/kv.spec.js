@@ -162,7 +162,9 @@ test("a conflict that nobody has read is read first", async ({ page }) => {
   await expect(page.getByRole("dialog")).toContainText("read 2 versions");
   await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(3);
   await page.getByRole("button", { name: "Keep theme light" }).click();
-  await expect(page.locator("#headline")).toContainText("resolves the conflict of config with “theme light”");
+  await expect(page.locator("#headline")).toContainText(
+    "resolves the conflict of “config” with “theme light”",
+  );
 });
 
 test("a resolver whose read is out of date is notified, and reads again", async ({ page }) => {
@@ -257,9 +259,9 @@ test("the cone of an event is lit by pointing, and by keys", async ({ page }) =>
 test("ring, vectors and counts say what they show", async ({ page }) => {
   await open(page, "both-sides-write", 1250);
   const tabs = page.locator(".diagram-tabs");
-  await tabs.getByRole("button", { name: "Ring" }).click();
+  await tabs.getByRole("button", { name: "Hash ring" }).click();
   await expect(page.locator(".kv-ring-words")).toContainText("cart is kept by nodes 2, 3 and 0");
-  await tabs.getByRole("button", { name: "Vectors" }).click();
+  await tabs.getByRole("button", { name: "Node vectors" }).click();
   await expect(page.locator(".kv-vectors .concurrent").first()).toHaveText("concurrent");
   await tabs.getByRole("button", { name: "Counts" }).click();
   await expect(page.locator(".kv-counts")).toContainText("Reads up to date");
@@ -284,7 +286,7 @@ for (const colorScheme of /** @type {("light" | "dark")[]} */ (["light", "dark"]
     async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await open(page, "two-themes", 700);
-      for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
+      for (const tab of ["Versions", "Lines", "Hash ring", "Node vectors", "Counts"]) {
         await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
         expect(await barriersIn(page), tab).toEqual([]);
       }
@@ -298,7 +300,7 @@ test("on a phone the diagrams have room, and nothing is wider than the screen", 
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "two-themes", 700);
   await expect(page.locator(".kv-graph")).toBeVisible();
-  for (const tab of ["Versions", "Lines", "Ring", "Vectors", "Counts"]) {
+  for (const tab of ["Versions", "Lines", "Hash ring", "Node vectors", "Counts"]) {
     await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide, tab).toBeLessThanOrEqual(390);
@@ -318,6 +320,6 @@ test("the tab that is chosen here does not change the diagram of the course", as
   await page.goto("./#/learn?chapter=always-open");
   const chosen = page.locator(".course-diagram .diagram-tabs [aria-pressed=true]");
   await expect(chosen).toHaveText("Versions");
-  await page.locator(".course-diagram").getByRole("button", { name: "Vectors" }).click();
-  await expect(chosen).toHaveText("Vectors");
+  await page.locator(".course-diagram").getByRole("button", { name: "Node vectors" }).click();
+  await expect(chosen).toHaveText("Node vectors");
 });

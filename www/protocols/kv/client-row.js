@@ -91,7 +91,19 @@ function seatingOf({ clients, scenario: { script = [] } }) {
     id,
     home: asked.find(({ client }) => client === id)?.node ?? 0,
   }));
-  return homes.sort((a, b) => a.home - b.home).map(({ id }) => id);
+  if (count <= SEATS_KEPT + 1) homes.sort((a, b) => a.home - b.home);
+  return homes.map(({ id }) => id);
+}
+
+/** The clients whose requests are worth showing: marked ones first, then the latest. @param {Scene} scene @param {Map<number, import("./history.js").Request | undefined>} requests */
+function rankClients({ moment: { mark, position }, key }, requests) {
+  const marked = [...(mark.outline ?? []), ...(mark.wrong ?? [])];
+  const ranked = [...requests].flatMap(([id, last]) => {
+    if (!last || (requests.size > SEATS_KEPT && keyOf(operationOf(last.request)) !== key)) return [];
+    const event = last.end && last.end.id < position ? last.end.id : last.event;
+    return { id, rank: event + (marked.includes(`client ${id}`) ? position : 0) };
+  });
+  return ranked.sort((a, b) => b.rank - a.rank).map(({ id }) => id);
 }
 
 /** Draws all clients. If the row is short, only the latest ones show their requests. @param {Drawing} drawing @param {Scene} scene @param {Box} row */
@@ -104,10 +116,7 @@ export function drawClients(drawing, scene, row) {
   const least = Math.min(WIDTH.least + GAP, row.width / ids.length);
   const fullMax =
     row.height < 50 ? 0 : Math.floor((row.width - least * ids.length) / (WIDTH.full - WIDTH.least));
-  const active = ids.filter((id) => requests.get(id));
-  const full = active
-    .sort((a, b) => Number(requests.get(b)?.event) - Number(requests.get(a)?.event))
-    .slice(0, fullMax);
+  const full = rankClients(scene, requests).slice(0, fullMax);
   const even = row.width / ids.length;
   const small =
     full.length === 0 || even >= 220 ? even : Math.max(least, Math.min(WIDTH.idle + GAP, even / 2));

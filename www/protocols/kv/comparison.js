@@ -4,7 +4,7 @@ import { capital, listed, nodesListed } from "../../lib/format.js";
 import { compareVersions } from "./clocks.js";
 import { compare, originOf, quoted } from "./events.js";
 import { colourOfWrite, isReplaced } from "./scene.js";
-import { cardText, cardsAt } from "./version-cards.js";
+import { cardText, cardsAt, textsOf } from "./version-cards.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./history.js").Write} Write */
@@ -43,10 +43,10 @@ function rowOf(scene, write) {
   const row = {
     write,
     name: `version ${write.number}`,
-    text: cardText(write.value),
+    ...textsOf(scene, write.value),
     colour: colourOfWrite(write),
   };
-  const look = nodes.length > 0 ? "solid" : "dashed";
+  const look = nodes.length === 0 ? "dashed" : isReplaced(scene, write.id) ? "open" : "solid";
   const vector = scene.isDotted ? write.context : write.vector;
   if (faults.length > 0) {
     const status = faults[0].fault[0].startsWith("Dropped")
@@ -84,6 +84,9 @@ export function rowsToCompare(scene) {
   return writesToCompare(scene).map((write) => rowOf(scene, write));
 }
 
+/** @param {Write} write */
+const nameOf = ({ value }) => (value === null ? "the tombstone" : quoted(value));
+
 /** @param {Row} stored @param {Row} context @returns {Verdict} */
 function sharedVerdict(stored, context) {
   if (["before", "equal"].includes(compare(stored.vector, context.vector)))
@@ -112,7 +115,7 @@ export function verdictOf({ isDotted, options }, upper, lower) {
   }
   const [newer, older] = order === "after" ? [a, b] : [b, a];
   const reason = isDotted
-    ? `Its writer had read the dot of ${quoted(older.value)}.`
-    : `${capital(quoted(older.value))} is older: it is ahead in no column.`;
-  return { result: `${capital(quoted(newer.value))} is newer`, reasons: [reason, ...byTime] };
+    ? `Its writer had read the dot of ${nameOf(older)}.`
+    : `${capital(nameOf(older))} is older: it is ahead in no column.`;
+  return { result: `${capital(nameOf(newer))} is newer`, reasons: [reason, ...byTime] };
 }

@@ -1,8 +1,7 @@
-// The store's own diagrams, one at a time: versions, process lines, ring, vectors, counts.
+// The store's tables, one at a time: versions, process lines, the hash ring, the nodes' vectors and counts.
 
 import { html, nothing, render } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
-import { isPresented } from "../common/fit.js";
 import { drawCounts } from "./counts.js";
 import { byName, KeyEvents } from "./events.js";
 import { drawGraph } from "./graph.js";
@@ -14,7 +13,7 @@ import { drawTabs, shownTab } from "../common/tabs.js";
 
 /**
  * What a diagram is drawn from, and in how much room.
- * @typedef {{ data: DiagramData<KvView>, events: KeyEvents, key: string, choose: (key: string) => void, width: number, height: number, presented?: boolean }} Of
+ * @typedef {{ data: DiagramData<KvView>, events: KeyEvents, key: string, choose: (key: string) => void, width: number, height: number }} Of
  */
 
 /** By tab. @type {Record<string, (of: Of) => unknown>} */
@@ -26,8 +25,10 @@ const DIAGRAMS = {
   Counts: drawCounts,
 };
 
+/** No tab may have the title of a picture. @type {Record<string, string>} */
+const TITLES = { Ring: "Hash ring", Vectors: "Node vectors" };
 /** @type {import("../common/tabs.js").Tabs} */
-const TABS = Object.keys(DIAGRAMS).map((name) => [name, name]);
+const TABS = Object.keys(DIAGRAMS).map((id) => [id, TITLES[id] ?? id]);
 
 const events = new KeyEvents();
 /** What was drawn last. An open dialog reads it. @type {DiagramData<KvView>} */
@@ -66,7 +67,7 @@ export function drawKv(host, data) {
     ${
       key === "" && isOfKey
         ? html`<p class="note">Nothing is stored.</p>`
-        : DIAGRAMS[tab]({ data, events, key, choose, width, height, presented: isPresented(host) })
+        : DIAGRAMS[tab]({ data, events, key, choose, width, height })
     }`,
     host,
   );

@@ -196,10 +196,24 @@ export function shortName(name) {
   return name.replace(/@[^:]*/, "′");
 }
 
-/** The name of an actor or a dot in full, without a fraction that says nothing: `1@700`. @param {string} name */
-export function fullName(name) {
-  return name.replace(/\.000(?=:|$)/, "");
+/** An actor in words. A node gets a new replica ID when it loses its count of writes. @param {string} actor `0`, `1@700.000`, `c3` */
+export function actorWords(actor) {
+  if (actor.startsWith("c")) return `client ${actor.slice(1)}`;
+  const [node, since] = actor.split("@");
+  return since ? `node ${node} (new ID since ${Math.round(Number(since))} ms)` : `node ${node}`;
 }
+
+/** A dot in words: `write 3 of node 0`. @param {string} dot */
+export function dotWords(dot, name = actorWords) {
+  const [actor, counter] = dot.split(":");
+  return `write ${counter} of ${name(actor)}`;
+}
+
+/** A vector in words: `node 0: 3, node 2: 1`. @param {Record<string, number>} clock */
+export const vectorWords = (clock) =>
+  Object.entries(clock)
+    .map(([actor, counter]) => `${actorWords(actor)}: ${counter}`)
+    .join(", ") || "empty";
 
 /** How two vectors are related. @param {Record<string, number>} a @param {Record<string, number>} b */
 export function compare(a, b) {

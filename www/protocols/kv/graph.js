@@ -3,15 +3,15 @@
 
 import { toneOf } from "../../lib/color.js";
 import { html, svg } from "../../lib/dom.js";
-import { counted, listed, nodesListed, shortened } from "../../lib/format.js";
-import { originOf, shortName, unread, valueWords, versionsOf } from "./events.js";
+import { listed, nodesListed, shortened } from "../../lib/format.js";
+import { dotWords, originOf, shortName, unread, valueWords, versionsOf } from "./events.js";
 
 /** @typedef {import("./events.js").Version} Version */
 /** @typedef {{ version: Version, x: number, y: number }} Chip a version, with its upper left corner */
 
 const GAP = { x: 26, y: 8 };
 /** The size of a version. */
-const CHIP = { w: 158, h: 46 };
+const CHIP = { w: 158, h: 60 };
 /** The room for a note above the versions. */
 const NOTE_HEIGHT = 14;
 /** How much of a value has room in it, in letters. */
@@ -27,7 +27,7 @@ export function columnsOf(versions) {
 }
 
 /** @param {import("./diagram.js").Of} of */
-export function drawGraph({ events, key, width, height, data, presented }) {
+export function drawGraph({ events, key, width, height, data }) {
   const points = events.of(key, data.position);
   const { versions, heads } = versionsOf(points, data.nodes, key);
   if (versions.length === 0) return html`<p class="note">Nothing has been written to this key yet.</p>`;
@@ -36,15 +36,10 @@ export function drawGraph({ events, key, width, height, data, presented }) {
   const last = Math.max(...columns.values());
   const first = Math.max(0, last + 1 - fit);
   /** The versions of each column that has room, from top to bottom. */
-  const whole = Array.from({ length: last + 1 - first }, (_, k) =>
+  const stacks = Array.from({ length: last + 1 - first }, (_, k) =>
     versions.filter(({ id }) => columns.get(id) === first + k),
   );
-  // A lecturer cannot scroll, so the presentation view keeps the newest versions that fit.
-  const room = presented ? Math.max(1, Math.floor((height - NOTE_HEIGHT) / (CHIP.h + GAP.y))) : Infinity;
-  const stacks = whole.map((stack) => stack.slice(-room));
-  const hidden = whole.flat().length - stacks.flat().length;
-  const omitted = first > 0 ? "earlier versions at the left are left out" : "";
-  const note = hidden > 0 ? `${counted(hidden, "older version")} not shown` : omitted;
+  const note = first > 0 ? "earlier versions at the left are left out" : "";
   const rows = Math.max(...stacks.map((stack) => stack.length));
   const top = note ? NOTE_HEIGHT : 0;
   const tall = Math.max(height, top + rows * (CHIP.h + GAP.y));
@@ -68,6 +63,10 @@ export function drawGraph({ events, key, width, height, data, presented }) {
   </div>`;
 }
 
+/** @param {string} actor */
+const shortActor = (actor) =>
+  actor.startsWith("c") ? `client ${actor.slice(1)}` : `node ${shortName(actor)}`;
+
 /** @param {Chip} from @param {Chip} to */
 function edge(from, to) {
   const [x1, y1, x2, y2] = [from.x + CHIP.w, from.y + CHIP.h / 2, to.x, to.y + CHIP.h / 2];
@@ -79,15 +78,17 @@ function edge(from, to) {
 function drawChip({ version, x, y }, holders, open) {
   const state = holders ? "stands" : open.has(version.id) ? "lost" : "replaced";
   const words = valueWords(version.value);
-  const where = holders ? `at ${holders.length > 4 ? `${holders.length} nodes` : holders.join(" ")}` : state;
+  const where = holders
+    ? `at ${holders.length > 3 ? `${holders.length} nodes` : nodesListed(holders)}`
+    : state;
   const { node } = originOf(version.id);
-  const name = version.dot ? shortName(version.dot) : `node ${node}`;
+  const name = version.dot ? dotWords(version.dot, shortActor) : `through node ${node}`;
   return svg`<g class=${`chip tone-${toneOf(node + 1)} is-${state}`} transform=${`translate(${x} ${y})`}>
-    <title>${words}, written through node ${node} as ${name}: ${stateWords(state, holders)}</title>
+    <title>${words}, ${name}: ${stateWords(state, holders)}</title>
     <rect width=${CHIP.w} height=${CHIP.h} rx="6" />
-    <text class="value" x="8" y=${CHIP.h * 0.42}>${shortened(words, LETTERS)}</text>
-    <text class="dot" x="8" y=${CHIP.h * 0.82}>${name}</text>
-    <text class="where" x=${CHIP.w - 7} y=${CHIP.h * 0.82}>${where}</text>
+    <text class="value" x="8" y="18">${shortened(words, LETTERS)}</text>
+    <text class="dot" x="8" y="35">${name}</text>
+    <text class="where" x="8" y="52">${where}</text>
   </g>`;
 }
 

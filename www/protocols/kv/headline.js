@@ -1,8 +1,8 @@
 // What is happening in the store, in one sentence, and what to watch for, in another.
 
-import { capital, counted, duration, listed, nodesListed, shortened } from "../../lib/format.js";
-import { fullName, operationOf, originOf, quoted, versionsAt } from "./events.js";
-import { said, subject } from "../common/words.js";
+import { capital, counted, nodesListed, shortened } from "../../lib/format.js";
+import { dotWords, operationOf, originOf, quoted, valueWords, versionsAt } from "./events.js";
+import { COMPARED_MAX, MADE, WRONG_MERGES, atRest, formOf, values } from "./state-headline.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds; and what was refused. */
 const FRESH_MS = 45;
@@ -51,7 +51,7 @@ function resolution({ fact, node }, { options }) {
   return {
     node,
     step: "resolved",
-    headline: `Node ${node} resolves the conflict of ${item.key} with ${quoted(version.value)}`,
+    headline: `Node ${node} resolves the conflict of “${item.key}” with ${quoted(version.value)}`,
     watch: `The client had read ${counted(version.read.length, "version")}, so its write replaces them.`,
   };
 }
@@ -71,31 +71,6 @@ function isKnown(event, recent) {
     recent.some((other) => other.id < event.id && other.name === event.name && topicOf(other) === about)
   );
 }
-
-/** The most values that a sentence names. */
-const NAMED = 2;
-/** The most nodes that are held against each other. */
-const COMPARED_MAX = 12;
-
-/** The values of some versions, as one says them. @param {Version[]} versions */
-function values(versions) {
-  if (versions.length === 0) return "nothing";
-  const named = versions.slice(0, NAMED).map(({ value }) => quoted(value));
-  const more = versions.length - named.length;
-  return listed(more > 0 ? [...named, `${more} more`] : named);
-}
-
-/** What a read makes of several versions, where it makes one of them. @type {Record<string, string>} */
-const MADE = { union: "their union", max: "the greatest of them" };
-
-/** What becomes of conflicting versions without a rule, by its mutant. @type {Record<string, string | undefined>} */
-const WRONG_MERGES = {
-  overwrite_on_merge: "Here a rule is left out, so the next merge can drop one of the versions.",
-  drop_concurrent:
-    "Here a rule is left out, so the next write drops even versions that its client has not read.",
-  keep_dominated:
-    "Here a rule is left out, so a write does not replace the versions that its client has read.",
-};
 
 /** Why versions stand beside each other: as far as they themselves say what was read. @param {Version[]} versions */
 function whyBoth(versions) {
@@ -117,13 +92,13 @@ const news = {
     joins
       ? {
           headline: `Node ${node} starts with an empty disk, and asks to join`,
-          watch: `It numbers its writes under the name ${fullName(name)}, which no node has used before.`,
+          watch: `It counts its writes under a replica ID that no node has used before.`,
         }
       : {
-          headline: `Node ${node} starts with an empty disk, under the name ${fullName(name)}`,
+          headline: `Node ${node} starts with an empty disk and ${name.includes("@") ? "a new" : "its old"} replica ID`,
           watch: name.includes("@")
-            ? "The others may know writes under its old name. A new name keeps new writes apart from those."
-            : "It has used that name before. The others may mistake its new writes for old ones, and ignore them.",
+            ? "The others may know writes under its old ID. A new ID keeps new writes apart from those."
+            : "It counts from 1 again. The others may mistake its new writes for old ones, and ignore them.",
         },
   emptied: (_, node, { options }) =>
     options.mutant === "no_handover"
@@ -136,7 +111,7 @@ const news = {
           watch: "It has left the ring, and no key depends on it.",
         },
   conflict: ({ item: { key, versions } }, node, { options }) => ({
-    headline: `Node ${node} has conflicting versions of ${key}`,
+    headline: `Node ${node} has conflicting versions of “${key}”`,
     watch:
       WRONG_MERGES[options.mutant ?? ""] ??
       `${whyBoth(versions)} A client that reads gets ${MADE[options.resolver] ?? (versions.length === 2 ? "both" : "all")}.`,
@@ -146,11 +121,11 @@ const news = {
     const version = holder && versionsAt(holder, key).find(({ id }) => id === winner);
     if (version?.read.includes(lost))
       return {
-        headline: `Node ${node} replaces an older value of ${key}`,
+        headline: `Node ${node} replaces an older value of “${key}”`,
         watch: "The client that wrote the new value had read the old one, so nothing is lost.",
       };
     return {
-      headline: `Node ${node} drops a write to ${key} because of its timestamp`,
+      headline: `Node ${node} drops a write to “${key}” because of its timestamp`,
       watch: `${capital(writer(lost))} is gone, because ${writer(winner)} has a later timestamp. Timestamps show what the clocks said, not which write came first.`,
     };
   },
@@ -158,7 +133,7 @@ const news = {
     const asked = recent.findLast(({ kind, client }) => kind === "request" && client === request.client);
     const kept = `${asked ? "The" : "If this was a write, the"} nodes that stored the write keep it.`;
     return {
-      headline: `Node ${node} gives up on a request for ${key}: it has ${have} of ${counted(need, "response")}`,
+      headline: `Node ${node} gives up on “${key}”: only ${have} of ${counted(need, "response")}`,
       watch: `The client gets no answer from it.${(asked && operationOf(asked).get) === undefined ? ` ${kept}` : ""}`,
     };
   },
@@ -171,24 +146,26 @@ const news = {
         : `It has ${counted(moving, "key")} to hand over, and deletes each one only after the new owners have confirmed it.`,
   }),
   reaped: ({ item }, node, { options }) => ({
-    headline: `Node ${node} removes the tombstone of ${item.key}`,
+    headline: `Node ${node} removes the tombstone of “${item.key}”`,
     watch:
       options.mutant === "early_reap" || options.mutant === "take_old_messages"
         ? "It should first ask every node twice, and no node may accept an older message. Here one rule is left out."
         : "Every node was asked twice. None has an older value, and none accepts an older message.",
   }),
   hinted: ({ key, owner }, node) => ({
-    headline: `Node ${node} takes a write for node ${owner}`,
-    watch: `It stores ${key} for node ${owner}, and delivers it when that node is back.`,
+    headline: `Node ${node} stores “${key}” with a hint for node ${owner}`,
+    watch: `Node ${owner} does not respond. It gets the copy when it is back.`,
   }),
-  handed_over: ({ key, to }, node, { options }) =>
-    options.mutant === "early_hint_drop"
+  handed_over: ({ key, to }, node, state) =>
+    state.options.mutant === "early_hint_drop"
       ? {
-          headline: `Node ${node} sends ${key} to node ${to}, and deletes its copy`,
+          headline: `Node ${node} sends “${key}” to node ${to}, and deletes its copy`,
           watch: "It should keep its own copy until the other has arrived. This rule is left out.",
         }
       : {
-          headline: `Node ${node} has handed ${key} over to node ${to}`,
+          headline: isFirstRing(state)
+            ? `Node ${node} hands “${key}” back to node ${to} (hinted handoff)`
+            : `Node ${node} hands “${key}” over to node ${to}`,
           watch: `The copy has arrived, so node ${node} may delete its own.`,
         },
   suspected: (_, node, { nodes, detail, options }) => {
@@ -215,7 +192,7 @@ const news = {
   }),
   repaired: ({ key, to }) => ({
     node: to,
-    headline: `A read repairs ${key} at node ${to}`,
+    headline: `Read repair updates “${key}” at node ${to}`,
     watch: `Node ${to} did not have all versions. Now it gets the missing ones.`,
   }),
   answered: ({ key, item, values: result, copies, request }, node, { options, recent }) => {
@@ -243,24 +220,24 @@ const news = {
     return {
       node: null,
       watched: node,
-      headline: `Client ${request.client} reads ${key}: ${read}`,
+      headline: `Client ${request.client} reads “${key}” and gets ${read}`,
       watch: `Node ${node} answers with the data of ${counted(copies, "node")}.${item?.conflict ? conflict : ""}`,
     };
   },
   acknowledged: ({ key, copies, request }, _, { options }) => ({
     node: null,
-    headline: `The store confirms client ${request.client}'s write to ${key}`,
+    headline: `The store confirms client ${request.client}'s write to “${key}”`,
     watch:
       options.mutant === "acks_not_ackers"
         ? `The coordinator has ${counted(copies, "response")}, but some may come from the same node.`
-        : `${counted(copies, "node has", "nodes have")} confirmed it.`,
+        : `The coordinator has heard from ${counted(copies, "node")} with a copy, including itself.`,
   }),
   wrote: ({ item, version, dot }, node, { options }) => ({
     headline:
       version.value === null
-        ? `Node ${node} deletes ${item.key}`
-        : `Node ${node} accepts ${quoted(version.value)} for ${item.key}`,
-    watch: `The write gets the number ${fullName(dot)}. ${replaced(item, version.read, options.resolver)}`,
+        ? `Node ${node} deletes “${item.key}”`
+        : `Node ${node} stores ${item.key} = ${shortened(valueWords(version.value), 40)}`,
+    watch: `This is ${dotWords(dot)}. ${replaced(item, version.read, options.resolver)}`,
   }),
 };
 
@@ -282,6 +259,11 @@ function missedWrite(recent, key, reader, found) {
   return confirmed >= 0 && confirmed < began ? latest : null;
 }
 
+/** Whether no node can have joined or left, so that a key moves only because of a hint. @param {State} state */
+const isFirstRing = ({ nodes, detail }) =>
+  nodes.length <= COMPARED_MAX &&
+  nodes.every(({ id, role }) => role === "member" && !detail(id)?.view.name.includes("@"));
+
 /** What a write has replaced where it was taken. @param {Item} now @param {string[]} read @param {string} resolver */
 function replaced(now, read, resolver) {
   if (resolver === "lww") return "The value with the latest timestamp stays.";
@@ -294,125 +276,4 @@ function replaced(now, read, resolver) {
 function writer(id) {
   const { client, node } = originOf(id);
   return `client ${client}'s write through node ${node}`;
-}
-
-/** @typedef {{ id: number, versions: Version[] }} Held what a node has of a key */
-
-/**
- * A key of which those of its keepers who are up hold different versions, with what each has; null where
- * they all hold the same, and undefined where that is not known: of very many nodes or keys.
- * @param {StageState<KvView>} state
- * @param {NodeSummary[]} up
- * @returns {{ key: string, held: Held[] } | null | undefined}
- */
-export function difference({ detail }, up) {
-  if (up.length > COMPARED_MAX) return undefined;
-  const nodes = up.flatMap(({ id }) => detail(id) ?? []);
-  if (nodes.some(({ view }) => view.key_count > view.keys.length)) return undefined;
-  const keepers = new Map(nodes.flatMap(({ view }) => view.keys.map((each) => [each.key, each.replicas])));
-  for (const [key, replicas] of keepers) {
-    const keeping = nodes.filter(({ id }) => replicas.includes(id));
-    const held = keeping.map((node) => ({ id: node.id, versions: versionsAt(node, key) }));
-    if (new Set(held.map(formOf)).size > 1) return { key, held };
-  }
-  return null;
-}
-
-/** What tells apart what two nodes hold of a key. @param {{ versions: Version[] }} held */
-function formOf({ versions }) {
-  // Who has forgotten a deletion holds the same as who has not yet.
-  if (versions.every(({ value }) => value === null)) return "";
-  return versions.map(({ id }) => id).join(" ");
-}
-
-/** @param {State} state @param {{ key: string, held: Held[] }} differing @returns {Headline} */
-function apart({ cuts, options }, { key, held }) {
-  const [first] = held;
-  const other = held.find((each) => formOf(each) !== formOf(first)) ?? first;
-  const has = (/** @type {Held} */ { id, versions }) => `node ${id} has ${values(versions)}`;
-  const ways = said(
-    options.anti_entropy_ms !== 0 && "when they compare their data",
-    options.read_repair !== false && "when a client reads the key",
-  );
-  const mends = ways.length
-    ? `${cuts.length ? "Nodes that reach each other" : "The nodes"} find the difference ${listed(ways, "or")}.`
-    : "Read repair and comparison are off, so a copy that is lost is not replaced.";
-  return {
-    node: first.id,
-    headline: `The nodes differ on “${key}”: ${has(first)}, ${has(other)}`,
-    watch: `${cuts.length ? "Links are cut." : "Copies may still be on their way."} ${mends}`,
-    step: "apart",
-  };
-}
-
-/** @param {State} state @param {NodeSummary[]} up @returns {Headline} */
-function atRest(state, up) {
-  const { options } = state;
-  const most = (/** @type {string} */ what) => Math.max(...up.map((node) => node.glance[what]));
-  const [torn] = [...up].sort((a, b) => b.glance.conflicts - a.glance.conflicts);
-  if (torn.glance.conflicts > 0) {
-    const node = state.detail(torn.id);
-    const key = node?.view.keys.find((each) => each.conflict);
-    const made = MADE[options.resolver];
-    return {
-      headline: `${key ? `“${key.key}”` : "A key"} has conflicting versions: ${values(key?.versions ?? [])}`,
-      watch: said(
-        made && `A read returns ${made}.`,
-        WRONG_MERGES[options.mutant ?? ""] ??
-          (made
-            ? "A client can then write that value in place of all versions."
-            : "The store keeps them all. A client that reads them can write one value in their place."),
-      ).join(" "),
-      calm: true,
-    };
-  }
-  const owing = up.filter((node) => node.glance.owed > 0);
-  if (owing.length > 0)
-    return {
-      node: owing[0].id,
-      headline: `${subject(owing, "stores", "store")} keys for other nodes`,
-      watch: `The other nodes get them as soon as they can be reached.${options.mutant === "early_hint_drop" ? "" : " Until a key has arrived, its copy stays."}`,
-      calm: true,
-    };
-  const differing = difference(state, up);
-  if (differing) return apart(state, differing);
-  const graves = most("graves");
-  if (graves > 0)
-    return {
-      headline: `${graves === 1 ? "A deleted key still has its" : `${graves} deleted keys still have their`} tombstone`,
-      watch:
-        options.mutant === "early_reap"
-          ? "A tombstone should stay until every node has been asked, but that rule is left out."
-          : "A tombstone stays until every node has been asked whether it still has the value.",
-      step: "graves",
-    };
-  if (most("keys") === 0)
-    return {
-      headline: "Nothing is stored",
-      watch: "Any node accepts a write. Send one from the bar below the picture.",
-      calm: true,
-    };
-  return { headline: whoKeeps(state, up, differing === null), watch: atPeace(state), calm: true };
-}
-
-/** @param {State} state @param {NodeSummary[]} up @param {boolean} same whether all are known to hold the same */
-function whoKeeps({ nodes }, up, same) {
-  // Who has left keeps nothing.
-  const keepers = up.filter((node) => node.role === "member").length;
-  const whole = keepers === nodes.filter((node) => node.role === "member").length;
-  if (same && keepers > 1)
-    return whole
-      ? `${keepers === 2 ? "Both" : `All ${keepers}`} nodes agree on every key`
-      : `The ${keepers} nodes that are up agree on every key`;
-  return `${counted(keepers, whole ? "node" : "node is up, and", whole ? "nodes" : "nodes are up, and")} ${keepers === 1 ? "keeps" : "keep"} the keys`;
-}
-
-/** @param {State} state */
-function atPeace({ cuts, options, recent, now }) {
-  if (cuts.length) return "Links are cut, so a write may not reach all nodes that store its key.";
-  if (options.resolver === "lww")
-    return "The write with the latest timestamp stays. The store drops all others, even if it had confirmed them.";
-  const last = recent.findLast((event) => event.kind === "milestone");
-  const since = last ? ` No key was read or written for ${duration(now - last.at_ms)}.` : "";
-  return `Nodes exchange heartbeats${options.anti_entropy_ms === 0 ? "" : ", and compare their data from time to time"}.${since}`;
 }

@@ -3,14 +3,15 @@
 import { centreOf } from "../../run/picture/geometry.js";
 import { byName } from "./events.js";
 import { latest } from "./history.js";
-import { cardText, drawChips } from "./version-cards.js";
+import { cardText, chipGrid, drawChips, widthFor } from "./version-cards.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./version-cards.js").Card & { key: string }} KeyCard */
 
 /** With more keys than this, the picture shows keys and not versions. */
 const FEW_KEYS = 4;
-const ROW_HEIGHT = 34;
+/** All cards have a grid for at least this many keys. */
+const CELLS_MIN = 15;
 const LOOKS = /** @type {const} */ ({
   lost: { look: "dashed", colour: "bad", text: "lost" },
   owed: { look: "dashed", colour: "t1", text: "to hand over" },
@@ -41,7 +42,10 @@ function lostKeys(scene, ids) {
 export function keysPainter(drawing, scene, ids) {
   const { history, moment } = scene;
   const lost = lostKeys(scene, ids);
-  const hasValues = writtenKeys(scene).length <= FEW_KEYS;
+  const names = writtenKeys(scene).map(([key]) => key);
+  const hasValues = names.length <= FEW_KEYS;
+  const count = Math.max(CELLS_MIN, ...ids.map((id) => moment.nodes[id].glance.keys));
+  const widest = widthFor(names.slice(0, CELLS_MIN * 4), 15);
   /** @param {number} id @param {string} key */
   const hasMoved = (id, key) =>
     !hasValues &&
@@ -59,8 +63,10 @@ export function keysPainter(drawing, scene, ids) {
     const cards = [...stored, ...lost.flatMap(({ key, node }) => (node === id ? cardOf(key, "lost") : []))];
     // The keys that move come first, because a small card leaves out the last ones.
     cards.sort((a, b) => Number(a.colour === "soft") - Number(b.colour === "soft") || byName(a.key, b.key));
-    const nameOf = (/** @type {object} */ card) => `${/** @type {KeyCard} */ (card).key} at ${id}`;
-    if (cards.length > 0) drawChips(drawing, body, cards, nameOf, hasValues ? 2 * ROW_HEIGHT : ROW_HEIGHT);
+    const cells = hasValues ? chipGrid(body, FEW_KEYS, body.width) : chipGrid(body, count, widest);
+    const sizeMax = cells[0].width >= widest && cells[0].height >= 25 ? 15 : 13;
+    const sized = cards.map((card) => ({ ...card, sizeMax }));
+    if (cards.length > 0) drawChips(drawing, body, sized, ({ key }) => `${key} at ${id}`, cells);
     else
       drawing.text(["no keys", "none"], centreOf(body), {
         colour: "faint",

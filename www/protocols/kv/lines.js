@@ -4,11 +4,11 @@
 import { toneOf } from "../../lib/color.js";
 import { html, svg } from "../../lib/dom.js";
 import { inMs, listed, shortened } from "../../lib/format.js";
-import { byName, clockWords, originOf, valueWords } from "./events.js";
+import { byName, clockWords, originOf, valueWords, vectorWords } from "./events.js";
 
 /** @typedef {import("./events.js").Point} Point */
 
-const LEFT = 30;
+const LEFT = 58;
 /** The most lines of nodes that are drawn, whatever happened at them; and of clients. */
 const NODES_MAX = 9;
 const CLIENTS_MAX = 5;
@@ -82,7 +82,7 @@ export function drawLines({ events, key, width, height, data }) {
     >
       ${places.map(
         (place) => svg`<g class="process">
-          <text x="2" y=${yOf(place) + 4}>${place.replace("n", "")}</text>
+          <text x="2" y=${yOf(place) + 4}>${place.replace(/^[nc]/, (kind) => (kind === "n" ? "Node " : "Client "))}</text>
           <path d=${`M${LEFT} ${yOf(place)}H${width - 4}`} />
         </g>`,
       )}
@@ -148,7 +148,7 @@ function readWords(read, points) {
 /** @param {Point} here @param {Map<Point, string>} cone @param {Point[]} points all of the key, drawn or not */
 function coneWords(here, cone, points) {
   const count = (/** @type {string} */ side) => points.filter((point) => cone.get(point) === side).length;
-  const vector = here.fact?.item ? ` {${clockWords(here.fact.item.clock)}}` : "";
+  const vector = here.fact?.item ? ` (vector: ${vectorWords(here.fact.item.clock)})` : "";
   const read = here.kind === "wrote" ? readWords(here.fact.version.read, points) : "";
   return html`<i class="past"></i> ${count("past")} before, <i class="future"></i> ${count("future")} after,
     <i class="concurrent"></i> ${count("concurrent")} concurrent with: <b>${here.text}${vector}</b>${read}`;

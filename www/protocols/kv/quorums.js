@@ -52,7 +52,7 @@ function waitingCalls({ moment, history, key }) {
         const [request] = latest(history.requests.get(client) ?? [], moment.position, 1);
         /** @type {Quorum} */
         const quorum = { nodes: heard, coordinator: id, state: "waiting", write: request?.write };
-        return { kind, began: request?.event ?? 0, quorum: () => quorum };
+        return { kind, began: request?.event ?? 0, event: request?.event ?? 0, quorum: () => quorum };
       }),
   );
 }
@@ -78,12 +78,15 @@ function rivalOf(scene, { write, nodes }) {
  */
 export function quorumsOf(scene) {
   const { moment, calls } = scene;
+  if (moment.mark.focus?.quorums === false) return {};
   const ended = calls.map((call) => ({ ...call, quorum: () => quorumOf(moment, call) }));
-  const last = [...ended, ...waitingCalls(scene)].sort((a, b) => a.began - b.began).at(-1);
+  const last = [...ended, ...waitingCalls(scene)].sort((a, b) => a.event - b.event).at(-1);
   if (!last) return {};
   if (last.kind === "write") return { write: last.quorum(), rival: rivalOf(scene, last.quorum()) };
-  const write = confirmedBefore(calls, last.began);
-  return { read: last.quorum(), write: write && quorumOf(moment, write) };
+  const read = last.quorum();
+  const isAlone = read.state === "failed" || moment.mark.focus?.quorums === "read";
+  const write = isAlone ? undefined : confirmedBefore(calls, last.began);
+  return { read, write: write && quorumOf(moment, write) };
 }
 
 /** The latest write that was confirmed before a read began, if the read has missed it. @param {Scene} scene @param {Call} read @param {string} key */

@@ -30,7 +30,7 @@ function draw(drawing, moment) {
   const scene = sceneOf(moment);
   const { area } = drawing;
   const hasKeys = showsKeys(scene);
-  const quorums = hasKeys || moment.mark.focus?.quorums === false ? {} : quorumsOf(scene);
+  const quorums = hasKeys ? {} : quorumsOf(scene);
   const members = [...(quorums.write?.nodes ?? []), ...(quorums.read?.nodes ?? [])];
   const { ids, others } = chooseNodes(
     scene,
@@ -51,7 +51,7 @@ function draw(drawing, moment) {
     drawCard(drawing, node, box, look, box.width >= NAMED ? drawBody : undefined);
     // Messages meet a card at its upper edge, so that their arcs stay above the row.
     drawing.ports.set(`node ${node.id}`, {
-      x: box.x + box.width * 0.36 - 12,
+      x: box.x + portOf(box) - 12,
       y: box.y,
       width: 24,
       height: 12,
@@ -68,6 +68,9 @@ function draw(drawing, moment) {
     drawing.text(captionOf(scene, quorums, hasKeys), at, { size: 15, bold: true, room }),
   );
 }
+
+/** How far from a card's left edge its messages arrive. The read quorum's label stands to the right. @param {Box} card */
+const portOf = ({ width }) => clamp(width - 165, width * 0.22, width * 0.36);
 
 /** Divides the picture's height. @param {Box} area @param {boolean} hasKeys @param {number} others the height of the small boxes */
 function rowsIn(area, hasKeys, others) {
@@ -106,7 +109,8 @@ function lookOf(scene, { write, read }, node) {
   if (standing.length > 0) return strong(standing);
   if (owed.length > 0)
     return strong([`Holds a hint for ${nodesListed(owed)}`, `Hint for ${nodesListed(owed)}`, "Hint"], colour);
-  if (arrival) return strong(arrival, arrival.includes("Repaired") ? READ_COLOUR : colour);
+  if (arrival && versions.length > 0)
+    return strong(arrival, arrival.includes("Repaired") ? READ_COLOUR : colour);
   if (write?.nodes.includes(id) && read?.nodes.includes(id)) return strong(["In both quorums", "In both"]);
   if (versions.length > 0 && versions.every((version) => isReplaced(scene, version.id)))
     return { role: ["Outdated", "Old"] };
@@ -153,8 +157,9 @@ function drawQuorum(drawing, { options }, quorum, kind, ids) {
   const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
   const pad = cards[0].width < 100 ? 2 : cards[0].width < 170 ? 6 : BAND_PAD;
   const room = boundsOf(cards).width + 2 * pad - 24;
-  // The read's label is on the side of the messages, so it stays short.
-  const label = fitText(labelsOf(quorum, kind, needed), isWrite ? room : Math.min(room, 210), 15, true);
+  // The read's label is on the side of the messages, so it ends before their lines.
+  const free = Math.max(90, cards[0].width - portOf(cards[0]) + pad - 24);
+  const label = fitText(labelsOf(quorum, kind, needed), isWrite ? room : Math.min(room, free), 15, true);
   const [side, align] = isWrite
     ? /** @type {const} */ (["bottom", "start"])
     : /** @type {const} */ (["top", "end"]);
@@ -169,6 +174,8 @@ function captionOf(scene, { write, read }, hasKeys) {
   const sizes = `N = ${n}, W = ${w}, R = ${r}`;
   const short = [`${key} · ${sizes}`, key];
   if (!write || !read) return [`${key} · N = ${counted(n, "replica")}, W = ${w}, R = ${r}`, ...short];
-  const sum = `R + W ${r + w > n ? ">" : "≤"} N`;
-  return [`${key} · ${sizes} · ${sum}${scene.options.sloppy ? ", but sloppy" : ""}`, ...short];
+  const sum = `R + W ${r + w > n ? ">" : r + w < n ? "<" : "="} N`;
+  const full = `${key} · ${sizes} · ${sum}${scene.options.sloppy ? ", but sloppy" : ""}`;
+  const isApart = read.state === "done" && !read.nodes.some((id) => write.nodes.includes(id));
+  return [isApart ? `${full}: no node is in both quorums` : full, full, ...short];
 }

@@ -7,7 +7,7 @@ import { choice } from "../../lib/fields.js";
 import { inMs, listed } from "../../lib/format.js";
 import { callIsolated } from "../../lib/sandbox.js";
 import { table } from "../../lib/table.js";
-import { clockWords, originOf, quoted, shortName, valueWords, versionsAt } from "./events.js";
+import { dotWords, originOf, quoted, valueWords, vectorWords, versionsAt } from "./events.js";
 
 /** How long a resolver may think, in real milliseconds. */
 const THINK_MS = 1000;
@@ -175,7 +175,7 @@ export function openResolver(key, events, latest) {
       valueWords(value),
       `client ${client}, node ${node}`,
       inMs(at_ms, 3),
-      shortName(dots.get(id) ?? "—"),
+      dots.get(id) ? dotWords(String(dots.get(id))) : "—",
     ]);
     const begin = (/** @type {string} */ text) => {
       [code, error] = [text, ""];
@@ -185,7 +185,7 @@ export function openResolver(key, events, latest) {
       ${staleWords(missedBy(item, nodes, key), readIt)}
       <p class="soft">
         Client ${client} read ${item.versions.length} versions at ${inMs(at)}. What it writes now carries the
-        context of that read, {${clockWords(item.clock)}}, so it replaces exactly these versions.
+        context of that read (${vectorWords(item.clock)}), so it replaces exactly these versions.
       </p>
       <div class="actions">
         ${choicesOf(item).map(

@@ -2,7 +2,7 @@
 
 import { vectorColumns } from "./clocks.js";
 import { kvOptions } from "./counts.js";
-import { keptAt } from "./events.js";
+import { keptAt, originOf } from "./events.js";
 import { historyOf, keyOf, latest } from "./history.js";
 
 /** @typedef {import("./history.js").Write} Write */
@@ -94,5 +94,10 @@ export function sceneOf(moment) {
   return scene;
 }
 
-/** Whether a later write has replaced a version. @param {Scene} scene @param {string} id */
-export const isReplaced = ({ writes }, id) => writes.some(({ read }) => read.includes(id));
+/** Whether a later write has replaced a version. A write with an earlier timestamp may lose to it. @param {Scene} scene @param {string} id */
+export const isReplaced = ({ writes, options }, id) =>
+  writes.some(
+    (write) =>
+      write.read.includes(id) &&
+      (options.resolver !== "lww" || originOf(write.id).at_ms > originOf(id).at_ms),
+  );

@@ -1,20 +1,22 @@
 // The picture "Vectors": the whole vectors of up to three versions, compared cell by cell. The nodes stand below.
 
+import { listed } from "../../lib/format.js";
 import { NAMED, drawCard } from "../../run/picture/cards.js";
 import { boundsOf, centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { drawClients } from "./client-row.js";
 import { vectorColumns } from "./clocks.js";
 import { rowsToCompare, verdictOf } from "./comparison.js";
+import { originOf } from "./events.js";
 import { chooseNodes, drawOthers, heightOfOthers, seatNodes, standingOf } from "./node-row.js";
 import { sceneOf } from "./scene.js";
-import { cardsAt, drawChips, drawValue, timestampOf } from "./version-cards.js";
+import { cardText, cardsAt, drawChips, drawValue, timestampOf } from "./version-cards.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./comparison.js").Row} Row */
 /** @typedef {ReturnType<typeof gridOf>} Grid */
 
-const HEADER = 38;
-const STATUS = 18;
+const HEADER = 42;
+const STATUS = 20;
 const GAP = 8;
 const CELL_WIDTH = { min: 34, max: 104 };
 /** A narrower picture has each result below its comparison. */
@@ -55,6 +57,7 @@ function drawCluster(drawing, scene) {
   drawOthers(drawing, moment, others, { ...area, y: clients.y - 4 - small, height: small });
   for (const { node, box } of seatNodes(drawing, moment, ids, row)) {
     const cards = cardsAt(scene, node.id);
+    const values = listed((scene.keptBy(node.id)?.versions ?? []).map(({ value }) => cardText(value)));
     const drawBody = (/** @type {Box} */ body) =>
       drawChips(
         drawing,
@@ -66,7 +69,7 @@ function drawCluster(drawing, scene) {
       drawing,
       node,
       box,
-      { role: standingOf(moment, node) },
+      { role: [...standingOf(moment, node), height < 40 ? values : ""] },
       cards.length > 0 && box.width >= NAMED ? drawBody : undefined,
     );
   }
@@ -109,24 +112,24 @@ function drawHeader(
   const width = cell * columns.length;
   drawing.text(
     `Key “${key}”`,
-    { x: x + value / 2, y: top - 12 },
+    { x: x + value / 2, y: top - 15 },
     { ...MIDDLE, size: 15, bold: true, room: value },
   );
   const counts = `writes counted by each ${columns[0]?.kind ?? "node"}`;
   const titles = isDotted ? ["What its writer had read", "Had read"] : [`Vector: ${counts}`, "Vector"];
   const title = hidden > 0 ? [`${columns.length} of ${columns.length + hidden} columns`] : titles;
-  drawing.text(title, { x: cells + width / 2, y: top - 30 }, { ...style, size: 13, room: width + value / 2 });
+  drawing.text(title, { x: cells + width / 2, y: top - 34 }, { ...style, size: 13, room: width + value / 2 });
   columns.forEach(({ kind, name }, k) =>
     drawing.text(
       [`${kind} ${name}`, name],
-      { x: cells + (k + 0.5) * cell, y: top - 12 },
+      { x: cells + (k + 0.5) * cell, y: top - 15 },
       { ...style, room: cell - 2 },
     ),
   );
   if (extra > 0)
     drawing.text(
       options.resolver === "lww" ? "timestamp" : "its dot",
-      { x: end - extra / 2, y: top - 12 },
+      { x: end - extra / 2, y: top - 15 },
       { ...style, room: extra },
     );
 }
@@ -137,8 +140,8 @@ function drawRow(drawing, scene, { columns, x, value, cells, cell, extra, end, h
   const colour = isWrong ? "bad" : row.colour;
   const size = clamp(height * 0.5, 15, 32);
   const card = drawValue(drawing, { x, y, width: value, height }, { ...row, colour });
-  const below = { x: x + value / 2, y: y + height + 12 };
-  drawing.text(status, below, {
+  const below = { x: x + value / 2, y: y + height + 14 };
+  drawing.text([status, status.replace(/^at /, "").replace(" and", ",")], below, {
     ...MIDDLE,
     size: 13,
     colour: isWrong ? "bad" : "soft",
@@ -174,8 +177,8 @@ function signsOf({ isDotted }, upper, lower, actor) {
   const [{ dot }, { context }] = [upper.write, lower.write].sort((a, b) => a.number - b.number);
   if (dot.actor !== actor) return [""];
   const read = context[actor] ?? 0;
-  const sign = dot.counter > read ? ">" : "≤";
-  return [`dot ${dot.counter} ${sign} read ${read}`, `${dot.counter} ${sign} ${read}`];
+  const plain = signed(dot.counter, read);
+  return [plain.replace(/(\d+) (.) /, "dot $1 $2 read "), plain];
 }
 
 /** Draws the signs between two rows, and the result. It is the part "result K". @param {Drawing} drawing @param {Scene} scene @param {Grid} grid @param {Row} upper @param {Row} lower @param {number} number */
@@ -193,11 +196,21 @@ function drawComparison(drawing, scene, grid, upper, lower, number) {
     };
     const room = columns.length === 1 ? cell + GAP : cell;
     drawing.text(
-      [...texts, texts[0].replace(/[^<=>≤]/g, "")],
+      [...texts, texts[0].replace(/[^<=>]/g, "")],
       { x: cells + (k + 0.5) * cell, y },
       { ...MIDDLE, ...style, room },
     );
   });
+  if (scene.options.resolver === "lww" && upper.write && lower.write) {
+    const [a, b] = [upper.write, lower.write].map(({ id }) => Math.round(originOf(id).at_ms));
+    const at = { x: end - (grid.extra - GAP) / 2, y };
+    drawing.text(signed(a, b), at, {
+      ...MIDDLE,
+      bold: true,
+      size: grid.extra > 150 ? 22 : 13,
+      room: grid.extra - GAP,
+    });
+  }
   const { result, reasons, isWrong } = verdictOf(scene, upper, lower);
   const style = { bold: true, colour: isWrong ? "bad" : "ink" };
   if (!isWide) {

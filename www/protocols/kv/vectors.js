@@ -41,7 +41,7 @@ export function drawVectorRows(rows, height) {
   const cells = rows.map(({ id, clock, note }) => {
     const related = id === first.id ? "" : compare(clock, first.clock);
     return [
-      id,
+      `Node ${id}`,
       html`<svg width=${width} height=${tall + 12} role="img" aria-label=${clockWords(clock)}>
         ${actors.map((actor, k) => bar(actor, clock[actor] ?? 0, k * (BAR + 4)))}
       </svg>`,

@@ -8,9 +8,9 @@ import { colourOfWrite, isReplaced } from "./scene.js";
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./clocks.js").Vector} Vector */
 /** @typedef {import("../../run/picture/drawing.js").CellLook} CellLook */
-/** `fault`: what is wrong with it, longest first. @typedef {{ text: string, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
+/** `fault`: what is wrong with it, longest first. @typedef {{ text: string, longer?: string, sizeMax?: number, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
 
-const GAP = 6;
+const GAP = 8;
 /** A narrower card has only its value. */
 const CARD_WIDTH_MIN = 58;
 const CHIP = { width: 58, height: 22 };
@@ -22,10 +22,17 @@ const LOST_MAX = 2;
 /** The words on a version's card. @param {unknown} value */
 export const cardText = (value) => (value === null ? "tombstone" : valueWords(value));
 
+/** The text of a version's card. A number stands with its key if there is room. @param {Scene} scene @param {unknown} value */
+export const textsOf = ({ key }, value) => ({
+  text: cardText(value),
+  longer: typeof value === "number" ? `${key} = ${value}` : undefined,
+});
+
 /** Draws a value as large as fits, on several lines if necessary. @param {Drawing} drawing @param {Box} box @param {Card} card */
-export function drawValue(drawing, box, { text, colour, look }) {
-  const room = box.width - 6;
-  const sizes = [24, 20, 17, 15, 13].filter((size) => size === 13 || size <= box.height * 0.6);
+export function drawValue(drawing, box, { colour, look, longer, sizeMax = box.height * 0.6, ...card }) {
+  const room = box.width - (box.width > 100 ? 14 : 6);
+  const text = longer && textWidth(longer, 17, true) <= room ? longer : card.text;
+  const sizes = [24, 20, 17, 15, 13].filter((size) => size === 13 || size <= sizeMax);
   const linesAt = (/** @type {number} */ size) =>
     textWidth(text, size, true) <= room ? [text] : wrapText(text, room, size, true);
   const fits = (/** @type {number} */ size) =>
@@ -49,13 +56,13 @@ export function cardsAt(scene, id) {
   /** @type {Card[]} */
   const stored = versions.map(({ id: version, value }) => {
     const write = scene.history.writes.get(version);
-    const card = { write, text: cardText(value), colour: colourOfWrite(write) };
+    const card = { write, ...textsOf(scene, value), colour: colourOfWrite(write) };
     if (versions.some(({ read }) => read.includes(version)))
       return {
         ...card,
         colour: "bad",
         look: "open",
-        fault: ["Replaced, but still stored", "Should be gone"],
+        fault: ["Replaced, but still stored", "Should be gone", "Replaced"],
       };
     if (flaws.some((flaw) => flaw.kind === "undeleted" && flaw.write === write))
       return { ...card, colour: "bad", look: "solid", fault: ["Deleted, but back again", "Was deleted"] };
@@ -66,7 +73,7 @@ export function cardsAt(scene, id) {
   for (const { write } of stored) if (write) lost.delete(write);
   /** @type {Card[]} */
   const gone = [...lost].slice(-LOST_MAX).map((write) => ({
-    ...{ write, text: cardText(write.value), colour: "bad", look: "dashed" },
+    ...{ write, ...textsOf(scene, write.value), colour: "bad", look: "dashed" },
     fault:
       scene.options.resolver === "lww"
         ? [`Dropped: timestamp ${timestampOf(write)}`, `Dropped: ${timestampOf(write)}`, "Dropped"]
@@ -149,23 +156,36 @@ const splitOff = (box, height) => [
   { ...box, y: box.y + box.height - height, height },
 ];
 
+/** The width that the longest of some texts needs in a grid. @param {string[]} texts */
+export const widthFor = (texts, size = 13) =>
+  Math.max(0, ...texts.map((text) => textWidth(text, size, true))) + 10;
+
+/** Returns the cells of a grid for values. There may be fewer than wanted. @param {Box} box @param {number} count @param {number} widest */
+export function chipGrid(box, count, widest) {
+  const rowsMax = Math.max(1, Math.floor((box.height + 3) / (CHIP.height + 1)));
+  const across = (/** @type {number} */ width) => Math.max(1, Math.floor((box.width + 3) / (width + 3)));
+  const needed = Math.ceil(count / rowsMax);
+  const columns = Math.min(count, Math.max(across(widest), Math.min(needed, across(CHIP.width))), 4);
+  const rows = Math.min(rowsMax, Math.ceil(count / columns));
+  return rowsOf(box, rows, 3).flatMap((row) => columnsOf(row, columns, 3));
+}
+
 /**
  * Draws values alone, in a grid. The last cell counts those that do not fit.
+ * @template {Card} Chip
  * @param {Drawing} drawing
  * @param {Box} box
- * @param {Card[]} cards
- * @param {(card: Card) => string} nameOf the name of a card's part
- * @param {number} [heightMax] of a row
+ * @param {Chip[]} cards
+ * @param {(card: Chip) => string} nameOf the name of a card's part
+ * @param {Box[]} [cells]
  */
-export function drawChips(drawing, box, cards, nameOf, heightMax = Infinity) {
-  const rowsMax = Math.max(1, Math.floor((box.height + 3) / (CHIP.height + 1)));
-  const widest = Math.max(...cards.map(({ text }) => textWidth(text, 13, true))) + 10;
-  const across = (/** @type {number} */ width) => Math.max(1, Math.floor((box.width + 3) / (width + 3)));
-  const needed = Math.ceil(cards.length / rowsMax);
-  const columns = Math.min(cards.length, Math.max(across(widest), Math.min(needed, across(CHIP.width))), 4);
-  const rows = Math.min(rowsMax, Math.ceil(cards.length / columns));
-  const grid = { ...box, height: Math.min(box.height, rows * heightMax) };
-  const cells = rowsOf(grid, rows, 3).flatMap((row) => columnsOf(row, columns, 3));
+export function drawChips(
+  drawing,
+  box,
+  cards,
+  nameOf,
+  cells = chipGrid(box, cards.length, widthFor(cards.map(({ text }) => text))),
+) {
   const shown = cards.length > cells.length ? cards.slice(0, cells.length - 1) : cards;
   shown.forEach((card, k) => drawing.part(nameOf(card), drawValue(drawing, cells[k], card)));
   const more = cards.length - shown.length;
@@ -178,13 +198,20 @@ export function drawVersions(drawing, scene, id, body) {
   const cards = cardsAt(scene, id);
   const nameOf = (/** @type {Card} */ { write }) => `version ${write?.number ?? 0} at ${id}`;
   if (cards.length === 0) {
+    const isAway = scene.moment.nodes[id].status === "crashed" && scene.replicas.includes(id);
     const style = { colour: "faint", room: body.width };
-    return void drawing.text(["no value", "none"], centreOf(body), { ...style, align: "middle" });
+    return void drawing.text(
+      [isAway ? "a replica, no value" : "no value", "no value", "none"],
+      centreOf(body),
+      { ...style, align: "middle" },
+    );
   }
   const row = body.height >= 125 ? 32 : 23;
   const strip = scene.options.resolver === "lww" ? row : HEADER + (scene.isDotted ? 2 * row - 8 : row);
   const boxes = columnsOf(body, cards.length, GAP);
-  const hasStrip = body.height >= strip + 28;
+  // The vector of a single writer says little, so a low card gives its room to the value.
+  const isPlain = scene.writerColumns.length === 1 && !scene.isDotted;
+  const hasStrip = body.height >= strip + (isPlain ? 36 : 28);
   const isShared = scene.options.clocks === "server_vv";
   const hasTable = scene.options.resolver === "lww" || tableIn(scene, boxes[0].width);
   if (hasStrip && hasTable && !isShared && boxes[0].width >= CARD_WIDTH_MIN)

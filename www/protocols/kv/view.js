@@ -3,7 +3,7 @@
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { claims, kvOptions } from "./counts.js";
 import { drawKv } from "./diagram.js";
-import { clockWords, fullName, valueWords } from "./events.js";
+import { actorWords, valueWords, vectorWords } from "./events.js";
 import { kvHeadline } from "./headline.js";
 import { label } from "./labels.js";
 import { replicas } from "./replicas-picture.js";
@@ -17,25 +17,6 @@ import { factsOf, nodeLook, pausedWords, said } from "../common/words.js";
 export const kv = {
   node: look,
   wantsDetail: (node) => node.glance.suspects > 0,
-  glyphs: {
-    Forward: "pill",
-    Store: "square",
-    Stored: "square",
-    Fetch: "diamond",
-    Fetched: "diamond",
-    Repair: "square",
-    Handoff: "hexagon",
-    HandedOff: "hexagon",
-    TooOld: "triangle",
-    Compare: "triangle",
-    Branches: "triangle",
-    Leaves: "triangle",
-    Entries: "square",
-    AskReap: "triangle",
-    ReapAnswer: "triangle",
-    Reap: "triangle",
-  },
-  rings: { newcomer: "dashed", leaving: "dashed", left: "dashed" },
   headline: kvHeadline,
   explain,
   facts,
@@ -44,13 +25,8 @@ export const kv = {
   pictures: { replicas, vectors },
   label,
   diagramTitle: "Store",
-  face: "both",
   diagram: drawKv,
   actions: [COMPARE],
-  signs: [
-    ["leader", "two rings: has conflicting versions"],
-    ["candidate", "dashed halo: works on a request"],
-  ],
   notes: [
     [
       "Requests",
@@ -138,19 +114,11 @@ function recordOf(text) {
 
 /** @param {NodeSummary} node @param {NodeDetail<KvView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
-  const { id, role, glance } = node;
+  const { role, glance } = node;
   const label = labelOf(node, detail);
   const keys = counted(glance.keys, "key");
   const spoken = `${label || role}, ${keys}, ${glance.conflicts} in conflict`;
-  // Each node has a colour of its own.
-  return nodeLook({ ...node, epoch: id + 1 }, { label, figure: keys, ring: ringOf(node), spoken });
-}
-
-/** @param {NodeSummary} node */
-function ringOf({ role, glance }) {
-  if (role !== "member") return "dashed";
-  if (glance.conflicts > 0) return "double";
-  return glance.calls > 0 ? "halo" : "plain";
+  return nodeLook(node, { label, spoken });
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<KvView> | null} [detail] */
@@ -163,10 +131,9 @@ function labelOf(node, detail) {
     owed > 0 && `${owed} to hand over`,
     graves > 0 && counted(graves, "tombstone"),
   );
-  // One of two long things at most: beside it there is room for one line.
-  if (parts.length > 0 || suspects === 0) return parts.slice(0, 2).join(", ");
+  if (parts.length > 0 || suspects === 0) return parts.join(", ");
   const silent = detail?.view.suspects ?? [];
-  return `cannot hear ${silent.length && silent.length < 4 ? listed(silent) : counted(suspects, "node")}`;
+  return `cannot hear ${silent.length && silent.length < 4 ? nodesListed(silent) : counted(suspects, "node")}`;
 }
 
 /**
@@ -176,12 +143,11 @@ function labelOf(node, detail) {
  */
 function explain({ id, status, view, timers, clock_ms }, now = clock_ms, options = {}) {
   const stored = counted(view.key_count, "key");
-  const name = fullName(view.name);
   if (status === "crashed")
     return [
       view.key_count === 0
         ? `Node ${id} is down, and its disk is empty.`
-        : `Node ${id} is down. Its disk holds ${stored}, and the name under which it numbers its writes: ${name}.`,
+        : `Node ${id} is down. Its disk holds ${stored}, its replica ID and its count of writes.`,
     ];
   const left = options.mutant === "no_handover" ? " without handing over its keys" : ", and keeps no keys";
   /** @type {Record<string, string>} */
@@ -199,14 +165,14 @@ function explain({ id, status, view, timers, clock_ms }, now = clock_ms, options
   return said(
     roles[view.role],
     torn.length > 0 &&
-      `${listed(torn.slice(0, 4))} ${torn.length === 1 ? "has" : "have"} conflicting versions: a client that reads gets ${READ[view.resolver] ?? "every version"}.`,
+      `${listed(torn.slice(0, 4).map((key) => `“${key}”`))} ${torn.length === 1 ? "has" : "have"} conflicting versions: a client that reads gets ${READ[view.resolver] ?? "every version"}.`,
     owed.length > 0 &&
       `It keeps ${counted(owed.length, "key")} for ${owners} until it can deliver ${owed.length === 1 ? "it" : "them"}.`,
     view.suspects.length > 0 && `It has not heard from ${nodesListed(view.suspects)} for a while.`,
     view.name.includes("@") &&
-      `It numbers its writes under the name ${name}, to keep them apart from earlier ones.`,
+      "It counts its writes under a new replica ID, to keep them apart from earlier ones.",
     call &&
-      `It coordinates client ${call.client}'s ${call.kind} of ${call.key}, and has ${call.heard.length} of the ${call.needed} responses it needs.`,
+      `It coordinates client ${call.client}'s ${call.kind} of “${call.key}”, and has ${call.heard.length} of the ${call.needed} responses it needs.`,
     status === "paused"
       ? "It is paused; incoming messages wait."
       : beat && `It sends its next heartbeat in ${duration(Math.max(0, beat.due_ms - now))}.`,
@@ -219,9 +185,9 @@ function facts(detail) {
   const [n, r, w] = view.quorums;
   const { length: members } = view.members;
   return factsOf(detail, view.role, [
-    ["Name for its writes", `${view.name}, ${counted(view.writes, "write")} so far`],
-    ["Quorums", `N ${n}, R ${r}, W ${w}${view.sloppy ? ", sloppy" : ""}`],
-    ["Ring", members > 9 ? counted(members, "node") : listed(view.members) || "unknown"],
+    ["Replica ID", `${actorWords(view.name).replace("node ", "")}, counter ${view.writes}`],
+    ["Quorums", `N = ${n}, R = ${r}, W = ${w}${view.sloppy ? ", sloppy" : ""}`],
+    ["Hash ring", members > 0 ? nodesListed(view.members) : "unknown"],
     ["Seems to be down", view.suspects.length > 0 && nodesListed(view.suspects)],
     ...view.keys.slice(0, 12).map(keyFact),
     ["More keys", view.key_count > 12 && String(view.key_count - 12)],
@@ -232,5 +198,8 @@ function facts(detail) {
 /** @param {KvNode["view"]["keys"][number]} key @returns {[string, string]} */
 function keyFact({ key, versions, clock, owed }) {
   const values = versions.map(({ value }) => valueWords(value)).join(" | ");
-  return [key, `${values} {${clockWords(clock)}}${owed.length ? `, for ${nodesListed(owed)}` : ""}`];
+  return [
+    key,
+    `${values} (vector: ${vectorWords(clock)})${owed.length ? `, to hand over to ${nodesListed(owed)}` : ""}`,
+  ];
 }
