@@ -35,6 +35,7 @@
  * @property {string} [text] background to read first
  * @property {Scenario} [run] a new run for this step; by default the previous step's run continues
  * @property {number} [open_ms] the time at which that run opens
+ * @property {string} [picture] replaces the chapter's picture in this step
  * @property {Button[]} [buttons]
  * @property {Goal} goal the condition that completes the step
  * @property {Press[]} [way] one solution; if it is absent, waiting is enough and the run plays by itself
@@ -47,11 +48,15 @@
  * @property {string} about one sentence on what the chapter teaches
  * @property {(string | Entry)[]} [menu] each node's menu: names from `ENTRIES`, or custom entries
  * @property {boolean} [plays] whether the run plays before the reader has acted
- * @property {boolean} [diagram] whether to show the protocol's diagram beside the stage
+ * @property {string} [picture] the name of one of the protocol's pictures; the default is its first one
+ * @property {number} [thumbnail] the list of chapters shows the end of this step, counted from 1
  * @property {Step[]} steps
  * @property {{ label: string, text: string, href: string }[]} next links to follow afterwards: an exercise, an
  *   experiment or a scenario
  */
+
+/** The name of a step's picture, if the chapter chooses one. @param {Chapter} chapter @param {number} number the step's index */
+export const pictureOf = (chapter, number) => chapter.steps[number].picture ?? chapter.picture;
 
 /** @template T @param {string} name @returns {Promise<T>} */
 async function read(name) {

@@ -1,10 +1,11 @@
 // Guides the reader through a chapter. It plays each step's run in a scene, checks the step's goal, and solves the step
 // if the reader asks for that.
 
+import { pictureOf } from "./chapter.js";
 import { GoalWatch } from "./goal.js";
 import { actionsOf, entriesOf, pressed, resolveNode } from "../../run/press.js";
 import { SETTLED_MS, canFinish, obstacleOf } from "./stuck.js";
-import { beginningOf, runBefore } from "./walk.js";
+import { protocolOf, runBefore } from "./walk.js";
 import { seekToPosition } from "../../run/places.js";
 import { protocolInfo, simulate, startRuns } from "../../wasm/simulator.js";
 import { Scene } from "../../run/scene.js";
@@ -67,8 +68,7 @@ export class Guide {
    * @param {number} number
    */
   async open(chapter, number = 0) {
-    const { run = {} } = chapter.steps[beginningOf(chapter, number)];
-    const protocol = String(run.protocol);
+    const protocol = protocolOf(chapter, number);
     await startRuns(protocol);
     const info = protocolInfo(protocol);
     const begin = (/** @type {Scenario} */ scenario) => ({ sim: simulate(protocol, scenario), info });
@@ -91,7 +91,8 @@ export class Guide {
   /** Begins the current step from the current state of the run. */
   enter() {
     const { player } = this.scene;
-    if (!player) return;
+    if (!player || !this.chapter) return;
+    this.scene.state.set({ picture: pictureOf(this.chapter, this.number) ?? "" });
     this.start = player.moment;
     this.watch = new GoalWatch(this.step.goal, player.position);
     this.done = false;
@@ -186,7 +187,9 @@ export class Guide {
     const [first] = this.step.way ?? [];
     const isNew = this.scene.player?.scenario.script?.length === this.start?.scenario.script?.length;
     const node = isNew && first?.node !== undefined ? resolveNode(first.node, nodes) : undefined;
-    this.scene.state.set({ notes: node ? { [`node ${node.id}`]: "Click this node" } : {} });
+    const notes = node ? { [`node ${node.id}`]: "Click this node" } : {};
+    // Each change of the state asks for another frame.
+    if (Object.keys(notes)[0] !== Object.keys(this.scene.state.now.notes)[0]) this.scene.state.set({ notes });
   }
 
   finish() {

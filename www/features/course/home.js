@@ -11,10 +11,10 @@ import { timeKeys } from "../../run/scene.js";
 
 /** The six systems, each in a few words. */
 const SYSTEMS = [
-  ["raft", "Raft", "one leader keeps a log for all"],
-  ["paxos", "Paxos", "agreement without a leader"],
-  ["pbft", "PBFT", "agreement although some lie"],
-  ["kv", "Key-value store", "always writable, conflicts kept"],
+  ["raft", "Raft", "one leader, one log"],
+  ["paxos", "Paxos", "no leader needed"],
+  ["pbft", "PBFT", "agreement despite liars"],
+  ["kv", "Key-value store", "always writable"],
   ["locks", "Lock manager", "one holder at a time"],
   ["editor", "Shared text", "everybody types at once"],
 ];

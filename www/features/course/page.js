@@ -1,20 +1,21 @@
 // The course's page: the list of chapters, or one chapter with its run.
 
 import { html, nothing, render } from "../../lib/dom.js";
+import { toggle } from "../../lib/fields.js";
 import { listenForKeys } from "../../lib/keys.js";
 import { followPersistence, mayBeDeleted } from "../../lib/persistence.js";
 import { readChapter, readOrder } from "./chapter.js";
 import { recordDone, stepsDone, stepsLeft } from "./progress.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { momentAddress } from "../../run/links/address.js";
-import { routeHash } from "../../run/links/route.js";
+import { routeHash, withFields } from "../../run/links/route.js";
+import { pictureName, picturesOf } from "../../run/picture/paint.js";
+import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { drawStep, moveFocus } from "./guide-step.js";
 import { Guide } from "./guide.js";
 import { timeKeys } from "../../run/scene.js";
 
 const PAGE = "learn";
-/** The interval between redraws of the diagram while the run plays, in real milliseconds. */
-const DIAGRAM_MS = 220;
 
 export class LearnPage {
   /** @param {HTMLElement} host */
@@ -24,22 +25,9 @@ export class LearnPage {
     this.chapters = [];
     /** The name of the open chapter; "" while the page shows the list. */
     this.name = "";
-    /** The container of the protocol's diagram. */
-    this.picture = document.createElement("div");
-    this.picture.className = "course-picture";
     this.guide = new Guide(document.createElement("div"), () => this.draw());
     this.guide.finished = (step) => recordDone(this.name, step);
-    this.guide.scene.callbacks.more = () =>
-      html`<button class="link scene-more" @click=${() => void this.openRun()}>Open with all tools</button>`;
-    this.guide.scene.callbacks.followed = () => {
-      this.guide.look();
-      this.drawDiagram();
-    };
-    /** The time of the diagram's last redraw, and the player's version then. */
-    this.drawnAt = 0;
-    this.drawn = -1;
-    // Some diagrams depend on the available width.
-    new ResizeObserver(() => this.guide.scene.player?.changed()).observe(host);
+    this.guide.scene.callbacks.more = () => this.drawTools();
     followPersistence(() => this.chapters.length > 0 && !this.name && this.draw());
     listenForKeys(() => (host.hidden || !this.name ? [] : timeKeys(this.guide.scene)));
   }
@@ -113,7 +101,7 @@ export class LearnPage {
           ({ name, chapter }) =>
             html`<li>
               <a href=${addressOf(name)}>
-                <b>${chapter.title}</b> <span>${chapter.about}</span>
+                ${chapterThumbnail(chapter)} <b>${chapter.title}</b> <span>${chapter.about}</span>
                 <i>${progressWords(name, chapter)}</i>
               </a>
             </li>`,
@@ -125,7 +113,7 @@ export class LearnPage {
 
   /** @param {Chapter} chapter */
   drawChapter(chapter) {
-    const { guide, name, picture } = this;
+    const { guide, name } = this;
     const place = this.chapters.findIndex((each) => each.name === name);
     return html`<main class="course-chapter">
       <div class="course-words">
@@ -133,17 +121,7 @@ export class LearnPage {
         <h1>${chapter.title}</h1>
         ${this.drawPlaces(chapter)} ${drawStep(guide, this.drawEnd(chapter, place))}
       </div>
-      <section class="course-scene" aria-label="The cluster of this chapter">
-        ${guide.scene.host}
-        ${
-          chapter.diagram
-            ? html`<div class="course-diagram">
-                <h2>${guide.scene.view?.diagramTitle}</h2>
-                ${picture}
-              </div>`
-            : nothing
-        }
-      </section>
+      <section class="course-scene" aria-label="The cluster of this chapter">${guide.scene.host}</section>
     </main>`;
   }
 
@@ -188,22 +166,29 @@ export class LearnPage {
     </div>`;
   }
 
-  drawDiagram() {
-    const { scene, chapter } = this.guide;
-    const { player, view } = scene;
-    if (!chapter?.diagram || !player || !view) return;
-    const now = performance.now();
-    if (player.playing ? now - this.drawnAt < DIAGRAM_MS : player.version === this.drawn) return;
-    const data = scene.diagramData();
-    if (!data) return;
-    [this.drawnAt, this.drawn] = [now, player.version];
-    view.diagram(this.picture, data);
+  /** The name of the picture that is shown. */
+  get picture() {
+    const { view, player, state } = this.guide.scene;
+    return view && player ? pictureName(view, player.scenario.options, state.now.picture) : "";
+  }
+
+  /** Draws the choice of picture, and the way to the run's own page. */
+  drawTools() {
+    const { view, player, state } = this.guide.scene;
+    const pictures = view ? picturesOf(view, player?.scenario.options) : [];
+    const choices = pictures.map(([picture, { title }]) =>
+      toggle(title, picture === this.picture, () => state.set({ picture })),
+    );
+    return html`<div class="course-tools">
+      ${pictures.length > 1 ? html`<div class="segments" role="group" aria-label="How the run is shown">${choices}</div>` : nothing}
+      <button class="link" @click=${() => void this.openRun()}>Open with all tools</button>
+    </div>`;
   }
 
   /** Opens the run on its own page, with all of the reader's actions. */
   async openRun() {
     const { player } = this.guide.scene;
-    if (player) location.hash = await momentAddress(player);
+    if (player) location.hash = withFields(await momentAddress(player), { view: this.picture });
   }
 }
 

@@ -64,6 +64,10 @@ export function beginningOf({ steps }, number) {
   return steps.findLastIndex(({ run }, k) => run !== undefined && k <= number);
 }
 
+/** The protocol of a step's run. @param {Chapter} chapter @param {number} number the step's index */
+export const protocolOf = (chapter, number) =>
+  String(chapter.steps[beginningOf(chapter, number)].run?.protocol);
+
 /**
  * Returns the run at the start of a step, after playing the solutions of the steps before it.
  * @param {Chapter} chapter
