@@ -292,6 +292,10 @@ function choosesOf(moment, id) {
   );
 }
 
+/** Whether a node's ballot has its number. A shared ballot has that of no node. */
+const ownsBallot = ({ nodes, options }, id) =>
+  options.mutant === "shared_ballots" || nodes[id].glance.of === id;
+
 holdClaims("paxos", [
   { says: /Two values are (?:chosen|learnt)/, holds: ({ state }) => state.violation !== null },
   { says: /Later slots have to wait/, holds: ({ state }) => state.options?.mutant !== "skips_holes" },
@@ -311,20 +315,20 @@ holdClaims("paxos", [
       state.nodes.every(({ id }) => !(/** @type {any} */ (state.detail(id)).view.decided)),
   },
   {
-    says: /[Nn]ode (\d+) (?:leads|still thinks it leads) with ballot (\d+)\.(\d+)/,
-    holds: ({ state }, id, round, of) => {
+    says: /[Nn]ode (\d+) (?:leads|now leads|still thinks it leads) with ballot (\d+)/,
+    holds: ({ state }, id, round) => {
       const { role, status, glance } = state.nodes[id];
-      return status !== "crashed" && role === "leader" && glance.round === round && glance.of === of;
+      return status !== "crashed" && role === "leader" && glance.round === round && ownsBallot(state, id);
     },
   },
   {
-    says: /Node (\d+) (prepares|proposes|must propose) (?:\S+ in )?ballot (\d+)\.(\d+)/,
-    holds: ({ state }, id, does, round, of) => {
+    says: /Node (\d+) (prepares|proposes|must propose) (?:\S+ in )?ballot (\d+)/,
+    holds: ({ state }, id, does, round) => {
       const { role, glance } = state.nodes[id];
       return (
         role === (does === "prepares" ? "preparing" : "proposing") &&
         glance.round === round &&
-        glance.of === of
+        ownsBallot(state, id)
       );
     },
   },

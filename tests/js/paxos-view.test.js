@@ -23,21 +23,21 @@ function headlineOf(run, ms) {
 
 test("the page says what a proposer must propose, and why", () => {
   const before = headlineOf("second-adopts", 122);
-  assert.equal(before.headline, "Node 4 prepares ballot 2.4");
+  assert.equal(before.headline, "Node 4 prepares ballot 2");
   assert.match(
     before.watch,
     /^It has 1 of the 3 promises it needs\. If no acceptor reports a value, it is free/,
   );
   const after = headlineOf("second-adopts", 128);
-  assert.equal(after.headline, "Node 4 must propose A in ballot 2.4");
+  assert.equal(after.headline, "Node 4 must propose A in ballot 2");
   assert.match(
     after.watch,
-    /^Acceptor 1 accepted A in ballot 1\.0, the latest ballot that its quorum reported/,
+    /^Node 1 accepted A in ballot 1 of node 0, the latest ballot that its quorum reported/,
   );
   const detail = /** @type {any} */ (after.sim.node(4));
   const facts = new Map(paxos.facts(detail));
-  assert.equal(facts.get("Adopts"), "A, which acceptor 1 accepted in ballot 1.0");
-  assert.ok(paxos.explain(detail).some((line) => line.startsWith("It must: acceptor 1 accepted A")));
+  assert.equal(facts.get("Adopts"), "A, which node 1 accepted in ballot 1 of node 0");
+  assert.ok(paxos.explain(detail).some((line) => line.startsWith("It must: node 1 accepted A")));
 });
 
 test("what is chosen is reported though nobody knows it", () => {
@@ -45,7 +45,7 @@ test("what is chosen is reported though nobody knows it", () => {
   assert.equal(headline, "A is chosen, and nobody knows it yet");
   assert.match(
     watch,
-    /^Nodes 0, 1 and 2 have accepted it in ballot 1\.0\. Every later ballot must propose A too/,
+    /^Nodes 0, 1 and 2 have accepted it in ballot 1 of node 0\. Every later ballot must propose A too/,
   );
   assert.match(watch, /Node 0 does not have the votes yet\.$/);
   // The votes are lost with the proposer, and nothing is under way any more.
@@ -77,8 +77,8 @@ test("a proposer ignores values only where its promises report some", () => {
   const row = (/** @type {string} */ ballot, /** @type {string} */ accepted) =>
     /** @type {any} */ ({ ballot, must: null, quorum: [0, 1], acts: new Map([[0, { accepted }]]) });
   const rows = [row("1.0", "A"), row("2.4", "B")];
-  assert.match(why(rows[0], [], rows, "keeps_own_value"), /They report no value/);
-  assert.match(why(rows[1], [], rows, "keeps_own_value"), /ignores the values/);
+  assert.match(why(rows[0], [], rows, { mutant: "keeps_own_value" }), /They report no value/);
+  assert.match(why(rows[1], [], rows, { mutant: "keeps_own_value" }), /ignores the values/);
 });
 
 test("two values, a shared ballot and a duel are called by their names", () => {
@@ -90,9 +90,9 @@ test("two values, a shared ballot and a duel are called by their names", () => {
   }));
   const three = { ...lesson("two-proposers"), script: proposals };
   assert.equal(headlineOf(three, 18).headline, "Nodes 0, 1 and 2 propose");
-  assert.equal(headlineOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1.0");
+  assert.equal(headlineOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1");
   assert.equal(headlineOf("shared-ballots", 150).headline, "Two values are learnt: A and B");
-  assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+\.[01]$/);
+  assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+$/);
   assert.match(headlineOf("minority", 300).watch, /nodes 0 and 1 do not know it yet/);
 });
 
@@ -108,9 +108,9 @@ test("what was learnt and what a quorum has accepted are not taken for one", () 
 
 test("a proposer without a quorum in reach is not said to wait for it", () => {
   assert.match(headlineOf("minority", 50).watch, /^It reaches 2 acceptors and needs 3 promises/);
-  assert.match(headlineOf("minority", 80).watch, /^Node 0 has ballot 1\.0\. It reaches 2 acceptors/);
+  assert.match(headlineOf("minority", 80).watch, /^Node 0 has ballot 1\. It reaches 2 acceptors/);
   // Node 1 has promised and crashed: its promise is under way all the same.
-  assert.doesNotMatch(headlineOf("crash-between", 45).watch, /^Node 2 has ballot 2\.2\. It reaches/);
+  assert.doesNotMatch(headlineOf("crash-between", 45).watch, /^Node 2 has ballot 2\. It reaches/);
   assert.match(headlineOf("flexible", 800).watch, /It reaches 2 acceptors and needs 5 promises/);
 });
 
@@ -149,7 +149,7 @@ test("leaders that share a ballot are not said to refuse each other", () => {
     options: { mode: "multi", mutant: "shared_ballots" },
     script: [lead(0), lead(1)],
   };
-  assert.match(headlineOf(shared, 60).headline, /^Nodes 0 and 1 both lead with ballot 1\.0$/);
+  assert.match(headlineOf(shared, 60).headline, /^Nodes 0 and 1 both lead with ballot 1$/);
 });
 
 test("a cluster whose only acceptor is down has none", () => {
@@ -162,12 +162,13 @@ test("a cluster whose only acceptor is down has none", () => {
 
 test("Multi-Paxos is explained from its leader to the gap that the next one fills", () => {
   const gap = "leader-gap";
-  assert.equal(headlineOf(gap, 40).headline, "Node 0 leads with ballot 1.0, promised by nodes 0 and 1");
+  assert.equal(headlineOf(gap, 40).headline, "Node 0 now leads with ballot 1");
   assert.match(headlineOf(gap, 80).headline, /^Node 0 gathers votes for slot 1$/);
   assert.match(headlineOf(gap, 180).headline, /^Nobody leads$/);
-  assert.match(headlineOf(gap, 180).watch, /^Node 0, leader with ballot 1\.0, has crashed/);
-  assert.match(headlineOf(gap, 205).headline, /^Node 2 prepares ballot 2\.2 for all slots after 1$/);
+  assert.match(headlineOf(gap, 180).watch, /^Node 0, leader with ballot 1, has crashed/);
+  assert.match(headlineOf(gap, 205).headline, /^Node 2 prepares ballot 2 for all slots after 1$/);
   assert.equal(headlineOf(gap, 225).headline, "Node 2 fills the gap at slot 3 with a no-op");
+  assert.equal(headlineOf("flexible", 1405).headline, "Node 2 takes over and finishes slot 23");
   assert.match(headlineOf("flexible", 700).watch, /takes 5 promises and 2 votes/);
 });
 
@@ -178,11 +179,13 @@ test("every moment of every scenario has its words, without a gap in them", () =
     holdWords(paxos, momentOf(info, sim), file);
     for (const state of momentsOf(info, sim, scenario.until_ms / 23)) {
       holdWords(paxos, state, file);
-      for (const node of state.nodes) {
-        const { dots, figure } = paxos.node(node, state.detail(node.id));
-        assert.ok(dots.length <= 15);
-        assert.match(figure, /^(crashed|no ballot|ballot \d+\.\d+)$/);
-      }
+      const details = state.nodes.map(({ id }) => state.detail(id));
+      const words = [
+        paxosHeadline(state),
+        state.nodes.map((node) => paxos.node(node, details[node.id])),
+        details.map((detail) => [paxos.explain(detail), paxos.facts(detail)]),
+      ];
+      assert.doesNotMatch(JSON.stringify(words), /ballot \d+\.\d/i, file);
     }
   }
 });

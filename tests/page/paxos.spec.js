@@ -1,7 +1,7 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { failOnErrors, openLesson, openRun, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -67,18 +67,28 @@ test("what a proposer must propose is said, with the vote that binds it", async 
   await page.evaluate(() => window.synod.player.seek(128));
   await page.locator('[data-node="4"]').click();
   await page.keyboard.press("Escape");
-  await expect(page.locator("#inspector")).toContainText("It must: acceptor 1 accepted A in ballot 1.0");
+  await expect(page.locator("#inspector")).toContainText("It must: node 1 accepted A in ballot 1 of node 0");
   await expect(page.locator('[data-node="4"]')).toHaveAttribute("aria-label", /A, \d of 3 votes/);
   const rows = page.locator("#diagram tbody tr");
   await expect(rows).toHaveCount(2);
-  await expect(rows.nth(1)).toContainText("from 1.0");
+  await expect(rows.nth(1)).toContainText("adopted");
   // Whose promises it counted, and where they meet the earlier vote.
   await expect(rows.nth(1).locator("td.counted")).toHaveCount(3);
   await expect(rows.nth(0).locator("td.binds")).toHaveCount(1);
   await expect(rows.nth(0).locator("td").nth(2)).toHaveClass(/binds/);
-  await expect(page.locator("#diagram .why")).toContainText("Acceptor 1 had accepted A in ballot 1.0");
+  await expect(page.locator("#diagram .why")).toContainText("Node 1 had accepted A in ballot 1 of node 0");
   // A paused run shows its state, not what the scenario says to watch for.
-  await expect(page.locator("#watch")).toContainText("Acceptor 1 accepted A in ballot 1.0");
+  await expect(page.locator("#watch")).toContainText("Node 1 accepted A in ballot 1 of node 0");
+});
+
+test("a clicker reaches the step at which the shared acceptor forces the value", async ({ page }) => {
+  await openRun(page, "paxos?lesson=shared-acceptor");
+  const headline = page.locator("#headline");
+  await expect(headline).toHaveText("Node 0 proposes A in ballot 1");
+  for (let step = 1; step < 5; step++) await page.keyboard.press("PageDown");
+  await expect(headline).toHaveText("Node 4 must propose A, not B");
+  for (const words of ["In both majorities", "I accepted A in ballot 1", "Quorum that promised ballot 2"])
+    await expect(page.locator("#stage")).toContainText(words);
 });
 
 test("quorums that share no acceptor are shown to", async ({ page }) => {
@@ -86,7 +96,7 @@ test("quorums that share no acceptor are shown to", async ({ page }) => {
   await page.evaluate(() => window.synod.player.seek(90));
   const diagram = page.locator("#diagram");
   await expect(diagram).toContainText(
-    "The votes in ballot 1.0 (0 and 1) and the promises for ballot 1.2 (2 and 3) share no acceptor",
+    "The votes in ballot 1 of node 0 (nodes 0 and 1) and the promises for ballot 1 of node 2 (nodes 2 and 3) share no acceptor",
   );
   await open(page, "flexible");
   await expect(diagram).toContainText("Any 5 promises and 2 votes of 6 acceptors share an acceptor");

@@ -36,7 +36,8 @@ export function drawAcceptor(drawing, moment, history, id, box) {
       const { width } = drawing.text(label, at, { size, colour: "soft" });
       return isStacked ? bottom : { ...row, x: row.x + width + 4, width: row.width - width - 4 };
     };
-    drawPromise(drawing, history, promised, labelled("promised", drawing.part(`promise ${id}`, upper)), size);
+    drawPromise(drawing, history, promised, labelled("promised", upper), size);
+    drawing.part(`promise ${id}`, grown(upper, 3, -5));
     const room = labelled("accepted", lower);
     if (accepted) drawing.part(`vote ${id}`, drawVote(drawing, history, accepted, room));
     else drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
@@ -44,7 +45,10 @@ export function drawAcceptor(drawing, moment, history, id, box) {
   const broken = moment.violations.length > 0 && history.brokenPromises.get(id);
   if (!broken || history.conflict) return;
   drawOutline(drawing, box, "bad");
-  drawing.note(`Breaks its promise of ${history.name(broken)}`, box, { colour: "bad", optional: true });
+  drawing.note(`Breaks its promise of ${history.name(broken)}`, grown(box, 6), {
+    colour: "bad",
+    optional: true,
+  });
 }
 
 /** @param {Box} room */

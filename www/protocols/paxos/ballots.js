@@ -47,11 +47,8 @@ export const ballots = {
     );
     const height = Math.min(ROW.max, table.height / rounds.length);
     rounds.forEach((round, k) => {
-      const row = drawing.part(`ballot ${round.ballot}`, {
-        ...table,
-        y: top + k * height,
-        height: height - 6,
-      });
+      const row = { ...table, y: top + k * height, height: height - 6 };
+      drawing.part(`ballot ${round.ballot}`, grown(row, 0, -Math.max(0, row.height - 100) / 2));
       drawTitle(drawing, history, round, { ...row, width: isNarrow ? row.width : left - 10 });
       drawCells(
         drawing,
@@ -120,7 +117,7 @@ function drawCells(drawing, moment, history, round, seats, row) {
   const members = [];
   for (const [id, seat] of seats) {
     const size = {
-      width: Math.min(190, seat.width),
+      width: Math.min(190, seat.width * 0.92),
       height: Math.min(68, row.height - 14, Math.max(36, row.height - 32)),
     };
     const box = drawing.part(
@@ -156,7 +153,7 @@ function drawForcing(drawing, rounds) {
   const { bound, value } = rounds[k]?.proposals[0] ?? {};
   const from = bound && drawing.parts.get(`cell ${bound[0]} ${bound[1]}`);
   const to = bound && drawing.parts.get(`cell ${rounds[k].ballot} ${bound[1]}`);
-  if (!from || !to) return;
+  if (!from || !to || rounds[k].refused.length > 0) return;
   if (rounds[k - 1]?.ballot !== bound[0] || drawing.isNarrow || to.y - from.y - from.height < 26) return;
   drawOutline(drawing, from, "ink");
   const x = from.x + 16;

@@ -2,10 +2,10 @@
 
 import { toneOf } from "../../lib/color.js";
 import { html, nothing, render } from "../../lib/dom.js";
-import { counted, listed, shortened } from "../../lib/format.js";
-import { drawFitting } from "../common/fit.js";
+import { capital, counted, listed, nodesListed, shortened } from "../../lib/format.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "../common/parts.js";
 import { chosenVotes } from "./headline.js";
+import { fullName, orderOf } from "./names.js";
 import { said } from "../common/words.js";
 
 /** @typedef {NodeDetail<PaxosView>} PaxosDetail */
@@ -22,40 +22,27 @@ import { said } from "../common/words.js";
 
 /** The newest slots that are drawn. */
 const SLOTS = 40;
-/** The numbers of ballots to try, until the table fits. */
-const BALLOTS = [Infinity, 8, 7, 6, 5, 4, 3];
 
 /** @param {HTMLElement} host @param {DiagramData<PaxosView>} data */
 export function drawPaxos(host, { nodes, summaries, callbacks }) {
   const single = nodes[0].view.mode === "single";
-  let end = "";
-  drawFitting(host, single ? BALLOTS : [Infinity], (most) => {
-    const table = single ? ballots(nodes, callbacks.options, most) : slots(nodes);
-    render(html`${table.drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
-    end = table.end;
-  });
+  const { drawing, end } = single ? ballots(nodes, callbacks.options) : slots(nodes, callbacks.options);
+  render(html`${drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
   followEnd(host, end, (scroller) => {
     scroller.scrollTop = scroller.scrollHeight;
     scroller.scrollLeft = single ? 0 : scroller.scrollWidth;
   });
 }
 
-/** @param {string} ballot its epoch, as the core has it: a number that is ordered as ballots are */
-function order(ballot) {
-  const [round, node] = ballot.split(".").map(Number);
-  return round * 1002 + node + 1;
-}
-
 /** @param {string | null} ballot */
-const toneClass = (ballot) => `tone-${ballot ? toneOf(order(ballot)) : 0}`;
+const toneClass = (ballot) => `tone-${ballot ? toneOf(orderOf(ballot)) : 0}`;
 
 /**
  * Single-decree Paxos: a row a ballot, a column an acceptor.
  * @param {PaxosDetail[]} nodes
  * @param {ProtocolOptions} options
- * @param {number} most how many of the newest ballots have a row; the first that chose a value always has
  */
-function ballots(nodes, options, most) {
+function ballots(nodes, options) {
   const rows = rowsOf(nodes);
   const acceptors = nodes.filter((node) => node.view.acceptor);
   const votes = chosenVotes(nodes, options);
@@ -65,16 +52,13 @@ function ballots(nodes, options, most) {
   const heads = html`<th scope="col">ballot</th>
     <th scope="col">proposes</th>
     ${acceptors.map((node) => html`<th scope="col" class=${`is-${node.status}`}>${node.id}</th>`)}`;
-  const shown = rows.filter(({ ballot }, k) => k >= rows.length - most || ballot === chosen[0]);
-  const body = shown.map((row) => {
+  const body = rows.map((row) => {
     const binds = row.ballot === newest?.must?.ballot ? binding : [];
-    return ballotRow(row, acceptors, chosen.includes(row.ballot), binds);
+    return ballotRow(row, acceptors, chosen.includes(row.ballot), binds, options);
   });
-  const remark = (/** @type {string} */ words) =>
-    html`<tr>
-      <td colspan=${acceptors.length + 2} class="remark">${words}</td>
-    </tr>`;
-  if (shown.length < rows.length) body.unshift(remark("older ballots are left out"));
+  const none = html`<tr>
+    <td colspan=${acceptors.length + 2} class="remark">no ballot yet</td>
+  </tr>`;
   const drawing = html`<p class="note log-key diagram-head">
       <span class="cell open">&nbsp;</span> promised <span class="cell solid">A</span> accepted
       <span class="cell no">×</span> refused
@@ -83,9 +67,9 @@ function ballots(nodes, options, most) {
       "Ballots and what each acceptor did in them, the newest at the bottom",
       "ballots",
       heads,
-      body.length > 0 ? body : remark("no ballot yet"),
+      body.length > 0 ? body : none,
     )}
-    ${meeting(nodes, miss(votes, rows), newest && why(newest, binding, rows, options.mutant))}`;
+    ${meeting(nodes, miss(votes, rows, options), newest && why(newest, binding, rows, options))}`;
   return { drawing, end: `${rows.length} ${rows.at(-1)?.ballot}` };
 }
 
@@ -105,7 +89,7 @@ function rowsOf(nodes) {
       Object.assign(row, { must, quorum });
       if (!row.values.includes(proposed)) row.values.push(proposed);
     }
-  return [...rows.values()].sort((a, b) => order(a.ballot) - order(b.ballot));
+  return [...rows.values()].sort((a, b) => orderOf(a.ballot) - orderOf(b.ballot));
 }
 
 /** Who of a ballot's quorum had accepted what binds it: where the two quorums meet. @param {Row} row @param {Row[]} rows */
@@ -114,19 +98,19 @@ function reporters({ must, quorum }, rows) {
   return quorum.filter((id) => must && bound?.acts.get(id)?.accepted === must.value);
 }
 
-/** Why a ballot proposes what it does. @param {Row} row @param {number[]} binding whose votes bind it @param {Row[]} rows @param {string} [mutant] */
-export function why({ ballot, must, quorum }, binding, rows, mutant) {
+/** Why a ballot proposes what it does. @param {Row} row @param {number[]} binding whose votes bind it @param {Row[]} rows @param {ProtocolOptions} options */
+export function why({ ballot, must, quorum }, binding, rows, options) {
   const earlier = rows.slice(
     0,
     rows.findIndex((row) => row.ballot === ballot),
   );
   const hasHeard = earlier.some(({ acts }) => quorum.some((id) => acts.get(id)?.accepted));
-  const heard = `The underlined promises are for ballot ${ballot}. `;
-  if (!must && mutant === "keeps_own_value" && hasHeard)
+  const heard = `The underlined promises are for ${fullName(ballot, options)}. `;
+  if (!must && options.mutant === "keeps_own_value" && hasHeard)
     return `${heard}Its proposer ignores the values that they report, and proposes its own.`;
   if (!must) return `${heard}They report no value, so its proposer proposes its own.`;
   const who = binding.length > 0 ? binding : [must.acceptor];
-  return `${heard}${who.length === 1 ? "Acceptor" : "Acceptors"} ${listed(who)} had accepted ${shortened(must.value, 12)} in ballot ${must.ballot}, so its proposer proposes that value.`;
+  return `${heard}${capital(nodesListed(who))} had accepted ${shortened(must.value, 12)} in ${fullName(must.ballot, options)}, so the proposer proposes that value.`;
 }
 
 /**
@@ -155,17 +139,17 @@ export function quorumWords({ acceptors, quorums: [first, second] }) {
     : `${sizes} need not share an acceptor, because ${first} + ${second} is not more than ${acceptors}.`;
 }
 
-/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {ReturnType<typeof chosenVotes>} votes @param {Row[]} rows */
-function miss(votes, rows) {
+/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {ReturnType<typeof chosenVotes>} votes @param {Row[]} rows @param {ProtocolOptions} options */
+function miss(votes, rows, options) {
   for (const { ballot, nodes: voters } of votes) {
     const later = rows.find(
       (row) =>
-        order(row.ballot) > order(ballot) &&
+        orderOf(row.ballot) > orderOf(ballot) &&
         row.quorum.length > 0 &&
         !row.quorum.some((id) => voters.includes(id)),
     );
     if (later)
-      return `The votes in ballot ${ballot} (${listed(voters)}) and the promises for ballot ${later.ballot} (${listed(later.quorum)}) share no acceptor. So the proposer of ballot ${later.ballot} heard of none of these votes.`;
+      return `The votes in ${fullName(ballot, options)} (${nodesListed(voters)}) and the promises for ${fullName(later.ballot, options)} (${nodesListed(later.quorum)}) share no acceptor. So the later proposer heard of none of these votes.`;
   }
   return "";
 }
@@ -175,23 +159,27 @@ function miss(votes, rows) {
  * @param {PaxosDetail[]} acceptors
  * @param {boolean} isChosen
  * @param {number[]} binding whose votes in it bind the newest ballot
+ * @param {ProtocolOptions} options
  */
-function ballotRow({ ballot, values, must, acts, quorum }, acceptors, isChosen, binding) {
+function ballotRow({ ballot, values, must, acts, quorum }, acceptors, isChosen, binding, options) {
+  const name = fullName(ballot, options);
   const accepted = [...acts.values()].flatMap((entry) => entry.accepted ?? []);
   const shown = values.length > 0 ? values : [...new Set(accepted)];
   const own = values.length > 0 ? `${listed(values)}: its own value` : "no value proposed yet";
-  const reason = must ? `acceptor ${must.acceptor} accepted ${must.value} in ballot ${must.ballot}` : own;
+  const reason = must
+    ? `node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, options)}`
+    : own;
   const words = listed(shown.map((value) => shortened(value, 12)));
   return html`<tr class=${`${toneClass(ballot)} ${isChosen ? "chosen" : ""}`}>
-    <th scope="row">${ballot}</th>
+    <th scope="row">${name.replace("ballot ", "")}</th>
     <td class="proposes" title=${reason}>
       ${words ? html`<b>${words}</b>` : html`<small>…</small>`}
-      ${must ? html`<small>from ${must.ballot}</small>` : nothing}
+      ${must ? html`<small>adopted</small>` : nothing}
       ${isChosen ? html`<i class="good" title="chosen">✓<span class="hidden"> chosen</span></i>` : nothing}
     </td>
     ${acceptors.map(({ id }) => {
       const marks = `${quorum.includes(id) ? "counted" : ""} ${binding.includes(id) ? "binds" : ""}`;
-      return html`<td class=${marks}>${act(`Acceptor ${id}, ballot ${ballot}:`, acts.get(id))}</td>`;
+      return html`<td class=${marks}>${act(`Node ${id}, ${name}:`, acts.get(id))}</td>`;
     })}
   </tr>`;
 }
@@ -205,14 +193,14 @@ function act(at, { accepted, refused, promised } = {}) {
   return promised ? cell("open", `${at} promised`, "\u00a0", "promised") : nothing;
 }
 
-/** Multi-Paxos: a row a node, a column a slot. @param {PaxosDetail[]} nodes */
-function slots(nodes) {
+/** Multi-Paxos: a row a node, a column a slot. @param {PaxosDetail[]} nodes @param {ProtocolOptions} options */
+function slots(nodes, options) {
   const last = Math.max(1, ...nodes.map((node) => node.view.last));
   const first = Math.max(1, last - SLOTS + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, k) => first + k);
   const [leader] = nodes
     .flatMap(({ view }) => (view.role === "leader" && view.proposer ? [view.proposer] : []))
-    .sort((a, b) => order(String(b.ballot)) - order(String(a.ballot)));
+    .sort((a, b) => orderOf(String(b.ballot)) - orderOf(String(a.ballot)));
   const drawing = html`<p class="note log-key diagram-head">
       <span class="cell solid">3</span> chosen <span class="cell open">3</span> accepted
       <span class="cell solid">–</span> no-op
@@ -221,14 +209,14 @@ function slots(nodes) {
       "Slots, the newest at the right",
       "slots",
       [NODE_HEAD, html`<th scope="col">promised</th>`, numberHeads(numbers)],
-      nodes.map((node) => slotRow(node, numbers, leader?.promised.includes(node.id))),
+      nodes.map((node) => slotRow(node, numbers, options, leader?.promised.includes(node.id))),
     )}
-    ${meeting(nodes, "", leader && `The underlined promises are for ballot ${leader.ballot}.`)}`;
+    ${meeting(nodes, "", leader && `The underlined promises are for ${fullName(leader.ballot, options)}.`)}`;
   return { drawing, end: String(last) };
 }
 
-/** @param {PaxosDetail} node @param {number[]} numbers @param {boolean} [quorum] whether its promise let the leader lead */
-function slotRow({ id, status, view }, numbers, quorum = false) {
+/** @param {PaxosDetail} node @param {number[]} numbers @param {ProtocolOptions} options @param {boolean} [quorum] whether its promise let the leader lead */
+function slotRow({ id, status, view }, numbers, options, quorum = false) {
   const content = (/** @type {number} */ number) => {
     if (number <= view.snapshot) return snapshotCell(number, view.snapshot);
     const slot = view.slots.find((each) => each.slot === number);
@@ -238,15 +226,15 @@ function slotRow({ id, status, view }, numbers, quorum = false) {
     const title = said(
       `Node ${id}, slot ${number}: ${value}`,
       state,
-      ballot && `ballot ${ballot}`,
-      voters.length > 0 && `votes of ${voters.join(", ")}`,
+      ballot && fullName(ballot, options),
+      voters.length > 0 && `votes of ${nodesListed(voters)}`,
     ).join(", ");
     return cell(`${toneClass(ballot)} ${shape}`, title, noop ? "–" : (ballot?.split(".")[0] ?? "·"), state);
   };
   return html`<tr class=${`is-${status}`}>
     <th scope="row">${id}${view.role === "leader" ? html`<i title="leader"></i>` : nothing}</th>
     <td class=${`promise ${toneClass(view.promised)} ${quorum ? "counted" : ""}`}>
-      ${view.acceptor ? html`<span>${view.promised ?? "–"}</span>` : html`<small title="not an acceptor">learns</small>`}
+      ${view.acceptor ? html`<span>${view.promised ? fullName(view.promised, options).replace("ballot ", "") : "–"}</span>` : html`<small title="not an acceptor">learns</small>`}
     </td>
     ${numbers.map((number) => html`<td>${content(number)}</td>`)}
   </tr>`;

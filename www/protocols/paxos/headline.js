@@ -1,45 +1,31 @@
 // What is happening in Paxos, in one sentence, and what to watch for, in another.
 
-import { capital, counted, listed, nodesListed } from "../../lib/format.js";
-import { said, stretch, subject } from "../common/words.js";
-import { fallenLeader, latestFirst, news, nextElection, nextTimer, reachable } from "../common/telling.js";
-
-/** How long what has just happened is the headline, in virtual milliseconds. */
-const FRESH_MS = 30;
+import { capital, listed, nodesListed } from "../../lib/format.js";
+import { latestFirst, news, nextTimer } from "../common/telling.js";
+import { subject } from "../common/words.js";
+import { leaderHeadline } from "./leader-headline.js";
+import { fullName, shortName } from "./names.js";
+import {
+  FRESH_MS,
+  ballotOf,
+  needs,
+  outOfReach,
+  proposerOf,
+  staysChosen,
+  tooFew,
+  viewOf,
+} from "./standing.js";
 
 /** @param {StageState} state @returns {Headline} */
 export function paxosHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
     return { headline: "No node is up", watch: "The cluster can go on when a quorum is up again." };
-  return up[0].glance.single ? single(state, up) : multi(state, up);
+  return up[0].glance.single ? single(state, up) : leaderHeadline(state, up);
 }
 
 /** @param {NodeSummary} node whether it is in one of the two phases, and not just leading */
 export const isAtWork = ({ role }) => role === "preparing" || role === "proposing";
-
-/** @param {NodeSummary} node */
-const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;
-
-/** @param {StageState} state @param {number} id */
-const viewOf = (state, id) => /** @type {PaxosView} */ (state.detail(id)?.view);
-
-/** @param {StageState} state @param {NodeSummary} node at work */
-const proposerOf = (state, { id }) =>
-  /** @type {import("../../pkg/types").PaxosProposerView} */ (viewOf(state, id)?.proposer);
-
-/**
- * Whether what is chosen is sure to be found by every later ballot: each quorum of phase 1 shares an
- * acceptor with each of phase 2, and no rule is left out.
- * @param {StageState} state
- */
-function staysChosen(state) {
-  const { quorums, acceptors } = viewOf(state, 0);
-  const mutant = state.options?.mutant;
-  if (state.violation && !mutant) return false;
-  // In which order commands are executed does not matter to what is chosen.
-  return (!mutant || mutant === "skips_holes") && quorums[0] + quorums[1] > acceptors;
-}
 
 /** What becomes of a chosen value in later ballots. @param {StageState} state @param {string} value */
 function later(state, value) {
@@ -108,7 +94,7 @@ function single(state, up) {
     return {
       watched: voters[0].id,
       headline: `${vote.value} is chosen, and nobody knows it yet`,
-      watch: `${subject(voters, "has", "have")} accepted it in ballot ${vote.ballot}. ${later(state, vote.value)} ${whoFindsOut(state, vote.ballot)}`,
+      watch: `${subject(voters, "has", "have")} accepted it in ${fullName(vote.ballot, state.options)}. ${later(state, vote.value)} ${whoFindsOut(state, vote.ballot)}`,
     };
   }
   if (working.length > 1) return rivals(state, working);
@@ -135,33 +121,13 @@ function decided(state, up, learnt, value) {
   if (event) {
     const { voters, ballot } = /** @type {import("../common/facts.js").PaxosFacts} */ (event.fact)
       .value_chosen;
-    watch = `Node ${event.node} has the votes of ${nodesListed(voters)} in ballot ${ballot}. ${later(state, value)}`;
+    watch = `Node ${event.node} has the votes of ${nodesListed(voters)} in ${shortName(ballot)}. ${later(state, value)}`;
   }
   return {
     headline: `${value} is chosen`,
     watch,
     watched: event?.node ?? (others.length > 0 ? learnt[0].id : null),
   };
-}
-
-/** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
-function outOfReach(state, node) {
-  const { phase, needed, ballot, promised, accepted } = proposerOf(state, node);
-  // An acceptor that has answered counts, whatever became of it: the answer may be under way.
-  const answered = state.nodes.filter(({ id }) => {
-    const view = viewOf(state, id);
-    return ballot === (phase === 1 ? view.promised : view.accepted?.ballot);
-  });
-  const reached = [...acceptorsReached(state, node.id), ...answered].map(({ id }) => id);
-  if (new Set([...reached, ...(phase === 1 ? promised : accepted)]).size >= needed) return "";
-  const what = counted(needed, phase === 1 ? "promise" : "vote");
-  return `It ${reaches(state, node.id, what)}, so it cannot go on until more links or nodes are back.`;
-}
-
-/** @param {StageState} state @param {number} id @param {string} needed */
-function reaches(state, id, needed) {
-  const reach = acceptorsReached(state, id).length;
-  return `reaches ${reach === 0 ? "no acceptor" : counted(reach, "acceptor")} and needs ${needed}`;
 }
 
 /** One proposer at work. @param {StageState} state @param {NodeSummary} node */
@@ -171,12 +137,13 @@ function alone(state, node) {
   const stuck = outOfReach(state, node);
   if (phase === 1) {
     let bound = `If no acceptor reports a value, it is free to propose ${viewOf(state, node.id).wish ?? "any value"}.`;
-    if (must) bound = `Acceptor ${must.acceptor} accepted ${must.value} in ballot ${must.ballot}.`;
+    if (must)
+      bound = `Node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, state.options)}.`;
     if (mutant === "keeps_own_value") bound = "It will propose its own value, whatever the acceptors report.";
-    if (must && !mutant) bound += ` It must propose ${must.value} too.`;
+    if (must && !mutant) bound += ` So node ${node.id} must propose ${must.value} too.`;
     return {
       node: node.id,
-      headline: `Node ${node.id} prepares ballot ${ballot}`,
+      headline: `Node ${node.id} prepares ${shortName(ballot)}`,
       watch: stuck || `It has ${promised.length} of the ${needed} promises it needs. ${bound}`,
     };
   }
@@ -184,19 +151,20 @@ function alone(state, node) {
   // Where a rule is left out, it may propose another value than it must.
   return {
     node: node.id,
-    headline: `Node ${node.id} ${must && !mutant ? "must propose" : "proposes"} ${value} in ballot ${ballot}`,
-    watch: `${whyProposed(must, mutant)} ${votes}`,
+    headline: `Node ${node.id} ${must && !mutant ? "must propose" : "proposes"} ${value} in ${shortName(ballot)}`,
+    watch: `${whyProposed(must, state.options)} ${votes}`,
   };
 }
 
-/** @param {import("../../pkg/types").PaxosMustView | null | undefined} must @param {string} [mutant] */
-function whyProposed(must, mutant) {
+/** @param {import("../../pkg/types").PaxosMustView | null | undefined} must @param {ProtocolOptions} [options] */
+function whyProposed(must, options) {
+  const mutant = options?.mutant;
   if (!must)
     return mutant ? "That is its own value." : "Its quorum reported no value, so it proposes its own.";
   const { acceptor, value, ballot } = must;
   return mutant
-    ? `It takes the value of acceptor ${acceptor}, which accepted ${value} in ballot ${ballot}.`
-    : `Acceptor ${acceptor} accepted ${value} in ballot ${ballot}, the latest ballot that its quorum reported.`;
+    ? `It takes the value of node ${acceptor}, which accepted ${value} in ${fullName(ballot, options)}.`
+    : `Node ${acceptor} accepted ${value} in ${fullName(ballot, options)}, the latest ballot that its quorum reported.`;
 }
 
 /** Several proposers at work. @param {StageState} state @param {NodeSummary[]} working the latest ballot first */
@@ -209,7 +177,7 @@ function rivals(state, working) {
   if (ballot === ballotOf(other))
     return {
       node: ids[0],
-      headline: `${who} share ballot ${ballot}`,
+      headline: `${who} share ${shortName(ballot)}`,
       watch: "A ballot must belong to one proposer. These two can get two values accepted in it.",
     };
   // Where one of them is on the wrong side of a cut, it is no duel.
@@ -218,12 +186,12 @@ function rivals(state, working) {
     return {
       node: ids[0],
       headline: `${who} ${both}propose`,
-      watch: `Node ${cutOff.id} has ballot ${ballotOf(cutOff)}. ${outOfReach(state, cutOff)}`,
+      watch: `Node ${cutOff.id} has ${shortName(ballotOf(cutOff))}. ${outOfReach(state, cutOff)}`,
     };
   if (working.some((node) => node.glance.round > 4))
     return {
       node: ids[0],
-      headline: `${who} duel, now with ballot ${ballot}`,
+      headline: `${who} duel, now with ${shortName(ballot)}`,
       watch: both
         ? "Each prepares a higher ballot before the other has its votes, so no value is chosen. If one waited a little, the other could finish."
         : "Each prepares a higher ballot before another has its votes, so no value is chosen. If the others waited a little, one could finish.",
@@ -232,7 +200,7 @@ function rivals(state, working) {
   const progress = (/** @type {NodeSummary} */ node) => {
     const { phase, promised, accepted, needed, value } = proposerOf(state, node);
     const [have, what] = phase === 1 ? [promised, "promises"] : [accepted, `votes for ${value}`];
-    return `ballot ${ballotOf(node)} has ${have.length} of ${needed} ${what}`;
+    return `${fullName(ballotOf(node), state.options)} has ${have.length} of ${needed} ${what}`;
   };
   const refused = " Acceptors that have promised the later ballot refuse the earlier one.";
   return {
@@ -254,29 +222,6 @@ function giveWay(state, active) {
   };
 }
 
-/** That too few acceptors are up, if so. @param {StageState} state @param {string} until what comes of that */
-function tooFew(state, until) {
-  const { acceptors, quorums } = viewOf(state, 0);
-  const up = state.nodes.filter(({ id, status }) => status === "up" && id < acceptors).length;
-  if (up >= Math.max(...quorums)) return null;
-  return {
-    headline:
-      up === 0
-        ? "No acceptor is up"
-        : `Only ${up} of ${counted(acceptors, "acceptor")} ${up === 1 ? "is" : "are"} up`,
-    watch: `${needs(state)}, so ${until} until more acceptors are up.`,
-  };
-}
-
-/** @param {StageState} state */
-function needs(state) {
-  const [promises, votes] = viewOf(state, 0).quorums;
-  const both = `${counted(promises, "promise")} and ${counted(votes, "vote")}`;
-  return state.options?.mutant === "half_quorum"
-    ? `Here a proposer waits for only ${both}`
-    : `It takes ${both} to choose a value`;
-}
-
 /** Nobody proposes. @param {StageState} state @param {NodeSummary[]} up */
 function idle(state, up) {
   const began = up.some((node) => node.glance.round > 0);
@@ -287,119 +232,3 @@ function idle(state, up) {
       : `Ask a node to propose a value. ${needs(state)}.`,
   };
 }
-
-/** @param {StageState} state @param {NodeSummary[]} up @returns {Headline} */
-function multi(state, up) {
-  const [leader, older] = latestFirst(up.filter((node) => node.role === "leader"));
-  const preparing = latestFirst(up.filter((node) => node.role === "preparing"));
-  const [candidate] = preparing;
-  if (older) return twoLeaders(state, leader, older);
-  if (candidate && (!leader || candidate.epoch > leader.epoch)) return takingOver(state, preparing, leader);
-  if (leader) return leading(state, leader);
-  const watch = said(lostLeader(state), nextElection(state, up, "node", "prepares a ballot")).join(" ");
-  return tooFew(state, "the cluster has to wait") ?? { headline: "Nobody leads", watch };
-}
-
-/** @param {StageState} state @param {NodeSummary} newer @param {NodeSummary} older */
-function twoLeaders(state, newer, older) {
-  const [ballot, before] = [ballotOf(newer), ballotOf(older)];
-  if (ballot === before)
-    return {
-      node: Math.min(older.id, newer.id),
-      headline: `${capital(nodesListed([older.id, newer.id].sort((a, b) => a - b)))} both lead with ballot ${ballot}`,
-      watch: "A ballot must belong to one proposer. These two can get two values accepted in one slot.",
-    };
-  const stuck = lacksQuorum(state, older);
-  return {
-    node: newer.id,
-    headline: `Node ${newer.id} leads with ballot ${ballot}; node ${older.id} still thinks it leads with ballot ${before}`,
-    watch: stuck
-      ? `Node ${older.id} ${stuck}, so none of its commands can be chosen.`
-      : `Node ${older.id} stops leading when it hears of ballot ${ballot}.`,
-  };
-}
-
-/** That a leader reaches too few, or "". @param {StageState} state @param {NodeSummary} leader */
-function lacksQuorum(state, { id, glance: { needed } }) {
-  return acceptorsReached(state, id).length < needed ? reaches(state, id, counted(needed, "vote")) : "";
-}
-
-/** @param {StageState} state @param {NodeSummary[]} preparing the latest ballot first @param {NodeSummary} [leader] */
-function takingOver(state, preparing, leader) {
-  const [candidate] = preparing;
-  const { votes, needed, executed } = candidate.glance;
-  const others = preparing.length - 1;
-  const stuck = outOfReach(state, candidate);
-  const rivals = others === 1 ? "Another node also prepares" : `${others} other nodes also prepare`;
-  return {
-    node: candidate.id,
-    headline: `Node ${candidate.id} prepares ballot ${ballotOf(candidate)} for all slots${executed > 0 ? ` after ${executed}` : ""}`,
-    watch: said(
-      stuck ||
-        `It has ${votes} of the ${needed} promises it needs. Each one reports what the acceptor has accepted.`,
-      !stuck && others > 0 && `${rivals} a ballot.`,
-      !leader && lostLeader(state),
-    ).join(" "),
-    step: "candidate",
-  };
-}
-
-/** @param {StageState} state @param {NodeSummary} leader @returns {Headline} */
-function leading(state, leader) {
-  const { id, glance } = leader;
-  const ballot = ballotOf(leader);
-  const stuck = lacksQuorum(state, leader);
-  if (stuck)
-    return {
-      node: id,
-      headline: `Node ${id} leads with ballot ${ballot} but reaches no quorum`,
-      watch: `It ${stuck}, so no new command can be chosen.`,
-    };
-  const itsOwn = (/** @type {TraceEvent} */ event) => event.node === id;
-  const gap = news(state, "gap_filled", 2 * FRESH_MS, itsOwn);
-  if (gap) return { headline: gap.text, watch: whyNoop(state), step: "gap" };
-  const elected = news(state, "elected", FRESH_MS, itsOwn)?.text;
-  const open = viewOf(state, id).slots.filter((slot) => !slot.chosen);
-  if (open.length > 0) {
-    const [{ slot, voters, value }] = open;
-    const slots = stretch(["slot", "slots"], slot, open[open.length - 1].slot);
-    return {
-      node: id,
-      headline: elected ?? `Node ${id} gathers votes for ${slots}`,
-      watch: `Slot ${slot} has ${voters.length} of the ${glance.needed} votes it needs for ${value}. Phase 1 was done once for all slots, so each command needs only phase 2.`,
-      step: elected ? "elected" : "votes",
-    };
-  }
-  const done =
-    glance.executed === 0
-      ? "It has executed no command yet."
-      : `It has executed ${state.options?.mutant === "skips_holes" ? "slot" : "every slot up to"} ${glance.executed}.`;
-  return {
-    node: id,
-    headline: elected ?? `Node ${id} leads with ballot ${ballot}`,
-    watch: `${done} Nodes that hear its heartbeats do not try to take over.`,
-    ...(elected ? { step: "elected" } : { calm: true }),
-  };
-}
-
-/** Why a new leader may put a no-op into a gap, or why it may not. @param {StageState} state */
-function whyNoop(state) {
-  if (state.options?.mutant === "gaps_unasked")
-    return "The leader ignores what its quorum reported, so this no-op may replace a chosen command.";
-  const waits =
-    state.options?.mutant === "skips_holes" ? "" : " Later slots have to wait until the gap is filled.";
-  return staysChosen(state)
-    ? `Its quorum has accepted nothing there, so nothing was chosen there.${waits}`
-    : "Its quorum reported nothing there. Here that does not prove that nothing was chosen.";
-}
-
-/** What became of the last leader, when it has gone. @param {StageState} state */
-function lostLeader(state) {
-  const gone = fallenLeader(state);
-  if (!gone) return "";
-  return `Node ${gone.id}, leader with ballot ${ballotOf(gone)}, ${gone.status === "paused" ? "is paused" : "has crashed"}.`;
-}
-
-/** The acceptors that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
-const acceptorsReached = (state, id) =>
-  reachable(state, id).filter((node) => node.id < viewOf(state, id).acceptors);

@@ -1,12 +1,12 @@
 // What the messages of Paxos say in a picture.
 
-import { shortened } from "../../lib/format.js";
+import { capital, shortened } from "../../lib/format.js";
 import { stretch } from "../common/words.js";
 import { historyOf } from "./history.js";
 import { ballotColour, shortName } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
-export function paxosLabel({ kind, body, from, to }, moment) {
+export function paxosLabel({ kind, body, from, to, text }, moment) {
   const {
     ballot,
     promised,
@@ -32,7 +32,11 @@ export function paxosLabel({ kind, body, from, to }, moment) {
     case "Promise":
       return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
     case "Accept":
-      return isSingle ? { text: "Accept", cargo } : { text: `Accept ${slots}`, routine };
+      if (!isSingle) return { text: `Accept ${slots}`, routine };
+      return {
+        text: historyOf(moment).rounds.length > 1 ? `${capital(shortName(ballot))}: accept` : "Accept",
+        cargo,
+      };
     case "Accepted":
       return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}`, routine: true };
     case "Refuse":
@@ -50,6 +54,10 @@ export function paxosLabel({ kind, body, from, to }, moment) {
       return { text: "Lease granted", routine: true };
     case "Ask":
       return { text: "What is chosen?", routine: true };
+    case "Reply": {
+      const number = /^Reply \S+ (-?\d+)$/.exec(text)?.[1];
+      return number ? { text: `The value is ${number}`, colour: "soft" } : undefined;
+    }
     default:
       return undefined;
   }

@@ -1,70 +1,53 @@
 // Where the leader answers reads by its lease: what each node would answer, and how long the lease runs on its clock.
 
 import { centreOf } from "../../run/picture/geometry.js";
-import { drawOutline } from "../../run/picture/marks.js";
 import { valuesOf } from "../common/words.js";
 
-/** A narrower column has no room for words about the lease. */
-const WORDS_WIDTH_MIN = 220;
+/** A narrower column has the lease below the state. */
+const BESIDE_WIDTH_MIN = 220;
 
 /** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {Map<number, Box>} lanes @param {Box} column */
 export function drawLeases(drawing, moment, lanes, column) {
-  const hasWords = column.width >= WORDS_WIDTH_MIN;
-  const [x, width] = [column.x + 10, hasWords ? column.width * 0.27 : column.width - 10];
+  const isBeside = column.width >= BESIDE_WIDTH_MIN;
+  const [x, width] = [column.x + 10, isBeside ? column.width * 0.27 : column.width - 10];
+  const beside = { x: x + width + 12, width: column.width - width - 22 };
   const head = { bold: true, colour: "soft" };
-  drawing.text("State", { x: x + width / 2, y: column.y - 13 }, { ...head, align: "middle" });
-  const words = { x: x + width + 12, room: column.width - width - 22 };
-  if (hasWords)
+  const top = column.y - 13;
+  drawing.text("State", { x: x + width / 2, y: top }, { ...head, align: "middle" });
+  if (isBeside)
     drawing.text(
-      "Lease, on its own clock",
-      { x: words.x, y: column.y - 13 },
-      { ...head, size: 13, room: words.room },
+      ["Lease, on its own clock", "Lease"],
+      { x: beside.x + 6, y: top },
+      { ...head, room: beside.width - 6 },
     );
   for (const [id, lane] of lanes) {
     const detail = moment.detail(id);
     if (detail.status === "crashed") continue;
-    const { y } = centreOf(lane);
-    const height = Math.min(40, lane.height);
-    const cell = drawing.part(`state ${id}`, { x, y: y - height / 2, width, height });
-    drawing.cell(cell, valuesOf(detail.view).replace(/^none$/, "empty"), {
-      colour: "ink",
-      look: "open",
-      size: 16,
-    });
-    if (hasWords)
-      drawLease(drawing, detail, drawing.part(`lease ${id}`, { ...cell, x: words.x, width: words.room }));
+    const isBelow = !isBeside && lane.height >= 52;
+    const height = Math.min(isBelow ? 30 : 40, lane.height);
+    const cell = { x, y: isBelow ? lane.y : centreOf(lane).y - height / 2, width, height };
+    const state = valuesOf(detail.view).replace(/^none$/, "empty");
+    drawing.cell(drawing.part(`state ${id}`, cell), state, { colour: "ink", look: "open", size: 16 });
+    const lease = isBeside ? { ...cell, ...beside } : { ...cell, y: cell.y + height + 4, height: 18 };
+    if (isBeside || isBelow) drawLease(drawing, detail, drawing.take(drawing.part(`lease ${id}`, lease)));
   }
-  markStaleRead(drawing, moment);
 }
 
 /** @param {Drawing} drawing @param {NodeDetail<PaxosView>} detail @param {Box} box */
 function drawLease(drawing, { view, clock_ms, drift_ppm }, box) {
   const leads = view.role === "leader";
   const left = Math.ceil(((leads ? view.lease_until_ms : view.guards_until_ms) ?? 0) - clock_ms);
-  const texts =
-    left <= 0
-      ? [leads ? "Holds none" : "Grants none"]
-      : [`${leads ? "Holds" : "Grants"} it for ${left} ms more`, `${left} ms left`];
+  const long = box.width > 200 ? [`${leads ? "Holds" : "Grants"} it for ${left} ms more`] : [];
+  const texts = left > 0 ? [...long, `Lease: ${left} ms`, `${left} ms`] : ["No lease", "None"];
   const hasDrift = drift_ppm !== 0 && box.height >= 32;
-  const { y } = centreOf(box);
-  const style = { size: box.width > 200 ? 15 : 13, room: box.width };
-  drawing.text(texts, { x: box.x, y: y - (hasDrift ? 9 : 0) }, { ...style, bold: leads && left > 0 });
+  const at = (/** @type {number} */ shift) => ({ x: box.x + 6, y: centreOf(box).y + shift });
+  const style = { size: box.width > 200 ? 15 : 13, room: box.width - 6 };
+  drawing.text(texts, at(hasDrift ? -9 : 0), { ...style, bold: leads && left > 0 });
+  if (!hasDrift) return;
   const speed = `${Number((100 + drift_ppm / 1e4).toFixed(2))} %`;
-  if (hasDrift)
-    drawing.text(
-      [`Its clock runs at ${speed}`, `Clock at ${speed}`],
-      { x: box.x, y: y + 9 },
-      { ...style, colour: "warn", bold: true },
-    );
-}
-
-/** Outlines the state that a stale read came from, and the newest state. @param {Drawing} drawing @param {Moment<PaxosView>} moment */
-function markStaleRead(drawing, { violations, nodes, facts }) {
-  const stale = violations.find(({ invariant }) => invariant === "linearizability");
-  const read = stale && facts().findLast(({ name, id }) => name === "read_served" && id <= stale.event);
-  if (!read || read.node === null) return;
-  const newest = nodes.reduce((best, node) => (node.glance.executed > best.glance.executed ? node : best));
-  if (newest.glance.executed === nodes[read.node].glance.executed) return;
-  for (const box of [read.node, newest.id].flatMap((id) => drawing.parts.get(`state ${id}`) ?? []))
-    drawOutline(drawing, box, "bad");
+  drawing.text([`Its clock runs at ${speed}`, `Clock at ${speed}`], at(9), {
+    ...style,
+    colour: "warn",
+    bold: true,
+  });
 }

@@ -12,10 +12,14 @@ import { ballotColour } from "./names.js";
 
 /** The height of a band's label. Both labels stand below the cards, where no message crosses them. */
 export const STRIP = 28;
+/** Two bands of this width hold their labels, so they can stand side by side. */
+const APART_WIDTH_MIN = 210;
 
-/** @param {Moment<PaxosView>} moment @param {History} history @returns {Quorum[]} */
+/** A step's `focus.ballot` leaves out all later ballots. @param {Moment<PaxosView>} moment @param {History} history @returns {Quorum[]} */
 function quorumsOf(moment, history) {
-  const { rounds, chosen, conflict, acceptors } = history;
+  const { chosen, conflict, acceptors } = history;
+  const focus = history.rounds.findIndex(({ ballot }) => ballot === moment.mark.focus?.ballot);
+  const rounds = focus < 0 ? history.rounds : history.rounds.slice(0, focus + 1);
   /** @param {Tally} tally @param {string} part @returns {Quorum} */
   const votes = (tally, part) => {
     const value = shortened(tally.value, 12);
@@ -31,10 +35,10 @@ function quorumsOf(moment, history) {
     const name = history.name(round.ballot);
     const count = `${nodes.length} of ${acceptors} promised ${name}`;
     const isQuorum = nodes.length >= moment.detail(0).view.quorums[0];
+    // Promises for a shared ballot go to different proposers, so they need not form a quorum.
+    const verdict = history.options.mutant === "shared_ballots" ? "" : isQuorum ? ": a quorum" : ": too few";
     const texts =
-      round.proposals.length > 0
-        ? [`Quorum that promised ${name}`]
-        : [`${count}: ${isQuorum ? "a quorum" : "too few"}`, count];
+      round.proposals.length > 0 ? [`Quorum that promised ${name}`] : [`${count}${verdict}`, count];
     return { part, nodes, colour: ballotColour(round.ballot), texts: [...texts, `Promised ${name}`] };
   };
   const latest = rounds.at(-1);
@@ -63,7 +67,8 @@ export function drawQuorums(drawing, moment, history, seats) {
   // The upper label keeps away from the lower band.
   const side =
     second && overlap(first, second) ? Math.sign(Math.round(centreOf(first).x - centreOf(second).x)) : 0;
-  quorums.forEach((quorum, level) => drawQuorum(drawing, seats, quorum, level, level === 0 ? side : 0));
+  const isApart = second && !overlap(first, second) && Math.min(first.width, second.width) >= APART_WIDTH_MIN;
+  quorums.forEach((quorum, k) => drawQuorum(drawing, seats, quorum, isApart ? 0 : k, k === 0 ? side : 0));
 }
 
 /**

@@ -20,10 +20,16 @@ export const quorums = {
   draw(drawing, moment) {
     const history = historyOf(moment);
     const seats = seatAcceptors(drawing, moment, history);
-    for (const [id, box] of seats) drawAcceptor(drawing, moment, history, id, box);
+    for (const [id, box] of seats) {
+      drawAcceptor(drawing, moment, history, id, box);
+      // Messages arrive at the upper edge, so that they pass no other card.
+      const edge = { ...grown(box, -box.width / 20, 0), height: 12 };
+      drawing.ports.set(`node ${id}`, edge).set(`acceptor ${id}`, edge);
+    }
     drawQuorums(drawing, moment, history, seats);
     drawProposers(drawing, moment, history, seats);
     markForcing(drawing, moment, history, seats);
+    drawConflict(drawing, history, seats);
     // A request goes from a proposer to an acceptor, and its reply goes back. Clients and cut links end at the proposer.
     const below = (/** @type {string} */ name) => {
       const acceptor = name.replace("node", "acceptor");
@@ -60,7 +66,24 @@ function markForcing(drawing, { isStep, options }, { rounds }, seats) {
   const seat = bound && seats.get(bound[1]);
   if (!seat || isStep || options.mutant) return;
   drawOutline(drawing, seat, "ink");
-  drawing.note(`Its report forces ${shortened(value, 12)}`, seat, { optional: true });
+  drawing.note(`Its report forces ${shortened(value, 12)}`, grown(seat, 6), { optional: true });
+}
+
+/** Shows two chosen values side by side, above the acceptors. @param {Drawing} drawing @param {History} history @param {Map<number, Box>} seats */
+function drawConflict(drawing, { chosen, conflict }, seats) {
+  if (!conflict) return;
+  const [{ y: top }] = seats.values();
+  const side = drawing.width > 1000 ? 56 : 32;
+  const [x, y] = [drawing.width / 2, top - 24 - side * (drawing.width > 1000 ? 1 : 0.5)];
+  const style = { size: side * 0.42, bold: true, colour: "bad", halo: true };
+  drawing.on("notes", () => {
+    const words = drawing.text("Both chosen", { x, y }, { ...style, align: "middle" });
+    [chosen[0], conflict].forEach(({ value }, k) => {
+      const width = Math.min(110, Math.max(side, textWidth(value, side / 2, true) + 12));
+      const centre = { x: x + (k === 0 ? -1 : 1) * (words.width / 2 + 14 + width / 2), y };
+      drawing.cell(boxAround(centre, { width, height: side }), value, { colour: "bad", size: side / 2 });
+    });
+  });
 }
 
 /** Draws the latest proposers, and all nodes that are no acceptors. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
@@ -69,8 +92,9 @@ function drawProposers(drawing, moment, history, seats) {
   const others = moment.nodes.slice(history.acceptors).map(({ id }) => id);
   const latest = [...history.proposers.keys()].filter((id) => seats.has(id)).slice(isNarrow ? -2 : -3);
   const ids = [...[...seats.keys()].filter((id) => latest.includes(id)), ...others];
-  const margin = moment.clients === 0 || isNarrow ? 0 : drawing.width > 1000 ? 104 : 44;
-  const height = drawing.height > 380 ? 84 : 68;
+  const margin =
+    moment.clients === 0 || isNarrow ? 0 : drawing.width > (ids.length > 2 ? 1000 : 700) ? 104 : 44;
+  const height = drawing.height > 380 ? 84 : 64;
   const row = { ...grown(area, -margin, 0), y: area.y + (isNarrow ? 34 : 0), height };
   const columns = columnsOf(row, Math.max(2, ids.length), ids.length > 12 ? 1 : 8);
   ids.forEach((id, k) => {
@@ -83,7 +107,8 @@ function drawProposers(drawing, moment, history, seats) {
     drawProposer(drawing, moment, history, id, drawing.part(`proposer ${id}`, box));
     const seat = seats.get(id);
     if (!seat) return;
-    drawing.ports.set(`node ${id}`, box).set(`acceptor ${id}`, drawing.part(`node ${id}`, seat));
+    drawing.ports.set(`node ${id}`, box);
+    drawing.part(`node ${id}`, seat);
   });
 }
 
@@ -120,6 +145,8 @@ function drawProposer(drawing, moment, history, id, box) {
       pair("wanted", wish, { look: "struck" });
     if (proposal) pair(proposer && !proposer.backs_off ? "proposes" : "proposed", proposal.value, { colour });
     else if (wish) pair("wants", wish, { colour, look: "dashed" });
+    if (!ballot && !wish && isUp)
+      drawing.text(["knows no value yet", ""], { x, y }, { colour: "soft", room: body.width });
     if (!proposer || !isUp) return;
     const [have, what] =
       proposer.phase === 1 ? [proposer.promised, "promises"] : [proposer.accepted, "votes"];

@@ -1,5 +1,6 @@
 // What the picture of slots points out: a violation, or else the quorum that matters now. A caption names it.
 
+import { counted } from "../../lib/format.js";
 import { drawBand } from "../../run/picture/bands.js";
 import { boundsOf, centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
@@ -18,6 +19,7 @@ import { ballotColour, shortName } from "./names.js";
 export function drawFoot(drawing, moment, columns, foot) {
   const caption =
     (columns && (markConflict(drawing, moment, columns) ?? markDisorder(drawing, moment))) ??
+    markStaleRead(drawing, moment) ??
     markQuorum(drawing, moment, columns !== null);
   const box = caption ? drawCaption(drawing, caption, foot) : { ...foot, width: 0 };
   const [left, right] = [box.x - foot.x, foot.x + foot.width - box.x - box.width];
@@ -109,9 +111,24 @@ function markDisorder(drawing, { violations }) {
   return markWrong(drawing, parts, `Node ${node} executed slot ${early} before slot ${late}`);
 }
 
+/** Marks the state that a stale read came from, and the newest state. @param {Drawing} drawing @param {Moment} moment */
+function markStaleRead(drawing, { violations, nodes, facts }) {
+  const stale = violations.find(({ invariant }) => invariant === "linearizability");
+  const reader =
+    stale && facts().findLast(({ name, id }) => name === "read_served" && id <= stale.event)?.node;
+  if (reader == null) return null;
+  const newest = nodes.reduce((best, node) => (node.glance.executed > best.glance.executed ? node : best));
+  if (newest.glance.executed === nodes[reader].glance.executed) return null;
+  return markWrong(
+    drawing,
+    [`state ${reader}`, `state ${newest.id}`],
+    `Stale read: node ${reader} returned an old value`,
+  );
+}
+
 /**
  * Marks the votes for the latest leader's oldest open slot, or else the promises for its ballot. A step chooses with
- * `focus.slot`; slot 0 stands for the promises.
+ * `focus.slot`; slot 0 stands for the promises, and null for no quorum.
  * @param {Drawing} drawing
  * @param {Moment<PaxosView>} moment
  * @param {boolean} hasCells
@@ -122,7 +139,7 @@ function markQuorum(drawing, moment, hasCells) {
     .filter(({ status, role }) => status !== "crashed" && (role === "leader" || role === "preparing"))
     .sort((a, b) => b.epoch - a.epoch);
   const view = latest && moment.detail(latest.id).view;
-  if (!view?.proposer) return null;
+  if (!view?.proposer || moment.mark.focus?.slot === null) return null;
   const { ballot, promised, phase } = view.proposer;
   const own = hasCells && phase === 2 ? view.slots.filter((each) => each.ballot === ballot) : [];
   const slot = moment.mark.focus?.slot ?? (own.find(({ chosen }) => !chosen) ?? own.at(-1))?.slot;
@@ -154,6 +171,7 @@ function markVotes(drawing, moment, { proposer, acceptors, quorums, slots }, slo
       drawing.rect(grown(under, -under.width / 3, 0), { fill: colour });
     }),
   );
-  const count = `${cells.length} of ${acceptors} accepted slot ${slot}`;
-  return { texts: [`${count}: ${isQuorum ? "a quorum" : `${quorums[1]} are needed`}`], colour, under };
+  const votes = counted(cells.length, "vote");
+  const text = isQuorum ? `a quorum: ${votes}, ${quorums[1]} needed` : `${votes} and needs ${quorums[1]}`;
+  return { texts: [`Slot ${slot} has ${text}`], colour, under };
 }

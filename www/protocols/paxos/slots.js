@@ -17,8 +17,8 @@ const ROW_MIN = 14;
 /** The widths of the columns, by the least width of the picture. Clients and messages are in the margin. */
 const WIDTHS = [
   { from: 1000, margin: 290, card: 220, slot: 114, lease: 350 },
-  { from: 700, margin: 216, card: 136, slot: 82, lease: 236 },
-  { from: 520, margin: 130, card: 130, slot: 82, lease: 150 },
+  { from: 700, margin: 204, card: 150, slot: 82, lease: 236 },
+  { from: 520, margin: 110, card: 150, slot: 82, lease: 150 },
   { from: 0, margin: 30, card: 96, slot: 68, lease: 70 },
 ];
 

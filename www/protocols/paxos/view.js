@@ -1,44 +1,22 @@
 // Paxos as the page sees it: data in, data out. Only `diagram` draws.
 
-import { counted, duration, inMs, listed, nodesListed, shortened } from "../../lib/format.js";
-import {
-  answerDots,
-  downWords,
-  factsOf,
-  named,
-  nodeLook,
-  pausedWords,
-  said,
-  valuesOf,
-} from "../common/words.js";
+import { counted, duration, inMs, nodesListed, shortened } from "../../lib/format.js";
+import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 import { ballots } from "./ballots.js";
 import { drawPaxos, quorumWords } from "./diagrams.js";
 import { isAtWork, paxosHeadline } from "./headline.js";
 import { paxosLabel } from "./labels.js";
+import { fullName, shortName } from "./names.js";
 import { quorums } from "./quorums.js";
 import { slots } from "./slots.js";
 
 /** How much of a value stands beside a node. */
 const LABEL = 10;
 
-/** @type {NonNullable<OwnView["rings"]>} */
-const rings = { leader: "double", proposing: "double", preparing: "halo", learner: "dashed" };
-
 /** @type {OwnView} */
 export const paxos = {
   node: look,
   wantsDetail: (node) => node.status !== "crashed" && (node.glance.single === 1 || isAtWork(node)),
-  glyphs: {
-    Prepare: "triangle",
-    Promise: "triangle",
-    Refuse: "diamond",
-    Chosen: "square",
-    Heartbeat: "hexagon",
-    HeartbeatReply: "hexagon",
-    Ask: "pill",
-    Install: "square",
-  },
-  rings,
   headline: paxosHeadline,
   explain,
   facts,
@@ -46,7 +24,6 @@ export const paxos = {
   pictures: { quorums, ballots, slots },
   label: paxosLabel,
   diagramTitle: "Ballots",
-  face: "both",
   diagramNodes: 31,
   diagram: drawPaxos,
   actions: [
@@ -66,10 +43,6 @@ export const paxos = {
       when: (node) => node.status === "up" && node.glance.single === 0 && node.role !== "leader",
       action: (node) => ({ do: "timeout", node: node.id, timer: "election" }),
     },
-  ],
-  signs: [
-    ["candidate", "dots: the promises or votes that a proposer has, waits for or was refused"],
-    ["node", "colour of an acceptor: the ballot that it has promised"],
   ],
   warn: {
     unsafe_quorums: ({ unsafe_quorums: unsafe }) =>
@@ -91,13 +64,11 @@ const propose = {
 /** @param {NodeSummary} node @param {NodeDetail<PaxosView> | null} [detail] */
 function look(node, detail) {
   const { round, of, single, executed } = node.glance;
-  const ballot = round > 0 ? `ballot ${round}.${of}` : "no ballot";
+  const ballot = round > 0 ? fullName(`${round}.${of}`) : "no ballot";
   const label = said(pausedWords(node), doing(node, detail?.view)).join(", ");
   return nodeLook(node, {
     label,
-    figure: ballot,
-    ring: rings[node.role],
-    dots: isAtWork(node) ? votes(node, detail?.view) : [],
+    figure: "",
     spoken: `${label || node.role}, ${ballot}${single ? "" : `, executed up to slot ${executed}`}`,
   });
 }
@@ -113,60 +84,54 @@ function doing({ role, glance }, view) {
   return view?.accepted ? `accepted ${shortened(view.accepted.value, LABEL)}` : role;
 }
 
-/** Who has promised or voted, who is to come, who has refused. @param {NodeSummary} node @param {PaxosView} [view] */
-function votes({ glance }, view) {
-  if (!view?.proposer) return [];
-  const { acceptors, proposer } = view;
-  return answerDots(glance.votes, Math.min(proposer.refused.length, acceptors - glance.votes), acceptors);
-}
-
 /**
  * @param {NodeDetail<PaxosView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
  * @param {ProtocolOptions} [options]
  */
-function explain(detail, now = detail.clock_ms, { mutant } = {}) {
+function explain(detail, now = detail.clock_ms, options = {}) {
   const { id, status, view, timers, drift_ppm: drift } = detail;
-  if (status === "crashed") return [fallen(id, view)];
+  if (status === "crashed") return [fallen(id, view, options)];
   const [timer] = timers;
   return said(
-    ...(view.mode === "single" ? explainSingle(id, view, mutant) : explainMulti(id, view)),
-    ...explainAcceptor(view, mutant),
+    ...(view.mode === "single" ? explainSingle(id, view, options) : explainMulti(id, view)),
+    ...explainAcceptor(view, options),
     status === "paused" && "It is paused; incoming messages wait.",
     // A clock that drifts tells nothing of when its timer goes off.
     status === "up" && timer && !drift && timerSentence(timer.timer, view, timer.due_ms - now),
   );
 }
 
-/** @param {number} id @param {PaxosView} view */
-function fallen(id, { promised, accepted, decided, mode, last, round }) {
+/** @param {number} id @param {PaxosView} view @param {ProtocolOptions} options */
+function fallen(id, { promised, accepted, decided, mode, last, round }, options) {
   if (!promised && last === 0 && round === 0)
     return `Node ${id} is down, and its disk is empty. After a restart it has promised nothing.`;
   const kept = said(
-    promised && `its promise of ballot ${promised}`,
-    accepted && `that it accepted ${accepted.value} in ballot ${accepted.ballot}`,
+    promised && `its promise of ${fullName(promised, options)}`,
+    accepted && `that it accepted ${accepted.value} in ${fullName(accepted.ballot, options)}`,
     decided && `that it learnt ${decided}`,
     mode === "multi" && last > 0 && `its log up to slot ${last}`,
   );
   return kept.length > 0 ? downWords(id, kept) : downWords(id, ["the rounds it has used"], "are");
 }
 
-/** @param {PaxosView} view @param {string} [mutant] */
-function explainAcceptor({ acceptor, promised, accepted, mode }, mutant) {
+/** @param {PaxosView} view @param {ProtocolOptions} options */
+function explainAcceptor({ acceptor, promised, accepted, mode }, options) {
   if (!acceptor) return ["It is not an acceptor. It only proposes and learns."];
   const vote = accepted
-    ? `It has accepted ${accepted.value} in ballot ${accepted.ballot}.`
+    ? `It has accepted ${accepted.value} in ${fullName(accepted.ballot, options)}.`
     : "It has accepted nothing yet.";
   return said(
     promised
-      ? `As an acceptor, it has promised ballot ${promised}${mutant ? "" : ", so it refuses earlier ballots"}.`
+      ? `As an acceptor, it has promised ${fullName(promised, options)}${options.mutant ? "" : ", so it refuses earlier ballots"}.`
       : "As an acceptor, it has promised no ballot yet.",
     mode === "single" && vote,
   );
 }
 
-/** What a node of single-decree Paxos knows, or is at. @param {number} id @param {PaxosView} view @param {string} [mutant] */
-function explainSingle(id, { decided, proposer, wish }, mutant) {
+/** What a node of single-decree Paxos knows, or is at. @param {number} id @param {PaxosView} view @param {ProtocolOptions} options */
+function explainSingle(id, { decided, proposer, wish }, options) {
+  const { mutant } = options;
   // Where a rule is left out it need not be chosen.
   if (decided) return [`Node ${id} has learnt ${mutant ? decided : `that ${decided} is chosen`}.`];
   if (!proposer) return [`Node ${id} does not know whether a value is chosen.`];
@@ -174,23 +139,23 @@ function explainSingle(id, { decided, proposer, wish }, mutant) {
   const retry = waits && "It has heard of a later ballot, so it waits before it tries again.";
   if (phase === 1)
     return said(
-      `Node ${id} is in phase 1 of ballot ${ballot}. It has ${promised.length} of the ${needed} promises it needs.`,
+      `Node ${id} is in phase 1 of ${shortName(ballot)}. It has ${promised.length} of the ${needed} promises it needs.`,
       !must &&
         mutant !== "keeps_own_value" &&
         `No acceptor has reported a value, so it is still free to propose ${wish ?? "any value"}.`,
       must &&
         !mutant &&
-        `It must propose ${must.value}: acceptor ${must.acceptor} accepted it in ballot ${must.ballot}.`,
+        `It must propose ${must.value}: node ${must.acceptor} accepted it in ${fullName(must.ballot, options)}.`,
       retry,
     );
   let why = `That is its own value${mutant ? "" : ": its quorum reported none"}.`;
   if (must)
     why = mutant
-      ? `It takes the value of acceptor ${must.acceptor}, which accepted ${must.value} in ballot ${must.ballot}.`
-      : `It must: acceptor ${must.acceptor} accepted ${must.value} in ballot ${must.ballot}, the latest ballot that was reported.`;
+      ? `It takes the value of node ${must.acceptor}, which accepted ${must.value} in ${fullName(must.ballot, options)}.`
+      : `It must: node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, options)}, the latest ballot that was reported.`;
   const voters = accepted.length > 0 ? `, from ${nodesListed(accepted)}` : "";
   return said(
-    `Node ${id} is in phase 2 of ballot ${ballot}: it proposes ${value}.`,
+    `Node ${id} is in phase 2 of ${shortName(ballot)}: it proposes ${value}.`,
     why,
     `It has ${accepted.length} of the ${needed} votes it needs${voters}.`,
     retry,
@@ -203,7 +168,7 @@ function explainMulti(id, { role, proposer, slots, executed, leader }) {
     const open = slots.filter((slot) => !slot.chosen).length;
     const needed = `Each needs ${counted(proposer.needed, "vote")}.`;
     return [
-      `Node ${id} leads with ballot ${proposer.ballot}, promised by ${nodesListed(proposer.promised)}.`,
+      `Node ${id} leads with ${shortName(proposer.ballot)}, promised by ${nodesListed(proposer.promised)}.`,
       open === 0
         ? "Every slot it has used is chosen."
         : `${counted(open, "slot")} ${open === 1 ? "is" : "are"} not chosen yet. ${needed}`,
@@ -211,7 +176,7 @@ function explainMulti(id, { role, proposer, slots, executed, leader }) {
   }
   if (proposer)
     return [
-      `Node ${id} is in phase 1 of ballot ${proposer.ballot}, for all slots after ${executed}. It has ${proposer.promised.length} of the ${proposer.needed} promises it needs.`,
+      `Node ${id} is in phase 1 of ${shortName(proposer.ballot)}, for all slots after ${executed}. It has ${proposer.promised.length} of the ${proposer.needed} promises it needs.`,
     ];
   return [leader == null ? `Node ${id} knows no leader.` : `Node ${id} follows node ${leader}, the leader.`];
 }
@@ -233,17 +198,17 @@ function facts(detail) {
   const { accepted, proposer, quorums, lease_until_ms: lease, guards_until_ms: guards } = view;
   const { phase, must, value } = proposer ?? {};
   const single = view.mode === "single";
-  const promised = view.promised ? `ballot ${view.promised}` : "nothing";
+  const promised = view.promised ? fullName(view.promised) : "nothing";
   const have = (phase === 1 ? proposer?.promised : proposer?.accepted) ?? [];
-  const who = have.length > 0 ? `: ${listed(have)}` : "";
+  const who = have.length > 0 ? `, from ${nodesListed(have)}` : "";
   const sizes = `${counted(quorums[0], "promise")}, ${counted(quorums[1], "vote")}, of ${counted(view.acceptors, "acceptor")}`;
   return factsOf(detail, view.role, [
     ["Promised", view.acceptor ? promised : "not an acceptor"],
-    ["Accepted", single && (accepted ? `${accepted.value} in ballot ${accepted.ballot}` : "nothing")],
-    ["Its ballot", proposer && `${proposer.ballot}, phase ${phase}`],
+    ["Accepted", single && (accepted ? `${accepted.value} in ${fullName(accepted.ballot)}` : "nothing")],
+    ["Its ballot", proposer && `${shortName(proposer.ballot)}, phase ${phase}`],
     [phase === 1 ? "Promises" : "Votes", proposer && `${have.length} of ${proposer.needed} needed${who}`],
-    ["Refused by", listed(proposer?.refused ?? [])],
-    ["Adopts", must && `${must.value}, which acceptor ${must.acceptor} accepted in ballot ${must.ballot}`],
+    ["Refused by", proposer && proposer.refused.length > 0 && nodesListed(proposer.refused)],
+    ["Adopts", must && `${must.value}, which node ${must.acceptor} accepted in ${fullName(must.ballot)}`],
     ["Proposes", !must && value && `${value}, its own`],
     ["Asked to propose", view.wish],
     ["Waiting clients", view.waiting > 0 && String(view.waiting)],
@@ -255,7 +220,7 @@ function facts(detail) {
     ["Values", !single && valuesOf(view)],
     ["Quorums", quorumWords(view) || sizes],
     ["Lease until", lease != null && `${inMs(lease)}, on its clock`],
-    ["Promises no rival", guards != null && `until ${inMs(guards)}, on its clock`],
+    ["Grants a lease", guards != null && `until ${inMs(guards)}, on its clock`],
   ]);
 }
 

@@ -1,0 +1,77 @@
+// What the headlines of both modes ask about a moment: who works on which ballot, and whether a quorum is in reach.
+
+import { counted } from "../../lib/format.js";
+import { reachable } from "../common/telling.js";
+
+/** How long what has just happened is the headline, in virtual milliseconds. */
+export const FRESH_MS = 30;
+
+/** @param {NodeSummary} node */
+export const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;
+
+/** @param {StageState} state @param {number} id */
+export const viewOf = (state, id) => /** @type {PaxosView} */ (state.detail(id)?.view);
+
+/** @param {StageState} state @param {NodeSummary} node at work */
+export const proposerOf = (state, { id }) =>
+  /** @type {import("../../pkg/types").PaxosProposerView} */ (viewOf(state, id)?.proposer);
+
+/**
+ * Whether what is chosen is sure to be found by every later ballot: each quorum of phase 1 shares an
+ * acceptor with each of phase 2, and no rule is left out.
+ * @param {StageState} state
+ */
+export function staysChosen(state) {
+  const { quorums, acceptors } = viewOf(state, 0);
+  const mutant = state.options?.mutant;
+  if (state.violation && !mutant) return false;
+  // In which order commands are executed does not matter to what is chosen.
+  return (!mutant || mutant === "skips_holes") && quorums[0] + quorums[1] > acceptors;
+}
+
+/** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
+export function outOfReach(state, node) {
+  const { phase, needed, ballot, promised, accepted } = proposerOf(state, node);
+  // An acceptor that has answered counts, whatever became of it: the answer may be under way.
+  const answered = state.nodes.filter(({ id }) => {
+    const view = viewOf(state, id);
+    return ballot === (phase === 1 ? view.promised : view.accepted?.ballot);
+  });
+  const reached = [...acceptorsReached(state, node.id), ...answered].map(({ id }) => id);
+  if (new Set([...reached, ...(phase === 1 ? promised : accepted)]).size >= needed) return "";
+  const what = counted(needed, phase === 1 ? "promise" : "vote");
+  return `It ${reaches(state, node.id, what)}, so it cannot go on until more links or nodes are back.`;
+}
+
+/** @param {StageState} state @param {number} id @param {string} needed */
+export function reaches(state, id, needed) {
+  const reach = acceptorsReached(state, id).length;
+  return `reaches ${reach === 0 ? "no acceptor" : counted(reach, "acceptor")} and needs ${needed}`;
+}
+
+/** That too few acceptors are up, if so. @param {StageState} state @param {string} until what comes of that */
+export function tooFew(state, until) {
+  const { acceptors, quorums } = viewOf(state, 0);
+  const up = state.nodes.filter(({ id, status }) => status === "up" && id < acceptors).length;
+  if (up >= Math.max(...quorums)) return null;
+  return {
+    headline:
+      up === 0
+        ? "No acceptor is up"
+        : `Only ${up} of ${counted(acceptors, "acceptor")} ${up === 1 ? "is" : "are"} up`,
+    watch: `${needs(state)}, so ${until} until more acceptors are up.`,
+  };
+}
+
+/** @param {StageState} state */
+export function needs(state) {
+  const [promises, votes] = viewOf(state, 0).quorums;
+  const both = `${counted(promises, "promise")} and ${counted(votes, "vote")}`;
+  return state.options?.mutant === "half_quorum"
+    ? `Here a proposer waits for only ${both}`
+    : `It takes ${both} to choose a value`;
+}
+
+/** The acceptors that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
+export const acceptorsReached = (state, id) =>
+  reachable(state, id).filter((node) => node.id < viewOf(state, id).acceptors);
