@@ -139,7 +139,7 @@ export function drawClients(drawing, scene, row) {
     const colour = pieces[0]?.colour === "bad" ? "bad" : undefined;
     if (id < moment.clients)
       drawClient(drawing, moment, id, box, { colour }, (body) =>
-        drawPieces(drawing, { ...body, y: body.y - 4, height: body.height + 1 }, pieces),
+        drawPieces(drawing, { ...body, y: body.y - 5, height: Math.max(22, body.height + 1) }, pieces),
       );
     x += slot;
   }

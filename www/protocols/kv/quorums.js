@@ -42,8 +42,12 @@ function quorumOf(moment, call) {
 }
 
 /** The calls for the key that still wait for responses, oldest first. @param {Scene} scene */
-function waitingCalls({ moment, history, key }) {
-  const busy = moment.nodes.filter(({ status, glance }) => status !== "crashed" && glance.calls > 0);
+function waitingCalls({ moment, history, key, replicas }) {
+  // Reading a node's state is slow in a large cluster, and a coordinator is usually a replica.
+  const isFew = moment.nodes.length <= COORDINATORS_MAX;
+  const busy = moment.nodes.filter(
+    ({ id, status, glance }) => status !== "crashed" && glance.calls > 0 && (isFew || replicas.includes(id)),
+  );
   return busy.slice(0, COORDINATORS_MAX).flatMap(({ id }) =>
     moment
       .detail(id)

@@ -18,7 +18,7 @@ import { drawVersions } from "./version-cards.js";
 /** @typedef {ReturnType<typeof quorumsOf>} Quorums */
 /** @typedef {import("../../run/picture/cards.js").CardLook} CardLook */
 
-const CAPTION = 20;
+const CAPTION = 18;
 /** How long a card says how its versions arrived, in virtual milliseconds. */
 const ARRIVAL_MS = 120;
 
@@ -61,7 +61,7 @@ function draw(drawing, moment) {
   if (quorums.rival) drawQuorum(drawing, scene, quorums.rival, "write", ids);
   if (quorums.write) drawQuorum(drawing, scene, quorums.write, "write", ids);
   if (quorums.read) drawQuorum(drawing, scene, quorums.read, "read", ids);
-  const at = { x: area.x, y: area.y + area.height - CAPTION / 2 + 2 };
+  const at = { x: area.x, y: area.y + area.height - CAPTION / 2 + 3 };
   const room = drawing.key.length > 0 && !drawing.isNarrow ? area.width - 260 : area.width;
   drawing.part(
     "caption",
@@ -74,8 +74,8 @@ const portOf = ({ width }) => clamp(width - 165, width * 0.22, width * 0.36);
 
 /** Divides the picture's height. @param {Box} area @param {boolean} hasKeys @param {number} others the height of the small boxes */
 function rowsIn(area, hasKeys, others) {
-  const clients = hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 60;
-  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL + 2) + (others && others + 4) + CAPTION;
+  const clients = hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 56;
+  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL) + (others && others + 4) + CAPTION;
   const rest = area.height - clients - below;
   const height = clamp(rest * (hasKeys ? 0.72 : 0.6), Math.min(rest - 40, 122), hasKeys ? 320 : 184);
   const bottom = area.y + area.height;

@@ -69,7 +69,7 @@ function drawCluster(drawing, scene) {
       drawing,
       node,
       box,
-      { role: [...standingOf(moment, node), height < 40 ? values : ""] },
+      { role: [...standingOf(moment, node), height < 40 && values ? `has ${values}` : ""] },
       cards.length > 0 && box.width >= NAMED ? drawBody : undefined,
     );
   }
