@@ -4,12 +4,15 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { experimentOf } from "../../www/features/experiments/index.js";
+import { pictureOf } from "../../www/features/course/chapter.js";
 import { GoalWatch, matches } from "../../www/features/course/goal.js";
 import { recordDone, stepsLeft } from "../../www/features/course/progress.js";
 import { SETTLED_MS, canFinish, obstacleOf } from "../../www/features/course/stuck.js";
 import { beginningOf, nodesIn, runBefore, walkStep } from "../../www/features/course/walk.js";
 import { Frame } from "../../www/run/stage/frame.js";
 import { parseRoute } from "../../www/run/links/route.js";
+import { pictureName } from "../../www/run/picture/paint.js";
+import { directorOf } from "./lessons.js";
 import { started } from "./modules.js";
 
 /** @typedef {import("../../www/features/course/chapter.js").Chapter} Chapter */
@@ -31,6 +34,16 @@ for (const name of names) {
     assert.ok(chapter.steps.length >= 5 && chapter.steps.length <= 8, "five to eight steps");
     for (const { task, way } of chapter.steps) assert.ok(way?.length, `the reader does nothing in “${task}”`);
     for (const slow_ms of THINKING) await walk(chapter, slow_ms);
+  });
+
+  test(`the pictures and the thumbnail of “${chapter.title}” exist`, async () => {
+    assert.ok(chapter.steps[chapter.thumbnail - 1]);
+    for (const [number, { task }] of chapter.steps.entries()) {
+      const { run } = chapter.steps[beginningOf(chapter, number)];
+      const { view } = await directorOf(run);
+      const wanted = pictureOf(chapter, number);
+      if (wanted) assert.equal(pictureName(view, run.options, wanted), wanted, task);
+    }
   });
 
   test(`“${chapter.title}” ends with something that is there`, () => {

@@ -169,13 +169,44 @@ test("who asks is shown how a step is done, and can begin it again", async ({ pa
   await expect(page.locator("#learn [data-node][aria-label*=crashed]")).toHaveCount(0);
 });
 
-test("the diagram of a chapter is seen, whatever picture the page of a run shows", async ({ page }) => {
-  await page.goto("./#/raft");
-  await page.waitForFunction(() => window.synod?.player?.sim);
-  await page.evaluate(() => window.synod.page.state.set({ face: "ring" }));
-  await page.evaluate(() => (location.hash = "#/learn?chapter=two-leaders&step=5"));
-  await expect(page.locator("#learn .logs")).toBeVisible();
+test("each step shows its picture, and the reader can choose another", async ({ page }) => {
+  await page.goto("./#/learn?chapter=two-leaders&step=1");
+  const learn = page.locator("#learn");
+  const chosen = learn.locator(".segments [aria-pressed=true]");
+  const art = learn.locator(".scene-stage");
+  await expect(chosen).toHaveText("Cluster");
+  await mouse.hurry(page, learn.locator(".scene"));
+  await learn.getByRole("button", { name: "Show me" }).click();
+  await learn.getByRole("button", { name: "Continue" }).click();
+  await expect(chosen).toHaveText("Logs");
+  await expect(art).toContainText("entry 1");
+  await learn.getByRole("button", { name: "Cluster" }).click();
+  await expect(art).not.toContainText("entry 1");
 });
+
+test("the list shows a small picture of each chapter", async ({ page }) => {
+  await page.goto("./#/learn");
+  const thumbnails = page.locator("#learn li .thumbnail");
+  await expect(thumbnails).toContainText(read("chapters/index").map(() => /Node \d/));
+  expect(await thumbnails.first().boundingBox()).toMatchObject({ width: 160, height: 90 });
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+])
+  test(`the front door shows the leader and its log at first sight, ${viewport.width} px wide`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto("./");
+    await expect(page.locator("#home [data-node][aria-label*=leader]")).toBeInViewport({ ratio: 1 });
+    await page.waitForFunction(() =>
+      [...window.synod.home.guide.scene.stage.drawing.parts.keys()].some((part) =>
+        part.startsWith("node 0 entry"),
+      ),
+    );
+  });
 
 test("a run of the course opens with all tools, as it stands", async ({ page }) => {
   await page.goto("./#/learn?chapter=two-leaders&step=3");
@@ -183,6 +214,7 @@ test("a run of the course opens with all tools, as it stands", async ({ page }) 
   await page.waitForFunction(() => window.synod.player?.sim);
   const leaders = page.locator('#stage [data-node][aria-label*="leader"]');
   await expect(leaders).toHaveCount(2);
+  await expect(page.locator("#faces [aria-pressed=true]")).toHaveText("Logs");
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))

@@ -5,6 +5,8 @@ import { textOf } from "../../www/features/exercises/format.js";
 import { packRun } from "../../www/run/links/share.js";
 import { run } from "../../www/wasm/nodes.js";
 import { startPython } from "../js/exercise-run.js";
+import { barriersIn } from "./barriers.js";
+import { openPanels } from "./runs.js";
 
 const source = readFileSync("www/content/exercises/paxos/solution.js", "utf8");
 const solution = textOf(source, "solution");
@@ -64,6 +66,28 @@ for (const [way, solve] of Object.entries({ typing: typeMissingParts, pasting: p
     await expect(status(page)).toHaveText("All checks pass.");
   });
 
+test("the first visit shows the learner's nodes, paused, beside a readable task", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  // The frame has no room for the panels of the run's own page.
+  await page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-panels", "inspect tables"));
+  await open(page);
+  const frame = page.frameLocator(".exercise-stage iframe");
+  await expect(page.locator(".exercise-stage")).toContainText("These nodes run your code.");
+  await expect(frame.locator("#stage [data-node]")).toHaveCount(3);
+  await expect(frame.locator("#stage")).toContainText("highest");
+  for (const part of ["#stage", "#transport"]) await expect(frame.locator(part)).toBeInViewport({ ratio: 1 });
+  await expect(frame.locator("#inspector")).toBeHidden();
+  await expect(page.locator(".exercise-checks [aria-pressed=true], .cm-line.ran")).toHaveCount(0);
+  expect((await page.locator(".exercise-task").boundingBox()).width).toBeGreaterThan(380);
+  expect(await barriersIn(page)).toEqual([]);
+  await frame.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(page.locator(".cm-line.ran").first()).toBeVisible();
+  // Another page opens in the window, and not in the frame.
+  await frame.locator("#more").click();
+  await frame.getByRole("menuitem", { name: "History as intervals" }).click();
+  await expect(page).toHaveURL(/#\/histories\?run=/);
+});
+
 test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
   await open(page);
   await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
@@ -71,12 +95,15 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   const stage = page.frameLocator(".exercise-stage iframe");
+  await expect(page.locator(".exercise-stage > p .bad")).toBeVisible();
   await expect(stage.locator("#stage")).toBeVisible();
   await expect(page.locator(".exercise-editor .cm-line.ran").first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.locator("#share-link")).toHaveValue(/#\/custom\?run=/);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Open as a full page" }).click();
+  await expect(page.locator("#stage [data-node]").first()).toBeVisible();
+  await openPanels(page, "tables", "time");
   await expect(page.locator("#diagram").getByRole("columnheader", { name: "majority" })).toBeAttached();
   await page.evaluate(() => window.synod.player.seek(window.synod.player.scenario.until_ms));
   await page.getByText("History as intervals").click();
@@ -215,7 +242,7 @@ test("a paused run is redrawn when the sandbox responds", async ({ page }) => {
   const scenario = { protocol: "custom", nodes: 1, options: { code } };
   await page.goto(`/#/custom?run=${await packRun({ scenario, position: 0, now_ms: 0 })}`);
   await page.getByRole("button", { name: "Run the code" }).click();
-  await expect(page.locator("#diagram")).toContainText("first life");
+  await expect(page.locator("#stage")).toContainText("first life");
   await page.evaluate(() => {
     const { player } = window.synod;
     player.pause();
@@ -229,7 +256,7 @@ test("a paused run is redrawn when the sandbox responds", async ({ page }) => {
     player.apply({ do: "crash", node: 0 });
     player.apply({ do: "restart", node: 0 });
   });
-  await expect(page.locator("#diagram")).toContainText("restarted life");
+  await expect(page.locator("#stage")).toContainText("restarted life");
 });
 
 test("an embedded run asks before its code runs, too", async ({ page }) => {
@@ -248,6 +275,7 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText(/Run \d+ failed:/, { timeout: 60_000 });
   await hunt.getByRole("button", { name: "Watch it fail" }).click();
+  await expect(page.locator(".exercise-stage > p .bad")).toBeVisible();
   await expect(page.frameLocator(".exercise-stage iframe").locator("#stage")).toBeVisible();
   await type(page, solution);
   await hunt.getByRole("button", { name: "Hunt" }).click();

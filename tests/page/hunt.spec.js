@@ -14,6 +14,10 @@ async function openFigure8(page) {
   await page.evaluate(() => (window.synod.hunt.seed = 4));
 }
 
+/** The red outlines in the first counterexample's picture. */
+const redOutlines = (page) =>
+  page.locator(".counterexample").first().locator('.scene-stage rect[stroke*="bad"][stroke-width="3"]');
+
 test("the Hunt button is in sight below the rule, and the other settings are folded away", async ({
   page,
 }) => {
@@ -43,6 +47,16 @@ test("figure 8 is hunted down, made small, explained and played", async ({ page 
   await expect(play).toBeVisible({ timeout: 120_000 });
   const counterexample = page.locator(".counterexample").first();
   await expect(counterexample.locator(".paragraph")).toContainText("Leave out any one of the steps");
+  // The picture stands at the violation, and Back leaves it.
+  const headline = counterexample.locator(".scene-headline");
+  await expect(headline).toHaveClass(/broken/);
+  await expect(redOutlines(page)).not.toHaveCount(0);
+  expect((await counterexample.locator(".scene-stage").boundingBox()).width).toBeGreaterThan(800);
+  await expect(page.locator("#hunt :is(.primary, .button)")).toHaveCount(1);
+  expect(await barriersIn(page)).toEqual([]);
+  await counterexample.getByRole("button", { name: "Back" }).click();
+  await expect(headline).not.toHaveClass(/broken/);
+  await expect(redOutlines(page)).toHaveCount(0);
   // It is figure 8: what was committed in a term is not with the leader of a higher one.
   const said = (await counterexample.locator(".paragraph").textContent()) ?? "";
   const terms =
@@ -128,7 +142,8 @@ test("a hunt that is stopped keeps what was made small by then", async ({ page }
  * @param {string} name
  */
 async function kept(page, name) {
-  await page.getByRole("button", { name: "Save…" }).click();
+  await page.locator("#more").click();
+  await page.getByRole("menuitem", { name: "Save" }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name, exact: true }).click(),
@@ -149,7 +164,7 @@ test("what was hunted down plays as a diagram, tells its causes, and can be kept
     player.pause();
     player.seek(player.scenario.until_ms);
   });
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await page.getByRole("button", { name: "Timeline" }).click();
   await page.waitForFunction(() => window.synod.page.face.diagram?.state);
   const place = await page.evaluate(() => {
     const { player, page: shown } = window.synod;
@@ -266,6 +281,8 @@ test("an answer that does not come is reported in the find and on the stage", as
   await expect(page.locator("#hunt-play")).toBeVisible({ timeout: 120_000 });
   await expect(page.locator("#hunt-headline")).toHaveText("Raft: a request is not answered in time");
   await expect(page.locator(".counterexample .paragraph")).toContainText("was not answered for 5.0 s");
+  await expect(page.locator(".counterexample .scene-stage")).toContainText(/No response for [\d.]+ s/);
+  await expect(redOutlines(page)).toHaveCount(1);
   await page.getByRole("button", { name: "When was it unavoidable?" }).click();
   // Two nodes that always stand together: once somebody asks, nothing decides it later.
   await expect(page.locator(".no-return-chart figcaption")).toContainText(

@@ -312,14 +312,3 @@ test("on a phone the diagrams have room, and nothing is wider than the screen", 
   const dialog = await page.getByRole("dialog").boundingBox();
   expect((ready?.x ?? 0) + (ready?.width ?? 0)).toBeLessThan((dialog?.x ?? 0) + (dialog?.width ?? 0));
 });
-
-test("the tab that is chosen here does not change the diagram of the course", async ({ page }) => {
-  await open(page);
-  await page.locator("#diagram").getByRole("button", { name: "Counts" }).click();
-  await expect(page.locator("#diagram .diagram-tabs [aria-pressed=true]")).toHaveText("Counts");
-  await page.goto("./#/learn?chapter=always-open");
-  const chosen = page.locator(".course-diagram .diagram-tabs [aria-pressed=true]");
-  await expect(chosen).toHaveText("Versions");
-  await page.locator(".course-diagram").getByRole("button", { name: "Node vectors" }).click();
-  await expect(chosen).toHaveText("Node vectors");
-});
