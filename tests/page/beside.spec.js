@@ -1,10 +1,27 @@
-// Two futures side by side.
+// The comparison of two runs.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson } from "./runs.js";
+import { barriersIn } from "./barriers.js";
+import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
 
 failOnErrors();
 
-test("the branch that was left and the one that was made have one clock", async ({ page }) => {
+const SLEEPER = "./#/compare?protocol=locks&lesson=sleeper";
+
+const times = (page) => page.evaluate(() => window.synod.compare.pair.players.map(({ now }) => now));
+const headlines = (page) => page.locator("#compare .scene-headline");
+const count = (page) => page.locator(".comparison-count");
+
+async function choose(page, item) {
+  await page.locator("#compare").getByRole("button", { name: "More" }).click();
+  await page.getByRole("menuitem", { name: item }).click();
+}
+
+async function compareRule(page) {
+  await page.getByRole("button", { name: "Rules" }).click();
+  await page.getByRole("menuitem", { name: "With and without the rule" }).click();
+}
+
+test("two branches have one clock, and the picture marks what differs", async ({ page }) => {
   await openLesson(page, "raft", "leader-crash", 900);
   await page.evaluate(() => {
     window.synod.player.seek(600);
@@ -12,54 +29,132 @@ test("the branch that was left and the one that was made have one clock", async 
   });
   await page.getByRole("button", { name: "Side by side" }).click();
   const compare = page.locator("#compare");
-  await expect(compare.locator("h2").nth(0)).toHaveText("The leader crashes");
-  await expect(compare.locator("h2").nth(1)).toHaveText("crash node 1 at 600 ms");
-  await expect(compare).toContainText("They diverged at 600.0 ms");
+  await expect(compare.locator("h2")).toHaveText(["The leader crashes", "crash node 1 at 600 ms"]);
   await compare.getByRole("button", { name: "Pause" }).click();
-  const times = () =>
-    page.evaluate(() => window.synod.compare.sides.map((/** @type {any} */ side) => side.scene.player.now));
-  const [left, right] = await times();
+  const [left, right] = await times(page);
   expect(left).toBe(right);
 
-  await compare.getByRole("slider", { name: "Time of both runs" }).fill("650");
-  expect(await times()).toEqual([650, 650]);
-  // Node 1 is marked on both sides, and the words say why.
-  await expect(compare.locator(".node.differs [data-node='1']")).toHaveCount(2);
-  await expect(compare.getByRole("row", { name: /^Node 1 / })).toContainText("crashed");
-  await compare.getByRole("button", { name: "Go to the first difference" }).click();
-  expect(await times()).toEqual([600, 600]);
-});
-
-test("a scenario is compared with and without a rule", async ({ page }) => {
-  await page.goto("./#/compare?protocol=raft&mutant=half_quorum");
-  const compare = page.locator("#compare");
-  await expect(compare.locator("h2").nth(0)).toHaveText("With all rules");
-  await expect(compare.locator("h2").nth(1)).toContainText("Wrong on purpose");
-  const row = compare.getByRole("row", { name: /^Violations/ });
-  await expect(row.getByRole("cell").nth(0)).toHaveText("none");
-  await expect(row.getByRole("cell").nth(1)).not.toHaveText("none");
-
-  // The same from the page of a run that leaves a rule out.
-  await page.goto("./#/raft?counterexample=half_quorum");
-  await page.getByRole("button", { name: "With and without the rule" }).click();
-  await expect(compare.locator("h2").nth(0)).toHaveText("With all rules");
-});
-
-test("a rule that is an option stays out in a link, and is compared too", async ({ page }) => {
-  await openLesson(page, "raft", "read-index");
-  await page.evaluate(() => {
-    window.synod.page.openLesson("read-index", 0);
-    window.synod.player.pause();
-  });
-  await page.getByRole("button", { name: "Share" }).click();
-  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/run=/);
+  await compare.getByRole("slider", { name: "Time of both runs" }).fill("601");
+  expect(await times(page)).toEqual([601, 601]);
+  await expect(compare.locator(".differences [data-part='node 1']")).toHaveCount(2);
+  await expect(compare.locator(".differences [data-part='node 0']")).toHaveCount(0);
+  await choose(page, "Differences and results");
+  await expect(page.getByRole("dialog")).toContainText("They diverged at 600.0 ms");
+  await expect(page.getByRole("row", { name: /^Node 1 / })).toContainText("crashed");
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "With and without the rule" }).click();
-  await expect(page.locator("#compare h2").nth(1)).toContainText("Left out: A leader asks a majority");
+
+  await compare.getByRole("button", { name: "Restart" }).click();
+  expect(await times(page)).toEqual([585, 585]);
+  await expect(compare.locator(".differences [data-part]")).toHaveCount(0);
+  await choose(page, "Go to the first difference");
+  expect(await times(page)).toEqual([600, 600]);
+  await page.keyboard.press("PageDown");
+  const [next, other] = await times(page);
+  expect([next > 600, other]).toEqual([true, next]);
+  await page.keyboard.press("PageUp");
+  expect(await times(page)).toEqual([600, 600]);
+  await choose(page, "Open the second run");
+  await page.waitForFunction(() => window.synod.page.isShown && window.synod.player.now === 600);
+  await expect(page.locator("#stage [data-node='1']")).toHaveClass(/is-crashed/);
 });
 
-test("the comparison lists every value that Paxos has chosen", async ({ page }) => {
+test("a clicker goes through the steps of both runs, and the pictures keep one size", async ({ page }) => {
+  await openLesson(page, "locks", "sleeper");
+  await compareRule(page);
+  await expect(count(page)).toHaveText("1 of 7");
+  const stages = page.locator("#compare .scene-stage");
+  const sizes = () => stages.evaluateAll((all) => all.map((each) => [each.clientWidth, each.clientHeight]));
+  const [size] = await sizes();
+  for (const place of ["2 of 7", "3 of 7", "4 of 7", "5 of 7", "6 of 7", "7 of 7", "Recap"]) {
+    await page.keyboard.press("PageDown");
+    await expect(count(page)).toHaveText(place);
+    expect(await sizes()).toEqual([size, size]);
+  }
+  await expect(headlines(page)).toHaveText(["What this run shows", "What this run shows"]);
+  await page.keyboard.press("PageUp");
+  await expect(headlines(page)).toHaveText([/rejects client 0/, /overwrites/]);
+  await expect(stages).toContainText(["Rejected", "Value 11"]);
+  expect(await barriersIn(page)).toEqual([]);
+
+  await page.locator("#compare").getByRole("button", { name: "Locks" }).click();
+  await page.reload();
+  await expect(count(page)).toHaveText("7 of 7");
+  await expect(page.locator("#compare").getByRole("button", { name: "Locks", pressed: true })).toBeVisible();
+  await page.locator("#compare .steps").nth(1).getByText("Two tokens").click();
+  await expect(count(page)).toHaveText("5 of 7");
+  await page.getByRole("button", { name: "Restart" }).click();
+  await expect(count(page)).toHaveText("1 of 7");
+});
+
+test("F presents a comparison with text of 20 px", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(SLEEPER);
+  await expect(count(page)).toHaveText("1 of 7");
+  const smallest = () =>
+    page.locator("#compare .scene-stage text").evaluateAll((texts) => {
+      const sizeOf = (text) =>
+        text.getAttribute("font-size") * (text.getBoundingClientRect().width / text.getBBox().width);
+      return Math.round(Math.min(...texts.map(sizeOf)));
+    });
+  await expect.poll(smallest).toBeLessThan(20);
+  await page.keyboard.press("f");
+  await expect(page.locator("#nav")).toBeHidden();
+  await expect.poll(smallest).toBe(20);
+  await expect(page.locator("#compare .scene-watch").first()).toHaveCSS("font-size", "20px");
+  await page.keyboard.press("PageDown");
+  await expect(count(page)).toHaveText("2 of 7");
+  await page.keyboard.press("Escape");
+  await expect(page.locator("#nav")).toBeVisible();
+});
+
+test("playback stops at the recap, and Play there starts again", async ({ page }) => {
+  await withoutPauses(page);
+  await page.goto(`${SLEEPER}&step=6`);
+  await page.getByRole("button", { name: "Play" }).click();
+  await expect(count(page)).toHaveText("Recap", { timeout: 30_000 });
+  await page.getByRole("button", { name: "Play" }).click();
+  await expect(count(page)).toHaveText(/of 7/);
+});
+
+test("a mutant is compared with the correct protocol", async ({ page }) => {
+  await page.goto("./#/compare?protocol=raft&mutant=half_quorum");
+  const titles = page.locator("#compare h2");
+  await expect(titles).toHaveText(["With all rules", /Wrong on purpose/]);
+  await choose(page, "Differences and results");
+  const cells = page.getByRole("row", { name: /^Violations/ }).getByRole("cell");
+  await expect(cells).toHaveText(["none", /term 1/]);
+  expect(await barriersIn(page)).toEqual([]);
+
+  await page.goto("about:blank");
+  await page.goto("./#/raft?counterexample=half_quorum");
+  await compareRule(page);
+  await expect(titles.first()).toHaveText("With all rules");
+});
+
+test("a rule that is an option stays out in a link, and its violation is in the table", async ({ page }) => {
+  await openLesson(page, "raft", "read-index");
+  await page.evaluate(() => window.synod.page.openLesson("read-index", 0));
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/lesson=read-index&rule=1/);
+  await page.keyboard.press("Escape");
+  await compareRule(page);
+  await expect(page.locator("#compare h2").nth(1)).toContainText("Left out: A leader asks a majority");
+  await expect(page.locator("#compare .steps")).toHaveCount(2);
+  await choose(page, "Differences and results");
+  const cells = (name) => page.getByRole("row", { name }).getByRole("cell");
+  await expect(cells(/^Linearizable/)).toHaveText(["yes", "no"]);
+  await expect(cells(/^Violations/).nth(1)).not.toHaveText("none");
+});
+
+test("the table does not call one value chosen when two are", async ({ page }) => {
+  await page.goto("./#/compare?protocol=paxos&lesson=second-adopts");
+  await choose(page, "Differences and results");
+  const cells = (name) => page.getByRole("row", { name }).getByRole("cell");
+  await expect(cells(/^Violations/)).toHaveText(["none", /Two values are chosen/]);
+  await expect(cells(/^Chosen/)).toHaveCount(0);
+
+  await page.goto("about:blank");
   await page.goto("./#/compare?protocol=paxos&mutant=keeps_own_value");
-  const row = page.locator("#compare").getByRole("row", { name: /^Chosen/ });
-  await expect(row.getByRole("cell")).toHaveText(["A", "A and B"]);
+  await choose(page, "Differences and results");
+  await expect(cells(/^Learned/)).toHaveText(["A", "A and B"]);
 });

@@ -1,4 +1,4 @@
-// Links for people: short, with words for whoever receives them, in a playlist, and in a frame of another page.
+// Links to runs, their titles and notes, and playlists of them.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
@@ -57,6 +57,8 @@ test("a link that is damaged or too long says what is wrong, at the front door",
     ["#/raft?lesson=leader-crash&title=%E0%A4%A", "what follows “title=” cannot be read"],
     [`#/raft?lesson=leader-crash&note=${"a".repeat(1001)}`, "too long: its note has 1,001 characters"],
     ["#/compare?left=x&right=y", "The link is damaged"],
+    ["#/compare?protocol=locks&lesson=sleeper&rule=9", "has no rule “9”"],
+    ["#/embed?protocol=locks&lesson=nothing", "There is no scenario “nothing”"],
     ["#/playlist?list=nonsense", "The link is damaged"],
     ["#/embed?run=nonsense", "The link is damaged"],
     ["#/nowhere", "There is no page “nowhere” here"],
@@ -111,7 +113,7 @@ test("a playlist is made of links, presented by key, and opens again from its ow
   await expect(bar).toContainText("1 of 2");
   await page.goForward();
   await expect(bar).toContainText("2 of 2");
-  await bar.getByRole("button", { name: "Back" }).click();
+  await bar.getByRole("button", { name: "Previous moment" }).click();
   await expect(bar).toContainText("A crash");
   await bar.getByRole("button", { name: "End" }).click();
   await expect(page.getByLabel("Title of moment 1")).toHaveValue("A crash");
@@ -182,7 +184,7 @@ test("a long note is shown whole, and the navigation returns after a playlist th
   await page.getByRole("button", { name: "Present", exact: true }).click();
   const bar = page.locator("#lecture");
   await expect(bar.getByText(note)).toBeInViewport({ ratio: 0.99 });
-  await bar.getByRole("button", { name: "Next" }).click();
+  await bar.getByRole("button", { name: "Next moment" }).click();
   await expect(bar).toContainText("2 of 2");
   await bar.getByRole("button", { name: "End" }).click();
   await expect(bar).toBeHidden();
@@ -213,10 +215,10 @@ test("a moment that cannot be opened says so until the next one, and other pages
   const bar = page.locator("#lecture");
   const notices = page.locator("#notices");
   await expect(bar).toContainText("1 of 3");
-  await bar.getByRole("button", { name: "Next" }).click();
+  await bar.getByRole("button", { name: "Next moment" }).click();
   await expect(notices).toContainText("The link is damaged");
   await expect(bar).toContainText("2 of 3");
-  await bar.getByRole("button", { name: "Next" }).click();
+  await bar.getByRole("button", { name: "Next moment" }).click();
   await expect(bar).toContainText("3 of 3");
   await page.waitForFunction(() => window.synod.page?.info.name === "paxos");
   await expect(notices).toHaveText("");
@@ -230,34 +232,6 @@ test("a moment that cannot be opened says so until the next one, and other pages
   await expect(bar).toContainText("3 of 3");
 });
 
-test("a run in a frame of another page can be played, and opens as a whole", async ({ page, context }) => {
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await openLesson(page, "raft", "leader-crash", 690);
-  await page.getByRole("button", { name: "Share" }).click();
-  await page.getByLabel("Note (optional)").fill("Who leads next?\n".repeat(60));
-  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/note=/);
-  await page.getByRole("button", { name: "Copy as iframe" }).click();
-  await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
-  const code = await page.evaluate(() => navigator.clipboard.readText());
-  await page.route("**/course.html", (route) =>
-    route.fulfill({ contentType: "text/html", body: `<!doctype html><h1>Week 3</h1>${code}` }),
-  );
-  await page.goto("./course.html");
-  const frame = page.frameLocator("iframe");
-  await expect(frame.locator("[data-node]")).toHaveCount(5);
-  await expect(frame.locator(".top")).toBeHidden();
-  await expect(frame.getByRole("button", { name: "Play" })).toBeInViewport({ ratio: 0.99 });
-  const headline = frame.locator(".scene-headline");
-  const before = await headline.textContent();
-  await frame.getByRole("button", { name: "Play" }).click();
-  await expect(headline).not.toHaveText(String(before));
-  const opened = context.waitForEvent("page");
-  await frame.getByRole("button", { name: "Open in Synod" }).click();
-  const whole = await opened;
-  await running(whole);
-  expect(await whole.evaluate(() => window.synod.player.now)).toBeGreaterThan(690);
-});
-
 for (const colorScheme of /** @type {const} */ (["light", "dark"]))
   test(
     `notes, playlists, comparisons and frames have no barriers, ${colorScheme}`,
@@ -268,7 +242,7 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"]))
       for (const [hash, there] of [
         ["#/raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]"],
         ["#/playlist", ".playlist"],
-        ["#/compare?protocol=raft&mutant=half_quorum", "#compare table"],
+        ["#/compare?protocol=raft&mutant=half_quorum", "#compare [data-node]"],
         ["#/embed?protocol=raft&lesson=leader-crash&title=A+crash", "#embed [data-node]"],
       ]) {
         await page.goto("about:blank");

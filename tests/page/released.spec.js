@@ -1,6 +1,8 @@
 // The page opens the texts and links of each release.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { parseRoute } from "../../www/run/links/route.js";
+import { unpackRun } from "../../www/run/links/share.js";
 import { openIn, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
@@ -36,6 +38,27 @@ test("links of the released version open at their moment", async ({ page }) => {
     const seen = await page.evaluate(() => [window.synod.player.scenario.title, window.synod.player.now]);
     expect(seen).toEqual([title, now_ms]);
   }
+});
+
+test("released frames, comparisons and playlists open at their moment", async ({ page }) => {
+  const links = read("27b35a5c", "links.json").filter(({ hash }) =>
+    /^#\/(embed|compare|playlist)/.test(hash),
+  );
+  expect(links).toHaveLength(5);
+  for (const { hash, shows } of links) {
+    const { page: name, run, at } = parseRoute(hash);
+    await page.goto("about:blank");
+    await page.goto(`./${hash}`);
+    const host = page.locator(`#${name}`);
+    await expect(host.locator("svg text").first()).toBeVisible();
+    const fields = await host.locator("input, textarea").evaluateAll((all) => all.map(({ value }) => value));
+    for (const words of shows) expect([await host.textContent(), ...fields].join("\n")).toContain(words);
+    if (name !== "embed") continue;
+    const now_ms = run ? (await unpackRun(run)).now_ms : Number(at);
+    expect(await page.evaluate(() => window.synod.embed.scene.player.now)).toBe(now_ms);
+  }
+  await page.getByRole("button", { name: "Present", exact: true }).click();
+  await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.now === 700);
 });
 
 /**

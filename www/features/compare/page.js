@@ -1,264 +1,309 @@
-// The comparison page: two runs side by side on one clock, with their current differences.
+// The comparison page: two runs side by side on one clock, each with its own picture, headline and steps.
 
+import { EqualNot, Minimize, RotateCcw } from "lucide";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
-import { inMs } from "../../lib/format.js";
+import { toggle } from "../../lib/fields.js";
+import { inMs, speedWords } from "../../lib/format.js";
+import { icon } from "../../lib/icons.js";
 import { listenForKeys } from "../../lib/keys.js";
-import { firstDifference } from "../../lib/search.js";
-import { table } from "../../lib/table.js";
-import { readStored } from "../../run/counterexamples.js";
-import { outcomeOf, outcomeRows } from "../../run/panels/branches.js";
-import { momentAddress, withAndWithout } from "../../run/links/address.js";
+import { menuButton } from "../../lib/menu.js";
+import { notice } from "../../lib/notices.js";
+import { Store } from "../../lib/store.js";
+import { momentAddress } from "../../run/links/address.js";
+import { routeHash } from "../../run/links/route.js";
+import { speedSlider } from "../../run/panels/clock.js";
 import { offerOtherDefault } from "../../run/panels/earlier-default.js";
-import { unpackRun } from "../../run/links/share.js";
-import { leftOut } from "../../run/views.js";
-import { Scene, timeKeys } from "../../run/scene.js";
+import { drawSteps, drawTransport } from "../../run/panels/transport.js";
+import { pictureName, picturesOf } from "../../run/picture/paint.js";
+import { Scene } from "../../run/scene.js";
+import { lessonsOf } from "../../run/story/lessons.js";
+import { DETAILS, openDetails, resultsOf } from "./details.js";
+import { DifferenceMarks } from "./differences.js";
+import { guidesOf } from "./guides.js";
+import { goToPlace, placeFields, readRuns } from "./link.js";
+import { Pair } from "./pair.js";
 
-/** How long before the runs diverge playback starts, in virtual milliseconds. */
-const BEFORE_MS = 15;
-/**
- * How long the runs continue after their scenarios end, to show the effects of the last events. In virtual
- * milliseconds.
- */
+/** How long the runs continue after their scenarios end, to show the effects of the last events. In virtual milliseconds. */
 const AFTER_MS = 300;
 /** The maximum length of a comparison, in virtual milliseconds. */
 const LENGTH_MS_MAX = 60_000;
-/** How many differing nodes the table lists. */
-const LISTED_MAX = 12;
-
+/** Above real time, the animation is too fast to follow. */
+const SPEED_MAX = 1;
 /** The default titles of the runs. */
 const NAMES = ["First run", "Second run"];
 
-/**
- * @typedef {object} Side
- * @property {Scene} scene
- * @property {string} title
- * @property {[name: string, words: string][]} outcome the run's results, as table rows
- */
+const isInPlaylist = () => document.body.classList.contains("lecturing");
 
 export class ComparePage {
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
-    /** The time at which both runs end, in virtual milliseconds. */
-    this.end = 1;
-    /**
-     * The first difference between the runs; null if they are the same.
-     * @type {{ at_ms: number, texts: string[] } | null}
-     */
-    this.parting = null;
-    /** The query of the current address. @type {string | null} */
-    this.key = null;
-    /** @type {Side[]} */
-    this.sides = NAMES.map((title) => {
-      const callbacks = { followed: () => this.follow(), more: () => this.drawTime() };
-      return { scene: new Scene(document.createElement("div"), callbacks), title, outcome: [] };
-    });
-    this.draw(nothing, nothing);
-    listenForKeys(() => (host.hidden || !this.clock?.sim ? [] : this.keys));
+    /** Null while the runs load. @type {Pair | null} */
+    this.pair = null;
+    /** The query of the address that is shown. @type {string | null} */
+    this.query = null;
+    /** Counts the links that were opened. */
+    this.turns = 0;
+    /** `view`: the picture that the user has chosen; "" lets the steps choose. */
+    this.state = new Store({ view: "", presents: false, showsSpeed: false }, () => this.redraw());
+    this.sides = NAMES.map((title, side) => this.createSide(title, side));
+    this.draw();
+    listenForKeys(() => (host.hidden || !this.pair ? [] : this.commandsOf(this.pair)));
   }
 
-  /** The left run's player, which sets the time for both runs. */
+  /** The player that sets the time for both runs. */
   get clock() {
-    return /** @type {Player} */ (this.sides[0].scene.player);
+    return this.pair?.clock;
   }
 
-  /** @returns {import("../../lib/keys.js").Command[]} */
-  get keys() {
-    const step = (/** @type {number} */ ms) => () => this.goTo(this.clock.now + ms);
-    return [
-      ...timeKeys(this.sides[0].scene),
-      { id: "on", label: "1 ms forward", group: "Time", keys: ["ArrowRight"], run: step(1) },
-      { id: "back", label: "1 ms back", group: "Time", keys: ["ArrowLeft"], run: step(-1) },
-      { id: "start", label: "To the start", group: "Time", keys: ["Home"], run: () => this.goTo(0) },
-    ];
+  /** @param {string} title @param {number} side */
+  createSide(title, side) {
+    /** @type {Scene} */
+    const scene = new Scene(document.createElement("div"), {
+      tick: (realNow) => void (side === 0 && this.pair?.tick(realNow)),
+      followed: () => this.follow(side),
+      drawn: () => void (this.pair && marks.draw(this.pair.directors)),
+      bar: () => this.drawSideSteps(side),
+    });
+    const marks = new DifferenceMarks(scene);
+    // The keyboard must be able to scroll a long sentence.
+    /** @type {HTMLElement} */ (scene.headline.parentElement).tabIndex = 0;
+    return { scene, title, results: /** @type {import("./details.js").Outcome} */ ([]) };
   }
 
-  /** @param {Route} route */
+  /** Opens a link. Throws if it is invalid. @param {Route} route */
   async go(route) {
-    if (route.query === this.key) return this.clock.changed();
-    this.key = null; // If this link fails halfway, it may already have replaced one of the runs.
-    const fields = new URLSearchParams(route.query);
-    const [left, right] = [fields.get("left"), fields.get("right")];
-    if (left !== null && right !== null) {
-      const runs = await Promise.all([unpackRun(left), unpackRun(right)]);
-      await this.open(
-        runs.map(({ scenario }) => scenario),
-        runs[0].now_ms,
-      );
-    } else await this.openRule(route);
-    this.key = route.query;
+    const turn = ++this.turns;
+    this.state.set({ view: route.view ?? "", presents: isInPlaylist() });
+    if (route.query === this.query && !isInPlaylist()) return this.redraw();
+    // If this link fails halfway, it may already have replaced one of the runs.
+    this.query = null;
+    const { scenarios, now_ms } = await readRuns(route);
+    if (turn === this.turns) await this.open(scenarios, now_ms, route);
   }
 
-  /** Opens a mutant's stored counterexample, with and without the rule. @param {Route} route */
-  async openRule({ protocol, mutant }) {
-    if (!protocol || !mutant) throw new Error("The link is damaged: it does not name two runs to compare.");
-    const isName = (/** @type {string} */ name) => /^[a-z_]+$/.test(name);
-    const stored = isName(protocol) && isName(mutant) ? await readStored(protocol, mutant) : null;
-    if (!stored) throw new Error(`There is no rule “${mutant}” of “${protocol}” that can be left out here.`);
-    const wrong = await this.sides[0].scene.open(stored);
-    const { view } = this.sides[0].scene;
-    if (wrong || !view) throw new Error(wrong);
-    await this.open(withAndWithout(stored, leftOut(view, mutant) ?? ""), 0);
-  }
-
-  /** @param {Scenario[]} scenarios @param {number} now_ms */
-  async open(scenarios, now_ms) {
-    if (scenarios[0].protocol !== scenarios[1].protocol)
-      throw new Error("The link is damaged: its two runs are of different protocols.");
-    this.sides[0].scene.player?.pause();
+  /** @param {Scenario[]} scenarios @param {number} now_ms @param {Route} route */
+  async open(scenarios, now_ms, route) {
+    const { turns, sides } = this;
+    this.clock?.pause();
+    this.pair = null;
     const ends = scenarios.map(({ until_ms }) => Number(until_ms ?? 0) + AFTER_MS);
-    this.end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
-    for (const [k, side] of this.sides.entries()) {
-      const wrong = await side.scene.open(scenarios[k], { ahead_ms: this.end });
+    const end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
+    for (const [k, { scene }] of sides.entries()) {
+      const wrong = await scene.open(scenarios[k], { ahead_ms: end });
+      if (turns !== this.turns) return;
       if (wrong) throw new Error(wrong);
-      const player = /** @type {Player} */ (side.scene.player);
-      player.until = this.end;
-      player.seek(this.end);
-      const report = player.simulation.report();
-      side.outcome = [...outcomeOf(report), ...orderOf(report)];
-      side.title = scenarios[k].title || NAMES[k];
     }
-    offerOtherDefault(scenarios, this.end, (others) => void this.open(others, now_ms));
-    this.parting = this.findParting();
-    const from = this.parting ? this.parting.at_ms - BEFORE_MS : now_ms;
-    this.goTo(from);
-    this.clock.play();
+    const { protocol = "" } = scenarios[0];
+    // A user's code runs only on request. Without the ready scenarios, the headlines come from the trace.
+    const lessons = protocol === "custom" ? [] : await lessonsOf(protocol).catch(console.warn);
+    if (turns !== this.turns) return;
+    const guides = lessons?.length ? guidesOf(scenarios, lessons) : null;
+    const directors = sides.map((side, k) => {
+      const director = /** @type {Director} */ (side.scene.director);
+      director.begin(guides?.[k]?.lesson);
+      director.player.until = end;
+      director.player.seek(end);
+      Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(director.player) });
+      return director;
+    });
+    const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
+    const pair = (this.pair = new Pair(directors, hasRecap, end, now_ms));
+    this.query = route.query;
+    offerOtherDefault(scenarios, end, (others) => void this.open(others, now_ms, route));
+    const missing = goToPlace(pair, route);
+    if (missing) notice(missing, { bad: true });
+    if (!pair.isGuided && route.at === null && route.step === null && !isInPlaylist()) pair.clock.play();
   }
 
-  /** Returns the time at which the runs diverge and the next event of each, or null if they are the same. */
-  findParting() {
-    const [a, b] = this.sides.map(({ scene }) => /** @type {Player} */ (scene.player).simulation);
-    const first = firstDifference(a, b);
-    const events = [a, b].map((sim) => sim.trace(first, first + 1)[0]);
-    if (!events[0] && !events[1]) return null;
-    const at_ms = Math.min(...events.map((event) => event?.at_ms ?? Infinity));
-    return { at_ms, texts: events.map((event) => event?.text ?? "nothing more") };
+  /** Changes the place or the picture, and writes both into the address. @param {() => void} change */
+  change(change) {
+    change();
+    // A playlist recognises its moments by their addresses.
+    if (!this.pair || isInPlaylist()) return;
+    const own = { ...placeFields(this.pair), view: this.state.now.view };
+    const fields = { ...Object.fromEntries(new URLSearchParams(this.query ?? "")), ...own };
+    const hash = routeHash(
+      "compare",
+      Object.fromEntries(Object.entries(fields).filter(([, value]) => value)),
+    );
+    this.query = hash.slice(hash.indexOf("?") + 1);
+    try {
+      history.replaceState(null, "", hash);
+    } catch {
+      // Safari refuses more than 100 changes in a few seconds, which a held key can cause.
+    }
   }
 
-  /** Seeks both runs to the same time. @param {number} ms */
-  goTo(ms) {
-    const now = Math.max(0, Math.min(this.end, ms));
-    for (const { scene } of this.sides) scene.player?.seek(now);
+  /** @param {Pair} pair @returns {import("../../lib/keys.js").Command[]} */
+  commandsOf(pair) {
+    const { state } = this;
+    const seek = (/** @type {number} */ ms) => this.change(() => pair.seek(ms));
+    /** @type {[id: string, label: string, keys: string, run: () => void, when?: () => boolean][]} */
+    const rows = [
+      ["play", "Play or pause", "Space", () => pair.clock.toggle()],
+      ["next", "Next step", "PageDown ArrowDown", () => this.change(() => pair.move(1)), () => pair.hasNext],
+      [
+        "previous",
+        "Previous step",
+        "PageUp ArrowUp",
+        () => this.change(() => pair.move(-1)),
+        () => pair.hasPrevious,
+      ],
+      ["on", "1 ms forward", "ArrowRight", () => seek(pair.clock.now + 1)],
+      ["back", "1 ms back", "ArrowLeft", () => seek(pair.clock.now - 1)],
+      ["start", "Go to the start", "Home", () => seek(0)],
+      ["present", "Presentation view", "f", () => state.set({ presents: !state.now.presents })],
+      [
+        "leave",
+        "Leave the presentation view",
+        "Escape",
+        () => state.set({ presents: false }),
+        () => state.now.presents,
+      ],
+    ];
+    return rows.map(([id, label, keys, run, when]) => ({
+      group: "Comparison",
+      id,
+      label,
+      keys: keys.split(" "),
+      run,
+      when,
+    }));
   }
 
-  /** Runs after each frame: seeks the right run to the left run's time, and draws the differences. */
-  follow() {
-    const [left, right] = this.sides.map(({ scene }) => scene.player);
-    if (!left?.sim || !right?.sim) return;
-    if (right.now !== left.now) right.seek(left.now);
-    this.draw(this.sides[0].scene.drawBar(/** @type {Director} */ (this.sides[0].scene.director)), this.drawWords(this.markDiffering()));
+  redraw() {
+    this.draw();
+    for (const { scene } of this.sides) scene.player?.changed();
   }
 
-  /** @param {unknown} bar the playback controls @param {unknown} words */
-  draw(bar, words) {
+  /** Runs in each frame of a side, before its picture is drawn. @param {number} side */
+  follow(side) {
+    const { state } = this.sides[side].scene;
+    const picture = this.state.now.view || (this.pair?.pictureOf(side) ?? "");
+    if (picture !== state.now.picture) state.set({ picture });
+    this.draw();
+  }
+
+  draw() {
+    const { pair, sides } = this;
+    const kinds = ["comparison", this.state.now.presents && "presented", pair?.isGuided && "guided"];
     render(
-      html`<main class="compare">
+      html`<main class=${kinds.filter(Boolean).join(" ")}>
         <h1 class="hidden">Two runs side by side</h1>
-        <div class="compare-pair">
-          ${this.sides.map(
+        <div class="comparison-pair">
+          ${sides.map(
             ({ title, scene }) =>
               html`<section>
-                <h2>${title}</h2>
+                <h2 title=${title}>${title}</h2>
                 ${scene.host}
               </section>`,
           )}
         </div>
-        <div class="compare-bar">${bar}</div>
-        <section class="compare-words">${words}</section>
+        <div class="comparison-bar">${pair ? this.drawBar(pair) : nothing}</div>
       </main>`,
       this.host,
     );
   }
 
-  /** Marks the nodes that differ between the runs. Returns a table row for each, with both states. */
-  markDiffering() {
-    const looks = this.sides.map(({ scene }) => {
-      const player = /** @type {Player} */ (scene.player);
-      const view = /** @type {View} */ (scene.view);
-      const detail = (/** @type {NodeSummary} */ node) =>
-        view.wantsDetail(node) ? player.simulation.node(node.id) : null;
-      const nodes = player.frame().everyNode();
-      return nodes.map((node) => view.node(node, detail(node)).state);
-    });
-    const ids = Array.from({ length: Math.max(...looks.map((all) => all.length)) }, (_, id) => id);
-    const differing = ids.filter((id) => looks[0][id] !== looks[1][id]);
-    for (const { scene } of this.sides)
-      scene.stage.svg
-        .querySelectorAll(".node")
-        .forEach((node, id) => node.classList.toggle("differs", differing.includes(id)));
-    return differing.map((id) => [`Node ${id}`, ...looks.map((all) => all[id] ?? "not there")]);
+  /** @param {number} side */
+  drawSideSteps(side) {
+    const { pair } = this;
+    if (!pair) return nothing;
+    const steps = drawSteps(pair.directors[side], (step) => this.change(() => pair.goToStep(side, step)));
+    return html`<div class="steps-host">${steps}</div>`;
   }
 
-  /** The time slider and the button that goes to the first difference. */
-  drawTime() {
-    const { end, parting, clock } = this;
-    return html`<input
-        class="compare-time"
+  /** @param {Pair} pair */
+  drawBar(pair) {
+    const move = (/** @type {1 | -1} */ way) => () => this.change(() => pair.move(way));
+    const back = { label: "Back", isPossible: pair.hasPrevious, run: move(-1) };
+    const next = { label: "Next step", isPossible: pair.hasNext, run: move(1) };
+    const count = pair.isRecap ? "Recap" : `${pair.reached + 1} of ${pair.stops.length}`;
+    return html`<div class="transport">
+        ${drawTransport(pair.clock, back, next)}
+        <button aria-label="Restart" title="Restart" @click=${() => this.change(() => pair.restart())}>
+          ${icon(RotateCcw)}
+        </button>
+      </div>
+      <span class="comparison-count">${pair.isGuided ? count : inMs(pair.clock.now, 0)}</span>
+      ${this.drawTime(pair)}
+      <span class="comparison-key"><span>${icon(EqualNot)}</span> differs from the other run</span>
+      <div class="comparison-tools">${this.drawTools(pair)}</div>`;
+  }
+
+  /** @param {Pair} pair */
+  drawTime(pair) {
+    const { clock } = pair;
+    const seek = (/** @type {Event} */ event) => {
+      clock.pause();
+      this.change(() => pair.seek(Number(valueOf(event))));
+    };
+    const setSpeed = (/** @type {number} */ speed) => clock.setSpeed((this.sides[0].scene.speed = speed));
+    return html`<div class="comparison-time">
+      <input
         type="range"
         aria-label="Time of both runs"
         aria-valuetext=${inMs(clock.now, 0)}
         min="0"
-        max=${end}
+        max=${pair.end}
         step="0.1"
         .value=${String(clock.now)}
-        @input=${(/** @type {Event} */ event) => {
-          clock.pause();
-          this.goTo(Number(valueOf(event)));
-        }}
+        @input=${seek}
       />
-      ${parting ? html`<button @click=${() => this.goTo(parting.at_ms)}>Go to the first difference</button>` : nothing}`;
+      ${
+        this.state.now.showsSpeed
+          ? html`<label class="scene-speed"
+              ><span>${speedWords(clock.speed)}</span> ${speedSlider(clock.speed, SPEED_MAX, setSpeed)}</label
+            >`
+          : nothing
+      }
+    </div>`;
   }
 
-  /** @param {string[][]} differing the nodes that differ now */
-  drawWords(differing) {
-    const { parting, sides, clock } = this;
-    const outcomes = outcomeRows(sides.map(({ outcome }) => outcome));
-    const heads = (/** @type {string} */ first) => [
-      html`<span class="hidden">${first}</span>`,
-      ...sides.map(({ title }) => title),
+  /** @param {Pair} pair */
+  drawTools(pair) {
+    const { state } = this;
+    if (state.now.presents)
+      return html`<button
+        class="quiet"
+        aria-label="Leave the presentation view"
+        title="Leave the presentation view (Esc)"
+        @click=${() => state.set({ presents: false })}
+      >
+        ${icon(Minimize)}
+      </button>`;
+    const { view, player } = pair.directors[0];
+    const pictures = picturesOf(view, player.scenario.options);
+    const shown = pictureName(view, player.scenario.options, state.now.view || pair.pictureOf(0));
+    const buttons = pictures.map(([name, { title }]) =>
+      toggle(title, name === shown, () => this.change(() => state.set({ view: name }))),
+    );
+    return html`${pictures.length > 1 ? html`<div class="segments" role="group" aria-label="How the runs are shown">${buttons}</div>` : nothing}
+      <button class="quiet" @click=${() => state.set({ presents: true })}>Present</button>
+      ${menuButton("More", () => this.moreItems(pair), { kind: "quiet" })}`;
+  }
+
+  /** @param {Pair} pair @returns {import("../../lib/menu.js").MenuItem[]} */
+  moreItems(pair) {
+    const { parting, clock, players } = pair;
+    const { showsSpeed } = this.state.now;
+    const toParting = () => {
+      clock.pause();
+      this.change(() => pair.seek(parting?.at_ms ?? 0));
+    };
+    const openRun = async (/** @type {Player} */ player) => {
+      clock.pause();
+      location.hash = await momentAddress(player);
+    };
+    return [
+      { label: DETAILS, run: () => openDetails(pair, this.sides) },
+      ...(parting ? [{ label: "Go to the first difference", run: toParting }] : []),
+      { label: "Speed", checked: showsSpeed, run: () => this.state.set({ showsSpeed: !showsSpeed }) },
+      ...players.map((player, k) => ({
+        label: `Open the ${NAMES[k].toLowerCase()}`,
+        run: () => void openRun(player),
+      })),
     ];
-    const nodes = differing.slice(0, LISTED_MAX);
-    return html`<div>
-        <h2>Different now</h2>
-        <p>
-          ${partingWords(parting, clock.now, this.end)}
-          ${nodes.length > 0 ? "Corners mark the nodes that differ." : ""}
-        </p>
-        ${nodes.length > 0 ? table(nodes, { kind: "compare-nodes", head: heads("Node") }) : nothing}
-      </div>
-      <div>
-        <h2>In the end</h2>
-        ${table(outcomes, { kind: "compare-nodes", head: heads("What") })}
-        <p class="note">
-          ${sides.map(
-            ({ title, scene }) =>
-              html`<button class="link" @click=${() => void this.openRun(scene)}>Open “${title}”</button> `,
-          )}
-        </p>
-      </div>`;
-  }
-
-  /** Opens one of the runs on its own page, at the current time. @param {Scene} scene */
-  async openRun({ player }) {
-    if (!player) return;
-    this.clock.pause();
-    location.hash = await momentAddress(player);
   }
 }
-
-/** @param {ComparePage["parting"]} parting @param {number} now @param {number} end */
-function partingWords(parting, now, end) {
-  if (!parting) return `The two runs are the same up to ${inMs(end, 0)}, where this comparison ends.`;
-  const { at_ms, texts } = parting;
-  return now < at_ms
-    ? `Both runs are the same so far. They diverge at ${inMs(at_ms)}.`
-    : `They diverged at ${inMs(at_ms)}. In the first run: ${texts[0]}. In the second run: ${texts[1]}.`;
-}
-
-/**
- * The table row on linearizability, if the protocol guarantees it.
- * @param {RunReport} report
- * @returns {[string, string][]}
- */
-const orderOf = ({ linearizable }) =>
-  linearizable === null ? [] : [["Linearizable", linearizable ? "yes" : "no"]];

@@ -1,25 +1,35 @@
-// A run embedded in another page: headline, stage, playback controls and a link to the full page.
+// A run embedded in another page: headline, sentence, picture, steps and a link to the full page.
 
+import { ExternalLink } from "lucide";
 import { html, nothing, render } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
 import { listenForKeys } from "../../lib/keys.js";
-import { entriesOf } from "../../run/press.js";
+import { lessonLink, momentAddress } from "../../run/links/address.js";
 import { greetingOf } from "../../run/links/greeting.js";
-import { momentAddress } from "../../run/links/address.js";
-import { offerOtherDefault } from "../../run/panels/earlier-default.js";
+import { withFields } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
+import { offerOtherDefault } from "../../run/panels/earlier-default.js";
+import { TIMELINE } from "../../run/panels/head.js";
+import { entriesOf } from "../../run/press.js";
 import { Scene, timeKeys } from "../../run/scene.js";
+import { openingOf } from "../../run/story/narrator.js";
+import { SceneTimeline } from "./timeline.js";
 
 /** The entries of a node's menu. */
 const MENU = { menu: ["crash", "restart", "pause", "resume", "isolate"] };
+/** How long a run goes on after a reader's action, or after a link's moment beyond its end. In virtual milliseconds. */
+const AFTER_MS = 1000;
 
 export class EmbedPage {
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
-    this.words = document.createElement("header");
-    this.words.className = "embed-words";
+    this.words = Object.assign(document.createElement("header"), { className: "embed-words" });
     const stage = document.createElement("main");
     host.append(this.words, stage);
+    /** The picture that the link asks for; "" lets the steps choose. */
+    this.view = "";
+    /** @type {Scene} */
     this.scene = new Scene(stage, {
       actions: (node) =>
         entriesOf(MENU, node).map(({ label, action }) => ({
@@ -28,26 +38,49 @@ export class EmbedPage {
           run: () => void (this.scene.act(action) && this.scene.player?.play()),
         })),
       cuts: true,
+      moves: true,
+      tick: (realNow) => this.tick(realNow),
+      acted: () => this.extend(),
+      drawn: () => void (this.view === TIMELINE && this.timeline.draw()),
       more: () =>
-        html`<button class="link scene-more" @click=${() => void this.openWhole()}>Open in Synod</button>`,
+        html`<button class="quiet scene-more" title="Open in Synod" @click=${() => void this.openWhole()}>
+          <span>Open in Synod</span> ${icon(ExternalLink)}
+        </button>`,
     });
+    this.timeline = new SceneTimeline(this.scene);
     listenForKeys(() => (host.hidden ? [] : timeKeys(this.scene)));
   }
 
-  /** Opens a link. Throws if it is invalid. @param {Route} route */
+  /** Opens a link, and pauses: a course page may show several runs. Throws if the link is invalid. @param {Route} route */
   async go(route) {
+    const { run, protocol, lesson } = route;
+    this.drawWords(route);
+    this.view = route.view ?? "";
+    this.host.classList.toggle("shows-timeline", this.view === TIMELINE);
+    this.scene.state.set({ picture: this.view });
+    this.timeline.diagram.reset();
+    if (run !== null) {
+      const { scenario, now_ms, position, ahead_ms } = await unpackRun(run);
+      return this.open(scenario, { at_ms: now_ms, position, ahead_ms });
+    }
+    if (!protocol || !lesson) throw new Error("The link is damaged: it names no run.");
+    const wrong = await this.scene.openLesson(protocol, lesson, route);
+    if (wrong) throw new Error(wrong);
+    if (route.at !== null && this.scene.player?.isOver) this.extend();
+  }
+
+  /** @param {Route} route */
+  drawWords(route) {
     const said = greetingOf(route);
     render(
       said
-        ? html`<h1>${said.title}</h1>
-            ${said.note ? html`<p>${said.note}</p>` : nothing}`
+        ? html`${said.title ? html`<h1>${said.title}</h1>` : nothing}
+          ${said.note ? html`<p>${said.note}</p>` : nothing}`
         : nothing,
       this.words,
     );
     // The keyboard must be able to scroll a long note.
     this.words.tabIndex = said ? 0 : -1;
-    const { scenario, ...how } = await readRun(route);
-    await this.open(scenario, how);
   }
 
   /** @param {Scenario} scenario @param {{ at_ms: number, position?: number, ahead_ms?: number }} how */
@@ -55,33 +88,38 @@ export class EmbedPage {
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);
     offerOtherDefault([scenario], how.at_ms, ([other]) => void this.open(other, how));
-    // A course page may show several runs, so each waits until the reader starts it.
     this.scene.player?.pause();
+    this.scene.restart = () => this.open(scenario, how);
+    if (this.scene.player?.until === Infinity) this.extend();
+  }
+
+  /** Gives the run an end that leaves time for the effects of what has just happened. */
+  extend() {
+    const { player } = this.scene;
+    if (player) player.until = Math.max(player.now + AFTER_MS, player.until < Infinity ? player.until : 0);
+  }
+
+  /** Advances playback. It stops at the end, and Play there starts again. @param {number} realNow */
+  tick(realNow) {
+    const director = /** @type {Director} */ (this.scene.director);
+    const { player } = director;
+    if (player.playing && (director.isRecap || player.goesOn)) {
+      if (director.isGuided) director.show(0);
+      else player.seek(openingOf(player.scenario));
+    }
+    director.tick(realNow);
   }
 
   /** Opens the run at its current state in a new tab. */
   async openWhole() {
-    const { player } = this.scene;
-    if (player) open(await momentAddress(player), "_blank", "noopener");
+    const { player, director } = this.scene;
+    if (!player || !director) return;
+    player.pause();
+    const run = /** @type {RunPage} */ ({ player, director, info: player.info, shown: { face: this.view } });
+    open(
+      lessonLink(run) || withFields(await momentAddress(player), { view: this.view }),
+      "_blank",
+      "noopener",
+    );
   }
-}
-
-/**
- * Reads a packed run, or a ready scenario and a time. Throws if the route names neither.
- * @param {Pick<Route, "run" | "lesson" | "protocol" | "at">} route
- * @returns {Promise<{ scenario: Scenario, at_ms: number, position?: number, ahead_ms?: number }>}
- */
-async function readRun({ run, lesson, protocol, at }) {
-  if (run !== null) {
-    const { scenario, now_ms, position, ahead_ms } = await unpackRun(run);
-    return { scenario, at_ms: now_ms, position, ahead_ms };
-  }
-  // These names become a file path, so allow only plain names.
-  const isName = (/** @type {string | null} */ name) => name !== null && /^[a-z0-9-]+$/.test(name);
-  if (!isName(lesson) || !isName(protocol)) throw new Error("The link is damaged: it names no run.");
-  const answer = await fetch(new URL(`lessons/${protocol}/${lesson}.json`, document.baseURI));
-  if (!answer.ok) throw new Error(`There is no scenario “${lesson}” of ${protocol} here.`);
-  /** @type {Scenario} */
-  const scenario = await answer.json();
-  return { scenario, at_ms: at === null ? (scenario.open_ms ?? 0) : Number(at) };
 }

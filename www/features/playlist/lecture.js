@@ -1,9 +1,20 @@
-// The bar that appears while a playlist is presented: the current moment's title and note, and the Back and Next
-// buttons.
+// Presents a playlist: the bar with the current moment's title and note, and the keys that go from moment to moment.
 
+import { ChevronLeft, ChevronRight } from "lucide";
 import { byId, html, nothing, render, takesText } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { keyName } from "../../lib/keys.js";
 import { nameOfItem, packPlaylist, present, presented } from "../../run/links/playlist.js";
 import { isAt, parseRoute, routeHash } from "../../run/links/route.js";
+import { TITLES } from "../../run/titles.js";
+
+/** The keys of a clicker, and their directions. @type {Record<string, number>} */
+const CLICKER = { PageDown: 1, PageUp: -1 };
+/** The keys that skip the rest of a moment. @type {Record<string, number>} */
+const SKIPS = { "Shift+ArrowRight": 1, "Shift+ArrowLeft": -1 };
+
+/** Whether a moment was asked for and is not shown yet. */
+let isOpening = false;
 
 /**
  * Shows the bar if the route is a moment of the presented playlist, and hides it otherwise. Returns whether it is
@@ -11,6 +22,7 @@ import { isAt, parseRoute, routeHash } from "../../run/links/route.js";
  * @param {import("../../run/links/route.js").Route} route
  */
 export function drawLecture(route) {
+  isOpening = false;
   const now = momentAt(route);
   const host = byId("lecture");
   document.body.classList.toggle("lecturing", now !== null);
@@ -26,16 +38,31 @@ export function drawLecture(route) {
     const list = await packPlaylist(playlist);
     location.hash = routeHash("playlist", { list });
   };
-  const button = (/** @type {number} */ to, /** @type {string} */ label, kind = "") =>
-    html`<button class=${kind} ?disabled=${!playlist.items[to]} @click=${() => stepTo(to)}>${label}</button>`;
+  const button = (
+    /** @type {number} */ to,
+    /** @type {string} */ label,
+    /** @type {import("../../lib/icons.js").Icon} */ arrow,
+  ) =>
+    html`<button
+      class="quiet"
+      aria-label=${label}
+      title=${label}
+      aria-disabled=${!playlist.items[to]}
+      @click=${() => stepTo(to)}
+    >
+      ${icon(arrow)}
+    </button>`;
   render(
-    html`<span class="lecture-place">${at + 1} of ${playlist.items.length}</span>
-      <div class="lecture-words" role="status">
+    html`<div class="lecture-words" role="status" tabindex="0">
         <b>${item && nameOfItem(item)}</b>
         ${item?.note ? html`<span>${item.note}</span>` : nothing}
       </div>
-      ${button(at - 1, "Back")} ${button(at + 1, "Next", "primary")}
-      <button @click=${() => void leave()}>End</button>`,
+      <div class="lecture-moves">
+        ${button(at - 1, "Previous moment", ChevronLeft)}
+        <span>Moment ${at + 1} of ${playlist.items.length}</span>
+        ${button(at + 1, "Next moment", ChevronRight)}
+        <button class="quiet" @click=${() => void leave()}>End</button>
+      </div>`,
     host,
   );
   return true;
@@ -48,37 +75,62 @@ export function drawLecture(route) {
  */
 function momentAt(route) {
   const left = presented();
-  if (!left || isAt(route, left.playlist.items[left.at]?.link ?? "")) return left;
-  const at = left.playlist.items.findIndex(({ link }) => {
+  if (!left) return null;
+  const current = left.playlist.items[left.at]?.link ?? "";
+  if (isAt(route, current) || isAt(route, endOf(current))) return left;
+  const isRoute = (/** @type {string} */ link) => {
     const { page, query } = parseRoute(link);
     return page === route.page && query === route.query;
-  });
+  };
+  const at = left.playlist.items.findIndex(({ link }) => isRoute(link) || isRoute(endOf(link)));
   if (at < 0) return null;
   present({ ...left, at });
   return { ...left, at };
 }
 
-/** Goes to a moment of the presented playlist. @param {number} to its index */
-export function stepTo(to) {
+/** Returns the link to a moment's recap. A moment without steps keeps its link. @param {string} link */
+function endOf(link) {
+  const { page, query, lesson } = parseRoute(link);
+  const hasSteps =
+    page === "compare" || (lesson !== null && (page === "embed" || Object.hasOwn(TITLES, page)));
+  return hasSteps
+    ? routeHash(page, { ...Object.fromEntries(new URLSearchParams(query)), step: "recap" })
+    : link;
+}
+
+/** Goes to a moment of the presented playlist. @param {number} to its index @param {boolean} [atEnd] whether to open its recap */
+export function stepTo(to, atEnd = false) {
   const now = presented();
   const item = now?.playlist.items[to];
   if (!now || !item) return;
   present({ ...now, at: to });
+  isOpening = true;
+  // A page reads this while it opens, which is before the bar is drawn.
+  document.body.classList.add("lecturing");
+  const link = new URL(atEnd ? endOf(item.link) : item.link, location.href).hash;
   // The address may already be this link, for example if a moment occurs twice. Then the browser sends no event.
-  if (location.hash === item.link) dispatchEvent(new HashChangeEvent("hashchange"));
-  else location.hash = item.link;
+  if (location.hash === link) dispatchEvent(new HashChangeEvent("hashchange"));
+  else location.hash = link;
 }
 
 /**
- * While the bar is visible, Shift with an arrow key changes the moment. In a text field these keys still select text.
+ * While the bar is visible, a clicker changes the moment when the page has no further step. Shift with an arrow key
+ * changes it at once, except in a text field.
  */
 export function listenForLecture() {
+  // A second press must not reach the moment that is being left, or skip the one that is loading.
+  const waitForMoment = (/** @type {KeyboardEvent} */ event) => {
+    if (isOpening && keyName(event) in CLICKER) event.preventDefault();
+  };
+  addEventListener("keydown", waitForMoment, true);
   addEventListener("keydown", (event) => {
-    const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    const applies = event.shiftKey && !takesText(event.target) && !byId("lecture").hidden;
-    const now = applies ? presented() : null;
-    if (!now || !way || document.querySelector("dialog[open]")) return;
+    const name = keyName(event);
+    const click = event.defaultPrevented ? 0 : CLICKER[name];
+    const way = click || (takesText(event.target) ? 0 : SKIPS[name]);
+    const now =
+      way && !byId("lecture").hidden && !document.querySelector("dialog[open]") ? presented() : null;
+    if (!now) return;
     event.preventDefault();
-    stepTo(now.at + way);
+    stepTo(now.at + way, click < 0);
   });
 }

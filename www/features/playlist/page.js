@@ -1,7 +1,9 @@
 // The playlist page. The user collects links, orders them, saves them as a file or a link, and presents them.
 
+import { ArrowDown, ArrowUp, Trash2 } from "lucide";
 import { html, nothing, onFile, onSubmit, render, saveFile, valueOf } from "../../lib/dom.js";
 import { counted, fileName } from "../../lib/format.js";
+import { icon } from "../../lib/icons.js";
 import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
 import { NOTE_MAX, TITLE_MAX } from "../../run/links/greeting.js";
 import {
@@ -28,6 +30,7 @@ import {
 } from "../../run/links/playlist.js";
 import { routeHash } from "../../run/links/route.js";
 import { LONG_LINK } from "../../run/links/share.js";
+import { momentThumbnail } from "./thumbnails.js";
 
 /** @typedef {import("../../run/links/playlist.js").Item} Item */
 /** @typedef {import("../../run/links/playlist.js").Playlist} Playlist */
@@ -196,67 +199,83 @@ export class PlaylistPage {
   }
 
   draw() {
-    const { playlist, wrong, pasted } = this;
-    const { title, items } = playlist;
-    const hasNoItems = items.length === 0;
-    const left = presented();
+    const { title, items } = this.playlist;
     render(
       html`<main class="playlist">
-        <h1>A playlist for a lecture</h1>
-        <p class="soft">
-          Collect moments in runs, write what you want to say, and step through them in front of the class.
-        </p>
-        ${this.drawOthers()}
-        <label class="playlist-title"
-          >Title
+        <header>
+          <div>
+            <h1>A playlist for a lecture</h1>
+            <p class="soft">Collect moments of runs, add your notes, and present them with a clicker.</p>
+          </div>
+          ${this.drawPresent()}
+        </header>
+        <div class="playlist-title">
           <input
+            aria-label="Title"
+            placeholder="Title of the playlist"
             maxlength=${TITLE_MAX}
             .value=${title}
             @change=${(/** @type {Event} */ event) => this.change({ title: valueOf(event) })}
-        /></label>
+          />
+          ${this.drawTools()}
+        </div>
         <ol class="playlist-items">
           ${items.map((item, at) => this.drawItem(item, at))}
         </ol>
-        <form class="playlist-add" @submit=${onSubmit(() => this.add())}>
-          <label for="playlist-links">Links to add, one on each line</label>
-          <textarea
-            id="playlist-links"
-            rows="3"
-            spellcheck="false"
-            placeholder="…#/raft?lesson=leader-crash&at=700"
-            .value=${pasted}
-            @input=${(/** @type {Event} */ event) => (this.pasted = valueOf(event))}
-          ></textarea>
-          <div role="alert">${wrong.map((words) => html`<p class="wrong">${words}</p>`)}</div>
-          <button class=${hasNoItems ? "primary" : ""}>Add</button>
-        </form>
-        <div class="actions">
-          <button class=${hasNoItems ? "" : "primary"} ?disabled=${hasNoItems} @click=${() => this.present()}>
-            Present
-          </button>
-          ${
-            left
-              ? html`<button @click=${() => stepTo(left.at)}>
-                  Continue “${nameOf(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
-                </button>`
-              : nothing
-          }
-          <button ?disabled=${hasNoItems} @click=${() => void this.copy()}>Copy the link</button>
-          <button ?disabled=${hasNoItems} @click=${() => this.save()}>Save as a file</button>
-          <label class="playlist-file"
-            >Open a file
-            <input
-              type="file"
-              accept=".json,application/json"
-              @change=${onFile((file) => this.openFile(file))}
-          /></label>
-          ${this.id && !isEmpty(playlist) ? html`<button @click=${() => this.remove()}>Delete</button>` : nothing}
-        </div>
-        ${this.drawStorage()}
-        <p class="note">While you present: Next and Back, or Shift with an arrow key.</p>
+        ${this.drawAdding()} ${this.drawOthers()} ${this.drawStorage()}
       </main>`,
       this.host,
     );
+  }
+
+  drawPresent() {
+    const left = presented();
+    return html`<div class="actions">
+      ${
+        left
+          ? html`<button @click=${() => stepTo(left.at)}>
+              Continue “${nameOf(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
+            </button>`
+          : nothing
+      }
+      ${this.playlist.items.length > 0 ? html`<button class="primary" @click=${() => this.present()}>Present</button>` : nothing}
+    </div>`;
+  }
+
+  drawTools() {
+    const { id, playlist } = this;
+    const button = (/** @type {string} */ label, /** @type {() => unknown} */ run) =>
+      html`<button class="quiet" @click=${run}>${label}</button>`;
+    return html`<div class="playlist-tools">
+      ${playlist.items.length > 0 ? [button("Copy the link", () => this.copy()), button("Save as a file", () => this.save())] : nothing}
+      <label class="playlist-file"
+        >Open a file
+        <input
+          class="hidden"
+          type="file"
+          accept=".json,application/json"
+          @change=${onFile((file) => this.openFile(file))}
+      /></label>
+      ${id && !isEmpty(playlist) ? button("Delete", () => this.remove()) : nothing}
+    </div>`;
+  }
+
+  drawAdding() {
+    const hasNoItems = this.playlist.items.length === 0;
+    return html`<form class="playlist-add" @submit=${onSubmit(() => this.add())}>
+      ${hasNoItems ? html`<p>This playlist has no moments yet. On the page of a run, press “Share” and then “Add to the playlist”.</p>` : nothing}
+      <label for="playlist-links">Links to add, one on each line</label>
+      <textarea
+        id="playlist-links"
+        rows="2"
+        spellcheck="false"
+        placeholder="…#/pbft?lesson=silent-primary&step=new-view"
+        .value=${this.pasted}
+        @input=${(/** @type {Event} */ event) => (this.pasted = valueOf(event))}
+      ></textarea>
+      <button class=${hasNoItems ? "primary" : ""}>Add</button>
+      <div role="alert">${this.wrong.map((words) => html`<p class="wrong">${words}</p>`)}</div>
+    </form>`;
   }
 
   drawStorage() {
@@ -283,9 +302,19 @@ export class PlaylistPage {
     const { link, title, note } = item;
     const last = this.playlist.items.length - 1;
     const name = nameOfItem(item);
-    const button = (/** @type {string} */ words, /** @type {() => void} */ run, enabled = true) =>
-      html`<button ?disabled=${!enabled} @click=${run}>${words}<span class="hidden"> ${name}</span></button>`;
+    /** @param {string} words @param {import("../../lib/icons.js").Icon} picture @param {() => void} run */
+    const button = (words, picture, run, enabled = true) =>
+      html`<button
+        class="quiet"
+        aria-label="${words} ${name}"
+        title=${words}
+        ?disabled=${!enabled}
+        @click=${run}
+      >
+        ${icon(picture)}
+      </button>`;
     return html`<li>
+      ${momentThumbnail(link)}
       <input
         aria-label="Title of moment ${at + 1}"
         placeholder=${title ? "Title" : name}
@@ -301,10 +330,11 @@ export class PlaylistPage {
         .value=${note}
         @change=${(/** @type {Event} */ event) => this.changeItem(at, { note: valueOf(event) })}
       ></textarea>
-      <div class="actions">
-        <a href=${link}>Open</a> ${button("Up", () => this.move(at, at - 1), at > 0)}
-        ${button("Down", () => this.move(at, at + 1), at < last)}
-        ${button("Remove", () => this.removeItem(at))}
+      <div class="playlist-tools">
+        <a href=${link} aria-label="Open ${name}">Open</a>
+        ${button("Up", ArrowUp, () => this.move(at, at - 1), at > 0)}
+        ${button("Down", ArrowDown, () => this.move(at, at + 1), at < last)}
+        ${button("Remove", Trash2, () => this.removeItem(at))}
       </div>
     </li>`;
   }

@@ -114,12 +114,11 @@ export function itemOf(address) {
 
 /** Returns an item's title, or a default such as "raft, leader crash, 700 ms". @param {Item} item */
 export function nameOfItem({ title, link }) {
-  const { page, lesson, question, counterexample, mutant, query, at } = parseRoute(link);
+  const { page, lesson, question, counterexample, mutant, query, rule, step, at } = parseRoute(link);
   const subject = lesson ?? question ?? counterexample ?? mutant ?? new URLSearchParams(query).get("chapter");
-  return (
-    title ||
-    [page || "front door", subject?.replaceAll(/[-_]/g, " "), at && `${at} ms`].filter(Boolean).join(", ")
-  );
+  const place = step ? (Number(step) ? `step ${step}` : step.replaceAll("-", " ")) : at && `${at} ms`;
+  const parts = [page || "start page", subject?.replaceAll(/[-_]/g, " "), rule && `rule ${rule}`, place];
+  return title || parts.filter(Boolean).join(", ");
 }
 
 /**

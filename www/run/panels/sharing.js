@@ -1,4 +1,4 @@
-// A run as a link, as a file, as text; and back.
+// The dialog that shares a run as a link, a frame or a file, and opens a scenario from a file or text.
 
 import { html, nothing, onFile, onSubmit, saveFile, selectField, valueOf } from "../../lib/dom.js";
 import { fileName } from "../../lib/format.js";
@@ -19,7 +19,7 @@ export async function openSharing(run) {
   run.player.pause();
   const scenario = run.player.simulation.scenario();
   const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
-  // What the link says to its receiver, what was copied last, why the playlist takes no more, and a scenario to be opened.
+  // `copied`: the text that was copied last. `full`: the playlist's error message. `pasted`: the scenario to open.
   const state = new Store(
     { title: "", note: "", copied: "", added: false, full: "", pasted: "", error: "" },
     redrawDialog,
@@ -50,7 +50,7 @@ export async function openSharing(run) {
     const { title, note, added, full, pasted, error } = state.now;
     const link = withFields(bare, { title, note });
     return html`<h1>Share this run</h1>
-      <p class="soft">The link opens this run at this very event. The receiver reads your note first.</p>
+      <p class="soft">The link opens this run at the current moment, with the same picture.</p>
       ${location.protocol === "file:" ? html`<p class="note">Synod is open as a file, so this link works only on this computer. To share the run, save it as a file.</p>` : nothing}
       <section>
         <label for="share-link">Link</label>
@@ -121,7 +121,7 @@ export async function openSharing(run) {
   });
 }
 
-/** Opens a scenario from text. Answers what is wrong with it. @param {RunPage} run @param {string} text */
+/** Opens a scenario from text. Returns an error message, or "". @param {RunPage} run @param {string} text */
 async function openText(run, text) {
   let scenario;
   try {

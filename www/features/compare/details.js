@@ -1,0 +1,68 @@
+// The dialog that lists how two runs differ: where they diverge, their nodes now, and their results.
+
+import { openDialog } from "../../lib/dialog.js";
+import { html, nothing } from "../../lib/dom.js";
+import { counted, inMs } from "../../lib/format.js";
+import { table } from "../../lib/table.js";
+import { outcomeOf, outcomeRows } from "../../run/panels/branches.js";
+import { differingNodes } from "./differences.js";
+
+/** @typedef {import("../../run/panels/branches.js").Outcome} Outcome */
+/** @typedef {import("./pair.js").Pair} Pair */
+
+export const DETAILS = "Differences and results";
+/** How many differing nodes the table lists. */
+const LISTED_MAX = 12;
+
+/** Returns the results of a run as table rows. @param {Player} player it stands at the run's end @returns {Outcome} */
+export function resultsOf({ simulation, violations }) {
+  const report = simulation.report();
+  const rows = new Map(outcomeOf(report));
+  const firsts = violations.filter(
+    ({ invariant }, k) => violations.findIndex((each) => each.invariant === invariant) === k,
+  );
+  rows.set("Violations", firsts.map(({ text }) => text.replace(/\.$/, "")).join(". ") || "none");
+  if (report.linearizable !== null) rows.set("Linearizable", report.linearizable ? "yes" : "no");
+  // The report has only what the running nodes have learned. A value can be chosen without that.
+  return [...rows].map(([name, words]) => [name === "Chosen" ? "Learned by running nodes" : name, words]);
+}
+
+/** @param {Pair} pair @param {{ title: string, results: Outcome }[]} sides */
+export function openDetails(pair, sides) {
+  pair.clock.pause();
+  const nodes = differingNodes(pair.directors).map(({ id, states }) => [`Node ${id}`, ...states]);
+  const more = nodes.length - LISTED_MAX;
+  const tableOf = (/** @type {string} */ first, /** @type {unknown[][]} */ rows) =>
+    table(rows, {
+      kind: "compare comparison-table",
+      head: [html`<span class="hidden">${first}</span>`, ...sides.map(({ title }) => title)],
+    });
+  openDialog(
+    DETAILS,
+    () =>
+      html`<h1>${DETAILS}</h1>
+        <p class="soft">${partingWords(pair)}</p>
+        ${
+          nodes.length > 0
+            ? html`<section>
+                <h2>Nodes that differ now</h2>
+                ${tableOf("Node", nodes.slice(0, LISTED_MAX))}
+                ${more > 0 ? html`<p class="note">And ${counted(more, "more node")}.</p>` : nothing}
+              </section>`
+            : nothing
+        }
+        <section>
+          <h2>At the end of both runs</h2>
+          ${tableOf("Result", outcomeRows(sides.map(({ results }) => results)))}
+        </section>`,
+  );
+}
+
+/** @param {Pair} pair */
+function partingWords({ parting, clock, end }) {
+  if (!parting) return `The two runs are the same up to ${inMs(end, 0)}, where this comparison ends.`;
+  const { at_ms, texts } = parting;
+  return clock.now < at_ms
+    ? `Both runs are the same so far. They diverge at ${inMs(at_ms)}.`
+    : `They diverged at ${inMs(at_ms)}. In the first run: ${texts[0]}. In the second run: ${texts[1]}.`;
+}

@@ -1,0 +1,102 @@
+// Finds what differs between two runs now, and marks it in a picture.
+
+import { EqualNot } from "lucide";
+import { escaped } from "../../lib/svg-pen.js";
+import { svgElement } from "../../lib/svg.js";
+import { Drawing } from "../../run/picture/drawing.js";
+import { centreOf, clamp, contains, encloses, grown } from "../../run/picture/geometry.js";
+import { momentOf } from "../../run/picture/moment.js";
+import { pictureName } from "../../run/picture/paint.js";
+import { markupOf } from "../../run/picture/slide.js";
+
+const BADGE_RADIUS = 9;
+/** During playback, the runs are compared at this interval, in real milliseconds. */
+const COMPARE_MS = 200;
+
+/** Returns the nodes whose states differ, with the state in each run. @param {Director[]} directors */
+export function differingNodes(directors) {
+  const states = directors.map(({ player, view }) =>
+    player
+      .frame()
+      .everyNode()
+      .map((node) => view.node(node, view.wantsDetail(node) ? player.simulation.node(node.id) : null).state),
+  );
+  const count = Math.max(...states.map((all) => all.length));
+  return Array.from({ length: count }, (_, id) => ({
+    id,
+    states: states.map((all) => all[id] ?? "not there"),
+  })).filter(({ states: [left, right] }) => left !== right);
+}
+
+/** The signs that mark the differing parts of one scene's picture. */
+export class DifferenceMarks {
+  /** @param {import("../../run/scene.js").Scene} scene */
+  constructor(scene) {
+    this.scene = scene;
+    this.layer = svgElement("g", { class: "art differences", "aria-hidden": "true" }, scene.stage.svg);
+    this.markup = "";
+    /** The names of the differing parts. @type {string[]} */
+    this.parts = [];
+    /** The state that was compared last, and the real time of that. */
+    this.compared = { state: "", at: 0 };
+  }
+
+  /** @param {Director[]} directors of both runs */
+  draw(directors) {
+    const { drawing, layout } = this.scene.stage;
+    if (!drawing) return;
+    const [left, right] = directors.map(({ player }) => player);
+    const state = JSON.stringify([layout, left.version, right.version, this.scene.story.mark.focus]);
+    const isDue = !left.playing || performance.now() - this.compared.at > COMPARE_MS;
+    if (isDue && state !== this.compared.state) {
+      // In the recap, each run shows its own last step. At different times, everything may differ.
+      this.parts = Math.abs(left.now - right.now) < 1 ? this.differingParts(directors, drawing) : [];
+      this.compared = { state, at: performance.now() };
+    }
+    const markup = badgesOf(drawing, this.parts);
+    if (markup !== this.markup) this.layer.innerHTML = this.markup = markup;
+  }
+
+  /** Draws both runs in this scene's way, and compares the texts of each part. @param {Director[]} directors @param {Size} size */
+  differingParts(directors, size) {
+    const { story, state } = this.scene;
+    const [left, right] = directors.map(({ player, view }) => {
+      player.frame();
+      const moment = momentOf(player, { mark: { focus: story.mark.focus } });
+      const drawing = new Drawing(size);
+      view.pictures[pictureName(view, moment.options, state.now.picture)].draw(drawing, moment);
+      return textsByPart(drawing);
+    });
+    const names = [...new Set([...left.keys(), ...right.keys()])];
+    const nodes = differingNodes(directors).map(({ id }) => `node ${id}`);
+    return names.filter((name) => left.get(name) !== right.get(name) || nodes.includes(name));
+  }
+}
+
+/** @param {Drawing} drawing */
+function textsByPart({ parts, texts }) {
+  const textsIn = (/** @type {Box} */ part) =>
+    texts.flatMap(({ text, box }) => (contains(part, centreOf(box)) ? [text] : [])).join("\n");
+  return new Map([...parts].map(([name, box]) => [name, textsIn(box)]));
+}
+
+/** Returns the markup of a sign on the corner of each part. Parts inside a marked part get none. @param {Drawing} drawing @param {string[]} names */
+function badgesOf({ parts, width, height }, names) {
+  const marked = [...parts].filter(([name]) => names.includes(name));
+  const isInside = (/** @type {Box} */ box) =>
+    marked.some(([, other]) => encloses(grown(other, 1), box) && !encloses(grown(box, 1), other));
+  return marked
+    .filter(([, box]) => !isInside(box))
+    .map(([name, box]) => {
+      const badge = new Drawing({ width, height });
+      const edge = BADGE_RADIUS + 1;
+      const centre = {
+        x: clamp(box.x + box.width, edge, width - edge),
+        y: clamp(box.y, edge, height - edge),
+      };
+      badge.circle(centre, BADGE_RADIUS, { fill: "accent", stroke: "paper" });
+      badge.icon(EqualNot, centre, 13, "on");
+      return `<g data-part="${escaped(name)}">${markupOf(badge)}</g>`;
+    })
+    .join("");
+}

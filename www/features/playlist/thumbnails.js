@@ -1,0 +1,94 @@
+// The small picture of a playlist's moment. The page draws it when it first scrolls into sight.
+
+import { ref } from "lit-html/directives/ref.js";
+import { html, keyed, render } from "../../lib/dom.js";
+import { capital } from "../../lib/format.js";
+import { readStored } from "../../run/counterexamples.js";
+import { goToPlace, ruleIndex } from "../../run/links/place.js";
+import { parseRoute } from "../../run/links/route.js";
+import { unpackRun } from "../../run/links/share.js";
+import { scenarioOf } from "../../run/story/director.js";
+import { lessonsOf } from "../../run/story/lessons.js";
+import { sketch, thumbnail } from "../../run/thumbnail.js";
+import { TITLES } from "../../run/titles.js";
+import { loadProtocol } from "../../run/views.js";
+
+/** A later moment would keep the page busy for too long, in virtual milliseconds. */
+const TIME_MS_MAX = 60_000;
+
+/** A run, and the way to the moment that its picture shows. @typedef {{ scenario: Scenario, go: (director: Director) => void }} Subject */
+
+/** The markup of each link's picture; "" if it has none. @type {Map<string, Promise<string>>} */
+const known = new Map();
+
+const inSight = new IntersectionObserver((entries) => {
+  for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
+    inSight.unobserve(target);
+    void fill(/** @type {HTMLElement} */ (target));
+  }
+});
+
+const observe = (/** @type {Element | undefined} */ element) => element && inSight.observe(element);
+
+/** @param {string} link */
+export const momentThumbnail = (link) =>
+  keyed(
+    link,
+    html`<div class="playlist-thumbnail" aria-hidden="true" data-link=${link} ${ref(observe)}></div>`,
+  );
+
+/** Shows the picture, or else the name of the link's page. @param {HTMLElement} element */
+async function fill(element) {
+  const link = element.dataset.link ?? "";
+  const route = parseRoute(link);
+  // A damaged link says what is wrong when the user opens it.
+  const markup = known.get(link) ?? markupOf(route).catch(() => "");
+  known.set(link, markup);
+  const name = Object.hasOwn(TITLES, route.page) ? TITLES[route.page] : capital(route.page || "start page");
+  render((await markup) ? thumbnail(markup) : html`<span>${name}</span>`, element);
+}
+
+/** @param {Route} route */
+async function markupOf(route) {
+  const subject = await subjectOf(route);
+  const protocol = subject?.scenario.protocol ?? "";
+  // A user's code runs only on request.
+  if (!subject || protocol === "custom" || !Object.hasOwn(TITLES, protocol)) return "";
+  await loadProtocol(protocol);
+  return sketch(subject.scenario, subject.go, route.view ?? undefined);
+}
+
+/** A comparison shows its second run. @param {Route} route @returns {Promise<Subject | null>} */
+async function subjectOf(route) {
+  const isRun = Object.hasOwn(TITLES, route.page);
+  if (!isRun && !["embed", "compare"].includes(route.page)) return null;
+  const packed = route.run ?? new URLSearchParams(route.query).get("right");
+  if (packed !== null) {
+    const { scenario, now_ms } = await unpackRun(packed);
+    return subjectAt(scenario, Number(route.at ?? now_ms));
+  }
+  const protocol = isRun ? route.page : (route.protocol ?? "");
+  if (!Object.hasOwn(TITLES, protocol)) return null;
+  const mutant = route.counterexample ?? route.mutant;
+  if (mutant === null) return lessonSubject(protocol, route);
+  const stored = /^[a-z_]+$/.test(mutant) ? await readStored(protocol, mutant) : null;
+  return stored && subjectAt(stored, stored.until_ms ?? 0);
+}
+
+/** @param {Scenario} scenario @param {number} ms @returns {Subject | null} */
+const subjectAt = (scenario, ms) =>
+  ms <= TIME_MS_MAX ? { scenario, go: ({ player }) => player.seek(ms) } : null;
+
+/** A link without a step or a time shows the scenario's key step. @param {string} protocol @param {Route} route @returns {Promise<Subject | null>} */
+async function lessonSubject(protocol, route) {
+  const lesson = (await lessonsOf(protocol)).find(({ name }) => name === (route.lesson ?? name));
+  if (!lesson || !(Number(route.at) <= TIME_MS_MAX)) return null;
+  const rule = ruleIndex(lesson, route.rule ?? (route.page === "compare" ? "1" : null));
+  const go = (/** @type {Director} */ director) => {
+    director.begin(lesson, rule);
+    const key = rule < 0 ? lesson.guide?.thumbnail : undefined;
+    if (director.isGuided) director.goTo((key ?? director.steps.length) - 1);
+    goToPlace(director, { step: route.step, at: route.at });
+  };
+  return { scenario: scenarioOf(lesson, rule), go };
+}
