@@ -14,6 +14,7 @@ const BENCHES = [
   "check",
   "exercises",
   "experiments",
+  "frames",
   "released",
 ];
 

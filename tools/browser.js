@@ -1,0 +1,21 @@
+// Opens the finished page in Chromium ($CHROMIUM), for scripts that measure it or take pictures of it.
+import { chromium } from "@playwright/test";
+import { serveFolder } from "./serve.js";
+
+/**
+ * Serves `dist`, runs the work, and then ends the browser and the server.
+ * @param {(browser: import("@playwright/test").Browser, address: string) => Promise<void>} work
+ */
+export async function withBrowser(work) {
+  const server = new AbortController();
+  const address = await serveFolder("dist", { signal: server.signal });
+  try {
+    const browser = await chromium.launch({
+      executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
+      args: ["--no-sandbox", "--disable-gpu"],
+    });
+    await work(browser, address).finally(() => browser.close());
+  } finally {
+    server.abort();
+  }
+}
