@@ -1,19 +1,47 @@
 // What the pictures of the lock manager must show.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sceneOf } from "../../www/protocols/locks/scene.js";
+import { graphOf } from "../../www/protocols/locks/wait-graph.js";
+import { centreOf } from "../../www/run/picture/geometry.js";
+import { momentOf } from "../../www/run/picture/moment.js";
 import { SIZES, guided, lessonsOf, painted } from "./lessons.js";
 
 const SHOWN = [
   [
     "sleeper",
     "Write rejected",
-    ["Rejected: token 1 < token 2", "Value 20 · token 2", "Paused", "Lease expired"],
+    [
+      "Writes 11 with old token 1",
+      "Rejected: too old",
+      "Value 20 · accepts token 2 or newer",
+      "Lease expired",
+    ],
   ],
+  ["sleeper", "Token 1", ["Lease of client 0 · 400 ms left"]],
+  ["sleeper", "Client 0 resumes", ["Writes 11 with old token 1", "Waits for lock a"]],
   ["sleeper-unfenced", "Overwritten", ["Value 11 · old token 1"]],
   ["deadlock", "A cycle", ["Deadlock", "held by", "waits for"]],
   ["deadlock", "The victim", ["Cycle broken", "Victim", "refused"]],
   ["queue", "Same queue", ["Crashed", "Queue: clients 1, 3, 5, 2, 7, 0, 6"]],
 ];
+
+test("the edges of a crowded wait-for graph do not cross", async () => {
+  const isLeft = (a, b, c) => (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);
+  const separates = ([a, b], [c, d]) => isLeft(a, b, c) !== isLeft(a, b, d);
+  for (const scenario of ["transfers", "readers-and-writers"]) {
+    const director = await guided(lessonsOf("locks").find(({ name }) => name === scenario));
+    director.goTo(1);
+    const { parts } = painted(director, SIZES.laptop, "waits");
+    const { edges } = graphOf(sceneOf(momentOf(director.player)));
+    const ends = ({ client, lock }) =>
+      [`client ${client}`, `lock ${lock}`].map((name) => centreOf(parts.get(name)));
+    assert.ok(edges.length >= 5);
+    for (const one of edges)
+      for (const other of edges.filter(({ client, lock }) => client !== one.client && lock !== one.lock))
+        assert.ok(!separates(ends(one), ends(other)) || !separates(ends(other), ends(one)), scenario);
+  }
+});
 
 for (const [scenario, step, wanted] of SHOWN)
   test(`${scenario}, “${step}”: the picture says what happens`, async () => {

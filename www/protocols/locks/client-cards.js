@@ -12,7 +12,7 @@ import { centreOf } from "../../run/picture/geometry.js";
  * @property {(body: Box) => void} [drawBody]
  */
 
-const GAP = 10;
+const GAP = 12;
 /** Among more cards than this, the cards do not shrink to fit. */
 const SHRINK_UP_TO = 12;
 
@@ -50,7 +50,15 @@ export function drawClientCard(drawing, { moment, blamed }, { client, part, role
   const name = `client ${client}`;
   const first = drawing.parts.get(name);
   const box = first ? place : drawing.ease(name, place);
-  drawClient(drawing, moment, client, box, { role, colour: blamed.has(client) ? "bad" : colour }, drawBody);
+  const scale = place.width >= 260 ? 1.55 : place.width >= 160 && place.height >= 66 && !drawBody ? 1.3 : 1;
+  drawClient(
+    drawing,
+    moment,
+    client,
+    box,
+    { role, colour: blamed.has(client) ? "bad" : colour, scale },
+    drawBody,
+  );
   if (first) drawing.part(name, first);
   if (part) drawing.part(part, box);
   return box;

@@ -80,3 +80,42 @@ export function writesOf(scene, lock) {
     isLate: fact.token < (all[k - 1]?.fact.token ?? 0),
   }));
 }
+
+/** The times that a client spends in the queue of a lock. @param {Scene} scene @param {string} lock @param {number} id */
+export function waitsOf({ points }, lock, id) {
+  /** @type {{ from: number, to: number }[]} */
+  const waits = [];
+  for (const { kind, name, fact, at } of points) {
+    const about = /** @type {import("./events.js").Facts["queued"]} */ (fact);
+    if (kind !== "fact" || about.lock !== lock || about.client !== id) continue;
+    const last = waits.at(-1);
+    if (name === "queued" && last?.to !== Infinity) waits.push({ from: at, to: Infinity });
+    if (["granted", "wait_ended"].includes(name) && last?.to === Infinity) last.to = at;
+  }
+  return waits;
+}
+
+/** The times at which a client heard that its lease was renewed. @param {Scene} scene @param {number} id */
+export const renewalsOf = ({ points }, id) =>
+  points
+    .filter(({ client, kind, fact }) => client === id && kind === "heard" && Object(fact).renewed)
+    .map(({ at }) => at);
+
+/** The writes that clients have sent to a storage. Each lasts until the storage sees it, or its client gives up. @param {Scene} scene @param {string} lock @param {number} since */
+export function sentWritesOf(scene, lock, since) {
+  const points = scene.points.filter(({ at }) => at >= since);
+  return points.flatMap(({ kind, client, fact, at }, k) => {
+    const { write } = /** @type {OneOf<import("../../pkg/types.js").LockOp>} */ (
+      (kind === "asked" && fact) || {}
+    );
+    if (write?.[0] !== lock) return [];
+    const end = points.find(
+      (later, place) =>
+        place > k &&
+        (later.kind === "fact"
+          ? ["written", "write_refused"].includes(later.name) && Object(later.fact).client === client
+          : later.client === client && ["asked", "heard"].includes(later.kind)),
+    );
+    return [{ client, token: write[1], value: write[2], from: at, to: end?.at ?? Infinity }];
+  });
+}

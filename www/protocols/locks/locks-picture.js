@@ -1,11 +1,12 @@
 // The picture "Locks": each lock is a box with its holders. Its storage stands on one side, and its queue on the other.
 
 import { Database, Lock, LockOpen } from "lucide";
+import { counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { boundsOf, boxAround, centreOf, clamp, grown, rowsOf } from "../../run/picture/geometry.js";
+import { boxAround, centreOf, clamp, grown, rowsOf } from "../../run/picture/geometry.js";
 import { drawClientCards } from "./client-cards.js";
 import { leaseOf } from "./events.js";
-import { factsOf, lockNames, sceneOf } from "./scene.js";
+import { factsOf, leaseLeft, lockNames, sceneOf } from "./scene.js";
 import { drawService, serviceSize } from "./service.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -14,11 +15,12 @@ import { drawService, serviceSize } from "./service.js";
 
 /** @param {number[][]} pairs @returns {Size[]} */
 const sizesOf = (...pairs) => pairs.map(([width, height]) => ({ width, height }));
-const HOLDER_SIZES = sizesOf([200, 122], [150, 106], [124, 48], [92, 46], [72, 46], [72, 28]);
-const WAITER_SIZES = sizesOf([136, 60], [112, 50], [84, 46], [70, 46], [70, 28]);
+const HOLDER_SIZES = sizesOf([280, 190], [200, 122], [150, 106], [124, 48], [92, 46], [72, 46], [72, 28]);
+const WAITER_SIZES = sizesOf([176, 76], [136, 60], [112, 50], [84, 46], [70, 46], [70, 28]);
 const IDLE_SIZES = sizesOf([140, 46], [104, 46], [72, 28]);
-const ROW = { min: 54, tall: 110, max: 250 };
+const ROW = { min: 54, tall: 110, max: 320 };
 const HEAD = 38;
+const QUEUE_HEIGHT = 216;
 /** The room for an arrow between two boxes. */
 const LINK = 40;
 /** How long the storage shows a rejected write, in virtual milliseconds. */
@@ -41,7 +43,8 @@ export const locksPicture = {
       : { ...area, y: bottom - foot - 56, height: 46 };
     const gap = area.height > 420 ? 44 : 12;
     drawLocks(drawing, scene, { ...area, height: idle.y - area.y - gap });
-    const rest = scene.clients.filter((id) => !drawing.parts.has(`client ${id}`));
+    const queued = new Set(scene.table.locks.flatMap(({ queue }) => queue.map(({ client }) => client)));
+    const rest = scene.clients.filter((id) => !drawing.parts.has(`client ${id}`) && !queued.has(id));
     const cards = rest.map((client) => ({ client, role: idleRole(scene, client) }));
     drawClientCards(drawing, scene, cards, idle, { sizes: IDLE_SIZES });
   },
@@ -50,12 +53,19 @@ export const locksPicture = {
 /** What a client does that is neither a holder nor in a queue. @param {Scene} scene @param {number} id */
 function idleRole({ points, table }, id) {
   const last = points.findLast(({ client, kind }) => client === id && (kind === "asked" || kind === "heard"));
-  if (last?.kind === "asked") return ["Awaits a response", "Has asked"];
+  if (last?.kind === "asked") return [...wishOf(last), "Has asked"];
   if (table.sessions.some(({ client, expired }) => client === id && expired))
     return ["Session expired", "Expired"];
   return table.locks.some(({ holders }) => holders.some(({ client }) => client === id))
     ? "Holder"
     : "Holds no lock";
+}
+
+/** @param {import("./events.js").LockPoint} request */
+function wishOf({ fact }) {
+  const { acquire, release, write } = /** @type {OneOf<import("../../pkg/types.js").LockOp>} */ (fact ?? {});
+  if (acquire) return [`Asks for lock ${acquire[0]}`];
+  return release ? [`Releases lock ${release[0]}`, "Releases"] : write ? [`Writes ${write[2]}`] : [];
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {Box} area */
@@ -97,9 +107,9 @@ function columnsOfRow(drawing, row, hasStorage) {
   }
   const box = boxAround(centreOf(row), { width: row.width, height: Math.min(row.height, ROW.max) });
   const storage =
-    hasStorage && !drawing.isNarrow ? { ...box, width: clamp(box.width * 0.16, 116, 200) } : null;
-  const x = storage ? box.x + storage.width + LINK : box.x + (box.width > 1000 ? box.width * 0.12 : 0);
-  const width = Math.max(box.height < ROW.tall ? 190 : 176, box.width * 0.26);
+    hasStorage && !drawing.isNarrow ? { ...box, width: clamp(box.width * 0.18, 116, 220) } : null;
+  const x = storage ? box.x + storage.width + LINK : box.x;
+  const width = Math.max(box.height < ROW.tall ? 190 : 176, box.width * 0.28);
   const start = x + width + (drawing.isNarrow ? LINK / 2 : LINK);
   return {
     storage,
@@ -110,7 +120,7 @@ function columnsOfRow(drawing, row, hasStorage) {
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} row */
 function drawRow(drawing, scene, lock, row) {
-  const boxes = columnsOfRow(drawing, row, scene.table.resources.length > 0);
+  const boxes = columnsOfRow(drawing, row, scene.table.resources.length > 0 || drawing.width >= 760);
   const believers = believersOf(drawing, scene, lock);
   drawLock(drawing, scene, lock, boxes.lock);
   if (boxes.storage) {
@@ -124,7 +134,7 @@ function drawRow(drawing, scene, lock, row) {
   }
   let { rest } = boxes;
   if (believers.length > 0) {
-    const width = Math.min(rest.width / (lock.waiting > 0 ? 2 : 1), 200);
+    const width = Math.min(rest.width / (lock.waiting > 0 ? 2 : 1), rest.width > 560 ? 280 : 200);
     drawClientCards(drawing, scene, believers, { ...rest, width }, { sizes: HOLDER_SIZES });
     rest = { ...rest, x: rest.x + width + 12, width: rest.width - width - 12 };
   }
@@ -136,12 +146,9 @@ function drawRow(drawing, scene, lock, row) {
 function drawLock(drawing, scene, { name, holders }, box) {
   const isTall = box.height >= ROW.tall;
   const isFree = holders.length === 0;
-  drawing.rect(drawing.take(drawing.part(`lock ${name}`, box)), {
-    fill: "grid",
-    stroke: isFree ? "mark" : "ink",
-    width: 2,
-    radius: 14,
-  });
+  // The box lies below the lines, so that a message can reach a holder.
+  const frame = { fill: "grid", stroke: isFree ? "mark" : "ink", width: 2, radius: 14 };
+  drawing.on("bands", () => drawing.rect(drawing.take(drawing.part(`lock ${name}`, box)), frame));
   const mode = isFree ? "free" : holders[0].mode;
   const y = isTall ? box.y + HEAD / 2 + 2 : centreOf(box).y - 9;
   const style = { size: isTall && box.width > 240 ? 20 : 15, bold: true };
@@ -176,26 +183,25 @@ function leaseIn({ node, beliefs, moment: { now, options, scenario } }, client) 
 
 /** The lease as the leader counts it. @param {Scene} scene @param {number} client */
 function serviceLease(scene, client) {
-  const { truth = null, ttl = 1 } = leaseIn(scene, client) ?? {};
-  if (truth === null)
-    return { share: 0, texts: [scene.node?.view.dials ? "Lease starts" : "No leader counts"] };
-  const left = `${Math.round(truth)} ms`;
-  return { share: Math.min(1, truth / ttl), texts: [`Lease: ${left} left`, `Lease: ${left}`] };
+  const lease = leaseLeft(scene, client);
+  if (!lease) return { share: 0, texts: ["Lease: no leader"] };
+  const left = `${Math.round(lease.left)} ms`;
+  return { share: Math.min(1, lease.left / lease.whole), texts: [`Lease: ${left} left`, `Lease: ${left}`] };
 }
 
 /** Draws a token, and what is left of its lease. @param {Drawing} drawing @param {number} token @param {Box} body @param {{ share: number, texts: string[] }} lease */
 function drawGrant(drawing, token, body, { share, texts }) {
-  const colour = colourOf(token);
-  const height = Math.min(34, body.height - 28);
+  const [colour, isLarge] = [colourOf(token), body.width > 220];
+  const height = Math.min(isLarge ? 60 : 34, body.height - 28);
   drawing.cell({ ...body, height }, `Token ${token}`, { colour, size: height * 0.58 });
-  const bar = { ...body, y: body.y + body.height - 5, height: 4 };
+  const bar = { ...body, y: body.y + body.height - (isLarge ? 11 : 5), height: isLarge ? 7 : 4 };
   drawing.rect(bar, { fill: "grid", radius: 2 });
   drawing.on("live", () => {
     drawing.rect({ ...bar, width: bar.width * share }, { fill: colour, radius: 2 });
     drawing.text(
       texts,
-      { x: centreOf(body).x, y: bar.y - 11 },
-      { size: 13, colour: "soft", align: "middle", room: body.width },
+      { x: centreOf(body).x, y: bar.y - (isLarge ? 16 : 11) },
+      { size: isLarge ? 17 : 13, colour: "soft", align: "middle", room: body.width },
     );
   });
 }
@@ -219,14 +225,14 @@ function believersOf(drawing, scene, { name, holders }) {
 const ordinal = (number) =>
   `${number}${(Math.floor(number / 10) % 10 !== 1 && ["", "st", "nd", "rd"][number % 10]) || "th"}`;
 
-/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Box | null} target the box that the queue points at */
-function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, target) {
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} space @param {Box | null} target the box that the queue points at */
+function drawQueue(drawing, scene, { name, queue, waiting, holders }, space, target) {
+  if (space.width < 70 || (waiting === 0 && !target)) return;
+  const box = boxAround(centreOf(space), {
+    width: space.width,
+    height: Math.min(space.height, QUEUE_HEIGHT),
+  });
   const { x, y } = centreOf(box);
-  if (waiting === 0) {
-    if (target)
-      drawing.text(["No client waits", ""], { x: box.x, y }, { size: 15, colour: "soft", room: box.width });
-    return;
-  }
   const showsModes = [...queue, ...holders].some(({ mode }) => mode === "shared");
   const cards = queue.map(({ client, mode }, k) => ({
     client,
@@ -236,30 +242,21 @@ function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, targe
       ? [`${ordinal(k + 1)} · ${mode}`, mode]
       : [`${ordinal(k + 1)} in the queue`, ordinal(k + 1)],
   }));
-  const title = box.height >= 84 ? 24 : 0;
-  const pad = box.height >= 66 ? 9 : 3;
+  const title = box.height >= 84 ? 26 : 0;
+  const pad = box.height >= 66 ? 10 : 3;
   const room = grown({ ...box, y: box.y + title, height: box.height - title }, -pad);
   const places = drawClientCards(drawing, scene, cards, room, { sizes: WAITER_SIZES, total: waiting });
-  if (places.length === 0)
-    return void drawing.text(
-      [`${waiting} wait`, ""],
-      { x, y },
-      { colour: "soft", align: "middle", room: box.width },
-    );
-  const bounds = grown(boundsOf(places), pad);
-  const lane = drawing.part(`queue ${name}`, {
-    ...bounds,
-    y: bounds.y - title,
-    height: bounds.height + title,
-  });
+  const lane = drawing.take(drawing.part(`queue ${name}`, box));
   drawing.on("bands", () => drawing.rect(lane, { stroke: "mark", dash: "6 4", radius: 14 }));
-  drawing.take(lane);
-  const texts = [`Queue: ${waiting} ${waiting === 1 ? "client waits" : "clients wait"}`, "Queue"];
+  const size = box.height > 200 ? 18 : 14;
+  const count = waiting === 0 ? "No client waits" : counted(waiting, "client waits", "clients wait");
+  if (places.length === 0)
+    drawing.text([count, ""], { x, y }, { size, colour: "soft", align: "middle", room: box.width - 8 });
   if (title > 0)
     drawing.text(
-      texts,
-      { x: lane.x + 12, y: lane.y + 17 },
-      { bold: true, colour: "soft", room: lane.width - 20 },
+      waiting > 0 ? [`Queue: ${count}`, "Queue"] : "Queue",
+      { x: lane.x + 14, y: lane.y + 19 },
+      { size, bold: true, colour: "soft", room: lane.width - 20 },
     );
   if (target)
     drawing.line(
@@ -271,7 +268,10 @@ function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, targe
 
 /** @param {Drawing} drawing @param {Scene} scene @param {string} name @param {Box} room */
 function drawStorage(drawing, scene, name, room) {
-  const box = boxAround(centreOf(room), { width: room.width, height: Math.min(room.height, 140) });
+  const box = boxAround(centreOf(room), {
+    width: room.width,
+    height: Math.min(room.height, room.width > 200 ? QUEUE_HEIGHT : 140),
+  });
   const { value = null, token = 0 } = scene.table.resources.find((each) => each.name === name) ?? {};
   const { now, violations } = scene.moment;
   const written = factsOf(scene, "written").findLast(({ fact }) => fact.resource === name);
@@ -286,15 +286,27 @@ function drawStorage(drawing, scene, name, room) {
     radius: 10,
   });
   const isTall = box.height >= ROW.tall;
+  const isLarge = box.height > 200;
   const lines = rowsOf(grown(box, -8, -5), isTall ? 4 : 2).map(centreOf);
   const style = { align: /** @type {const} */ ("middle"), room: box.width - 12 };
-  const title = drawing.text(`Storage ${name}`, lines[0], { ...style, size: 15, bold: true });
+  const title = drawing.text(`Storage ${name}`, lines[0], { ...style, size: isLarge ? 20 : 15, bold: true });
   if (title.x - box.x >= 30) drawing.icon(Database, { x: title.x - 13, y: lines[0].y }, 16, "soft");
   const text = value === null ? "Empty" : `Value ${value}`;
-  drawing.text(text, lines[1], { ...style, size: isTall ? 18 : 14, colour: isSpoilt ? "bad" : "ink" });
+  drawing.text(text, isTall && token === 0 ? { ...lines[1], y: centreOf(box).y + 8 } : lines[1], {
+    ...style,
+    size: isLarge ? 26 : isTall ? 18 : 14,
+    colour: isSpoilt ? "bad" : "ink",
+  });
   if (!isTall || token === 0) return;
   const harm = isSpoilt ? "Overwritten late" : rejected && `Rejects token ${rejected.fact.token}`;
-  drawing.text(harm || "Newest seen", lines[2], { ...style, size: 13, colour: harm ? "bad" : "soft" });
-  const cell = boxAround({ ...lines[3], y: lines[3].y - 4 }, { width: 92, height: 26 });
-  drawing.cell(cell, `Token ${token}`, { colour: colourOf(token), size: 15 });
+  drawing.text(harm || ["Newest token seen", "Newest seen"], lines[2], {
+    ...style,
+    size: isLarge ? 16 : 13,
+    colour: harm ? "bad" : "soft",
+  });
+  const cell = boxAround(
+    { ...lines[3], y: lines[3].y - 4 },
+    isLarge ? { width: 150, height: 42 } : { width: 92, height: 26 },
+  );
+  drawing.cell(cell, `Token ${token}`, { colour: colourOf(token), size: isLarge ? 24 : 15 });
 }

@@ -1,6 +1,6 @@
 // What all pictures of the lock manager read from a moment: the lock table, its history and what the clients believe.
 
-import { beliefsOf, lockFact, pointOf } from "./events.js";
+import { beliefsOf, leaseOf, lockFact, pointOf } from "./events.js";
 
 /** @typedef {import("./events.js").LockPoint} LockPoint */
 /** @typedef {import("./events.js").Facts} Facts */
@@ -82,7 +82,11 @@ export function sceneOf(moment) {
   const history = historyOf(moment);
   const violation = moment.violations.findLast(({ at_ms }) => moment.now - at_ms < BLAMED_MS);
   const blamed = new Set([...(violation?.text ?? "").matchAll(/client (\d+)/gi)].map(([, id]) => Number(id)));
-  const count = Math.max(moment.clients, ...[...history.beliefs.keys()].map((id) => id + 1));
+  // The script's clients count from the start, so that the picture does not move when one appears.
+  const scripted = (moment.scenario.script ?? []).flatMap((entry) =>
+    "client" in entry ? (entry.client ?? []) : [],
+  );
+  const count = Math.max(moment.clients, ...[...history.beliefs.keys(), ...scripted].map((id) => id + 1));
   const clients = [...Array(count).keys()];
   return { ...history, moment, node, table: node?.view.machine ?? NO_TABLE, blamed, clients };
 }
@@ -103,4 +107,12 @@ export function lockNames(scene, max) {
   const held = [...scene.table.locks].sort((a, b) => b.waiting - a.waiting).map(({ name }) => name);
   const earlier = factsOf(scene, "granted").map(({ fact }) => fact.lock);
   return [...new Set([...held, ...earlier.reverse()])].slice(0, max).sort();
+}
+
+/** What is left of a lease as the leader counts it, or null without a leader. A new lease is whole until the leader's next tick. @param {Scene} scene @param {number} client */
+export function leaseLeft({ node, moment }, client) {
+  if (!node?.view.dials) return null;
+  const { truth, ttl } = leaseOf(node, client, undefined, moment.now, moment.options);
+  const whole = ttl / (1 + node.drift_ppm / 1_000_000);
+  return { left: truth ?? whole, whole };
 }

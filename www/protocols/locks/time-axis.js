@@ -1,6 +1,8 @@
 // A time axis, and the bars that stand on it. A bar's label avoids the arrows that cross the bar.
 
-import { clamp } from "../../run/picture/geometry.js";
+import { boxAround, clamp } from "../../run/picture/geometry.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { isFree } from "../../run/picture/places.js";
 
 /** @typedef {{ from: number, to: number }} Times */
 
@@ -46,12 +48,22 @@ export class TimeAxis {
   }
 
   /** Draws a vertical arrow. @param {number} ms @param {number} from @param {number} to @param {Colour} colour */
-  arrow(ms, from, to, colour) {
+  arrow(ms, from, to, colour, width = 2.5) {
     const x = this.x(ms);
     this.drawing.on("messages", () =>
-      this.drawing.line({ x, y: from }, { x, y: to }, { stroke: colour, width: 2.5, arrow: true }),
+      this.drawing.line({ x, y: from }, { x, y: to }, { stroke: colour, width, arrow: true }),
     );
-    this.lines.push(this.drawing.take({ x, y: from, width: 0, height: to - from }));
+    this.lines.push(this.drawing.take({ x, y: Math.min(from, to), width: 0, height: Math.abs(to - from) }));
+  }
+
+  /** Draws a few words at the first of some places that is free. @param {string[]} texts @param {(width: number) => Point[]} centres @param {Colour} colour */
+  tag(texts, centres, colour, size = this.drawing.width > 1000 ? 16 : 14) {
+    const { drawing } = this;
+    for (const text of texts) {
+      const width = textWidth(text, size, true);
+      const at = centres(width).find((centre) => isFree(drawing, boxAround(centre, { width, height: size })));
+      if (at) return void drawing.text(text, at, { size, bold: true, colour, align: "middle", halo: true });
+    }
   }
 
   /** Draws each label into the widest part of its bar that nothing crosses or covers. */

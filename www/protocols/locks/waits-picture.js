@@ -1,4 +1,4 @@
-// The picture "Waits": clients and locks in two rows, with the edges of the wait-for graph. A cycle is red.
+// The picture "Waits": clients and locks, with the edges of the wait-for graph. A cycle is red.
 
 import { Lock, LockOpen } from "lucide";
 import { drawCuts } from "../../run/picture/cuts.js";
@@ -12,14 +12,14 @@ import {
   grown,
   pointOn,
   pointsAlong,
-  transposed,
 } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { findPlace, isFree } from "../../run/picture/places.js";
 import { drawClientCard } from "./client-cards.js";
-import { lockNames, sceneOf } from "./scene.js";
+import { sceneOf } from "./scene.js";
 import { drawServiceOnTop } from "./service.js";
 import { graphOf } from "./wait-graph.js";
+import { seatsOf } from "./wait-seats.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./wait-graph.js").Edge} Edge */
@@ -30,6 +30,7 @@ const WORDS = { holds: "held by", waits: "waits for", refused: "refused" };
 /** Two edges between the same boxes bend this far apart. */
 const BEND = 34;
 const FOOT = 22;
+const LABELS_MAX = 10;
 
 /** @type {Picture<import("./events.js").LocksNode["view"]>} */
 export const waitsPicture = {
@@ -39,64 +40,22 @@ export const waitsPicture = {
     const graph = graphOf(scene);
     const below = drawServiceOnTop(drawing, scene);
     const area = { ...below, y: below.y + 4, height: below.height - FOOT - 12 };
-    const max = 2 * Math.floor(drawing.isNarrow ? area.height / 62 : area.width / 116);
-    const { names, hidden } = verticesOf(scene, graph, max);
-    seatsOf(area, names.length, drawing.isNarrow).forEach((seat, k) =>
-      drawVertex(drawing, scene, graph, names[k], seat),
-    );
+    const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow);
+    for (const [name, seat] of seats) drawVertex(drawing, scene, graph, name, seat);
     const drawn = graph.edges.flatMap((edge) => {
-      const curve = curveOf(drawing, graph, edge, centreOf(area));
+      const curve = curveOf(drawing, graph, edge);
       return curve ? [{ edge, curve }] : [];
     });
     for (const { edge, curve } of drawn) drawEdge(drawing, edge, curve, graph.cycle.length > 0);
     drawLegend(drawing, hidden);
-    drawVerdict(drawing, scene, graph, area, names.length);
-    for (const { edge, curve } of drawn) drawEdgeLabel(drawing, edge, curve, graph.cycle.length > 0);
+    drawVerdict(drawing, scene, graph, area, seats.size);
+    // In a crowded graph, the legend names the edges outside a cycle.
+    for (const { edge, curve } of drawn)
+      if (edge.inCycle || drawn.length <= LABELS_MAX)
+        drawEdgeLabel(drawing, edge, curve, graph.cycle.length > 0);
     drawCuts(drawing, moment);
   },
 };
-
-/** The names of the parts in circular order. Locks stand evenly between clients. @param {Scene} scene @param {Graph} graph @param {number} max */
-function verticesOf(scene, { edges, cycle }, max) {
-  const inCycle = edges.filter((edge) => edge.inCycle).map(({ lock }) => lock);
-  const locks = [...new Set([...inCycle, ...lockNames(scene, max / 2)])].slice(0, max / 2).sort();
-  const involved = edges.filter(({ lock }) => locks.includes(lock)).map(({ client }) => client);
-  const all = [...new Set([...cycle, ...involved, ...scene.clients])];
-  const clients = all.slice(0, max - locks.length).sort((a, b) => a - b);
-  const names = [
-    ...locks.map((name, k) => ({ name: `lock ${name}`, at: k / locks.length })),
-    ...clients.map((id, k) => ({ name: `client ${id}`, at: (k + 0.01) / clients.length })),
-  ].sort((a, b) => a.at - b.at);
-  return { names: names.map(({ name }) => name), hidden: all.length - clients.length };
-}
-
-/** Returns boxes in two rows, or in two columns, clockwise. @param {Box} area @param {number} count @param {boolean} vertical */
-function seatsOf(area, count, vertical) {
-  const [first, second] = [Math.floor(count / 2), Math.ceil(count / 2)];
-  const isRoomy = !vertical && area.width / second >= 230;
-  const card = vertical
-    ? { width: 104, height: 46 }
-    : isRoomy
-      ? { width: 150, height: 62 }
-      : { width: 88, height: 48 };
-  const turn = (/** @type {Box} */ box) => (vertical ? transposed(box) : box);
-  const [room, size] = [turn(area), turn({ x: 0, y: 0, ...card })];
-  const length = Math.min(room.width - size.width, Math.max(1, second - 1) * room.height * 1.7);
-  const { x, y } = centreOf(room);
-  const seat = (/** @type {number} */ k, /** @type {number} */ of, /** @type {number} */ side) =>
-    turn(
-      boxAround(
-        {
-          x: x - side * (of > 1 ? k / (of - 1) - 0.5 : 0) * length,
-          y: y + (side * (room.height - size.height)) / 2,
-        },
-        size,
-      ),
-    );
-  return Array.from({ length: count }, (_, k) =>
-    k < first ? seat(k, first, -1) : seat(k - first, second, 1),
-  );
-}
 
 /** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {string} name @param {Box} seat */
 function drawVertex(drawing, scene, { edges, cycle, victim }, name, seat) {
@@ -126,8 +85,8 @@ function drawVertex(drawing, scene, { edges, cycle, victim }, name, seat) {
   drawing.text(mode ?? "free", { x, y: y + 11 }, { ...style, size: 13 });
 }
 
-/** @param {Drawing} drawing @param {Graph} graph @param {Edge} edge @param {Point} middle @returns {Curve | null} */
-function curveOf(drawing, { edges }, { client, lock, kind }, middle) {
+/** @param {Drawing} drawing @param {Graph} graph @param {Edge} edge @returns {Curve | null} */
+function curveOf(drawing, { edges }, { client, lock, kind }) {
   const ends = [drawing.parts.get(`client ${client}`), drawing.parts.get(`lock ${lock}`)];
   const [from, to] = kind === "holds" ? ends.reverse() : ends;
   if (!from || !to) return null;
@@ -138,13 +97,7 @@ function curveOf(drawing, { edges }, { client, lock, kind }, middle) {
   );
   const bend = hasTwin ? BEND / (distance(a, b) || 1) : 0;
   const half = between(a, b, 0.5);
-  const others = [...drawing.parts.values()].filter((box) => box !== from && box !== to);
-  const isBlocked = pointsAlong([a, half, b], 24).some((point) => others.some((box) => contains(box, point)));
-  // An edge along a row bends towards the other row.
-  const inside =
-    a.y === b.y ? { x: half.x, y: middle.y + (middle.y - a.y) * 0.4 } : { x: middle.x, y: half.y };
-  const base = isBlocked ? inside : half;
-  const control = { x: base.x + (b.y - a.y) * bend, y: base.y + (a.x - b.x) * bend };
+  const control = { x: half.x + (b.y - a.y) * bend, y: half.y + (a.x - b.x) * bend };
   return [exitOf(grown(from, 2), a, control), control, exitOf(grown(to, 5), b, control)];
 }
 

@@ -2,16 +2,17 @@
 
 import { duration } from "../../lib/format.js";
 import { centreOf } from "../../run/picture/geometry.js";
+import { drawCollected } from "./collected.js";
 import { logColumn } from "./phases-ordering.js";
-import { drawCertificate, drawClaims, drawLog } from "./pieces.js";
-import { isLie, viewChangesAt } from "./round.js";
+import { drawClaims, drawLog } from "./pieces.js";
+import { isLie, preparedAt, reportOf } from "./round.js";
 
 /** @typedef {import("./sheet.js").Sheet} Sheet */
 
 /** @param {Sheet} sheet @returns {import("./sheet.js").Column[]} */
 function columnsOf({ drawing: { width }, round }) {
   const [claims, meter] =
-    width >= 1000 ? [132, 112] : width >= 760 ? [100, 92] : width >= 520 ? [72, 60] : [52, 46];
+    width >= 1000 ? [144, 236] : width >= 760 ? [92, 168] : width >= 580 ? [68, 124] : [52, 46];
   const last = round.moment.mark.focus?.timeouts
     ? { phase: "timeout", before: 0, after: 76, share: 0 }
     : logColumn(round);
@@ -22,9 +23,9 @@ function columnsOf({ drawing: { width }, round }) {
   const isNeeded = last.phase === "timeout" || round.moment.mark.focus?.phase === last.phase;
   const columns = [
     { phase: "prepared", titles: ["Has prepared", "Prepared", "Has"], before: 0, after: claims, share: 0 },
-    { phase: "view change", before: 0, after: meter, share: 1 },
+    { phase: "view change", titles: ["View change", "Change"], before: 0, after: meter, share: 1 },
     ...(hasAcks ? [acks] : []),
-    { phase: "new view", before: 0, after: claims, share: 0.8 },
+    { phase: "new view", before: 0, after: claims, share: 0.9 },
   ];
   return hasRoom ? [...columns, last] : isNeeded ? [...columns.slice(1), last] : columns;
 }
@@ -33,48 +34,53 @@ function columnsOf({ drawing: { width }, round }) {
 export function drawChange(sheet) {
   const { drawing, round } = sheet;
   const { views, view } = round;
-  const leads = (/** @type {number} */ id) => views[id].replica === view % views[id].replicas;
+  const ids = [...sheet.rows.keys()];
+  const primaries = ids.filter((id) => views[id].replica === view % views[id].replicas);
   sheet.drawColumns(columnsOf(sheet));
-  sheet.drawArrows(({ phase, to }) => phase === "view change" && !leads(to));
-  for (const id of sheet.rows.keys()) {
+  for (const id of primaries) {
+    drawCollected(sheet, id, primaries.length === 1);
+    drawOwnReport(sheet, id);
+  }
+  for (const id of ids) {
     drawReport(sheet, id);
     drawStart(sheet, id);
-    const [meter, log, timeout] = ["view change", "executed", "timeout"].map((phase) =>
-      sheet.place(phase, "after", id),
-    );
-    if (meter && leads(id))
-      drawCertificate(drawing, viewChangesAt(round, id), drawing.part(`view changes ${id}`, meter));
+    const [log, timeout] = ["executed", "timeout"].map((phase) => sheet.place(phase, "after", id));
     if (log) drawLog(drawing, round, id, log);
     if (timeout)
       drawing.text(duration(views[id].patience_ms), centreOf(timeout), {
+        size: 16,
         bold: true,
         align: "middle",
         room: timeout.width,
       });
   }
+  sheet.drawArrows(({ phase, to }) => phase === "view change" && !primaries.includes(to));
 }
 
-/** What a replica's view change carries. @param {Sheet} sheet @param {number} id */
+/** What a replica's view change carries. Before it sends one, its certificates have a dashed frame. @param {Sheet} sheet @param {number} id */
 function drawReport(sheet, id) {
   const { drawing, round } = sheet;
-  const box = sheet.place("prepared", "after", id, 32);
-  const own = round.said.find(
-    ({ phase, from, by }) => phase === "view change" && from === id && by === round.views[id].replica,
-  );
-  if (box && own)
-    drawClaims(
-      drawing,
-      round,
-      own.claims,
-      drawing.part(`report ${id}`, box),
-      isLie(round, own) ? "bad" : "mark",
-    );
+  const box = sheet.place("prepared", "after", id, 38);
+  const [own, prepared] = [reportOf(round, id), preparedAt(round, id)];
+  if (!box || (!own && prepared.length === 0)) return;
+  drawing.part(`report ${id}`, box);
+  if (!own) return drawClaims(drawing, round, prepared, box, { isUnsent: true });
+  const isWrong = isLie(round, own);
+  const hidden = isWrong && prepared.at(-1);
+  const none = hidden ? [`hides ${round.record.named(hidden.digest).letter}`, "lies"] : undefined;
+  drawClaims(drawing, round, own.claims, box, { isWrong, none });
+}
+
+/** The primary's own view change counts too, although it travels in no message. @param {Sheet} sheet @param {number} id */
+function drawOwnReport(sheet, id) {
+  const own = reportOf(sheet.round, id);
+  if (own) sheet.drawArrow({ ...own, to: id, fate: "arrived", flight: undefined }, "strong", 2);
 }
 
 /** What the new view begins with, at its primary and at each replica that has received it. @param {Sheet} sheet @param {number} id */
 function drawStart(sheet, id) {
   const { drawing, round } = sheet;
-  const box = sheet.place("new view", "after", id, 32);
+  const box = sheet.place("new view", "after", id, 38);
   const own = round.said.find(
     ({ phase, from, to, fate }) =>
       phase === "new view" && (from === id || (to === id && ["arrived", "refused"].includes(fate))),
@@ -85,5 +91,9 @@ function drawStart(sheet, id) {
     drawing.cell(box, ["refused", "no"], { colour: "ink", look: "open", size: 14 });
   else if (own.to === id && (round.record.entered[id] ?? 0) < round.view && round.views[id].view > round.view)
     drawing.cell(box, ["too late", "late"], { look: "dashed", size: 14 });
-  else drawClaims(drawing, round, own.claims, box, isLie(round, own) ? "bad" : "mark");
+  else
+    drawClaims(drawing, round, own.claims, box, {
+      isWrong: isLie(round, own),
+      none: ["starts empty", "empty"],
+    });
 }

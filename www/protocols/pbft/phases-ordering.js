@@ -25,20 +25,20 @@ function columnsOf({ drawing: { width }, round }) {
     { phase: "prepare", before: sender, after: meter, share: 1 },
     { phase: "commit", before: 0, after: meter, share: 1 },
   ];
-  if (width < 520) return votes;
-  return [
-    { phase: "request", before: LETTER, after: 0, share: 0.65 },
-    ...votes,
-    { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 56 : 0, share: width >= 760 ? 0.7 : 1 },
-    ...(isWide ? [logColumn(round)] : []),
-  ];
+  const request = { phase: "request", before: LETTER, after: 0, share: 0.65 };
+  const reply = { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 62 : 44, share: 0.7 };
+  if (width >= 580) return [request, ...votes, reply, ...(isWide ? [logColumn(round)] : [])];
+  // A narrow picture has room for three phases. It follows the request through them.
+  const { phase } = round.moment.mark.focus ?? {};
+  if (phase === "request" || round.seq === 0) return [request, ...votes.slice(0, 2)];
+  const hasReplies = phase ? phase === "reply" : round.said.some((each) => each.phase === "reply");
+  return hasReplies ? [...votes.slice(1), reply] : votes;
 }
 
 /** @param {Sheet} sheet */
 export function drawOrdering(sheet) {
   const { drawing, round } = sheet;
   sheet.drawColumns(columnsOf(sheet));
-  sheet.drawArrows();
   for (const id of sheet.rows.keys()) {
     if (id < 0) {
       drawRequestAndResult(sheet, id);
@@ -50,7 +50,9 @@ export function drawOrdering(sheet) {
     drawReply(sheet, id);
     const log = sheet.place("executed", "after", id);
     if (log) drawLog(drawing, round, id, log);
+    else drawExecuted(sheet, id);
   }
+  sheet.drawArrows();
 }
 
 /** @param {Sheet} sheet @param {number} end */
@@ -95,6 +97,8 @@ function drawProposal(sheet, id) {
       drawLetter(drawing, request, centreOf(box), look, Math.min(LETTER, box.height)),
     );
   if (slot) return void draw(record.named(slot.digest), "solid");
+  if (views[id].role === "primary" && round.moment.nodes[id].conduct.includes("silent"))
+    drawSilence(sheet, id);
   const waiting = round.seq === 0 && views[id].role !== "primary" && views[id].waiting[0];
   const request = refused
     ? record.named(refused.digest)
@@ -145,4 +149,23 @@ function drawReply(sheet, id) {
   const { op, colour } = round.record.withId(own.request);
   const style = { colour: isLie(round, own) ? "bad" : colour, look: /** @type {const} */ ("open"), size: 13 };
   drawing.part(`reply ${id}`, drawing.cell(box, resultWords(op, own.words), style));
+}
+
+/** Without a column for the logs, a word says that a replica has executed the shown number. @param {Sheet} sheet @param {number} id */
+function drawExecuted(sheet, id) {
+  const { drawing, round } = sheet;
+  const box = sheet.place("reply", "after", id);
+  const slot = slotAt(round, id);
+  if (!box || !slot?.executed || drawing.parts.has(`reply ${id}`)) return;
+  const style = { size: 13, bold: true, colour: round.record.named(slot.digest).colour, room: box.width };
+  drawing.text(["executed", "done"], centreOf(box), { ...style, align: "middle" });
+}
+
+/** Marks the place where a silent primary should send its pre-prepare. @param {Sheet} sheet @param {number} id */
+function drawSilence(sheet, id) {
+  const [[left], [, right]] = [sheet.ends("pre-prepare"), sheet.ends("prepare")];
+  const y = sheet.yOf(id);
+  sheet.drawing.cross({ x: left + 8, y });
+  const style = { size: 14, bold: true, colour: "bad", halo: true, room: right - left - 20 };
+  sheet.drawing.text(["sends no pre-prepare", "silent"], { x: left + 20, y }, style);
 }

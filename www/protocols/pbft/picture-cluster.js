@@ -84,11 +84,13 @@ function voteLines(drawing, round, id) {
 function changeLines(drawing, round, id) {
   const own = round.said.find(({ phase, from }) => phase === "view change" && from === id);
   if (!own) return [];
-  const stroke = isLie(round, own) ? "bad" : "mark";
   return [
     [
       ["has prepared", "prepared"],
-      (box) => drawClaims(drawing, round, own.claims, drawing.part(`report ${id}`, box), stroke),
+      (box) =>
+        drawClaims(drawing, round, own.claims, drawing.part(`report ${id}`, box), {
+          isWrong: isLie(round, own),
+        }),
     ],
     [
       ["view changes", "changes"],
@@ -121,7 +123,7 @@ function checkpointLines(drawing, { views, moment }, id) {
     votes
       ? [
           [`checkpoint at ${last.seq}`, `state ${last.seq}`],
-          (box) => drawCertificate(drawing, votes, drawing.part(`checkpoint ${id}`, box)),
+          (box) => drawCertificate(drawing, votes, drawing.part(`checkpoint ${id}`, box), "Stable: "),
         ]
       : [["checkpoint", "state"], words("none")],
     [["log holds", "log"], words(kept)],

@@ -32,7 +32,7 @@ export const phases = {
     drawing.text(
       title,
       { x: area.x + 2, y: area.y + HEADING / 2 },
-      { size: width > 200 ? 16 : 13, bold: true, room: width + 6 },
+      { size: width > 200 ? 16 : 13, bold: true, room: width - 2 },
     );
     const left = width + GUTTER;
     const columns = { x: area.x + left, y: area.y, width: area.width - left, height: height + HEADING };
@@ -45,8 +45,10 @@ export const phases = {
 
 /** @param {import("./round.js").Round} round */
 function titlesOf({ isChange, seq, view }) {
-  if (isChange) return [`Change to view ${view}`, `To view ${view}`];
-  return seq > 0 ? [`Number ${seq} in view ${view}`, `Number ${seq}`, `No. ${seq}`] : [`View ${view}`];
+  if (isChange) return [`Change to view ${view}`, `To view ${view}`, `View ${view}`];
+  return seq > 0
+    ? [`Number ${seq} in view ${view}`, `No. ${seq}, view ${view}`, `Number ${seq}`, `No. ${seq}`]
+    : [`View ${view}`];
 }
 
 /** The clients of the shown requests come first. @param {import("./round.js").Round} round */
@@ -72,9 +74,9 @@ function drawRows(drawing, round, area, width) {
   clients.forEach((id, k) => {
     const box = {
       x: area.x,
-      y: area.y + k * pitch + 1,
+      y: area.y + k * pitch + 4,
       width: Math.min(width, 116),
-      height: Math.min(30, pitch - 4),
+      height: Math.min(30, pitch - 5),
     };
     rows.set(-1 - id, box);
     drawClient(drawing, moment, id, box);

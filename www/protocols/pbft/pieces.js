@@ -1,9 +1,11 @@
 // The pieces that both pictures are made of: cards, letters, certificates, logs and the legend.
 
 import { drawCard } from "../../run/picture/cards.js";
-import { centreOf, columnsOf, grown } from "../../run/picture/geometry.js";
+import { centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { certificatesAt, isLie, requestOf } from "./round.js";
+import { FLAG } from "../../run/stage/frame.js";
+import { EMPTY } from "./record.js";
+import { certificatesAt, isLie, preparedAt, reportOf, requestOf } from "./round.js";
 
 /** @typedef {import("./round.js").Round} Round */
 /** @typedef {import("./record.js").Request} Request */
@@ -14,6 +16,8 @@ export const LEGEND = 24;
 const NAMED_MAX = 3;
 /** A larger certificate has one bar, and not one for each vote. */
 const VOTERS_MAX = 5;
+const BLANK = { letter: "", colour: "soft", op: "" };
+const NOTHING = ["nothing", "none"];
 
 /** @param {NodeSummary} node */
 function faultOf({ id, conduct, glance }) {
@@ -41,15 +45,20 @@ export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid"
   return drawing.cell(box, letter, { colour, look, size: letter.length > 1 ? 13 : size * 0.64 });
 }
 
-/** Draws a certificate as a box that fills up: "A, 2 of 3". @param {Drawing} drawing @param {import("./round.js").Certificate} certificate @param {Box} box */
-export function drawCertificate(drawing, { request, voters, needed, isFull, isWrong, isGrey, oldView }, box) {
+/** Draws a certificate as a box that fills up: "A: 2 of 3". @param {Drawing} drawing @param {import("./round.js").Certificate} certificate @param {Box} box @param {string} [done] precedes the count when it is full */
+export function drawCertificate(
+  drawing,
+  { request, voters, needed, isFull, isWrong, isGrey, oldView },
+  box,
+  done = "",
+) {
   const colour = isWrong ? "bad" : isGrey ? "soft" : (request?.colour ?? "ink");
   drawing.rect(drawing.take(box), { fill: isFull ? colour : "panel", stroke: colour });
   const isTall = box.height >= 40 && box.width >= 88 && voters.length > 0 && needed <= NAMED_MAX;
   const count = `${voters.length} of ${needed}`;
   const texts = request
     ? [`${request.letter}: ${count}`, `${request.letter} ${voters.length}/${needed}`, count]
-    : [count];
+    : [`${isFull ? done : ""}${count}`, count];
   const { x, y } = centreOf(box);
   const style = { align: /** @type {const} */ ("middle"), room: box.width - 4 };
   const lift = isFull ? 0 : 2;
@@ -71,25 +80,43 @@ export function drawCertificate(drawing, { request, voters, needed, isFull, isWr
   );
 }
 
-/** Draws the requests that a view change or a new view carries. @param {Drawing} drawing @param {Round} round @param {import("./messages.js").Claim[]} claims @param {Box} box @param {Request["colour"]} stroke */
-export function drawClaims(drawing, { record }, claims, box, stroke) {
-  drawing.rect(drawing.take(box), { fill: "panel", stroke });
+/**
+ * Draws the requests that a view change or a new view carries: "B as number 1".
+ * @param {Drawing} drawing
+ * @param {Round} round
+ * @param {import("./messages.js").Claim[]} claims
+ * @param {Box} box
+ * @param {{ isWrong?: boolean, isUnsent?: boolean, none?: string[] }} [how] `none`: the words for no request
+ */
+export function drawClaims(drawing, { record }, claims, box, { isWrong, isUnsent, none = NOTHING } = {}) {
+  const requests = claims.map(({ digest }) => record.named(digest));
+  const stroke = isWrong ? "bad" : requests.length === 1 ? requests[0].colour : "mark";
+  const isBold = claims.length > 0 || isWrong;
+  drawing.rect(drawing.take(box), {
+    fill: "panel",
+    stroke,
+    width: isBold ? 2 : 1,
+    dash: isUnsent ? "5 3" : undefined,
+  });
   const { x, y } = centreOf(box);
-  const style = { size: 13, colour: stroke === "bad" ? "bad" : "soft", room: box.width - 4 };
-  if (claims.length === 0)
-    return void drawing.text(["no request", "none"], { x, y }, { ...style, align: "middle" });
-  const size = Math.min(LETTER, box.height - 4);
-  const shown = claims.slice(-Math.max(1, Math.min(3, Math.floor((box.width - 6) / (size + 2)))));
-  const [first, last] = [claims[0].seq, claims[claims.length - 1].seq];
+  const size = box.width >= 140 && box.height >= 28 ? 15 : 13;
+  const style = { size, colour: isWrong ? "bad" : isBold ? "ink" : "soft", room: box.width - 4 };
+  const [first, last] = [claims[0]?.seq, claims.at(-1)?.seq];
+  if (requests.every((request) => request === EMPTY)) {
+    const texts = claims.length === 0 ? none : first === last ? [`number ${first} empty`, "empty"] : "empty";
+    return void drawing.text(texts, { x, y }, { ...style, align: "middle" });
+  }
+  const side = Math.min(size > 13 ? LETTER + 6 : LETTER, box.height - 6);
+  const shown = requests.slice(-clamp(Math.floor((box.width - 6) / (side + 2)), 1, 3));
+  shown.forEach((request, k) =>
+    drawLetter(drawing, request, { x: box.x + 4 + side / 2 + k * (side + 2), y }, "solid", side),
+  );
   const numbers =
     first === last
       ? [`as number ${first}`, `number ${first}`, `no. ${first}`]
       : [`numbers ${first}–${last}`, `no. ${first}–${last}`];
-  const left = box.x + 4 + shown.length * (size + 2) + 2;
-  shown.forEach(({ digest }, k) =>
-    drawLetter(drawing, record.named(digest), { x: box.x + 4 + size / 2 + k * (size + 2), y }, "solid", size),
-  );
-  drawing.text([...numbers, ""], { x: left, y }, { ...style, room: box.x + box.width - left - 2 });
+  const left = box.x + 7 + shown.length * (side + 2);
+  drawing.text([...numbers, ""], { x: left, y }, { ...style, room: box.x + box.width - left - 3 });
 }
 
 /** The highest number that a replica has executed. @param {Round} round */
@@ -98,7 +125,8 @@ export const lastExecuted = ({ views }) => Math.max(0, ...views.map(({ executed 
 /** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Round} round @param {number} id @param {Box} box */
 export function drawLog(drawing, round, id, box) {
   const { record, views } = round;
-  const size = Math.min(LETTER + 4, box.height);
+  const fitting = Math.floor((box.width + 3) / Math.max(1, lastExecuted(round))) - 3;
+  const size = Math.min(box.height, clamp(fitting, LETTER, LETTER + 4));
   const { y } = centreOf(box);
   const { executed, low, faulty } = views[id];
   const first = Math.max(1, lastExecuted(round) - Math.floor((box.width + 3) / (size + 3)) + 1);
@@ -165,9 +193,15 @@ export function drawLegend(drawing, round, line, hasArrows) {
     add("a lie", ({ x }) =>
       drawing.line({ x: x - 10, y }, { x: x + 12, y }, { stroke: "bad", width: 2, dash: "5 3" }),
     );
+  if (hasArrows && said.some(({ flight }) => flight && flight.flags & FLAG.held))
+    add("held back", (centre) => drawing.circle(centre, 4.5, { fill: "panel", stroke: "soft" }));
+  if (
+    hasArrows &&
+    round.isChange &&
+    views.some((_, id) => !reportOf(round, id) && preparedAt(round, id).length > 0)
+  )
+    add("not reported", (centre) => drawLetter(drawing, BLANK, centre, "dashed", 18));
   if (views.some(({ low }) => low > 0))
-    add("in a stable checkpoint", (centre) =>
-      drawLetter(drawing, { letter: "", colour: "soft", op: "" }, centre, "open", 18),
-    );
+    add("in a stable checkpoint", (centre) => drawLetter(drawing, BLANK, centre, "open", 18));
   drawing.take(line);
 }

@@ -44,8 +44,8 @@ export class RunRecord {
     this.committed = [];
     /** The view that each node entered last. @type {number[]} */
     this.entered = [];
-    /** The nodes that have prepared a request. @type {Set<number>} */
-    this.preparers = new Set();
+    /** What each node has prepared, oldest first. @type {{ view: number, seq: number, digest: string }[][]} */
+    this.prepared = [];
     /** The number that the first violation is about. */
     this.violated = 0;
     /** The number in the newest fact. */
@@ -85,7 +85,7 @@ export class RunRecord {
     if (name === "committed") (this.committed[node] ??= [])[seq] ??= digest;
     if (name === "state_fetched") this.committed[node] = (this.committed[from] ?? []).slice(0, seq + 1);
     if (name !== "prepared") return;
-    this.preparers.add(node);
+    (this.prepared[node] ??= []).push({ view, seq, digest });
     // A primary prepares the request that it ordered, whatever it sends to others.
     const id = this.ordered.get(place);
     if (id && !this.digests.has(digest)) this.digests.set(digest, { id });

@@ -105,7 +105,7 @@ export function isLie(round, said) {
 
 /** @param {Round} round @param {import("./messages.js").Line} said */
 const hides = ({ record }, { phase, from }) =>
-  phase === "new view" || (phase === "view change" && record.preparers.has(from));
+  phase === "new view" || (phase === "view change" && from in record.prepared);
 
 /** The slot of the shown number at a node, if it has a request. @param {Round} round @param {number} id */
 export const slotAt = ({ views, seq }, id) => views[id]?.log.find((slot) => slot.seq === seq && slot.digest);
@@ -149,3 +149,13 @@ export function viewChangesAt({ views, view, said }, id) {
   const voters = (own === view && collected ? collected : [...heard]).slice(0, quorum);
   return { request: null, voters, needed: quorum, isFull: voters.length === quorum };
 }
+
+/** The certificates that a node has from before the shown view, whether or not it has reported them. @param {Round} round @param {number} id */
+export function preparedAt({ record, views, view }, id) {
+  const own = (record.prepared[id] ?? []).filter((each) => each.view < view && each.seq > views[id].low);
+  return [...new Map(own.map((each) => [each.seq, each])).values()].sort((a, b) => a.seq - b.seq);
+}
+
+/** The view change that a node has sent for the shown view. @param {Round} round @param {number} id */
+export const reportOf = ({ said, views }, id) =>
+  said.find(({ phase, from, by }) => phase === "view change" && from === id && by === views[id].replica);

@@ -1,8 +1,11 @@
 // The grid of the picture of phases: one row for each participant, one column for each phase, and the arrows in it.
 
 import { capital } from "../../lib/format.js";
-import { between, boxAround, clamp } from "../../run/picture/geometry.js";
+import { between, boxAround, clamp, grown, pointsAlong, straight } from "../../run/picture/geometry.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { isFree } from "../../run/picture/places.js";
 import { FLAG } from "../../run/stage/frame.js";
+import { LETTER, drawLetter } from "./pieces.js";
 import { isLie, requestOf } from "./round.js";
 
 /** @typedef {import("./messages.js").Said} Said */
@@ -20,9 +23,30 @@ import { isLie, requestOf } from "./round.js";
 
 export const HEADING = 26;
 const PAD = 4;
+const ARROWS_MIN = 16;
 /** A lie ends this far below its row, so that a true message on the same link does not hide it. */
 const LIE_SHIFT = 7;
+const OPACITY = { strong: 0.95, pale: 0.4, minor: 0.16 };
 const TARGET = { width: 24, height: 24 };
+
+/** @param {number[]} values */
+const sum = (values) => values.reduce((a, b) => a + b, 0);
+
+/** Divides a width among columns. A column that is too narrow for its heading borrows from the others. @param {Column[]} columns @param {number} total @param {number} size of the headings */
+function widthsOf(columns, total, size) {
+  const fixed = columns.map(({ before, after }) => before + after + 2 * PAD);
+  const unit = (total - sum(fixed)) / sum(columns.map(({ share }) => share));
+  const widths = columns.map(({ share }, k) => fixed[k] + unit * share);
+  const spare = columns.map(({ phase, titles = [capital(phase)], share }, k) =>
+    share > 0
+      ? widths[k] -
+        Math.max(fixed[k] + ARROWS_MIN, textWidth(titles[titles.length - 1], size, true) + 2 * PAD)
+      : 0,
+  );
+  const [lent, lacking] = [1, -1].map((sign) => sum(spare.map((each) => Math.max(0, sign * each))));
+  if (lacking === 0 || lacking > lent) return widths;
+  return widths.map((width, k) => width - spare[k] * (spare[k] > 0 ? lacking / lent : 1));
+}
 
 export class Sheet {
   /** @param {Drawing} drawing @param {Round} round @param {Map<number, Box>} rows the cards; clients have negative numbers @param {Box} area */
@@ -40,18 +64,17 @@ export class Sheet {
   /** Draws the columns with their headings, and a line for each row. @param {Column[]} columns */
   drawColumns(columns) {
     const { drawing, area } = this;
-    const free = columns.reduce((rest, { before, after }) => rest - before - after - 2 * PAD, area.width);
-    const unit = free / columns.reduce((sum, { share }) => sum + share, 0);
+    const size = drawing.width >= 1000 ? 16 : 13;
+    const widths = widthsOf(columns, area.width, size);
     let { x } = area;
     columns.forEach((column, k) => {
-      const { phase, titles = [capital(phase)], before, after, share } = column;
-      const box = { ...area, x, width: before + after + 2 * PAD + unit * share };
+      const { phase, titles = [capital(phase)] } = column;
+      const box = { ...area, x, width: widths[k] };
       this.columns.set(phase, { ...column, ...drawing.part(phase, box) });
       const isNamed = this.round.moment.mark.focus?.phase === phase;
       const style = { fill: isNamed ? "mark" : "grid", opacity: isNamed ? 0.22 : 0.45, radius: 8 };
       if (isNamed || k % 2 === 1) drawing.on("bands", () => drawing.rect(box, style));
       const at = { x: x + box.width / 2, y: area.y + HEADING / 2 };
-      const size = drawing.width >= 1000 ? 16 : 13;
       drawing.text([...titles, ""], at, {
         size,
         bold: true,
@@ -113,16 +136,20 @@ export class Sheet {
     for (const said of arrows.values()) {
       if (!this.columns.has(said.phase) || !this.rows.has(said.from) || !this.rows.has(said.to)) continue;
       const isOffTopic = this.round.moment.isStep && named && named !== said.phase;
-      const isPale = isMinor(said) || (isOffTopic && (said.flight || !isLie(this.round, said)));
-      this.drawArrow(said, isPale ? 0.4 : 0.95, isPale || isCrowded ? 1.2 : 2);
+      const isPale = isOffTopic && (said.flight || !isLie(this.round, said));
+      if (isMinor(said)) this.drawArrow(said, "minor", 1);
+      else if (said.claims.length > 0 && !(isPale && said.flight))
+        this.drawArrow(said, "strong", isCrowded ? 1.5 : 2.5);
+      else this.drawArrow(said, isPale ? "pale" : "strong", isPale || isCrowded ? 1.2 : 2);
     }
     this.drawOtherFlights();
   }
 
-  /** @param {Said} said @param {number} opacity @param {number} width */
-  drawArrow(said, opacity, width) {
+  /** @param {Said} said @param {keyof typeof OPACITY} weight @param {number} width */
+  drawArrow(said, weight, width) {
     const { drawing, round } = this;
     const { flight, fate } = said;
+    const opacity = OPACITY[weight];
     const lies = isLie(round, said);
     const [left, right] = this.ends(said.phase);
     const [from, to] = [
@@ -134,25 +161,47 @@ export class Sheet {
     const style = { stroke, width, opacity, dash: lies ? "5 3" : undefined };
     const line = (/** @type {Point} */ end, more = {}) =>
       drawing.on("lines", () => drawing.line(from, end, { ...style, ...more }));
-    if (fate === "arrived") return line(to, { arrow: true });
+    if (weight === "strong" && round.moment.isStep)
+      drawing.linePoints.push(...pointsAlong(straight(from, to)));
+    if (fate === "arrived" && weight === "strong" && said.claims.length > 0)
+      this.drawCargo(said, between(from, to, 0.5));
+    if (fate === "arrived") return line(to, { arrow: weight !== "minor" });
+    if (!flight && weight === "minor") return;
     if (!flight) {
       const end = between(from, to, fate === "lost" ? this.lossOn(from, to) : 0.86);
       line(end, fate === "lost" ? { opacity: 0.35 } : {});
       return void drawing.on("messages", () => drawing.cross(end, 4.5));
     }
     const reach = flight.flags & FLAG.lost ? this.lossOn(from, to) : 1;
-    const at = between(from, to, (0.2 + 0.7 * this.shareOf(flight)) * reach);
-    line(between(from, to, reach), { opacity: 0.18 });
+    // A letter starts further out than a dot, where the arrows of a broadcast are apart.
+    const start = said.claims.length > 0 ? 0.45 : 0.2;
+    const at = between(from, to, (start + (0.9 - start) * this.shareOf(flight)) * reach);
+    line(between(from, to, reach), { opacity: Math.min(opacity, 0.18) });
     line(at);
     drawing.on("messages", () =>
       drawing.circle(at, 4.5, { fill: flight.flags & FLAG.held ? "panel" : stroke, stroke, opacity }),
     );
+    if (weight === "strong" && (said.phase === "pre-prepare" || said.claims.length > 0))
+      this.drawCargo(said, at);
     const letter = requestOf(round, said)?.letter ?? "";
     const name = (/** @type {number} */ end) => (end < 0 ? `client ${-1 - end}` : `node ${end}`);
     this.offer(
       flight.id,
       at,
       `${capital(said.phase)} ${letter}`.trim() + `, from ${name(said.from)} to ${name(said.to)}`,
+    );
+  }
+
+  /** Draws the letters that a message carries on its arrow, if there is room. @param {Said} said @param {Point} at */
+  drawCargo({ claims, digest }, at) {
+    const { drawing, round } = this;
+    const digests = claims.length > 0 ? claims.slice(-2).map((claim) => claim.digest) : [digest];
+    const box = boxAround(at, { width: digests.length * LETTER, height: LETTER });
+    if (!isFree(drawing, grown(box, -3))) return;
+    drawing.on("notes", () =>
+      digests.forEach((each, k) =>
+        drawLetter(drawing, round.record.named(each), { x: box.x + (k + 0.5) * LETTER, y: at.y }),
+      ),
     );
   }
 

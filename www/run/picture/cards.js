@@ -129,10 +129,17 @@ export function drawTimer(drawing, { now }, { status, timerSet, timerDue }, bar)
  * @param {Moment} moment
  * @param {number} id
  * @param {Box} box
- * @param {{ role?: string | string[], colour?: Colour }} [look] `role` needs a card of at least HEAD_TALL
+ * @param {{ role?: string | string[], colour?: Colour, scale?: number }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head
  * @param {(body: Box) => void} [drawBody] called if the card has room below its name and role
  */
-export function drawClient(drawing, { pausedClients }, id, box, { role = "", colour } = {}, drawBody) {
+export function drawClient(
+  drawing,
+  { pausedClients },
+  id,
+  box,
+  { role = "", colour, scale = 1 } = {},
+  drawBody,
+) {
   const isPaused = pausedClients.has(id);
   const stroke = isPaused ? "warn" : (colour ?? "mark");
   const style = {
@@ -147,19 +154,24 @@ export function drawClient(drawing, { pausedClients }, id, box, { role = "", col
   });
   const words = isPaused ? "Paused" : role;
   const hasRole = words.length > 0 && box.height >= HEAD_TALL;
-  const head = { ...box, height: drawBody ? Math.min(box.height, hasRole ? HEAD_TALL : HEAD) : box.height };
+  const head = {
+    ...box,
+    height: drawBody ? Math.min(box.height, scale * (hasRole ? HEAD_TALL : HEAD)) : box.height,
+  };
   const { x, y: middle } = centreOf(head);
-  const y = middle - (hasRole ? 8 : 0);
-  const shift = box.width >= textWidth(`Client ${id}`, 14, true) + 32 ? 9 : 0;
-  const how = { bold: true, align: /** @type {const} */ ("middle"), room: box.width - 6 };
+  const y = middle - (hasRole ? 8 * scale : 0);
+  const size = 14 * scale;
+  const shift = box.width >= textWidth(`Client ${id}`, size, true) + 32 ? 9 * scale : 0;
+  const how = { size, bold: true, align: /** @type {const} */ ("middle"), room: box.width - 6 };
   if (box.height < 18) return;
   const name = drawing.text([`Client ${id}`, `C${id}`, ""], { x: x + shift, y }, how);
-  if (shift > 0) drawing.icon(isPaused ? Pause : User, { x: name.x - 11, y }, 14, isPaused ? "warn" : "soft");
+  if (shift > 0)
+    drawing.icon(isPaused ? Pause : User, { x: name.x - 11 * scale, y }, size, isPaused ? "warn" : "soft");
   if (hasRole)
     drawing.text(
       words,
-      { x, y: y + 17 },
-      { ...how, size: 13, bold: false, colour: isPaused ? "warn" : "soft" },
+      { x, y: y + 17 * scale },
+      { ...how, size: 12 * scale, bold: false, colour: isPaused ? "warn" : "soft" },
     );
   if (box.height - head.height >= 18)
     drawBody?.(grown({ ...box, y: box.y + head.height, height: box.height - head.height }, -PAD, -4));
