@@ -1,7 +1,7 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { failOnErrors, openLesson, openRun, seek } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson, openRun, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -132,7 +132,8 @@ test("ballots that are shared break the promise of one value, and the page says 
   await expect(verdict).toContainText("One ballot has two values");
   await expect(verdict).toContainText("more violations");
   await verdict.getByRole("button", { name: "Show it" }).click();
-  await expect(page.locator("#headline")).toHaveText("One ballot has two values");
+  // The violation is a step of this scenario.
+  await expect(page.locator("#headline.broken")).toHaveText("Node 2 promises again, and node 1 proposes B");
 });
 
 test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({ page }) => {
@@ -151,7 +152,7 @@ test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({
 
 test("quorums that can miss each other are refused, and why is said", async ({ page }) => {
   await open(page, "flexible");
-  await page.getByRole("button", { name: "Options" }).click();
+  await chooseMore(page, "Options");
   await page.locator("#option-phase1_quorum").fill("2");
   await page.locator("#option-phase1_quorum").blur();
   await page.getByRole("button", { name: "Run with these" }).click();

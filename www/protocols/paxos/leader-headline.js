@@ -89,12 +89,12 @@ function leading(state, leader) {
   const elected = election && electedWords(election);
   const open = viewOf(state, id).slots.filter((slot) => !slot.chosen);
   if (open.length > 0) {
-    const [{ slot, voters, value }] = open;
+    const [{ slot, voters }] = open;
     const slots = stretch(["slot", "slots"], slot, open[open.length - 1].slot);
     return {
       node: id,
       headline: elected ?? `Node ${id} gathers votes for ${slots}`,
-      watch: `Slot ${slot} has ${voters.length} of the ${glance.needed} votes it needs for ${value}. Phase 1 was done once for all slots, so each command needs only phase 2.`,
+      watch: `It has received ${voters.length} of the ${glance.needed} votes that slot ${slot} needs. Phase 1 was done once for all slots, so each command needs only phase 2.`,
       step: elected ? "elected" : "votes",
     };
   }

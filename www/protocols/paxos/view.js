@@ -68,7 +68,6 @@ function look(node, detail) {
   const label = said(pausedWords(node), doing(node, detail?.view)).join(", ");
   return nodeLook(node, {
     label,
-    figure: "",
     spoken: `${label || node.role}, ${ballot}${single ? "" : `, executed up to slot ${executed}`}`,
   });
 }
