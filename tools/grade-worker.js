@@ -22,10 +22,11 @@ const beat = () => {
   beatAt = performance.now();
   own.send?.({ beat: true });
 };
-setProgram(new Program({ onBeat: beat }));
+const program = new Program({ onBeat: beat });
+setProgram(program);
 const run = (/** @type {Scenario} */ scenario) => {
   beat();
-  return runScenario(scenario);
+  return program.withLine(runScenario(scenario));
 };
 
 own.on("message", async (/** @type {import("./grade.js").Task} */ { id, language, code, name }) => {

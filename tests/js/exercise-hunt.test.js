@@ -9,7 +9,7 @@ import { hunt } from "../../www/features/exercises/hunt.js";
 import { shrinkFailure } from "../../www/features/exercises/shrink.js";
 import { parseExercise } from "../../www/features/exercises/validate.js";
 import * as simulator from "../../www/wasm/nodes.js";
-import { exerciseOf, program } from "./exercise-run.js";
+import { exerciseOf, program, run } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
 import { sampleOf } from "./sample.js";
 
@@ -66,9 +66,10 @@ test("a run that fails a check is made small, and still shows the mistake", asyn
   const { exercise, code } = await codeOf("paxos", ["last ? last.value : proposal.value", "proposal.value"]);
   const check = exercise.checks.find(({ name }) => name === "Stress test");
   assert.ok(check);
-  const verdict = runCheck(simulator.run, exercise, check, "javascript", code);
-  const small = shrinkFailure(simulator.run, exercise, check, verdict, () => true);
+  const verdict = runCheck(run, exercise, check, "javascript", code);
+  const small = shrinkFailure(run, exercise, check, verdict, () => true);
   assert.ok(small.failure && small.scenario && verdict.scenario);
+  assert.match(small.failure.text, /^Broken rule: A proposer takes .* The harm: Client \d received/);
   assert.ok(small.scenario.script.length < verdict.scenario.script.length);
   assert.ok(small.scenario.script.length <= 4, JSON.stringify(small.scenario.script));
 });

@@ -6,7 +6,7 @@ import { runCheck } from "../../www/features/exercises/checks.js";
 import { readExercise } from "../../www/features/exercises/format.js";
 import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
 import { loadPython } from "../../www/protocols/custom/python.js";
-import { initSync, run, setProgram } from "../../www/wasm/nodes.js";
+import { initSync, run as runScenario, setProgram } from "../../www/wasm/nodes.js";
 
 /** @typedef {import("../../www/features/exercises/format.js").Exercise} Exercise */
 /** @typedef {import("../../www/features/exercises/format.js").Language} Language */
@@ -31,11 +31,14 @@ initSync({ module: readFileSync("www/pkg/custom_bg.wasm") });
 export const program = new Program();
 setProgram(program);
 
+/** Runs a scenario as the checks do. @param {Scenario} scenario */
+export const run = (scenario) => program.withLine(runScenario(scenario));
+
 /** Runs a scenario as the stage does, with the lines that ran. @param {Scenario} scenario */
 export function runTraced(scenario) {
   setProgram(new Program({ traced: true }));
   try {
-    return run(scenario);
+    return runScenario(scenario);
   } finally {
     setProgram(program);
   }
@@ -52,6 +55,4 @@ export const exerciseOf = (id) =>
 
 /** Runs all checks. @param {Exercise} exercise @param {Language} language @param {string} code */
 export const checkAll = (exercise, language, code) =>
-  exercise.checks.map((check) =>
-    runCheck((scenario) => program.withLine(run(scenario)), exercise, check, language, code),
-  );
+  exercise.checks.map((check) => runCheck(run, exercise, check, language, code));

@@ -1,5 +1,5 @@
-// Solutions with one mistake that a learner may well make: what is changed in the reference solution, and which checks have to
-// see it. All other checks must pass. Each check is seen to fail by one of them at least.
+// Solutions with one mistake that a learner may well make: what is changed in the reference solution, and which scripted checks
+// have to see it. All other scripted checks must pass. Each check is seen to fail by one of them at least.
 
 /** @typedef {{ change: [from: string, to: string], fails: string[] }} Wrong */
 
@@ -11,7 +11,7 @@ export const WRONG = {
         'if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });\n  promised = ballot;\n  remember();',
         "promised = ballot;\n  remember();",
       ],
-      fails: ["Promise", "Promise after a crash"],
+      fails: ["Promise", "Promise after a crash", "Stress test"],
     },
     {
       change: ["accepted = { ballot, value };", ""],
@@ -39,9 +39,9 @@ export const WRONG = {
     },
     {
       change: ["save({ promised, accepted })", "save({ promised: 0, accepted })"],
-      fails: ["Promise after a crash", "Ballot after a crash"],
+      fails: ["Promise after a crash", "Ballot after a crash", "Stress test"],
     },
-    { change: ["highest = promised;", ""], fails: ["Ballot after a crash"] },
+    { change: ["highest = promised;", ""], fails: ["Ballot after a crash", "Stress test"] },
     {
       change: ["save({ promised, accepted })", "save({ promised, accepted: null })"],
       fails: ["Value after a crash", "Stress test"],
@@ -57,16 +57,16 @@ export const WRONG = {
   raft: [
     {
       change: [" && (voted_for === null || voted_for === sender)", ""],
-      fails: ["One vote per term", "Vote after a crash"],
+      fails: ["One vote per term", "Vote after a crash", "Stress test"],
     },
-    { change: ["&& has_all &&", "&&"], fails: ["No vote for an old log"] },
+    { change: ["&& has_all &&", "&&"], fails: ["No vote for an old log", "Stress test"] },
     {
       change: ["prev_index > entries.length || term_at(prev_index) !== prev_term", "false"],
       fails: ["No gaps", "Conflicting entries", "Log repair", "Stress test"],
     },
     {
       change: ["let index = prev_index;", "let index = prev_index;\n  entries.length = index;"],
-      fails: ["Late duplicates"],
+      fails: ["Late duplicates", "Follower's commit index", "Stress test"],
     },
     {
       change: ["match_index[sender] = Math.max(match_index[sender], message.match);", ""],
@@ -86,22 +86,31 @@ export const WRONG = {
     },
     {
       change: ["save({ term, voted_for, entries })", "save({ term, voted_for, entries: [] })"],
-      fails: ["Log repair", "Log after a crash"],
+      fails: ["Log repair", "Log after a crash", "Stress test"],
     },
     { change: ["voted_for === null", "!voted_for"], fails: ["One vote per term"] },
     { change: ["message.term === term && has_all", "has_all"], fails: ["One vote per term"] },
-    { change: [" && message.last_index >= entries.length", ""], fails: ["No vote for an old log"] },
+    {
+      change: [" && message.last_index >= entries.length", ""],
+      fails: ["No vote for an old log", "Stress test"],
+    },
     {
       change: ["message.last_term > own || (message.last_term === own &&", "(message.last_term >= own &&"],
       fails: ["No vote for an old log"],
     },
     { change: [" || term_at(prev_index) !== prev_term", ""], fails: ["No gaps"] },
-    { change: ["entries.length = index - 1", "entries[index - 1] = entry"], fails: ["Conflicting entries"] },
+    {
+      change: ["entries.length = index - 1", "entries[index - 1] = entry"],
+      fails: ["Conflicting entries", "Stress test"],
+    },
     {
       change: ["Math.min(message.commit, index)", "Math.min(message.commit, entries.length)"],
       fails: ["Follower's commit index"],
     },
-    { change: ["remember();\n  commit =", "commit ="], fails: ["Log after a crash"] },
+    {
+      change: ["remember();\n  commit =", "commit ="],
+      fails: ["Log repair", "Log after a crash", "Stress test"],
+    },
     { change: ["holders.length >= majority", "holders.length >= 2"], fails: ["Commit rule", "Stress test"] },
   ],
   clocks: [
@@ -116,6 +125,7 @@ export const WRONG = {
         "Two writes at one node",
         "Resolving a conflict",
         "Writes after a crash",
+        "Stress test",
       ],
     },
     {
@@ -127,7 +137,7 @@ export const WRONG = {
     },
     {
       change: ["Math.max(context[name] ?? 0, ...counts) + 1", "(context[name] ?? 0) + 1"],
-      fails: ["Two writes at one node", "Writes after a crash"],
+      fails: ["Two writes at one node", "Writes after a crash", "Stress test"],
     },
     {
       change: [
@@ -147,14 +157,21 @@ export const WRONG = {
       change: ["[...new Set(values.flat())].sort()", "values.flat().sort()"],
       fails: ["Resolving a conflict"],
     },
-    { change: ["save(store);", ""], fails: ["Writes after a crash"] },
+    { change: ["save(store);", ""], fails: ["Writes after a crash", "Stress test"] },
     { change: ["Math.max(merged[node] ?? 0, b[node])", "b[node]"], fails: ["Resolving a conflict"] },
   ],
   text: [
-    { change: ["right[start.length][0] / 2", "1"], fails: ["Typing", "The right letter"] },
+    { change: ["right[start.length][0] / 2", "1"], fails: ["Typing", "The right letter", "Stress test"] },
     {
       change: ["letters.sort((a, b) => compare(a.position, b.position));", ""],
-      fails: ["Typing", "Same on all nodes", "The right letter", "Duplicate messages", "Stress test"],
+      fails: [
+        "Typing",
+        "Same on all nodes",
+        "The right letter",
+        "Duplicate messages",
+        "No interleaving",
+        "Stress test",
+      ],
     },
     {
       change: ['letter : "", deleted: true', 'letter : "", deleted: false'],
@@ -184,7 +201,7 @@ export const WRONG = {
         "const start = left ?? [];",
         "const low = left ? left[0][0] : 0;\n  const high = right ? right[0][0] : low + 2;\n  return [[(low + high) / 2, me, count]];\n  const start = left ?? [];",
       ],
-      fails: ["No interleaving"],
+      fails: ["No interleaving", "Stress test"],
     },
     {
       change: ["known.deleted = known.deleted || one.deleted", "known.deleted = one.deleted"],
@@ -197,10 +214,17 @@ export const WRONG = {
       fails: ["One order", "A silent primary", "Prepared requests", "Forged proof", "Stress test"],
     },
     { change: ["return verify(from, body, signature);", "return true;"], fails: ["Forged votes"] },
-    { change: [" || from !== primary(view)", ""], fails: ["Only the primary"] },
+    { change: [" || from !== primary(view)", ""], fails: ["Forged votes", "Only the primary"] },
     {
       change: ["quorum = 2 * faulty + 1", "quorum = 2 * faulty"],
-      fails: ["A lying primary", "Prepared requests"],
+      fails: [
+        "One order",
+        "A lying primary",
+        "A silent primary",
+        "Prepared requests",
+        "Forged proof",
+        "Stress test",
+      ],
     },
     {
       change: ["ask_for_view(view + 1);", ""],
@@ -209,7 +233,7 @@ export const WRONG = {
     { change: ["kept[one.number] = one;", "continue;"], fails: ["Prepared requests", "Stress test"] },
     {
       change: ["commits[key], [from]: signature", "commits[key], [random()]: signature"],
-      fails: ["Repeated votes"],
+      fails: ["Repeated votes", "Stress test"],
     },
     {
       change: [" || number in proposals) return", ") return"],
@@ -217,7 +241,15 @@ export const WRONG = {
     },
     {
       change: ["Object.keys(prepares[key]).length < quorum || ", ""],
-      fails: ["A lying primary", "Prepared requests", "Stress test"],
+      fails: [
+        "One order",
+        "One request per number",
+        "A lying primary",
+        "A silent primary",
+        "Prepared requests",
+        "Forged proof",
+        "Stress test",
+      ],
     },
     { change: ["if (signers.length < quorum) continue;", ""], fails: ["Forged proof"] },
   ],
@@ -230,6 +262,7 @@ export const WRONG = {
         "First come, first served",
         "Deadlock",
         "Lease expiry",
+        "Fencing tokens",
         "Ten owners",
       ],
     },

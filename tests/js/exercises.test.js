@@ -5,8 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { readExercise, scenarioOf, textOf } from "../../www/features/exercises/format.js";
-import { run } from "../../www/wasm/nodes.js";
-import { checkAll, exerciseOf, runTraced, startPython, withHandlerTime } from "./exercise-run.js";
+import { checkAll, exerciseOf, run, runTraced, startPython, withHandlerTime } from "./exercise-run.js";
 import { WRONG, withMistake } from "./exercise-wrong.js";
 
 /** @type {{ id: string }[]} */
@@ -89,11 +88,12 @@ test("a digest does not pass as a signature", () => {
     assert.equal(runCheck(run, own, check, language, code[language]).failure, undefined);
 });
 
-/** What the first failed check says of the Paxos solution with a change. @param {string} name @param {[string, string][]} changes */
+/** What a check without its rules says of the Paxos solution with a change. @param {string} name @param {[string, string][]} changes */
 function complaint(name, ...changes) {
   const paxos = all[0];
-  const check = paxos.checks.find((each) => each.name === name);
-  assert.ok(check);
+  const named = paxos.checks.find((each) => each.name === name);
+  assert.ok(named);
+  const check = { ...named, expect: { ...named.expect, rules: undefined } };
   const code = changes.reduce(
     (code, change) => withMistake(code, { change, fails: [] }),
     textOf(paxos.source.javascript, "solution"),
@@ -240,11 +240,14 @@ for (const exercise of exercises) {
   }
   test(`${id}: each check sees a mistake, and no other check complains of it without reason`, () => {
     const seen = new Set();
+    const scripted = checks.filter(({ generate }) => !generate);
     for (const wrong of WRONG[id] ?? []) {
       const code = withMistake(textOf(source.javascript, "solution"), wrong);
-      const names = failed(checkAll(exercise, "javascript", code));
+      const names = failed(checkAll({ ...exercise, checks: scripted }, "javascript", code));
       assert.deepEqual(names, wrong.fails, `with “${wrong.change[1]}” for “${wrong.change[0]}”`);
-      for (const name of names) seen.add(name);
+      const unseen = checks.filter(({ name, generate }) => generate && !seen.has(name));
+      for (const name of [...names, ...failed(checkAll({ ...exercise, checks: unseen }, "javascript", code))])
+        seen.add(name);
     }
     assert.deepEqual(
       checks.map(({ name }) => name).filter((name) => !seen.has(name)),

@@ -37,7 +37,7 @@ test("a file with the work of several exercises is graded", () => {
     own: { python: { code: "def on_request(client, op):\n    oops" } },
   };
   const { status, text } = grade("works.json", exported(works));
-  assert.match(text, /Paxos, javascript: 10 of 10 checks pass/);
+  assert.match(text, /Paxos, javascript: 13 of 13 checks pass/);
   assert.match(text, /Your own, python: 0 of 1 checks pass\n.*line 2: NameError/);
   assert.equal(status, 1);
 });

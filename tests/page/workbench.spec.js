@@ -101,7 +101,7 @@ test("a check that is watched right after an edit shows its failure, and names t
     solution.replace("promised = ballot\n", "promised = 0\n"),
   );
   const caption = page.locator(".exercise-stage > p:not([hidden])");
-  await expect(caption.locator(".bad")).toContainText('Expected: {"type": "refuse"');
+  await expect(caption.locator(".bad")).toContainText("An acceptor never goes back on a promise.");
   await expect(caption).toContainText("Node 1 is a test node");
 });
 

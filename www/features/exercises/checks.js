@@ -4,10 +4,12 @@
 import { programsOf } from "../../protocols/custom/options.js";
 import { scenarioOf } from "./format.js";
 import { failureOf, lockFigures } from "./judge.js";
+import { findBrokenRule } from "./rules/index.js";
 
 /**
- * Runs a scenario and returns its report. `line` is the line of the code's first error.
- * @typedef {(scenario: Scenario) => RunReport & { line?: number | null }} Run
+ * Runs a scenario and returns its report. `line` is the line of the code's first error. Rules need the `states` that
+ * the nodes have been in.
+ * @typedef {(scenario: Scenario) => RunReport & { line?: number | null, states?: import("./rules/steps.js").State[] }} Run
  */
 
 /**
@@ -32,11 +34,8 @@ import { failureOf, lockFigures } from "./judge.js";
 export function runCheck(run, exercise, check, language, code, seeds = seedsOf(check)) {
   for (const seed of seeds) {
     const scenario = scenarioOf(exercise, check, language, code, seed);
-    const failure = findFailure(run, scenario, check);
-    if (!failure) continue;
-    // The code of a library follows the learner's, and is not in the editor.
-    if ((failure.line ?? 0) > code.split("\n").length) failure.line = null;
-    return { name: check.name, passed: false, failure, scenario };
+    const failure = findFailure(run, scenario, check, code);
+    if (failure) return { name: check.name, passed: false, failure, scenario };
   }
   const scenario = scenarioOf(exercise, check, language, code);
   const figures = check.expect.figures && lockFigures(run(scenario), scenario);
@@ -46,11 +45,22 @@ export function runCheck(run, exercise, check, language, code, seeds = seedsOf(c
 /** @param {Check} check */
 export const seedsOf = ({ seeds = 1 }) => Array.from({ length: seeds }, (_, place) => place + 1);
 
-/** @param {Run} run @param {CodeScenario} scenario @param {Pick<Check, "expect">} check @returns {Failure | null} */
-export function findFailure(run, scenario, check) {
+/**
+ * A broken rule comes first, because a wrong answer is only its symptom.
+ * @param {Run} run
+ * @param {CodeScenario} scenario
+ * @param {Pick<Check, "expect">} check
+ * @param {string} [code] the learner's code; with it, a broken rule gets a line
+ * @returns {Failure | null}
+ */
+export function findFailure(run, scenario, check, code) {
   try {
     const report = run(scenario);
-    const failure = failureOf(check.expect, report);
+    const failure =
+      findBrokenRule(check.expect, scenario, report.states, code) ?? failureOf(check.expect, report);
+    if (failure?.rule) return failure;
+    // The code of a library follows the learner's, and is not in the editor.
+    if (code !== undefined && failure?.line && failure.line > code.split("\n").length) failure.line = null;
     const failed = report.violations[0]?.nodes[0];
     if (!failure || failed === undefined || !programsOf(scenario).some(({ node }) => node === failed))
       return failure;

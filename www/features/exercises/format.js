@@ -1,5 +1,6 @@
 // Reads an exercise from its folder. docs/EXERCISES.md describes the format. It runs in browsers and in Node.
 
+import { generate } from "./generators/index.js";
 import { parseExercise } from "./validate.js";
 
 /** @typedef {"javascript" | "python"} Language */
@@ -10,7 +11,8 @@ import { parseExercise } from "./validate.js";
  * @property {string} name
  * @property {string} demands one sentence
  * @property {number} [seeds] how many seeds to try; 1 by default
- * @property {CheckScenario} scenario
+ * @property {string} [generate] the generator that makes a scenario for each seed
+ * @property {CheckScenario} scenario with a generator, that of the first seed
  * @property {Expect} expect
  */
 /**
@@ -29,6 +31,9 @@ import { parseExercise } from "./validate.js";
  * @typedef {object} Expect
  * @property {unknown[]} [results] the expected results of the script's requests, in order; `{"any": true}` matches any
  *   result, and `{"one_of": […]}` matches one of several
+ * @property {boolean} [extra_fields] a message among the results may have more fields than the expected one
+ * @property {string} [rules] the protocol whose rules every step of the learner's nodes must follow
+ * @property {boolean} [responds] a node also breaks those rules if it stays silent
  * @property {boolean} [linearizable]
  * @property {boolean} [answered] every request is answered
  * @property {number} [busy] the minimum number of answered requests
@@ -72,7 +77,7 @@ import { parseExercise } from "./validate.js";
  */
 
 /** Test nodes that several exercises share. Their files are outside the exercises' folders. */
-const SHARED = ["probe"];
+const SHARED = ["probe", "puppet"];
 /** @type {Record<string, string>} */
 const EXTENSIONS = { javascript: "js", python: "py" };
 
@@ -83,9 +88,8 @@ const EXTENSIONS = { javascript: "js", python: "py" };
  */
 export async function readExercise(id, read) {
   const file = parseExercise(`${id}/exercise.json`, await read(`${id}/exercise.json`));
-  const names = file.checks.flatMap((/** @type {Check} */ check) =>
-    Object.values(check.scenario.parts ?? {}),
-  );
+  const checks = file.checks.map((it) => (it.generate ? { ...it, scenario: generate(it.generate, 1) } : it));
+  const names = checks.flatMap((check) => Object.values(check.scenario.parts ?? {}));
   const languages = Object.keys(EXTENSIONS);
   /** @param {string[]} all @param {(name: string) => string} pathOf @returns {Promise<Record<string, string>>} */
   const textsOf = async (all, pathOf) =>
@@ -100,7 +104,7 @@ export async function readExercise(id, read) {
   for (const language of languages) validateMarks(`${id}/solution.${EXTENSIONS[language]}`, source[language]);
   const libraryOf = (/** @type {string | undefined} */ text) => (text ? `\n${textOf(text, "library")}` : "");
   const library = { javascript: libraryOf(used.javascript), python: libraryOf(used.python) };
-  return { ...file, id, source, library, parts };
+  return { ...file, checks, id, source, library, parts };
 }
 
 /** Refuses a misspelt or missing mark, which would put the solution into the starter. @param {string} file @param {string} source */
@@ -149,7 +153,12 @@ export function textOf(source, wanted) {
  * @returns {CodeScenario}
  */
 export function scenarioOf(exercise, check, language, code, seed = 1) {
-  const { parts = {}, model = null, script, ...rest } = check.scenario;
+  const {
+    parts = {},
+    model = null,
+    script,
+    ...rest
+  } = check.generate ? generate(check.generate, seed) : check.scenario;
   const testNodes = Object.entries(parts).map(([node, name]) => ({
     node: Number(node),
     code: exercise.parts[name],

@@ -11,6 +11,8 @@ import { capital } from "../../lib/format.js";
  * @property {string} text
  * @property {number} at_ms the time of the failure in the run
  * @property {number | null} line in the learner's code
+ * @property {string} [rule] the rule of the protocol that a node has broken
+ * @property {number} [harm_ms] when the broken rule harms a client, if the run shows that
  */
 
 /** How long the stage shows a request that gets no answer, in virtual milliseconds. */
@@ -31,7 +33,8 @@ export function failureOf(expect, report) {
   });
   for (const [place, expected] of (expect.results ?? []).entries()) {
     const operation = history[place];
-    if (matchesExpected(operation?.result, expected)) continue;
+    const result = expect.extra_fields ? withFieldsOf(expected, operation?.result) : operation?.result;
+    if (matchesExpected(result, expected)) continue;
     const actual = isAnswered(operation)
       ? `The answer to ${formatValue(operation.op)} was ${formatValue(inOrderOf(expected, operation.result))}.`
       : withoutAnswer(operation);
@@ -153,6 +156,12 @@ function matchesExpected(value, expected) {
   );
 }
 
+/** A message without the fields that the expected one lacks. @param {unknown} expected @param {unknown} value */
+function withFieldsOf(expected, value) {
+  if (!isObject(expected) || !expected.type || !isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([name]) => Object.hasOwn(expected, name)));
+}
+
 /** A value with its fields in the order of the expected one, so that the two are easy to compare. @param {unknown} expected @param {unknown} value */
 function inOrderOf(expected, value) {
   if (!isObject(expected) || !isObject(value) || Array.isArray(value)) return value;
@@ -165,7 +174,7 @@ function inOrderOf(expected, value) {
  * @param {unknown} value
  * @returns {string}
  */
-function formatValue(value) {
+export function formatValue(value) {
   if (value === undefined || value === null) return "nothing";
   if (isObject(value) && Array.isArray(value.one_of)) return value.one_of.map(formatValue).join(" or ");
   const shown = (isObject(value) && value.send) || value;

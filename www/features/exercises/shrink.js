@@ -1,9 +1,11 @@
 // Shrinks a run that fails a check: first its script (delta debugging, Zeller and Hildebrandt 2002), then its network
-// faults. The reference solution must pass the smaller run, so that the run still shows the learner's mistake. The seed
-// stays the same. Randomness is keyed, so removing an entry does not change the other random choices.
+// faults. The smaller run must break the same rule, and the reference solution must pass it, so that it still shows the
+// learner's mistake. The seed stays the same. Randomness is keyed, so removing an entry does not change the other random
+// choices.
 
-import { findFailure } from "./checks.js";
-import { textOf } from "./format.js";
+import { programsOf } from "../../protocols/custom/options.js";
+import { findFailure, seedsOf } from "./checks.js";
+import { scenarioOf, textOf } from "./format.js";
 
 /** @typedef {import("./format.js").Expect} Expect */
 /** @typedef {import("./checks.js").Run} Run */
@@ -17,22 +19,39 @@ import { textOf } from "./format.js";
  * @returns {Verdict}
  */
 export function shrinkFailure(run, exercise, check, verdict, hasTime) {
-  const whole = verdict.scenario;
-  if (!whole) return verdict;
+  if (!verdict.scenario) return verdict;
+  const rule = verdict.failure?.rule;
+  const [options] = programsOf(verdict.scenario);
+  const language = /** @type {Language} */ (options.language);
+  const code = String(options.code).slice(0, -exercise.library[language].length || undefined);
   const reference = textOf(exercise.source.javascript, "solution") + exercise.library.javascript;
-  const judged = (/** @type {Part} */ { places }) => ({
-    ...check,
-    expect: expectOf(check.expect, whole.script, places),
-  });
-  const fails = (/** @type {Part} */ part) => {
-    const { scenario } = part;
-    if (findFailure(run, scenario, judged(part)) === null) return false;
-    const options = { ...scenario.options, language: "javascript", code: reference };
-    return findFailure(run, { ...scenario, options }, judged(part)) === null;
+  const failsAlike = (/** @type {CodeScenario} */ scenario, /** @type {Expect} */ expect) => {
+    const failure = findFailure(run, scenario, { expect });
+    return failure !== null && (!rule || failure.rule === rule);
   };
-  const part = smallest(whole, (it) => hasTime() && fails(it));
-  const failure = findFailure(run, part.scenario, judged(part)) ?? verdict.failure;
-  return { ...verdict, scenario: part.scenario, failure };
+  const harmOf = (/** @type {CodeScenario} */ scenario, /** @type {Expect} */ expect) =>
+    findFailure(run, scenario, { expect: { ...expect, rules: undefined } });
+  // Prefer a run in which the broken rule also harms a client.
+  const harmful = (rule ? seedsOf(check) : [])
+    .map((seed) => scenarioOf(exercise, check, language, code, seed))
+    .find((it) => hasTime() && harmOf(it, check.expect) && failsAlike(it, check.expect));
+  const whole = harmful ?? verdict.scenario;
+  const part = smallest(whole, ({ scenario, places }) => {
+    const expect = expectOf(check.expect, whole.script, places);
+    if (!hasTime() || !failsAlike(scenario, expect) || (harmful && !harmOf(scenario, expect))) return false;
+    const options = { ...scenario.options, language: "javascript", code: reference };
+    return findFailure(run, { ...scenario, options }, { expect }) === null;
+  });
+  const expect = expectOf(check.expect, whole.script, part.places);
+  const failure = findFailure(run, part.scenario, { expect }, code) ?? verdict.failure;
+  const harm = harmful && harmOf(part.scenario, expect);
+  if (!failure || !harm) return { ...verdict, scenario: part.scenario, failure };
+  const text = `${failure.text} The harm: ${harm.text}`;
+  return {
+    ...verdict,
+    scenario: part.scenario,
+    failure: { ...failure, text, harm_ms: Math.max(failure.at_ms, harm.at_ms) },
+  };
 }
 
 /**

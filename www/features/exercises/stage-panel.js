@@ -94,7 +94,7 @@ export class StagePanel {
     try {
       const [{ scenario, failure }] = await Promise.all([find(), stage.open()]);
       if (request !== this.requests || !scenario) return;
-      await (isPreview ? stage.preview(scenario) : stage.play(scenario, failure?.at_ms));
+      await (isPreview ? stage.preview(scenario) : stage.play(scenario, failure?.harm_ms ?? failure?.at_ms));
       if (request !== this.requests) return stage.pause();
       Object.assign(this, { run: scenario, failure });
     } catch (error) {

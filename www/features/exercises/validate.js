@@ -1,7 +1,9 @@
 // Refuses an exercise with a mistake in it. Otherwise a check could always pass, or blame the learner for the teacher's mistake.
 
 import { isRecord } from "../../lib/unchecked.js";
+import { GENERATORS } from "./generators/index.js";
 import { ACTIVE, READ_MS } from "./random-run.js";
+import { MONITORS } from "./rules/index.js";
 
 /** @typedef {Omit<Exercise, "id" | "source" | "library" | "parts">} ExerciseFile */
 /** @typedef {[description: string, test: (value: unknown) => boolean]} Kind */
@@ -27,6 +29,9 @@ const MODEL = oneOf("consensus", "key_value");
 
 const EXPECTATIONS = {
   results: LIST,
+  extra_fields: FLAG,
+  rules: oneOf(...Object.keys(MONITORS)),
+  responds: FLAG,
   linearizable: FLAG,
   answered: FLAG,
   prefixes: FLAG,
@@ -83,14 +88,21 @@ function validateRequestHunt(hunt) {
 
 /** @param {string} place @param {Check} check */
 function validateCheck(place, check) {
-  validateFields(
-    place,
-    check,
-    { name: TEXT, demands: TEXT, scenario: OBJECT, expect: OBJECT },
-    { seeds: COUNT },
-  );
-  const { scenario, expect } = check;
+  const required = { name: TEXT, demands: TEXT, expect: OBJECT };
+  const optional = { seeds: COUNT };
+  if ("generate" in check)
+    validateFields(place, check, { ...required, generate: oneOf(...Object.keys(GENERATORS)) }, optional);
+  else validateFields(place, check, { ...required, scenario: OBJECT }, optional);
+  const { expect } = check;
   validateFields(`“expect” of ${place}`, expect, {}, EXPECTATIONS);
+  if (expect.responds && !expect.rules) throw new Error(`${place} has “responds”, but names no “rules”`);
+  if (!check.generate) validateScenario(place, check);
+  else if (expect.results || expect.same)
+    throw new Error(`${place} has generated requests, so it cannot expect “results” or “same”`);
+}
+
+/** @param {string} place @param {Check} check */
+function validateScenario(place, { scenario, expect }) {
   validateFields(
     `the scenario of ${place}`,
     scenario,

@@ -11,11 +11,14 @@ import { recall, remember } from "../../lib/session.js";
  * @property {number} hints how many hints the learner has opened
  * @property {boolean} shown whether the solution is open
  * @property {string[]} passed the checks that passed in the last complete grading
+ * @property {number} [checks_version] the version of the checks that `passed` refers to
  */
 /** @typedef {Record<string, Partial<Record<Language, Work>>>} Works by exercise and language */
 
 const KEY = "synod.exercises";
 const FILE_VERSION = 1;
+/** Raise this when the checks change. Verdicts of other versions are dropped, and the page computes them again. */
+const CHECKS_VERSION = 2;
 const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
 export class WorkStore {
@@ -39,7 +42,8 @@ export class WorkStore {
 
   /** Returns whether the browser stored the work. @param {string} exercise @param {Language} language @param {Work | null} work */
   keep(exercise, language, work) {
-    this.unsaved.set(`${exercise} ${language}`, [exercise, language, work]);
+    const stamped = work && { ...work, checks_version: CHECKS_VERSION };
+    this.unsaved.set(`${exercise} ${language}`, [exercise, language, stamped]);
     const isStored = remember(KEY, this.works, "localStorage");
     if (isStored) this.unsaved.clear();
     if (isStored && work) void askForPersistence();
@@ -137,12 +141,13 @@ export function readWorks(text, exercises) {
 
 /** @param {unknown} found @returns {Work} */
 function workIn(found) {
-  const { code, hints, shown, passed } = isRecord(found) ? found : {};
+  const { code, hints, shown, passed, checks_version } = isRecord(found) ? found : {};
   if (typeof code !== "string") throw new Error("This file of exercises is damaged: some work has no code.");
   return {
     code,
     hints: Number.isInteger(hints) ? Math.max(0, Number(hints)) : 0,
     shown: shown === true,
-    passed: Array.isArray(passed) ? passed.map(String) : [],
+    passed: checks_version === CHECKS_VERSION && Array.isArray(passed) ? passed.map(String) : [],
+    checks_version: CHECKS_VERSION,
   };
 }

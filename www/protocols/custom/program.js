@@ -66,9 +66,9 @@ export class Program extends Tree {
     this.running = new Map();
   }
 
-  /** The report of the latest run, with the line at which the code failed first. @param {RunReport} report */
+  /** The report of the latest run, with its states and the line of its first error. @param {RunReport} report */
   withLine(report) {
-    return { ...report, line: this.firstError?.line };
+    return { ...report, line: this.firstError?.line, states: this.states };
   }
 
   /** @param {number} place */

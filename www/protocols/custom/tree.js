@@ -14,6 +14,7 @@
  * @property {number} before the index of the previous state; 0 for a node that has just started
  * @property {Input} input
  * @property {string} commands lines, as docs/CUSTOM.md lists them
+ * @property {(number | null)[]} [lines] in a traced program, the line of the learner's code that issued each command; null for hidden code
  * @property {boolean} dead whether the node's code has failed
  * @property {number} next the index of the newest child state; 0 for none
  * @property {number} older the index of the next older sibling; 0 for none

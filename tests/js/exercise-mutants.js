@@ -1,0 +1,117 @@
+// Makes small changes to the parts of a reference solution that the learner writes.
+
+import { parser } from "@lezer/javascript";
+import { textOf } from "../../www/features/exercises/format.js";
+
+/** What an operator, a name or a literal may become. */
+const REPLACEMENTS = {
+  "<": ["<=", ">"],
+  "<=": ["<", ">"],
+  ">": [">=", "<"],
+  ">=": [">", "<", "==="],
+  "===": ["!==", ">=", "<="],
+  "!==": ["===", ">", "<"],
+  "&&": ["||"],
+  "||": ["&&"],
+  "+": ["-"],
+  "-": ["+"],
+  "*": ["+"],
+  "/": ["*"],
+  "+=": ["-=", "="],
+  "-=": ["+=", "="],
+  true: ["false"],
+  false: ["true"],
+  max: ["min"],
+  min: ["max"],
+  some: ["every"],
+  every: ["some"],
+  shift: ["pop"],
+  push: ["unshift"],
+  continue: ["break"],
+  majority: ["(majority - 1)", "(majority + 1)", "2", "nodes.length / 2"],
+  quorum: ["(quorum - 1)", "(quorum + 1)", "3"],
+  me: ["0"],
+};
+
+/** The changes of one node of the syntax tree, as [node, new text]. */
+function changesOf(node, source) {
+  const textAt = (it) => source.slice(it.from, it.to);
+  const { name, parent, firstChild, lastChild } = node;
+  const text = textAt(node);
+  const to = (...texts) => texts.map((it) => [node, it]);
+  if (name === "Number") return to(`${Number(text) + 1}`, `(${Number(text) - 1})`);
+  if (!firstChild) return Object.hasOwn(REPLACEMENTS, text) ? to(...REPLACEMENTS[text]) : [];
+  if (/^(Expression|Return|Continue)Statement$/.test(name)) return to(";");
+  if (name === "ParenthesizedExpression" && parent.name === "IfStatement") return to("(true)", "(false)");
+  if (name === "UnaryExpression" && text.startsWith("!")) return to(text.slice(1));
+  if (name === "ConditionalExpression")
+    return to(textAt(lastChild), textAt(lastChild.prevSibling.prevSibling));
+  if (name === "BinaryExpression" && /^(&&|\|\||\?\?|\+|-)$/.test(textAt(firstChild.nextSibling)))
+    return to(textAt(firstChild), textAt(lastChild));
+  if (name === "ForStatement" && /^for \(const/.test(text))
+    return [[lastChild, `{ ${textAt(lastChild)} break; }`]];
+  if (name === "CallExpression" && /^Math\.(max|min)\(/.test(text))
+    return to(
+      ...itemsOf(lastChild)
+        .filter((it) => it.name !== "Spread")
+        .map(textAt),
+    );
+  if (!/^(Object|Array)Expression$/.test(name)) return [];
+  const items = itemsOf(node).filter((it) => it.name !== "Spread");
+  const written = (it) => (it.prevSibling.name === "Spread" ? "..." : "") + textAt(it);
+  return to(
+    ...items.map(
+      (item) =>
+        text[0] +
+        items
+          .filter((it) => it !== item)
+          .map(written)
+          .join(", ") +
+        text.at(-1),
+    ),
+  );
+}
+
+/** The children of a list, without its punctuation. */
+function itemsOf(node) {
+  const items = [];
+  for (let child = node.firstChild; child; child = child.nextSibling)
+    if (/^\w/.test(child.name)) items.push(child);
+  return items;
+}
+
+/**
+ * Lists the mutants of a solution in JavaScript. A mutant's name has the function, the old text and the new text.
+ * @param {string} source with its marks
+ * @returns {{ name: string, code: string }[]}
+ */
+export function mutantsOf(source) {
+  const sections = [...source.matchAll(/---- solution\n.*?---- starter/gs)];
+  const isLearners = ({ from, to }) => sections.some((it) => from > it.index && to < it.index + it[0].length);
+  const mutants = new Map();
+  const names = new Set();
+  parser.parse(source).iterate({
+    enter({ node }) {
+      if (!isLearners(node)) return;
+      for (const [{ from, to }, text] of changesOf(node, source)) {
+        const code = textOf(source.slice(0, from) + text + source.slice(to), "solution");
+        if (mutants.has(code)) continue;
+        const within = [...source.slice(0, from).matchAll(/^function (\w+)/gm)].at(-1)[1];
+        const shown = node.firstChild
+          ? node
+          : node.parent.name === "BooleanLiteral"
+            ? node.parent.parent
+            : node.parent;
+        const [before, after] = [source.slice(shown.from, from), source.slice(to, shown.to)];
+        let name = `${within}: ${before}«${source.slice(from, to)} → ${text}»${after}`.replaceAll(
+          /\s+/g,
+          " ",
+        );
+        while (names.has(name)) name += " again";
+        names.add(name);
+        mutants.set(code, { name, code });
+      }
+    },
+  });
+  return [...mutants.values()];
+}

@@ -1,0 +1,146 @@
+// The rules of a store with vector clocks.
+
+import { formatValue } from "../judge.js";
+import { BrokenRule, isEqual, isResult, keyOf, perNode } from "./monitor.js";
+
+/** @typedef {import("./steps.js").Step} Step */
+/** @typedef {import("./steps.js").Json} Json */
+/** @typedef {Record<string, number>} Clock */
+/** @typedef {{ value: Json, clock: Clock }} Version */
+
+const RULES = {
+  compare: "One clock is before another if none of its counters is greater, and one is smaller.",
+  context:
+    "A write's clock has the counters of its context for all other nodes, so it replaces only what its client has read.",
+  counter: "A write gets a counter above all that this node has in the context and in the stored versions.",
+  write: "A node stores a write, and sends it to the other nodes.",
+  resolve: "Resolving writes one sorted list with the items of all concurrent lists.",
+  versions: "A node keeps each version that no other version replaces, once, and no others.",
+};
+
+/** Whether `a` has no counter above that of `b`. @param {Clock} a @param {Clock} b */
+const isWithin = (a, b) => Object.keys(a).every((node) => a[node] <= (b[node] ?? 0));
+
+/** @param {Clock} a @param {Clock} b */
+function compare(a, b) {
+  if (isWithin(a, b)) return isWithin(b, a) ? "equal" : "before";
+  return isWithin(b, a) ? "after" : "concurrent";
+}
+
+/** The smallest clock that includes all given ones. @param {Clock[]} clocks */
+function merged(clocks) {
+  /** @type {Clock} */
+  const result = {};
+  for (const [node, count] of clocks.flatMap(Object.entries))
+    result[node] = Math.max(result[node] ?? 0, count);
+  return result;
+}
+
+/** @param {Version} a @param {Version} b */
+const hasSameClock = (a, b) => compare(a.clock, b.clock) === "equal";
+/** @param {Version} a @param {Version} b */
+const isCopy = (a, b) => hasSameClock(a, b) && isEqual(a.value, b.value);
+
+class StoreNode {
+  /** @type {Map<string, Version[]>} */
+  store = new Map();
+  /** @type {Map<string, number>} when each key last changed */
+  changed_ms = new Map();
+  /** @type {Set<string>} the keys with different values under one clock; a node may keep either, so no rule applies */
+  ambiguous = new Set();
+
+  /** @param {Step} step */
+  take(step) {
+    const { message, op, sent } = step;
+    for (const [key, versions] of Object.entries(message.store ?? {}))
+      for (const version of versions) this.add(key, version, step.at_ms);
+    const reply = step.replies.find(isResult);
+    if (op.compare && reply) checkComparison(op.compare, reply);
+    if (op.get && reply) this.checkRead(op.get, reply);
+    if ((op.put || op.resolve) && reply) this.checkWrite(step);
+    for (const { message } of sent)
+      for (const [key, versions] of Object.entries(message.store ?? {})) this.checkVersions(key, versions);
+  }
+
+  /** @param {string} key */
+  versionsOf(key) {
+    return this.store.get(key) ?? [];
+  }
+
+  /** @param {string} key @param {Version} version @param {number} at_ms */
+  add(key, version, at_ms) {
+    const versions = this.versionsOf(key);
+    if (versions.some((it) => hasSameClock(it, version) && !isCopy(it, version))) this.ambiguous.add(key);
+    if (versions.some((it) => isWithin(version.clock, it.clock))) return;
+    this.store.set(key, [...versions.filter((it) => !isWithin(it.clock, version.clock)), version]);
+    this.changed_ms.set(key, at_ms);
+  }
+
+  /** @param {Step} step */
+  checkWrite({ op, node, sent, at_ms }) {
+    const key = op.resolve ?? op.put[0];
+    if (this.ambiguous.has(key)) return;
+    const stored = this.versionsOf(key);
+    const since_ms = this.changed_ms.get(key);
+    const value = op.put ? op.put[1] : [...new Set(stored.flatMap((it) => it.value))].sort();
+    /** @type {Version[]} */
+    const versions = sent.flatMap(({ message }) => message.store?.[key] ?? []);
+    const fresh = versions.filter((one) => !stored.some((it) => isCopy(it, one)));
+    const written = fresh.find((it) => isEqual(it.value, value));
+    if (!written && op.resolve && fresh.length > 0) {
+      const action = `resolved ${formatValue(stored.map((it) => it.value))} to ${formatValue(fresh.at(-1)?.value)}`;
+      throw new BrokenRule(RULES.resolve, action, { within: "resolve", since_ms });
+    }
+    if (!written)
+      throw new BrokenRule(RULES.write, `sent no new version for ${formatValue(op)}`, { within: "put" });
+    this.checkClock(`n${node}`, op, stored, written.clock, since_ms);
+    this.add(key, written, at_ms);
+  }
+
+  /** @param {string} name @param {Json} op @param {Version[]} stored @param {Clock} clock @param {number} [since_ms] */
+  checkClock(name, op, stored, clock, since_ms) {
+    const all = stored.map((it) => it.clock);
+    const context = op.put ? (op.context ?? {}) : merged(all);
+    const action = `gave the clock ${formatValue(clock)} to a write with the context ${formatValue(context)}`;
+    if (compare({ ...clock, [name]: 0 }, { ...context, [name]: 0 }) !== "equal")
+      throw new BrokenRule(RULES.context, action, { within: op.put ? "put" : "merge" });
+    const highest = merged([context, ...all])[name] ?? 0;
+    if (!(clock[name] > highest))
+      throw new BrokenRule(RULES.counter, `${action}. Its counter was already at ${highest}`, {
+        within: "put",
+        since_ms,
+      });
+  }
+
+  /** @param {string} key @param {Version[]} versions those that the node has sent */
+  checkVersions(key, versions) {
+    const stored = this.versionsOf(key);
+    const isRight =
+      versions.length === stored.length && stored.every((one) => versions.some((it) => isCopy(it, one)));
+    if (!isRight) this.failVersions(key, versions);
+  }
+
+  /** @param {string} key @param {import("./steps.js").Reply} reply */
+  checkRead(key, { result }) {
+    const values = this.versionsOf(key).map((it) => keyOf(it.value));
+    if (!Array.isArray(result) || !isEqual(result.map(keyOf).sort(), values.sort()))
+      this.failVersions(key, result);
+  }
+
+  /** @param {string} key @param {unknown} shown */
+  failVersions(key, shown) {
+    if (this.ambiguous.has(key)) return;
+    const action = `has ${formatValue(shown)} for ${formatValue(key)}. It should have ${formatValue(this.versionsOf(key))}`;
+    throw new BrokenRule(RULES.versions, action, { within: "newest", since_ms: this.changed_ms.get(key) });
+  }
+}
+
+/** @param {[Clock, Clock]} clocks @param {import("./steps.js").Reply} reply */
+function checkComparison([a, b], { result }) {
+  if (result === compare(a, b)) return;
+  const action = `compared ${formatValue(a)} with ${formatValue(b)} as ${formatValue(result)}, not as "${compare(a, b)}"`;
+  throw new BrokenRule(RULES.compare, action, { within: "compare" });
+}
+
+/** @type {import("./monitor.js").Monitor} */
+export const watchClocks = () => perNode(() => new StoreNode());

@@ -1,0 +1,142 @@
+// The rules of the lock manager. The given Raft's messages show which entries a leader commits in each step.
+
+import { formatValue } from "../judge.js";
+import { emptyTable, execute, isWaiting } from "./lock-table.js";
+import { BrokenRule, entryOf, isEqual, isResult, majorityOf } from "./monitor.js";
+import { RaftLog } from "./raft-log.js";
+
+/** @typedef {import("./steps.js").Step} Step */
+/** @typedef {import("./steps.js").Json} Json */
+/** @typedef {import("./raft-log.js").Entry} Entry */
+/** @typedef {import("./lock-table.js").LockTable} LockTable */
+/** @typedef {import("./lock-table.js").Outcome} Outcome */
+/** A state that fits the answers so far, with the outcomes of the current step. @typedef {{ table: LockTable, outcomes: Outcome[] }} Candidate */
+
+/** @type {Record<Outcome["cause"] | "same", string>} */
+const RULES = {
+  acquire:
+    "A free lock is granted with a new token. Its holder gets the same token again, and all others wait.",
+  release: "Only the holder releases a lock, with the token of its grant, as often as it has acquired it.",
+  pass_on: "A lock goes to the owner that has waited longest, as soon as it is free and no earlier.",
+  is_deadlock: "A request is refused exactly if it would close a cycle of owners that wait for each other.",
+  tick: "An owner loses all its locks and its places in the queues when its lease ends, and no earlier.",
+  write: "A resource refuses a token exactly if it has seen a greater one.",
+  execute: "A lock has one holder, until that owner releases it or its lease ends.",
+  same: "The answer to a request depends only on the log, so it is the same on every node.",
+};
+
+const AT_LEASE = [false, true].flatMap((dropsWaiterAtLease) =>
+  [false, true].map((dropsHolderAtLease) => ({ dropsWaiterAtLease, dropsHolderAtLease })),
+);
+
+class LockWatcher {
+  /** @type {Map<number, RaftLog>} */
+  logs = new Map();
+  /** @type {Map<number, number>} the term of each node that leads */
+  terms = new Map();
+  applied = 0;
+  /** @type {Map<string, Json>} the committed requests, by client */
+  requests = new Map();
+  /** @type {Map<string, Json>} */
+  results = new Map();
+  /** Empty once an owner waits twice for one lock: the exercise does not say what follows. */
+  tables = [emptyTable()];
+
+  /** @param {import("./monitor.js").Setup} setup */
+  constructor({ nodes }) {
+    this.majority = majorityOf(nodes);
+  }
+
+  /** @param {Step} step */
+  take(step) {
+    const log = this.follow(step);
+    const entries = log.entries.slice(this.applied, log.commit);
+    this.applied += entries.length;
+    /** @type {Map<string, Json>} */
+    const answers = new Map();
+    for (const { client, result } of step.replies.filter(isResult)) {
+      if (!this.results.has(client)) answers.set(client, result);
+      const first = entryOf(this.results, client, () => result);
+      if (isEqual(first, result)) continue;
+      const action = `answered ${formatValue(this.requests.get(client))} with ${formatValue(result)}, but the first answer was ${formatValue(first)}`;
+      throw new BrokenRule(RULES.same, action, { within: "execute" });
+    }
+    if (entries.length > 0) this.judge(entries, answers);
+  }
+
+  /** Updates the log of the step's node. @param {Step} step */
+  follow({ node, kind, from, message, sent, at_ms }) {
+    const log = entryOf(this.logs, node, () => new RaftLog(this.majority));
+    if (kind === "start" || message.term > Number(this.terms.get(node))) this.terms.delete(node);
+    if (message.type === "append_reply" && message.ok && message.term === this.terms.get(node))
+      log.confirm(from, message.match, message.term);
+    for (const { message: own } of sent) {
+      if (own.type === "append_reply" && own.ok) log.store(message, at_ms);
+      if (own.type !== "append") continue;
+      if (own.term !== this.terms.get(node)) log.matches.clear();
+      this.terms.set(node, own.term);
+      log.store(own, at_ms);
+    }
+    return log;
+  }
+
+  /** @param {Entry[]} entries newly committed @param {Map<string, Json>} answers the new ones */
+  judge(entries, answers) {
+    /** @type {Candidate[]} */
+    let candidates = this.tables.map((table) => ({ table, outcomes: [] }));
+    for (const entry of entries) {
+      const { op, client } = entry;
+      if (!op || this.requests.has(client)) continue;
+      this.requests.set(client, op);
+      if (candidates.some(({ table }) => isWaiting(table, op.by, op.acquire))) candidates = [];
+      const all = candidates.flatMap((candidate) => successorsOf(candidate, entry, answers));
+      candidates = [...new Map(all.map((it) => [JSON.stringify(it), it])).values()];
+    }
+    const faults = candidates.map(({ outcomes }) => this.faultOf(outcomes, answers, entries));
+    this.tables = candidates.filter((_, at) => !faults[at]).map(({ table }) => table);
+    if (this.tables.length === 0 && faults[0]) throw faults[0];
+  }
+
+  /** @param {Outcome[]} outcomes @param {Map<string, Json>} answers @param {Entry[]} entries */
+  faultOf(outcomes, answers, entries) {
+    const expected = new Map(outcomes.map((outcome) => [outcome.client, outcome]));
+    const isRelease = entries.some(({ op }) => op?.release);
+    for (const client of new Set([...expected.keys(), ...answers.keys()])) {
+      const outcome = expected.get(client);
+      const { cause = isRelease ? "pass_on" : "tick", result } = outcome ?? {};
+      const answer = answers.get(client);
+      if (outcome && this.fits(outcome, answer)) continue;
+      const request = formatValue(this.requests.get(client));
+      const action =
+        answer === undefined
+          ? `did not answer ${request}`
+          : `answered ${request} with ${formatValue(answer)}`;
+      const wanted =
+        result === undefined ? "That owner should get no answer now" : `Expected: ${formatValue(result)}`;
+      return new BrokenRule(RULES[cause], `${action}. ${wanted}`, { within: cause });
+    }
+    return null;
+  }
+
+  /** @param {Outcome} outcome @param {Json} answer undefined for none */
+  fits({ cause, result }, answer) {
+    if (answer === undefined) return result === undefined;
+    // A node may tell an expired waiter that its wait is over.
+    return result === undefined ? cause === "tick" && !answer?.granted : isEqual(answer, result);
+  }
+}
+
+/** The states that can follow an entry. @param {Candidate} candidate @param {Entry} entry @param {Map<string, Json>} answers */
+function successorsOf(candidate, { op, client }, answers) {
+  return (op.tick === undefined ? [{}] : AT_LEASE).map((choices) => {
+    const table = structuredClone(candidate.table);
+    const outcomes = execute(table, op, client, { ...choices, answerTo: (it) => answers.get(it) });
+    return { table, outcomes: [...candidate.outcomes, ...outcomes] };
+  });
+}
+
+/** @type {import("./monitor.js").Monitor} */
+export function watchLocks(setup) {
+  const watcher = new LockWatcher(setup);
+  return (step) => watcher.take(step);
+}
