@@ -9,7 +9,8 @@ import { initSync, run as runScenario, setProgram } from "../www/wasm/nodes.js";
 import { exerciseFile } from "./exercises.js";
 
 initSync({ module: readFileSync("www/pkg/custom_bg.wasm") });
-LANGUAGES.python = await loadPython();
+// Python takes seconds to start.
+if (process.argv.includes("python")) LANGUAGES.python = await loadPython();
 
 const own = process;
 // What the code could otherwise reach through the global object.

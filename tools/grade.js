@@ -72,12 +72,16 @@ class Examiner {
   constructor() {
     /** @type {import("node:child_process").ChildProcess | null} */
     this.child = null;
+    /** Whether that process can run Python. */
+    this.hasPython = false;
   }
 
   /** @param {Task} task @returns {Promise<Verdict>} */
   check(task) {
+    if (task.language === "python" && !this.hasPython) this.end();
     const started = this.child !== null;
-    const child = (this.child ??= fork(join(root, "tools/grade-worker.js"), {
+    if (!started) this.hasPython = task.language === "python";
+    const child = (this.child ??= fork(join(root, "tools/grade-worker.js"), [task.language], {
       cwd: root,
       execArgv: [`${PERMISSION}`, "--allow-fs-read=*", "--no-warnings"],
     }));

@@ -79,13 +79,6 @@ interface Window {
 }
 
 /** The package brings no types. */
-declare module "@micropython/micropython-webassembly-pyscript/micropython.mjs" {
-  export function loadMicroPython(options: { url?: string; stdout?: (line: string) => void }): Promise<{
-    globals: { get(name: string): (...given: unknown[]) => string; set(name: string, value: unknown): void };
-    runPython(code: string): unknown;
-  }>;
-}
-
 declare module "d3-dsv" {
   export function csvFormatRow(row: string[]): string;
 }

@@ -19,7 +19,7 @@ assert.equal(first.status, 0, first.stderr);
 const serviceWorker = read("dist/sw.js");
 
 test("the released addresses stay", () => {
-  const addresses = `index.html main.js style.css theme.js old-browser.js icon.svg sandbox.html micropython.wasm
+  const addresses = `index.html main.js style.css theme.js old-browser.js icon.svg sandbox.html python/index.json
     check-worker.js experiments-worker.js hunt-worker.js nodes-worker.js pkg/raft.js pkg/raft_bg.wasm
     lessons/raft/index.json lessons/raft/all.json lessons/raft/prevote.json lessons/custom/all.json points/raft.json
     points/custom.json learn/door.json learn/chapters/index.json exercises/index.json exercises/raft/solution.py
@@ -37,9 +37,10 @@ test("the notices hold the licence texts of the page's packages, the workers' pa
   const noticeOf = (/** @type {string} */ name) => parts.find((part) => part.startsWith(`${name} `)) ?? "";
   for (const name of ["lit-html", "@codemirror/view", "d3-dsv"])
     assert.ok(noticeOf(name).includes(read(`node_modules/${name}/LICENSE`).trim()), name);
-  // Only the worker for learners' code includes the interpreter.
-  const python = noticeOf("@micropython/micropython-webassembly-pyscript");
-  assert.match(python, /Damien P\. George.*Permission is hereby granted/s);
+  assert.match(
+    noticeOf("pyodide"),
+    /Mozilla Public License Version 2\.0.*PYTHON SOFTWARE FOUNDATION LICENSE/s,
+  );
   assert.equal(parts.at(-1), `${OF_CRATES}\n`);
   assert.equal(noticeOf("prettier"), "");
 });

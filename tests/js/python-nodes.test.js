@@ -1,26 +1,13 @@
 // What Python offers to the code of nodes: the modules that programs for learners use, the same values in each run, and no way out.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { run } from "../../www/wasm/nodes.js";
-import { startPython } from "./exercise-run.js";
+import { checkAll, exerciseOf } from "./exercise-run.js";
+import { answerOf, statesOf } from "./python-run.js";
 
-await startPython();
-
-/** What a node answers to a request. @param {string} code in Python; `answer` is its answer */
-function answerOf(code) {
-  const { history, violations } = run({
-    protocol: "custom",
-    nodes: 1,
-    options: {
-      language: "python",
-      code: `${code}\ndef on_request(client, op):\n    reply(client, answer)\n`,
-    },
-    script: [{ at_ms: 1, do: "request", node: 0, op: { get: "answer" } }],
-    until_ms: 100,
-  });
-  return violations[0]?.text ?? history[0].result;
-}
+/** Correct solutions in many styles. The name of each begins with its exercise. */
+const SOLUTIONS = "tests/data/python-solutions";
 
 test("dataclasses, enum, typing and uuid work as programs for learners use them", () => {
   const answer = answerOf(`
@@ -41,7 +28,7 @@ class Entry:
 
 first, second = Entry(1), Entry(1)
 first.acks.append(4)
-answer = [asdict(first), second.acks, first == second, Role.LEADER.name, {Role.LEADER: "led"}[Role.LEADER], len(uuid.uuid4())]
+answer = [asdict(first), second.acks, first == second, Role.LEADER.name, {Role.LEADER: "led"}[Role.LEADER], len(uuid.uuid4().hex)]
 `);
   assert.deepEqual(answer, [{ term: 1, command: null, acks: [4] }, [], false, "LEADER", "led", 32]);
 });
@@ -68,12 +55,114 @@ answer = [random.randint(1, 1000), uuid.uuid4(), [colour.name for colour in {Col
   for (const again of [1, 2, 3, 4]) assert.deepEqual(answerOf(code(again)), first);
 });
 
-test("code reaches neither JavaScript nor files, and learns what to use for asyncio", () => {
-  for (const name of ["js", "os", "uos", "utime", "urandom", "__main__"])
-    assert.match(answerOf(`import ${name}`), /no module named/);
-  assert.match(answerOf("import asyncio"), /use set_timer and on_timer/);
-  assert.match(answerOf("async def on_start(saved):\n    pass"), /use set_timer and on_timer/);
+test("code reaches neither JavaScript nor files", () => {
+  for (const name of [
+    "js",
+    "pyodide",
+    "pyodide.ffi",
+    "pyodide_js",
+    "_pyodide",
+    "synod",
+    "importlib",
+    "builtins",
+    "__main__",
+  ])
+    assert.match(answerOf(`import ${name}`), /no module named/, name);
+  assert.match(answerOf("from os import path"), /ImportError/);
+  assert.match(answerOf("import sys\nsys.modules"), /AttributeError/);
+  assert.match(answerOf("import dataclasses\ndataclasses.sys"), /AttributeError/);
+  assert.match(answerOf("open('x', 'w')"), /NameError/);
 });
+
+test("every module that the manual lists can be imported", () => {
+  const manual = readFileSync("docs/CUSTOM.md", "utf8");
+  const table = manual.slice(manual.indexOf("| modules |")).split("\n\n")[0];
+  const names = table.split("\n").flatMap((row) => row.split("|")[1].match(/(?<=`)\w+(?=`)/g) ?? []);
+  assert.ok(names.length > 30);
+  assert.equal(answerOf(`import ${names.join(", ")}\nanswer = 1`), 1);
+});
+
+test("a node leaves nothing behind in modules, classes or builtins", () => {
+  const code = `
+import asyncio, collections, decimal, logging, math, random
+async def idle(): pass
+answer = [hasattr(math, "mark"), "mark" in __builtins__, decimal.getcontext().prec, logging.getLogger("a").level,
+    random.random(), asyncio.create_task(idle()).get_name(), hasattr(collections.Counter, "mark")]
+math.mark = __builtins__["mark"] = decimal.getcontext().prec = 5
+logging.getLogger("a").setLevel(5)
+random.seed(5)
+try:
+    collections.Counter.mark = 5
+except TypeError:
+    pass`;
+  const first = answerOf(code);
+  assert.deepEqual(first.toSpliced(4, 1), [false, false, 28, 0, "Task-1", false]);
+  assert.deepEqual(answerOf(code), first);
+});
+
+test("clocks show the time of the simulation", () => {
+  const code = `
+import time
+from datetime import datetime, timezone
+def on_start(saved): set_timer("read", 2500)
+def on_timer(name):
+    global answer
+    answer = [time(), time.monotonic(), str(datetime.now()), datetime.now(timezone.utc).timestamp(), time.strftime("%S")]`;
+  assert.deepEqual(answerOf(code, 3000), [2500, 2.5, "1970-01-01 00:00:02.500000", 2.5, "02"]);
+});
+
+test("the spellings of stored solutions still work", () => {
+  const code = `
+import time, ubinascii, uuid
+from collections import deque
+answer = [time.ticks_diff(time.ticks_add(time.ticks_ms(), 5), 1), ubinascii.hexlify(b"a").decode(), deque([1]), uuid.UUID(int=0)]`;
+  assert.deepEqual(answerOf(code), [4, "61", [1], "00000000-0000-0000-0000-000000000000"]);
+});
+
+test("endless loops are stopped on their line, even if the code catches the error", () => {
+  for (const loop of [
+    "while True: pass",
+    "for _ in itertools.count(): pass",
+    "[0 for _ in itertools.count()]",
+    "try: all(True for _ in itertools.count())\nexcept: pass",
+  ])
+    assert.match(answerOf(`import itertools\n${loop}`), /line 2: Endless loop/, loop);
+  assert.equal(answerOf("answer = sum(1 for _ in range(100_000))"), 100_000);
+});
+
+test("the interpreter survives endless recursion and huge values", () => {
+  for (const method of [
+    "__getattr__(self, name): return self.other",
+    "__init__(self): A()",
+    "__repr__(self): return str([A()])",
+  ])
+    assert.match(answerOf(`class A:\n  def ${method}\nstr(A()), A().x`), /line 2: RecursionError/, method);
+  assert.match(answerOf("answer = len('x' * 600_000_000)"), /line 1: MemoryError.*too much memory/);
+  assert.equal(answerOf("def depth(n): return n and 1 + depth(n - 1)\nanswer = depth(900)"), 900);
+});
+
+test("print, sys.stdout and logging write to the log", () => {
+  const code = `import logging, sys
+logging.basicConfig(level=logging.INFO, format="%(asctime)s %(message)s")
+print("a", 1, file=sys.stderr)
+sys.stdout.write("b\\n")
+logging.info("c")`;
+  const [start] = statesOf("python", code);
+  assert.equal(start.commands, 'log "a 1"\nlog "b"\nlog "1970-01-01 00:00:00,000 c"');
+});
+
+for (const file of readdirSync(SOLUTIONS))
+  test(`the correct solution ${file} passes every check`, async () => {
+    const verdicts = checkAll(
+      await exerciseOf(file.split("-")[0]),
+      "python",
+      readFileSync(`${SOLUTIONS}/${file}`, "utf8"),
+    );
+    assert.deepEqual(
+      verdicts.flatMap(({ failure }) => failure?.text ?? []),
+      [],
+    );
+  });
 
 const IMPORTS = `
 import base64, copy, dataclasses, hashlib, hmac, json, random, string, time, types
@@ -119,6 +208,18 @@ answer = [d, dict(d), Counter("abb").most_common(1), dict(Counter(["ab"])), q.po
     'a = {"a": 1}\nanswer = [dict(), dict(b=2), dict(**a), dict(a, b=2), dict((k, 3) for k in a), dict(dict(a)).get("a")]',
     [{}, { b: 2 }, { a: 1 }, { a: 1, b: 2 }, { a: 3 }, 1],
   ],
+  "a mixin does not change the hash of a string": [
+    'class M: pass\nclass S(M, str): pass\nanswer = [S("a") in {"a"}, repr(S("a"))]',
+    [true, "'a'"],
+  ],
+  "match, unpacking and the order of dicts": [
+    'match {**{"z": 1}, "a": 2}:\n  case {"z": z} as all: answer = [z, *all]',
+    [1, "z", "a"],
+  ],
+  "annotations as text": [
+    '@dataclass(slots=True)\nclass A:\n  next: "A | None" = None\nanswer = repr(copy.deepcopy(A(A())))',
+    "A(next=A(next=None))",
+  ],
   "sorted is stable": ['answer = sorted(["b1", "a", "b2", "b0"], key=len)', ["a", "b1", "b2", "b0"]],
   "while needs no space": ["answer = 0\nwhile(answer < 3): answer += 1", 3],
 };
@@ -130,9 +231,18 @@ test("the API works after importing time and random, and set_timer needs no time
 });
 
 test("addresses of objects do not get into a run", () => {
-  const code = "class A: pass\nall = [A() for _ in range(9)]\nlog(all[0], [all.index(a) for a in set(all)])";
-  const hash = () => run({ protocol: "custom", nodes: 1, options: { language: "python", code } }).trace_hash;
-  assert.equal(hash(), hash());
+  const code = (/** @type {number} */ count) => `
+from dataclasses import dataclass
+import os, random, secrets
+class A: pass
+@dataclass(eq=False)
+class B: pass
+elsewhere = [(A(), B(), object(), lambda: 0) for _ in range(${count})]
+all = [make() for make in (A, B, lambda: object()) for _ in range(9)]
+answer = [str(all), str(lambda: 0), [all.index(a) for a in set(all)], id(all), os.urandom(4).hex(), secrets.token_hex(4), random.Random().random()]`;
+  const first = answerOf(code(0));
+  assert.equal(first.length, 7, first);
+  assert.deepEqual(answerOf(code(100)), first);
 });
 
 test("common mistakes are reported with their line and with advice", () => {
@@ -141,7 +251,7 @@ test("common mistakes are reported with their line and with advice", () => {
     ["send([1], 1)", /line 1: send needs the number of a node/],
     ["x = 1\ndef on_start(saved):\n  x += 1", /line 3: .*“global”/],
     ["\ndef on_start(): pass", /line 2: TypeError/],
-    ["a = {**{}, 1: 2}", /line 1: .*a \| b/],
+    ["count = 1\nlog(cuont)", /line 2: NameError.*Did you mean: 'count'/],
     ["def f(): f()\nf()", /line 1: .*call itself/],
     ["import time\ntime.sleep(1)", /line 2: .*set_timer/],
   ]))
@@ -149,8 +259,8 @@ test("common mistakes are reported with their line and with advice", () => {
 });
 
 test("common mistakes of beginners come with advice", () => {
-  assert.match(answerOf("if me == 0\n    answer = 1"), /line 1: .*colon missing/);
-  assert.match(answerOf("if me == 0:\n# comment\nanswer = 1"), /line 3: .*needs an indented statement/);
+  assert.match(answerOf("if me == 0\n    answer = 1"), /line 1: SyntaxError: expected ':'/);
+  assert.match(answerOf("if me == 0:\n# comment\nanswer = 1"), /line 3: .*expected an indented block/);
   assert.match(answerOf("answer = 1 +"), /invalid syntax$/);
   assert.match(answerOf("answer = null"), /Python writes None/);
   assert.match(answerOf("answer = {}.ballot"), /read a field of a dict/);

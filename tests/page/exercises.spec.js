@@ -168,7 +168,7 @@ test("code runs out of reach of the page also where a service worker does not sa
 test("a learner solves the first exercise in Python, and is shown the line of an error", async ({ page }) => {
   await open(page, "python");
   await type(page, pythonSolution.replace("promised = ballot", "promised = ballots"));
-  await expect(check(page, "Promise")).toContainText("name 'ballots' isn't defined");
+  await expect(check(page, "Promise")).toContainText("name 'ballots' is not defined");
   const line = pythonSolution.split("\n").findIndex((text) => text.includes("promised = ballot")) + 1;
   await expect(check(page, "Promise").getByRole("button", { name: `Line ${line}` })).toBeVisible();
   await type(page, "def on_start(saved):\n    while True:\n        pass\n");

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import sirv from "sirv";
+import { hashOf } from "../../tools/offline.js";
 import { textOf as textOfExercise } from "../../www/features/exercises/format.js";
 import { TITLES } from "../../www/run/titles.js";
 import { listen } from "../../tools/listen.js";
@@ -56,12 +57,28 @@ for (const isSample of [true, false])
     },
   );
 
+/** Python takes seconds to start, and much longer on a busy machine. */
+const PYTHON_START = { timeout: 60_000 };
+
 test("exercises run without a network, in both languages and out of reach of the page", async ({
   page,
   context,
 }) => {
+  const hasPython = () =>
+    page.evaluate(
+      async (hash) => !!(await caches.match(`kept/${encodeURIComponent(hash)}`)),
+      hashOf(readFileSync("dist/python/pyodide.asm.wasm")),
+    );
   await page.goto("./#/raft");
   await installed(page);
+  expect(await hasPython(), "Python is not fetched in advance").toBe(false);
+  await context.setOffline(true);
+  await page.goto("./#/exercises");
+  await expect(page.locator(".exercise-checks li").first()).toContainText("Python could not be downloaded");
+  await context.setOffline(false);
+  await page.reload();
+  await expect(page.locator(".exercise-task [role=status]")).toContainText("Next:", PYTHON_START);
+  await expect.poll(hasPython).toBe(true);
   await context.setOffline(true);
   const code = (/** @type {string} */ file) => ({
     code: textOfExercise(readFileSync(`www/content/exercises/paxos/${file}`, "utf8"), "solution"),
@@ -72,7 +89,7 @@ test("exercises run without a network, in both languages and out of reach of the
   await page.goto("./#/exercises");
   for (const language of ["javascript", "python"]) {
     await page.getByLabel("Language").selectOption(language);
-    await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.");
+    await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.", PYTHON_START);
     const [origin, seen] = await page.evaluate(async () => {
       const { sandbox } = window.synod.exercises.grader;
       const code = `log((() => {}).constructor("return origin")());`;

@@ -3,12 +3,11 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises } from "../exercises.js";
 import { filesBelow, readJson } from "../files.js";
+import { pythonFiles } from "./python.js";
 import { serveFiles } from "./respond.js";
 import { checkSyntax } from "./syntax.js";
 
 const CONTENT = "www/content";
-/** The interpreter for nodes that are written in Python. */
-const PYTHON = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
 /** Ready scenarios whose nodes have code of their own, in a folder among the exercises. */
 const FREE_RUNS = "free/";
 
@@ -56,6 +55,7 @@ function staticFiles() {
       checkSyntax(path, code);
       return code;
     });
+  for (const [address, read] of pythonFiles()) files.set(address, read);
   files.set("exercises/index.json", () => JSON.stringify(listExercises(".")));
   // One request fetches all ready scenarios of a protocol.
   for (const protocol of [...readdirSync(join(CONTENT, "scenarios")), "custom"]) {
@@ -79,7 +79,6 @@ function sourcesByAddress() {
   const sources = {
     "icon.svg": "www/app/icon.svg",
     "sandbox.html": "www/lib/sandbox.html",
-    "micropython.wasm": PYTHON,
     "points/custom.json": exerciseFile(".", `${FREE_RUNS}points.json`),
   };
   const add = (/** @type {string} */ folder, /** @type {(path: string) => string} */ addressOf) => {

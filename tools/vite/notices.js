@@ -4,22 +4,19 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { readJson } from "../files.js";
 import { Failure } from "../run.js";
+import { PYODIDE } from "./python.js";
 
 export const NOTICES = "NOTICES.txt";
 /** `./build.sh build` writes this file. */
 const OF_CRATES = join("www/pkg", NOTICES);
-/** The copyright notices of packages under the MIT licence that include no licence text. @type {Record<string, string>} */
-const MIT_COPYRIGHTS = {
-  "@micropython/micropython-webassembly-pyscript":
-    "Copyright (c) 2013-2026 Damien P. George\n" +
-    "The file LICENSE at https://github.com/micropython/micropython lists the parts under other licences.",
-};
+/** Pyodide's package includes no licence text. This file has those of Pyodide and of the programs in it. */
+const OF_PYODIDE = "tools/vite/pyodide-notices.txt";
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/;
 const RULE = "=".repeat(80);
 
 export class Notices {
-  /** The folders of the bundled packages. @type {Set<string>} */
-  #packages = new Set();
+  /** The folders of the packages in the page. Pyodide is there without being bundled. */
+  #packages = new Set([PYODIDE]);
 
   /** Returns a plugin that records the packages in a bundle. @returns {import("rolldown").Plugin} */
   collector() {
@@ -65,15 +62,10 @@ function noticeOf(folder) {
   const { name, version, license } = readJson(join(folder, "package.json"));
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
   const texts = files.sort().map((file) => readFileSync(join(folder, file), "utf8").trim());
-  return [`${name} ${version} (${license})`, ...(texts.length > 0 ? texts : mitNoticeOf(name))].join("\n\n");
-}
-
-/** @param {string} name of a package */
-function mitNoticeOf(name) {
-  if (!MIT_COPYRIGHTS[name])
+  if (name === "pyodide") texts.push(readFileSync(OF_PYODIDE, "utf8").trim());
+  if (texts.length === 0)
     throw new Failure(
       `The package ${name} includes no licence text. Add its notice to tools/vite/notices.js.`,
     );
-  const licence = readFileSync("LICENSE-MIT", "utf8");
-  return [MIT_COPYRIGHTS[name], licence.slice(licence.indexOf("Permission is hereby granted")).trim()];
+  return [`${name} ${version} (${license})`, ...texts].join("\n\n");
 }

@@ -5,6 +5,7 @@ import { minifySync } from "vite";
 import { bundle } from "../bundle.js";
 import { moduleNames } from "../modules.js";
 import { Failure } from "../run.js";
+import { pythonSources } from "./python.js";
 import { serveFiles } from "./respond.js";
 
 /** Returns the folder that holds a module's files, once they are written. @typedef {(name: string) => Promise<string>} FolderOf */
@@ -87,8 +88,8 @@ function bundleNodesWorker(folder, collector) {
     resolveId: { filter: { id: /^\.\.\/pkg\// }, handler: (id) => resolve(folder, basename(id)) },
   };
   return bundle(`www/features/exercises/${NODES_WORKER}`, "esm", {
-    // The Python interpreter imports these only in Node.
-    external: [/^(node:)?(fs|path|url|module|crypto)$/],
-    plugins: [simulator, collector],
+    // Only Node starts Python with these. The worker gets Pyodide from the page.
+    external: ["node:fs", "pyodide"],
+    plugins: [simulator, pythonSources(), collector],
   });
 }

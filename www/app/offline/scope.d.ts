@@ -9,7 +9,7 @@ interface Client {
   postMessage(message: unknown): void;
 }
 
-export interface FetchEvent {
+export interface FetchEvent extends ExtendableEvent {
   request: Request;
   clientId: string;
   respondWith(response: Promise<Response>): void;

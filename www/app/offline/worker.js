@@ -23,7 +23,11 @@ const BUILDS = `synod-builds ${worker.registration.scope}`;
 /** How many files are fetched in parallel. */
 const LANES = 6;
 /** On a first visit these can wait: all pages' code and the editor are on the device within a second or so, and work from then on. */
-const CAN_WAIT = /^pkg\/(?!text)|^micropython\.wasm$|^nodes-worker\.js$|\.json$/;
+const CAN_WAIT = /^pkg\/(?!text)|^nodes-worker\.js$|\.json$/;
+/** Python is large, so it is stored only when a page has used it (www/protocols/custom/python-files.js). */
+const isPython = (/** @type {string} */ path) => path.startsWith("python/");
+const PYTHON_PATHS = Object.keys(files).filter(isPython);
+const PAGE_PATHS = Object.keys(files).filter((path) => !isPython(path));
 
 /** Where the code of somebody's nodes runs (www/protocols/custom/sandbox.js). */
 const SANDBOX = "sandbox.html";
@@ -43,6 +47,8 @@ worker.addEventListener("install", (event) => event.waitUntil(install().catch(re
 worker.addEventListener("activate", (event) => event.waitUntil(activate()));
 worker.addEventListener("message", (event) => {
   if (event.data === "take over") worker.skipWaiting();
+  // If this fails, the next page that runs Python asks again.
+  if (event.data === "keep Python") event.waitUntil(fetchFiles(PYTHON_PATHS).catch(() => {}));
   if (event.data === "fetch the rest")
     event.waitUntil(
       fetchRest().then(
@@ -68,7 +74,7 @@ function pathOf({ method, url }) {
 
 async function install() {
   const isFirst = !(await read("active"));
-  await fetchFiles(Object.keys(files).filter((path) => !isFirst || !CAN_WAIT.test(path)));
+  await fetchFiles(PAGE_PATHS.filter((path) => !isFirst || !CAN_WAIT.test(path)));
   await write(build, files);
   if (!fresh) return;
   // Chrome can lose a reload that coincides with a takeover, and `serve` has a new build after each save.
@@ -129,7 +135,7 @@ async function hashOf(bytes) {
 /** @type {Promise<void> | null} */
 let fetching = null;
 /** Fetches the files that the first visit put off. Every page load asks for this, in case an earlier try failed. */
-const fetchRest = () => (fetching ??= fetchFiles(Object.keys(files)).finally(() => (fetching = null)));
+const fetchRest = () => (fetching ??= fetchFiles(PAGE_PATHS).finally(() => (fetching = null)));
 
 /** @param {string} name @param {unknown} value */
 const write = async (name, value) =>
@@ -178,12 +184,21 @@ async function tidy(builds) {
 }
 
 /** @param {import("./scope.js").FetchEvent} event @param {string} path */
-async function answer({ request, clientId }, path) {
+async function answer(event, path) {
+  const { request, clientId } = event;
   if (IS_LOOPBACK && !fresh && isVisit(request) && (await isPortTaken())) return leavePort(request);
   // A new or reloaded page gets this build.
   const page = request.mode === "navigate" ? "" : clientId;
   const found = await find(request, path, page);
+  // Only a response from the network has an address.
+  if (PYTHON_PATHS.includes(path) && found.ok && found.url) event.waitUntil(keep(path, found.clone()));
   return path === SANDBOX ? sandboxed(found) : found;
+}
+
+/** Stores a file that a page is downloading, if it belongs to this build. @param {string} path @param {Response} response */
+async function keep(path, response) {
+  if ((await hashOf(await response.clone().arrayBuffer())) === files[path])
+    await (await caches.open(FILES)).put(urlOfHash(files[path]), response);
 }
 
 /** Whether a request opens a page. The frames of an open Synod do not count: it keeps working. @param {Request} request */

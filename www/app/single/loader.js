@@ -8,18 +8,19 @@
   /** @type {Record<string, string>} */
   const types = { js: "text/javascript", wasm: "application/wasm", json: "application/json" };
 
-  /** Each file, by its address. @type {Record<string, Blob>} */
+  const unpack = async (/** @type {string} */ path) => {
+    const letters = atob(files[path]);
+    const bytes = new Uint8Array(letters.length);
+    for (let k = 0; k < bytes.length; k++) bytes[k] = letters.charCodeAt(k);
+    const whole = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
+    const type = types[path.split(".").at(-1) ?? ""] ?? "";
+    return new Blob([await new Response(whole).arrayBuffer()], { type });
+  };
+
+  /** Each file, by its address. Python is large, so it is unpacked only when it is fetched. @type {Record<string, Blob>} */
   const blobs = {};
-  await Promise.all(
-    Object.entries(files).map(async ([path, packed]) => {
-      const letters = atob(packed);
-      const bytes = new Uint8Array(letters.length);
-      for (let k = 0; k < bytes.length; k++) bytes[k] = letters.charCodeAt(k);
-      const whole = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-      const type = types[path.split(".").at(-1) ?? ""] ?? "";
-      blobs[PLACE + path] = new Blob([await new Response(whole).arrayBuffer()], { type });
-    }),
-  );
+  const early = Object.keys(files).filter((path) => !path.startsWith("python/"));
+  await Promise.all(early.map(async (path) => (blobs[PLACE + path] = await unpack(path))));
 
   // Modules name each other by their addresses.
   const map = document.createElement("script");
@@ -31,7 +32,9 @@
   const folder = location.href.split(/[?#]/)[0].replace(/[^/]*$/, "");
   window.fetch = async (input) => {
     const address = String(input instanceof Request ? input.url : input);
-    const blob = blobs[address.replace(folder, PLACE).split("?")[0]];
+    const placed = address.replace(folder, PLACE).split("?")[0];
+    const path = placed.replace(PLACE, "");
+    const blob = blobs[placed] ?? (Object.hasOwn(files, path) ? await unpack(path) : undefined);
     return new Response(blob, { status: blob ? 200 : 404 });
   };
 

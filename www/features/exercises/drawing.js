@@ -36,6 +36,8 @@ function partsIn(code) {
  * @param {Grader} grader
  */
 function progressWords({ checks }, grader) {
+  if (grader.loaded !== null)
+    return `${grader.loaded < 100 ? "Loading" : "Starting"} Python. You can read and type meanwhile.`;
   const all = checks.length;
   const known = checks.flatMap(({ name }) => grader.verdictOf(name) ?? []);
   const passed = known.filter((verdict) => verdict.passed).length;
@@ -60,6 +62,7 @@ export function drawText(exercise, grader, language, code, goTo) {
   const parts = partsIn(code);
   return html`<h1>${exercise.goal}</h1>
     <p class="soft" role="status">${progressWords(exercise, grader)}</p>
+    ${grader.loaded === null ? nothing : html`<progress max="100" value=${grader.loaded} aria-label="Python loaded so far"></progress>`}
     ${
       parts.length > 0
         ? html`<p class="exercise-parts">
@@ -86,8 +89,7 @@ export function drawText(exercise, grader, language, code, goTo) {
 }
 
 const PYTHON_NOTES = [
-  "Your code runs in MicroPython. Its dicts do not keep the order of insertion: use a list or an `OrderedDict` where order matters.",
-  "`sorted()` keeps the order of equal items, but `list.sort()` does not.",
+  "Your code runs in CPython, without files, threads or a network. Clocks, random numbers and `asyncio` follow the simulation.",
   "Messages and saved values are JSON. Tuples come back as lists, and the keys of a dict come back as strings.",
 ];
 

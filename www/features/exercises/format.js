@@ -1,6 +1,7 @@
 // Reads an exercise from its folder. docs/EXERCISES.md describes the format. It runs in browsers and in Node.
 
 import { generate } from "./generators/index.js";
+import { asLibrary } from "../../protocols/custom/library.js";
 import { parseExercise } from "./validate.js";
 
 /** @typedef {"javascript" | "python"} Language */
@@ -102,8 +103,9 @@ export async function readExercise(id, read) {
     textsOf([...new Set(names)], (it) => `${SHARED.includes(it) ? "" : `${id}/`}${it}.js`),
   ]);
   for (const language of languages) validateMarks(`${id}/solution.${EXTENSIONS[language]}`, source[language]);
-  const libraryOf = (/** @type {string | undefined} */ text) => (text ? `\n${textOf(text, "library")}` : "");
-  const library = { javascript: libraryOf(used.javascript), python: libraryOf(used.python) };
+  const libraryOf = (/** @type {Language} */ it) =>
+    used[it] ? asLibrary(it, textOf(used[it], "library")) : "";
+  const library = { javascript: libraryOf("javascript"), python: libraryOf("python") };
   return { ...file, checks, id, source, library, parts };
 }
 

@@ -5,7 +5,7 @@ import { seedsOf } from "./checks.js";
 import { inLanguage } from "./values.js";
 
 export class Grader {
-  /** @param {() => void} onVerdict called when grading begins, and after each check */
+  /** @param {() => void} onVerdict called when grading begins, while Python loads, and after each check */
   constructor(onVerdict) {
     this.onVerdict = onVerdict;
     this.sandbox = new Sandbox();
@@ -23,6 +23,8 @@ export class Grader {
     this.checking = Promise.resolve(null);
     /** @type {{ exercise: Exercise, language: Language, code: string } | null} */
     this.given = null;
+    /** The percentage of Python that has arrived, while it loads for the current code. @type {number | null} */
+    this.loaded = null;
   }
 
   /** @param {Exercise} exercise @param {Language} language @param {string} code @param {number} after_ms */
@@ -34,6 +36,7 @@ export class Grader {
     this.verdicts = [];
     this.state = "running";
     this.given = { exercise, language, code };
+    if (language !== "python" || this.sandbox.hasPython) this.loaded = null;
     this.timer = setTimeout(() => void this.run(turn), after_ms);
   }
 
@@ -41,6 +44,7 @@ export class Grader {
   async run(turn) {
     const { exercise, language, code } = /** @type {NonNullable<typeof this.given>} */ (this.given);
     this.onVerdict();
+    await this.load(turn, language);
     for (const check of exercise.checks) {
       // Run one check at a time. Stopping the sandbox would also cancel any checks queued in it.
       await this.checking;
@@ -55,6 +59,21 @@ export class Grader {
     this.state = "done";
     this.former = [];
     this.onVerdict();
+  }
+
+  /**
+   * Loads the language and reports the progress. The checks of a later turn do not wait for this.
+   * @param {number} turn @param {Language} language
+   */
+  async load(turn, language) {
+    const report = (/** @type {number | null} */ percent) => {
+      if (turn !== this.turn || percent === this.loaded) return;
+      this.loaded = percent;
+      this.onVerdict();
+    };
+    // After a failure, each check tries again and reports the error.
+    await this.sandbox.load(language, (share) => report(Math.floor(share * 100))).catch(() => {});
+    report(null);
   }
 
   /**

@@ -6,13 +6,12 @@ import { hunt } from "./hunt.js";
 import { shrinkFailure } from "./shrink.js";
 import { LANGUAGES, Program } from "../../protocols/custom/program.js";
 import { loadPython } from "../../protocols/custom/python.js";
+import { launchFrom, setGlobal } from "../../protocols/custom/python-launch.js";
 import * as simulator from "../../wasm/nodes.js";
 
 /** The worker removes these network and storage APIs. The frame's policy blocks them too. */
 const BLOCKED_GLOBALS = `fetch XMLHttpRequest WebSocket WebTransport EventSource indexedDB caches
   BroadcastChannel`.split(/\s+/);
-const setGlobal = (/** @type {string} */ name, /** @type {unknown} */ value) =>
-  Object.defineProperty(globalThis, name, { value, configurable: true });
 
 let beatAt = 0;
 let current = 0;
@@ -41,15 +40,8 @@ const run = (/** @type {Scenario} */ scenario) => {
   return plain.withLine(simulator.run(scenario));
 };
 
-/** @type {Promise<void> | undefined} */
+/** @type {ReturnType<typeof loadPython> | undefined} */
 let python;
-/** @param {ArrayBuffer} bytes */
-async function startPython(bytes) {
-  // The interpreter fetches its wasm file, but the sandbox has no network. So a fake `fetch` returns the file.
-  setGlobal("fetch", async () => new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
-  LANGUAGES.python = await loadPython("python");
-  setGlobal("fetch", undefined);
-}
 
 /** @type {import("../../protocols/custom/tasks").Tasks} */
 const tasks = {
@@ -58,9 +50,9 @@ const tasks = {
     for (const name of BLOCKED_GLOBALS) setGlobal(name, undefined);
     return true;
   },
-  load: async (bytes) => {
-    python ??= startPython(bytes); // two interpreters would conflict
-    await python;
+  load: async (given) => {
+    python ??= loadPython(launchFrom(given)); // one interpreter is enough
+    LANGUAGES.python = await python;
     return true;
   },
   check: ({ exercise, check, language, code, seeds }) => {

@@ -20,8 +20,8 @@ export const DIGEST_SIGNER = -1;
  */
 
 export class Commands {
-  /** @param {Start} start */
-  constructor({ node, nodes, now_ms, seed }) {
+  /** @param {Start} start @param {boolean} traced whether to record the line of code that issues each command */
+  constructor({ node, nodes, now_ms, seed }, traced) {
     this.me = node;
     this.nodes = Array.from({ length: nodes }, (_, id) => id);
     this.now = now_ms;
@@ -29,6 +29,10 @@ export class Commands {
     this.seed = seed;
     /** @type {string[]} */
     this.lines = [];
+    /** The line of code behind each of `lines`. @type {(number | null)[] | null} */
+    this.codeLines = traced ? [] : null;
+    /** Returns the line of the learner's code that is running. The language sets this. @type {() => number | null} */
+    this.currentLine = () => null;
     /** Messages that the node has sent to itself. It receives them as soon as its handler returns. @type {string[]} */
     this.own = [];
   }
@@ -41,12 +45,16 @@ export class Commands {
     }
   }
 
-  /** Returns and clears the lines collected since the last call. */
-  take() {
-    const text = this.lines.join("\n");
+  /**
+   * Returns and clears the commands collected since the last call.
+   * @param {import("./program.js").CodeError | null} error
+   * @returns {import("./program.js").Outcome}
+   */
+  outcome(error) {
+    const outcome = { commands: this.lines.join("\n"), lines: this.codeLines?.splice(0), error };
     this.lines = [];
     if (this.own.length > 0) this.own = [];
-    return text;
+    return outcome;
   }
 
   /** @param {string} line */
@@ -56,6 +64,7 @@ export class Commands {
         `a handler may send, log and set timers at most ${COMMANDS_MAX} times; is there an endless loop?`,
       );
     this.lines.push(line);
+    this.codeLines?.push(this.currentLine());
   }
 
   /** @param {unknown} to @param {string} text JSON */

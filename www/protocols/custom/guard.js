@@ -11,7 +11,12 @@ export const REACHED = "$reached";
 const LOOPS = new Set(["ForStatement", "WhileStatement", "DoStatement"]);
 
 /** @typedef {import("@lezer/common").SyntaxNode} SyntaxNode */
-/** @typedef {{ code: string, variables: string[] }} Prepared `variables` are the code's top-level variables */
+/**
+ * @typedef {object} Prepared
+ * @property {string} code
+ * @property {string[]} variables its top-level variables
+ * @property {string[]} names those, and its top-level functions and classes
+ */
 
 /** @param {string} code @param {boolean} traced @returns {Prepared} */
 export function prepare(code, traced) {
@@ -19,11 +24,16 @@ export function prepare(code, traced) {
   const added = [];
   /** @type {string[]} */
   const variables = [];
+  /** @type {string[]} */
+  const functions = [];
   const lineAt = lineFinder(code);
   parser.parse(code).iterate({
     enter({ name, from, node }) {
       const parent = node.parent?.name;
       if (name === "VariableDefinition" && isOutermost(node)) variables.push(code.slice(from, node.to));
+      const isDeclared =
+        /^(Function|Class)Declaration$/.test(parent ?? "") && node.parent?.parent?.name === "Script";
+      if (name === "VariableDefinition" && isDeclared) functions.push(code.slice(from, node.to));
       const isStatement = /Statement$|^VariableDeclaration$/.test(name);
       if (traced && isStatement && parent === "Block") added.push([from, `${REACHED}(${lineAt(from)});`]);
       const body = LOOPS.has(name) ? bodyOf(node) : null;
@@ -33,7 +43,7 @@ export function prepare(code, traced) {
       else added.push([body.from, `{${call}`], [body.to, "}"]);
     },
   });
-  return { code: insertAll(code, added), variables };
+  return { code: insertAll(code, added), variables, names: [...variables, ...functions] };
 }
 
 /**
@@ -59,7 +69,7 @@ export function cached(prepare) {
  * @param {string} code
  * @param {[at: number, text: string][]} added
  */
-export function insertAll(code, added) {
+function insertAll(code, added) {
   let result = "";
   let done = 0;
   for (const [at, text] of added.sort(([a], [b]) => a - b)) {
@@ -99,7 +109,7 @@ function isOutermost(definition) {
 }
 
 /** Returns a function that gives the line of an offset, from 1. @param {string} code */
-export function lineFinder(code) {
+function lineFinder(code) {
   /** @type {number[]} */
   const ends = [];
   for (let at = code.indexOf("\n"); at >= 0; at = code.indexOf("\n", at + 1)) ends.push(at);

@@ -2,6 +2,7 @@
 
 import { Commands, DIGEST_SIGNER, collectionsAsArrays, toJson } from "./commands.js";
 import { REACHED, ROUND, cached, syntaxErrorLine, prepare } from "./guard.js";
+import { splitLibrary } from "./library.js";
 import { holdsMoreThan } from "./limits.js";
 
 /** @typedef {import("./commands.js").Start} Start */
@@ -18,6 +19,7 @@ const LOOPS_MS = 1000;
 const CLOCK_ROUNDS = 32;
 const NO_WAITING = "a node cannot wait in a handler; use set_timer and on_timer instead of async";
 const FILE = "node.code";
+const FRAME = /node\.code:(\d+)/g;
 /** The number of lines that `new Function` puts before the function's body. */
 const LINES_BEFORE = 2;
 
@@ -29,6 +31,9 @@ const HIDDEN_GLOBALS =
   FinalizationRegistry`.split(/\s+/);
 
 const prepareOnce = cached(prepare);
+const HANDLER_FIELDS = HANDLERS.map(
+  (name) => `${name}: typeof ${name} === "function" ? ${name} : undefined`,
+).join(", ");
 
 /**
  * @param {Start} start
@@ -36,7 +41,9 @@ const prepareOnce = cached(prepare);
  * @returns {NodeCode}
  */
 export function startJavascript(start, traced) {
-  const commands = new Commands(start);
+  const commands = new Commands(start, traced);
+  const { own, library, exports } = splitLibrary(start.code);
+  commands.currentLine = () => ownLine(new Error().stack ?? "", own);
   let rounds = 0;
   let deadline = 0;
   /** @type {Set<number>} */
@@ -44,7 +51,7 @@ export function startJavascript(start, traced) {
   const globals = {
     ...apiOf(commands),
     ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
-    [ROUND]: (/** @type {number} */ line) => {
+    [ROUND]: (/** @type {number | null} */ line) => {
       if (++rounds > ROUNDS_MAX)
         throw new EndlessLoopError(line, `${ROUNDS_MAX.toLocaleString("en")} rounds`);
       if (rounds % CLOCK_ROUNDS !== 0) return;
@@ -53,18 +60,19 @@ export function startJavascript(start, traced) {
     },
     [REACHED]: (/** @type {number} */ line) => reached.add(line),
   };
-  const prepared = prepareOnce(start.code, traced);
   /** @type {Record<string, ((...args: unknown[]) => object | undefined) | undefined>} */
   let handlers = {};
   const call = (/** @type {string} */ name, /** @type {unknown[]} */ ...of) => {
     if (handlers[name]?.(...of) instanceof Promise) throw new TypeError(NO_WAITING);
   };
   const begin = () => {
-    const names = [...HANDLERS.map((name) => `${name}: typeof ${name} === "function" ? ${name} : undefined`)];
-    const memory = `$memory: () => ({ ${prepared.variables.join(", ")} })`;
-    const ending = `\nreturn { ${[...names, memory].join(", ")} }; }\n//# sourceURL=${FILE}`;
-    // In a block of its own, the code can declare a variable such as `log` or `time`.
-    const make = new Function(...Object.keys(globals), `"use strict"; { ${prepared.code}${ending}`);
+    const body = bodyOf(
+      prepareOnce(own, traced),
+      library ? prepareOnce(library, false) : null,
+      exports,
+      globals,
+    );
+    const make = new Function(...Object.keys(globals), `"use strict"; ${body}\n//# sourceURL=${FILE}`);
     handlers = make(...Object.values(globals));
     call("on_start", JSON.parse(start.saved));
   };
@@ -76,9 +84,9 @@ export function startJavascript(start, traced) {
       act();
       commands.deliverOwn((text) => call("on_message", start.node, JSON.parse(text)));
     } catch (error) {
-      return { commands: commands.take(), error: describeError(error, start.code) };
+      return commands.outcome(describeError(error, own));
     }
-    return { commands: commands.take(), error: null };
+    return commands.outcome(null);
   };
   return {
     handle: ({ now, kind, who, text }) => {
@@ -95,6 +103,31 @@ export function startJavascript(start, traced) {
     sharesHeap: true,
     reached: () => [...reached],
   };
+}
+
+/**
+ * Returns the body of a function that runs the code and returns its handlers. The learner's code and the library each
+ * have a block, so they can declare the same names, and also a name such as `log` or `time`.
+ * @param {import("./guard.js").Prepared} own
+ * @param {import("./guard.js").Prepared | null} library
+ * @param {string[]} exports
+ * @param {object} globals
+ */
+function bodyOf(own, library, exports, globals) {
+  const variables = `{ ${own.variables.join(", ")} }`;
+  if (!library) return `{ ${own.code}\nreturn { ${HANDLER_FIELDS}, $memory: () => (${variables}) }; }`;
+  const onlyIn = (/** @type {string[]} */ names, /** @type {string[]} */ others) =>
+    [...new Set(names)].filter((name) => !others.includes(name) && !(name in globals || name in globalThis));
+  const taken = onlyIn(own.names, library.names);
+  const given = onlyIn(exports.length > 0 ? exports : library.names, own.names);
+  return `let $given${given.map((name) => `, ${name}`).join("")}; const $own = (() => { ${own.code}
+    return { taken: { ${taken} }, memory: () => (${variables}) }; })();
+    const $handlers = (({ ${taken} }, $count) => { const ${ROUND} = () => $count(null); ${library.code}
+      $given = { ${given} };
+      return { ${HANDLER_FIELDS}, $memory: () => ({ ${[...library.variables, "...$own.memory()"]} }) };
+    })($own.taken, ${ROUND});
+    ({ ${given} } = $given);
+    return $handlers;`;
 }
 
 /** Builds the globals that a node's code can use. @param {Commands} commands */
@@ -138,7 +171,7 @@ function apiOf(commands) {
 }
 
 class EndlessLoopError extends Error {
-  /** @param {number} line @param {string} duration */
+  /** @param {number | null} line @param {string} duration */
   constructor(line, duration) {
     super(`this loop went on for ${duration}, and was stopped`);
     this.name = "Endless loop";
@@ -146,18 +179,20 @@ class EndlessLoopError extends Error {
   }
 }
 
+/** Returns the innermost line of the learner's code in a stack trace. @param {string} stack @param {string} code */
+function ownLine(stack, code) {
+  const last = code.split("\n").length;
+  const lines = [...stack.matchAll(FRAME)].map((frame) => Number(frame[1]) - LINES_BEFORE);
+  return lines.find((line) => line <= last) ?? null;
+}
+
 /** Describes an error, with its line if that is known. @param {unknown} error @param {string} code */
 function describeError(error, code) {
   const { name = "Error", message = String(error), stack = "" } = /** @type {Partial<Error>} */ (error ?? {});
-  const found = new RegExp(`${FILE.replace(".", "\\.")}:(\\d+)`).exec(stack);
   const line =
     error instanceof EndlessLoopError
       ? error.line
-      : found
-        ? Number(found[1]) - LINES_BEFORE
-        : name === "SyntaxError"
-          ? syntaxErrorLine(code)
-          : null;
+      : (ownLine(stack, code) ?? (name === "SyntaxError" ? syntaxErrorLine(code) : null));
   const tooDeep = /^(Range|Internal)Error$/.test(name) && /call stack|recursion/i.test(message);
   const text = tooDeep
     ? "functions call each other too deeply; does one of them call itself without end?"

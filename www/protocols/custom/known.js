@@ -2,6 +2,7 @@
 // the page replays them. When the page runs out of known states, the run waits until the sandbox has sent more. That
 // happens after an action by the user, and at the end of the computed period.
 
+import { notice } from "../../lib/notices.js";
 import { programsOf } from "./options.js";
 import { Sandbox } from "./sandbox.js";
 import { Tree } from "./tree.js";
@@ -55,9 +56,22 @@ class KnownStates extends Tree {
     });
   }
 
+  /** Shows a notice while Python loads. It changes in few steps, because a screen reader reads each one. */
+  async loadPython() {
+    let [text, shown] = ["", new AbortController()];
+    const show = (/** @type {number} */ share) => {
+      const next = share < 1 ? `Loading Python: ${Math.floor(share * 5) * 20} %` : "Starting Python…";
+      if (next === text) return;
+      shown.abort();
+      [text, shown] = [next, new AbortController()];
+      notice(text, { stays: true, signal: shown.signal });
+    };
+    await this.sandbox.load("python", show).finally(() => shown.abort());
+  }
+
   /** @param {Scenario} scenario @param {number} to_ms */
   async learnNow(scenario, to_ms) {
-    if (programsOf(scenario).some(({ language }) => language === "python")) await this.sandbox.load("python");
+    if (programsOf(scenario).some(({ language }) => language === "python")) await this.loadPython();
     const known = this.sandbox.port && this.life === this.sandbox.lives ? this.count : 1;
     const { states } = await this.sandbox.ask("learn", { scenario, to_ms, known });
     if (known === 1) {

@@ -21,11 +21,13 @@ import { Tree } from "./tree.js";
  * @property {() => void} [end] frees the node's resources; the node accepts no input afterwards
  */
 /** An error in the code, with its line if that is known. @typedef {{ text: string, line: number | null }} CodeError */
-/** @typedef {{ commands: string, error: CodeError | null }} Outcome */
+/** @typedef {{ commands: string, lines?: (number | null)[], error: CodeError | null }} Outcome */
 
 /** The maximum length of a node's variables as JSON. The page shows a note in place of longer ones. */
 const MEMORY_LENGTH_MAX = 50_000;
 const TOO_LONG = '{"memory":"too long to be shown"}';
+/** @type {(number | null)[]} */
+const NO_LINES = [];
 /** The number of handler calls between two heartbeats. */
 const HEARTBEAT_CALLS = 100;
 
@@ -84,9 +86,12 @@ export class Program extends Tree {
     const code = input.start ? begin(input.start, this.traced) : this.revive(before);
     const flood = floodError(traffic);
     const start = Date.now();
-    const { commands, error } = flood
-      ? { commands: "", error: { text: flood, line: null } }
-      : code.handle(input);
+    /** @type {Outcome} */
+    const {
+      commands,
+      lines = NO_LINES,
+      error,
+    } = flood ? { commands: "", error: { text: flood, line: null } } : code.handle(input);
     const took = Date.now() - start;
     const tooLarge =
       error === null
@@ -94,11 +99,14 @@ export class Program extends Tree {
         : null;
     const failed = error ? `${error.line ? `line ${error.line}: ` : ""}${error.text}` : tooLarge;
     if (failed !== null) this.firstError ??= error ?? { text: failed, line: null };
-    const lines =
+    const issued =
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */
-    const state = { before, input, commands: lines, next: 0, older: 0, dead: failed !== null, traffic };
-    if (this.traced) state.memory = tooLarge ? TOO_LONG : memoryOf(code);
+    const state = { before, input, commands: issued, next: 0, older: 0, dead: failed !== null, traffic };
+    if (this.traced) {
+      state.memory = tooLarge ? TOO_LONG : memoryOf(code);
+      state.lines = failed === null ? lines : [...lines, error?.line ?? null];
+    }
     const place = this.add(state);
     this.running.delete(before);
     if (state.dead) code.end?.();

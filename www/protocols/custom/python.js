@@ -1,82 +1,81 @@
-// Nodes written in Python, which MicroPython runs. All nodes share one interpreter; each has variables of its own.
+// Nodes written in Python, which CPython runs. All nodes share one interpreter; each has variables of its own.
 
-import { loadMicroPython } from "@micropython/micropython-webassembly-pyscript/micropython.mjs";
-import { Commands, toJson } from "./commands.js";
-import { preparePython } from "./guard-python.js";
-import { cached } from "./guard.js";
-import { describeTraceback, withoutAddresses } from "./python-errors.js";
-import { PRELUDE } from "./python-prelude.js";
+import { Commands, DIGEST_SIGNER, toJson } from "./commands.js";
+import { splitLibrary } from "./library.js";
+import { withAdvice, withoutAddresses } from "./python-errors.js";
+import { launchInstalled, startRuntime } from "./python-interpreter.js";
 
 /** @typedef {import("./commands.js").Start} Start */
 /** @typedef {import("./program.js").NodeCode} NodeCode */
 
+/** The maximum number of messages that a node may send to itself after one input. */
+const SELF_MESSAGES_MAX = 1000;
+const ENDLESS_MESSAGES = JSON.stringify([
+  "Error: a node goes on sending messages to itself without end",
+  null,
+]);
+
 /**
- * @param {string} [url] the URL of its wasm file; by default the file is beside MicroPython's module
+ * @param {import("./python-interpreter.js").Launch} [launch]
  * @returns {Promise<(start: Start, traced: boolean) => NodeCode>} a function that starts a node
  */
-export async function loadPython(url) {
-  const python = await loadMicroPython({ ...(url && { url }), stdout: () => {} });
-  const prepare = cached(preparePython);
-  python.runPython(PRELUDE);
-  const names = ["_guarded", "_start", "_handle", "_memory", "_holds_more_than", "_end"];
-  const [guarded, start, handle, memory, holdsMoreThan, end] = names.map((name) => python.globals.get(name));
+export async function loadPython(launch = launchInstalled) {
+  const runtime = await startRuntime(launch);
+  const { start, handle, take_reached, memory, holds_more_than, end } = runtime;
   let keys = 0;
   return (given, traced) => {
-    const commands = new Commands(given);
-    /** @type {Set<number>} */
-    const lines = new Set();
-    const node = bridgeOf(commands, ++keys, lines);
-    const run = (/** @type {unknown} */ act, /** @type {unknown[]} */ ...of) => {
-      lines.clear();
-      let traceback = guarded(act, ...of);
-      for (let count = 0; !traceback && commands.own.length > 0; count++)
-        traceback =
-          count < SELF_MESSAGES_MAX
-            ? guarded(handle, node.key, "message", given.node, commands.own.shift())
-            : "Error: a node goes on sending messages to itself without end";
-      return {
-        commands: commands.take(),
-        error: traceback ? describeTraceback(traceback, given.code) : null,
-      };
-    };
+    const key = ++keys;
+    const commands = new Commands(given, traced);
+    const { own, library, exports } = splitLibrary(given.code);
+    const identity = [bridgeOf(commands), given.node, given.nodes, traced];
+    /** @type {number[]} */
+    let reached = [];
     return {
       handle: ({ now, kind, who, text }) => {
-        node.now = commands.now = now;
-        if (kind !== "start") return run(handle, node.key, kind, who, text);
-        return run(start, node, given.node, prepare(given.code, traced), given.saved);
+        let error =
+          kind === "start"
+            ? start(key, now, ...identity, own, library, exports.join(" "), given.saved)
+            : handle(key, now, kind, who, text);
+        for (let count = 0; !error && commands.own.length > 0; count++)
+          error =
+            count < SELF_MESSAGES_MAX
+              ? handle(key, now, "message", given.node, commands.own.shift())
+              : ENDLESS_MESSAGES;
+        if (traced) reached = JSON.parse(take_reached());
+        return commands.outcome(error ? withAdvice(JSON.parse(error), own) : null);
       },
-      memory: () => JSON.parse(memory(node.key)),
-      holdsMoreThan: (limit) => Boolean(holdsMoreThan(node.key, limit)),
-      reached: () => [...lines],
-      end: () => end(node.key),
+      memory: () => JSON.parse(withoutAddresses(memory(key))),
+      holdsMoreThan: (limit) => holds_more_than(key, limit),
+      reached: () => reached,
+      end: () => end(key),
     };
   };
 }
 
-/** The maximum number of messages that a node may send to itself after one input. */
-const SELF_MESSAGES_MAX = 1000;
-
-/**
- * Builds the object through which a node's Python code calls JavaScript.
- * @param {Commands} commands
- * @param {number} key
- * @param {Set<number>} lines collects the lines that ran
- */
-function bridgeOf(commands, key, lines) {
+/** Builds the object through which python/api.py calls JavaScript. @param {Commands} commands */
+function bridgeOf(commands) {
+  /** @type {Record<string, (first: string, second: string) => void>} */
+  const calls = {
+    log: (text) => commands.log(withoutAddresses(text)),
+    send: (to, text) => commands.send(to, normalized(text, "send")),
+    broadcast: (text) => commands.broadcast(normalized(text, "broadcast")),
+    set_timer: (name, ms) => commands.setTimer(name, ms),
+    save: (text) => commands.save(normalized(text, "save")),
+    reply: (client, text) => commands.reply(client, normalized(text, "reply")),
+  };
+  let line = 0;
+  commands.currentLine = () => line || null;
   return {
-    key,
-    now: commands.now,
-    count: commands.nodes.length,
     random: () => commands.random(),
-    reached: (/** @type {number} */ line) => void lines.add(line),
-    log: safe((text) => commands.log(withoutAddresses(text))),
-    send: safe((to, text) => commands.send(to, normalized(text, "send"))),
-    broadcast: safe((text) => commands.broadcast(normalized(text, "broadcast"))),
-    set_timer: safe((name, ms) => commands.setTimer(name, ms)),
-    save: safe((text) => commands.save(normalized(text, "save"))),
-    reply: safe((client, text) => commands.reply(client, normalized(text, "reply"))),
+    realTime: () => Date.now(),
+    issue: safe((call, at, first, second) => {
+      line = Number(at);
+      calls[call](first, second);
+    }),
     // Unlike a signature, an error begins with the name of the call.
-    signature: safe((call, node, text) => commands.sign(normalized(text, call, true), Number(node))),
+    signature: safe((call, node, text) =>
+      commands.sign(normalized(text, call, true), Number(node ?? DIGEST_SIGNER)),
+    ),
   };
 }
 
@@ -101,7 +100,7 @@ function normalized(text, callName, sorted) {
   /** @type {unknown} */
   let value;
   try {
-    value = JSON.parse(text);
+    value = JSON.parse(withoutAddresses(text));
   } catch {
     throw new TypeError(
       `${callName} needs a value that can be written as JSON: numbers, strings, lists and dicts. ` +

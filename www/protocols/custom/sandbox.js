@@ -4,6 +4,7 @@
 
 import { NOT_STARTED, openWithoutOrigin } from "../../lib/sandbox-frame.js";
 import { loadAdvice } from "../../lib/single-file.js";
+import { fetched, keepPythonOffline, pythonFiles } from "./python-files.js";
 
 /** @typedef {import("./tasks").Tasks} Tasks */
 /** @typedef {import("./tasks").Progress} Progress */
@@ -11,6 +12,8 @@ import { loadAdvice } from "../../lib/single-file.js";
 const SILENT_MS = 1950;
 /** The time limit for starting the worker or Python, which takes longer than a node's code may. */
 const START_MS = 60_000;
+const STOPPED = "The work was stopped.";
+const ENDLESS = "The code ran for two seconds without finishing, and was stopped. Look for an endless loop.";
 
 /**
  * A frame without an origin cannot start a module worker, so this script imports the module. The script queues
@@ -30,6 +33,7 @@ export class Stopped extends Error {}
 /**
  * A pending task.
  * @typedef {object} Task
+ * @property {keyof Tasks} name
  * @property {(result: unknown) => void} done
  * @property {(error: Error) => void} failed
  * @property {(news: Progress) => void} onNews
@@ -48,6 +52,8 @@ export class Sandbox {
     this.timer = undefined;
     /** How many times the sandbox has started. */
     this.lives = 0;
+    /** How many times it has been stopped. */
+    this.stops = 0;
     /** The value of `lives` when Python was loaded. */
     this.pythonSince = 0;
   }
@@ -68,28 +74,25 @@ export class Sandbox {
     });
     const result = await new Promise((done, failed) => {
       const id = ++this.count;
-      this.tasks.set(id, { done, failed, onNews });
+      this.tasks.set(id, { name, done, failed, onNews });
       port.postMessage({ id, name, given });
-      this.watch(name === "load" ? START_MS : SILENT_MS);
+      this.watch();
     });
     return result;
   }
 
-  /**
-   * Restarts the watchdog timer.
-   * @param {number} [ms]
-   * @param {string} [why] the error message if the worker is silent for `ms`
-   */
-  watch(
-    ms = SILENT_MS,
-    why = "The code ran for two seconds without finishing, and was stopped. Look for an endless loop.",
-  ) {
+  /** Restarts the watchdog timer. */
+  watch() {
     clearTimeout(this.timer);
-    if (this.tasks.size > 0) this.timer = setTimeout(() => this.stop(why), ms);
+    if (this.tasks.size === 0) return;
+    const isStarting = [...this.tasks.values()].some(({ name }) => name === "start" || name === "load");
+    const why = isStarting ? `${NOT_STARTED} ${loadAdvice("reload the page")}` : ENDLESS;
+    this.timer = setTimeout(() => this.stop(why), isStarting ? START_MS : SILENT_MS);
   }
 
   /** Ends the worker, whatever it is doing. @param {string} [why] */
-  stop(why = "The work was stopped.") {
+  stop(why = STOPPED) {
+    this.stops++;
     clearTimeout(this.timer);
     this.frame?.remove();
     this.frame = this.port = null;
@@ -110,8 +113,10 @@ export class Sandbox {
     const frame = document.createElement("iframe");
     this.frame = frame;
     await openWithoutOrigin(frame);
-    const started = new Promise((done, failed) => this.tasks.set(0, { done, failed, onNews: () => {} }));
-    this.watch(START_MS, `${NOT_STARTED} ${loadAdvice("reload the page")}`);
+    const started = new Promise((done, failed) =>
+      this.tasks.set(0, { name: "start", done, failed, onNews: () => {} }),
+    );
+    this.watch();
     frame.contentWindow?.postMessage({ source, starter: STARTER }, "*", [port2]);
     port1.postMessage({ id: 0, name: "start", given: simulator }, [simulator]);
     await started;
@@ -132,20 +137,28 @@ export class Sandbox {
     else task.failed(new Error(error));
   }
 
-  /** Loads the interpreter for a language, unless it is loaded already or none is needed. @param {string} language */
-  async load(language) {
-    if (language !== "python" || (this.port && this.pythonSince === this.lives)) return;
-    const bytes = await fetchBytes("micropython.wasm");
-    await this.ask("load", bytes);
+  /**
+   * Loads the interpreter for a language, unless it is loaded already or none is needed.
+   * @param {string} language
+   * @param {import("./python-files.js").OnProgress} [onProgress] gets 0 first, and 1 when Python begins to start
+   */
+  async load(language, onProgress = () => {}) {
+    if (language !== "python" || this.hasPython) return;
+    const stops = this.stops;
+    onProgress(0);
+    const given = await pythonFiles(onProgress);
+    if (stops !== this.stops) throw new Stopped(STOPPED);
+    if (this.hasPython) return;
+    onProgress(1);
+    await this.ask("load", given);
     this.pythonSince = this.lives;
+    keepPythonOffline();
+  }
+
+  get hasPython() {
+    return this.port !== null && this.pythonSince === this.lives;
   }
 }
 
-/** @param {string} path */
-async function fetched(path) {
-  const response = await fetch(new URL(path, document.baseURI));
-  if (!response.ok) throw new Error(`${path} cannot be fetched (${response.status}).`);
-  return response;
-}
 export const fetchText = async (/** @type {string} */ path) => (await fetched(path)).text();
 const fetchBytes = async (/** @type {string} */ path) => (await fetched(path)).arrayBuffer();

@@ -7,7 +7,7 @@ import type { State } from "./tree.js";
 
 export interface Tasks {
   start(simulator: ArrayBuffer): true;
-  load(python: ArrayBuffer): Promise<true>;
+  load(python: { files: Record<string, ArrayBuffer>; lock: string }): Promise<true>;
   check(input: {
     exercise: Exercise;
     check: Check;

@@ -225,6 +225,7 @@ function answer(client, result) {
 // ---- library
 //
 // let next_tick = 0;
+// // exports: answer, LATER
 // ---- machine
 
 // The state machine: a key-value store.

@@ -255,6 +255,7 @@ def answer(client, result):
 #
 #
 # next_tick = 0
+# # exports: answer, LATER
 # ---- machine
 
 

@@ -1,0 +1,24 @@
+"""Describes an error of a node's code."""
+
+import traceback
+
+from .running import OWN_FILE, NodeError
+from .watch import EndlessLoop
+
+
+def describe(error):
+    """Returns the text, and the innermost line of the learner's code or None."""
+    while isinstance(error, BaseExceptionGroup):
+        error = error.exceptions[0]
+    if isinstance(error, SyntaxError) and error.filename == OWN_FILE:
+        return f"{type(error).__name__}: {error.msg}", error.lineno
+    frames = traceback.walk_tb(error.__traceback__)
+    lines = [line for frame, line in frames if frame.f_code.co_filename == OWN_FILE]
+    line = lines[-1] if lines else None
+    if isinstance(error, EndlessLoop):
+        return str(error), error.line or line
+    if isinstance(error, NodeError):
+        return str(error), line
+    # This adds Python's suggestions for misspelt names.
+    summary = traceback.TracebackException.from_exception(error, limit=0, lookup_lines=False)
+    return " ".join("".join(summary.format_exception_only()).split()).removeprefix("node."), line

@@ -1,0 +1,151 @@
+"""`asyncio` in virtual time. Each node has an event loop, which runs after each input until all its tasks wait."""
+
+import asyncio
+import heapq
+import itertools
+
+from . import api, watch
+from .errors import describe
+from .running import NodeError, current
+
+# The node's timer that wakes the loop.
+TIMER = "asyncio"
+_TIMER_MS_MAX = 1e9
+# The simulator counts microseconds.
+_RESOLUTION = 1e-6
+
+
+class _Numbered:
+    """Sets of tasks and futures have the same order in each run."""
+
+    def __hash__(self):
+        return self._number
+
+
+class Future(_Numbered, asyncio.Future):
+    def __init__(self, *, loop=None):
+        self._number = next(current().loop.numbers)
+        super().__init__(loop=loop)
+
+
+class Task(_Numbered, asyncio.Task):
+    def __init__(self, coroutine, *, loop=None, name=None, **options):
+        loop = loop or current().loop
+        self._number = next(loop.numbers)
+        self._creator = asyncio.current_task(loop)
+        super().__init__(coroutine, loop=loop, name=name or f"Task-{self._number}", **options)
+        loop.tasks.add(self)
+        self.add_done_callback(loop.note_done)
+
+
+class Loop(asyncio.BaseEventLoop):
+    def __init__(self):
+        super().__init__()
+        self.numbers = itertools.count(1)
+        # Python holds tasks weakly. This set keeps their ends independent of the garbage collector.
+        self.tasks = set()
+        # The tasks that have raised an error, and whether the log shows it.
+        self.failed = {}
+        self.callback_error = None
+        # A heap of (time, number, handle). Timers with the same time fire in the order of their creation.
+        self.timers = []
+        # The time for which the node's timer is set.
+        self.wake_at = None
+
+    def time(self):
+        return api.time() / 1000
+
+    def is_running(self):
+        return True
+
+    def close(self):
+        """The loop lives as long as its node."""
+
+    def __del__(self):
+        pass
+
+    def create_future(self):
+        return Future(loop=self)
+
+    def create_task(self, coro, **options):
+        return Task(coro, loop=self, **options)
+
+    def call_at(self, when, callback, *args, context=None):
+        handle = asyncio.TimerHandle(when, callback, args, self, context)
+        heapq.heappush(self.timers, (when, next(self.numbers), handle))
+        return handle
+
+    def call_soon_threadsafe(self, callback, *args, context=None):
+        return self.call_soon(callback, *args, context=context)
+
+    def run_in_executor(self, executor, func, *args):
+        raise NodeError("a node has no threads; call the function directly")
+
+    def run_until_complete(self, future):
+        if asyncio.current_task(self) is None:
+            task = asyncio.ensure_future(future, loop=self)
+            self.run_ready()
+            if task.done():
+                return task.result()
+        raise NodeError("a node cannot block; use await in an async handler, or asyncio.create_task")
+
+    def call_exception_handler(self, context):
+        # The other reports come from the garbage collector, whose timing must not change a run.
+        if "handle" in context:
+            self.callback_error = self.callback_error or context["exception"]
+
+    def note_done(self, task):
+        self.tasks.discard(task)
+        if task._log_traceback:
+            self.failed[task] = False
+
+    def run_ready(self):
+        now = self.time() + _RESOLUTION
+        while True:
+            while self.timers and self.timers[0][0] <= now:
+                self._ready.append(heapq.heappop(self.timers)[2])
+            if not self._ready:
+                return
+            while self._ready:
+                watch.count_round()
+                handle = self._ready.popleft()
+                if not handle.cancelled():
+                    handle._run()
+                if self.callback_error:
+                    raise self.callback_error
+
+    def settle(self):
+        """Runs until all tasks wait. Then sets the node's timer for the first one that sleeps."""
+        self.run_ready()
+        self._raise_unhandled()
+        while self.timers and self.timers[0][2].cancelled():
+            heapq.heappop(self.timers)
+        when = self.timers[0][0] if self.timers else None
+        if when != self.wake_at:
+            self.wake_at = when
+            api.set_timer(TIMER, None if when is None else min((when - self.time()) * 1000, _TIMER_MS_MAX))
+
+    def _raise_unhandled(self):
+        """An error that nobody has asked for fails the node. While the task's creator runs, it may still ask."""
+        for task, is_logged in list(self.failed.items()):
+            if not task._log_traceback:
+                del self.failed[task]
+            elif task._creator is None or task._creator.done():
+                raise task.exception()
+            elif not is_logged:
+                self.failed[task] = True
+                text, line = describe(task._exception)
+                api.log(f"a task failed{f' on line {line}' if line else ''}: {text}")
+
+
+asyncio.tasks._GatheringFuture.__hash__ = lambda self: hash(tuple(self._children))
+
+# What differs in a node's copy of the module. Pyodide has its own `sleep` and `run`, which use the browser's loop.
+REPLACED = {
+    "Future": Future,
+    "Task": Task,
+    "sleep": asyncio.tasks.sleep,
+    "run": lambda main, **options: current().loop.run_until_complete(main),
+    "new_event_loop": lambda: current().loop,
+    "set_event_loop": lambda loop: None,
+}

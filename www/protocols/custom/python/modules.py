@@ -1,0 +1,116 @@
+"""What `import` gives a node: its own copy of each module, so that nodes share no state through modules."""
+
+import atexit
+import functools
+import importlib
+import random
+from types import ModuleType
+
+from . import api, loop, simulated
+from .running import current
+
+# Other modules lead to JavaScript, to files or to state that all nodes would share.
+_WHOLE = """__future__ abc array asyncio asyncio.exceptions base64 binascii bisect cmath collections collections.abc
+    contextlib contextvars copy dataclasses datetime decimal enum fractions functools graphlib hashlib heapq hmac
+    itertools json logging math numbers operator pprint queue random re secrets statistics string struct textwrap
+    traceback types typing unicodedata zlib""".split()
+_IN_PART = {
+    "io": "BytesIO StringIO",
+    "os": "urandom",
+    "sys": """byteorder exc_info exit float_info getrecursionlimit getsizeof implementation intern maxsize platform
+        stderr stdout version version_info""",
+    "threading": "Lock RLock",
+    "time": """ctime gmtime localtime monotonic monotonic_ns perf_counter perf_counter_ns process_time
+        process_time_ns sleep strftime struct_time time time_ns""",
+    "uuid": "NAMESPACE_DNS NAMESPACE_OID NAMESPACE_URL UUID uuid3 uuid4 uuid5",
+}
+# Stored solutions can use this name, and the functions `time.ticks_…`.
+_ALIASES = {"ubinascii": "binascii"}
+_IMMUTABLE_TYPE = 1 << 8
+# The C function PyType_Freeze, which takes the address of a class. `node.install` sets it.
+freeze_at = None
+
+
+class _CallableModule(ModuleType):
+    """After `import random`, the calls of random() in a starter still work. So do those of time()."""
+
+    def __call__(self):
+        return api.CALLS[self.__name__]()
+
+
+def freeze(cls):
+    """All nodes share the classes of a module, so none may change them."""
+    for base in reversed(cls.__mro__):
+        if not base.__flags__ & _IMMUTABLE_TYPE:
+            freeze_at(id(base))
+
+
+@functools.cache
+def _contents(name):
+    found = vars(importlib.import_module(name))
+    names = _IN_PART[name].split() if name in _IN_PART else [key for key in found if key[0] != "_"]
+    contents = {key: found[key] for key in names if not isinstance(found[key], ModuleType)}
+    contents.update(_REPLACED.get(name, {}))
+    if "__all__" in found:
+        contents["__all__"] = tuple(key for key in found["__all__"] if key in contents)
+    for value in contents.values():
+        if isinstance(value, type):
+            freeze(value)
+    return contents
+
+
+_REPLACED = {
+    "asyncio": loop.REPLACED,
+    "random": {"Random": simulated.SeededRandom},
+    # All nodes share the limit, so it stays.
+    "sys": {"setrecursionlimit": lambda limit: None},
+    "time": {
+        "ticks_ms": lambda: int(api.time()),
+        "ticks_add": lambda a, b: a + b,
+        "ticks_diff": lambda a, b: a - b,
+    },
+}
+_RANDOM_METHODS = [name for name in random.__all__ if hasattr(random.Random, name)]
+
+
+@functools.cache
+def _logging_code():
+    return importlib.import_module("logging").__loader__.get_code("logging")
+
+
+def _new_module(name):
+    module = (_CallableModule if name in api.CALLS else ModuleType)(name)
+    if name == "logging":  # it keeps its loggers in variables, so each node runs it again
+        module.__path__ = ["logging"]
+        exec(_logging_code(), vars(module))
+        atexit.unregister(module.shutdown)
+        return module
+    vars(module).update(_contents(name))
+    if name == "random":
+        generator = simulated.NodeRandom()
+        vars(module).update({method: getattr(generator, method) for method in _RANDOM_METHODS})
+    elif name == "collections":
+        module.abc = _module("collections.abc")
+    elif name == "asyncio":
+        module.exceptions = _module("asyncio.exceptions")
+        current().start_loop()
+    return module
+
+
+def _module(name):
+    modules = current().modules
+    if name not in modules:
+        if name not in _WHOLE and name not in _IN_PART:
+            raise ModuleNotFoundError(f"a node has no module named '{name}'")
+        modules[name] = _new_module(name)
+        # Without this, `from os import path` would find the shared module in `sys.modules`.
+        modules[name].__name__ = name if name in api.CALLS or name == "logging" else f"{name} (of a node)"
+    return modules[name]
+
+
+def import_module(name, globals=None, locals=None, fromlist=(), level=0):
+    if fromlist == []:  # C code asks for a helper in this way, and then takes it from `sys.modules`
+        importlib.import_module(name)
+        return None
+    module = _module(_ALIASES.get(name, name))
+    return module if fromlist or "." not in name else _module(name.partition(".")[0])

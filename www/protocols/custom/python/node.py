@@ -1,0 +1,177 @@
+"""Starts nodes and passes inputs to their handlers. python.js calls the functions at the end of this file."""
+
+import asyncio
+import builtins
+import contextvars
+import gc
+import json
+import sys
+import warnings
+from types import CoroutineType, ModuleType
+
+from . import api, loop, modules, objects, running, simulated, variables, watch
+from .errors import describe
+
+# The number of new objects after which cycles are collected.
+_COLLECT_AFTER = 50_000
+_WITHHELD = ("open", "input", "help", "breakpoint", "copyright", "credits", "license", "exit", "quit")
+_BUILTINS = {
+    **{name: value for name, value in vars(builtins).items() if name not in _WITHHELD and name[0] != "_"},
+    **api.CALLS,
+    "print": api.log,
+    "id": objects.number_of,
+    "__import__": modules.import_module,
+    "__build_class__": objects.build_class,
+    watch.PLAIN_OBJECT: objects.PlainObject,
+}
+
+_nodes = {}
+
+
+class Node:
+    def __init__(self, bridge, number, count, traced):
+        self.bridge = bridge
+        self.issue = bridge.issue
+        self.number = number
+        self.count = count
+        self.traced = traced
+        self.now = 0
+        self.numbers = {}
+        self.modules = {}
+        self.unlogged = ""
+        self.context = contextvars.Context()
+        self.loop = None
+        self.module = self._new_module()
+        # The variables of the hidden code, if there is any, and then those of the learner's code.
+        self.namespaces = [vars(self.module)]
+
+    def _new_module(self):
+        module = ModuleType("node")
+        vars(module).update(__builtins__=dict(_BUILTINS), me=self.number, nodes=list(range(self.count)))
+        return module
+
+    def start(self, code, library, exports, saved):
+        exec(watch.compile_watched(code, running.OWN_FILE, self.traced), vars(self.module))
+        if library:
+            self._link(library, exports.split())
+        self.call("on_start", json.loads(saved))
+
+    def _link(self, library, exports):
+        """Runs the hidden code. Each side sees a name of the other only where it has no such name itself."""
+        own, hidden = vars(self.module), vars(self._new_module())
+        hidden["__builtins__"] = own | hidden["__builtins__"]
+        exec(watch.compile_watched(library, running.LIBRARY_FILE, False), hidden)
+        own["__builtins__"].update({name: hidden[name] for name in exports or hidden if name[:2] != "__"})
+        self.namespaces.insert(0, hidden)
+
+    def handle(self, kind, who, text):
+        if kind != "timer":
+            self.call(f"on_{kind}", who, json.loads(text))
+        elif self.loop and who == loop.TIMER:
+            self.loop.wake_at = None
+        else:
+            self.call("on_timer", who)
+
+    def handler(self, name):
+        """Returns the function that takes an input, or None."""
+        for namespace in self.namespaces:
+            if name in namespace:
+                return namespace[name]
+        return None
+
+    def call(self, name, *args):
+        """Calls a handler. An async handler becomes a task, so later inputs can arrive while it waits."""
+        handler = self.handler(name)
+        result = handler(*args) if handler else None
+        if type(result) is CoroutineType:
+            self.start_loop().create_task(result)
+
+    def start_loop(self):
+        if not self.loop:
+            self.loop = loop.Loop()
+            asyncio._set_running_loop(self.loop)
+        return self.loop
+
+    def step(self, act, *args):
+        act(*args)
+        if self.loop:
+            self.loop.settle()
+        if watch.stopped:
+            raise watch.stopped
+
+    def __enter__(self):
+        running.node = self
+        sys.modules["node"] = self.module  # dataclasses and typing look for the module of a class
+        asyncio._set_running_loop(self.loop)
+        watch.reset()
+        return self
+
+    def __exit__(self, *error):
+        running.node = None
+        asyncio._set_running_loop(None)
+
+
+def _run(node, now, act, *args):
+    """Returns the error and its line as JSON, or an empty text."""
+    # Finalizers run between handlers, where they can issue no commands.
+    if gc.get_count()[0] > _COLLECT_AFTER:
+        gc.collect()
+    node.now = now
+    with node:
+        try:
+            node.context.run(node.step, act, *args)
+            return ""
+        except BaseException as error:
+            cause = watch.stopped or error
+            watch.reset()
+            return json.dumps(describe(cause))
+
+
+def install(freeze_at):
+    modules.freeze_at = freeze_at
+    sys.stdout = sys.stderr = api.LogStream()
+    sys.unraisablehook = lambda unraisable: None
+    warnings.simplefilter("ignore")
+    modules.freeze(objects.PlainObject)
+    simulated.install()
+    watch.install()
+    gc.disable()
+    gc.freeze()
+
+
+def start(key, now, bridge, number, count, traced, code, library, exports, saved):
+    node = _nodes[key] = Node(bridge, number, count, traced)
+    return _run(node, now, node.start, code, library, exports, saved)
+
+
+def handle(key, now, kind, who, text):
+    node = _nodes[key]
+    return _run(node, now, node.handle, kind, who, text)
+
+
+def take_reached():
+    lines = json.dumps(list(watch.reached))
+    watch.reached.clear()
+    return lines
+
+
+def memory(key):
+    with _nodes[key] as node:
+        # Showing a value can run the learner's `__str__`, which must not change the numbers of objects.
+        numbers, node.numbers = node.numbers, dict(node.numbers)
+        try:
+            shown = {name: value for each in node.namespaces for name, value in variables.of(each).items()}
+            return json.dumps({name: variables.plain(value) for name, value in shown.items()})
+        except BaseException:
+            return ""
+        finally:
+            node.numbers = numbers
+            watch.reached.clear()
+
+
+def holds_more_than(key, limit):
+    return key in _nodes and variables.hold_more_than(_nodes[key].namespaces, limit)
+
+
+def end(key):
+    _nodes.pop(key, None)

@@ -1,0 +1,78 @@
+"""Makes the clocks and random numbers of the standard library those of the running node."""
+
+import os
+import random
+import sys
+import time
+
+from . import api
+from .running import NodeError
+
+
+def _seconds():
+    return api.time() / 1000
+
+
+def _nanoseconds():
+    return round(api.time() * 1_000_000)
+
+
+def _sleep(seconds):
+    raise NodeError("a node cannot block; use set_timer and on_timer, or await asyncio.sleep")
+
+
+def _calendar_time(seconds=None, convert=time.gmtime):
+    return convert(_seconds() if seconds is None else seconds)
+
+
+def _format_time(pattern, moment=None, convert=time.strftime):
+    return convert(pattern, moment or _calendar_time())
+
+
+def _urandom(size):
+    return bytes(int(api.random() * 256) for _ in range(size))
+
+
+def install():
+    for name in ("time", "monotonic", "perf_counter", "process_time"):
+        setattr(time, name, _seconds)
+        setattr(time, f"{name}_ns", _nanoseconds)
+    time.sleep = _sleep
+    # `logging` keeps this function in a class, where it must not become a method.
+    time.gmtime = time.localtime = staticmethod(_calendar_time)
+    time.strftime = _format_time
+    time.ctime = lambda seconds=None: time.asctime(_calendar_time(seconds))
+    os.urandom = random._urandom = _urandom
+    # The C version of `datetime` reads the real clock. Without it, Python uses a version that calls `time`.
+    sys.modules["_datetime"] = None
+
+
+class SeededRandom(random.Random):
+    """Stands for `random.Random`. Without a seed, it takes one from the node."""
+
+    def seed(self, a=None, version=2):
+        super().seed(_urandom(8) if a is None else a, version)
+
+
+class NodeRandom(random.Random):
+    """The generator behind the functions of `random`. It draws from the simulation until the code gives a seed."""
+
+    is_seeded = False
+
+    def seed(self, a=None, version=2):
+        self.is_seeded = a is not None
+        if self.is_seeded:
+            super().seed(a, version)
+
+    def random(self):
+        return super().random() if self.is_seeded else api.random()
+
+    def getrandbits(self, k):
+        if self.is_seeded:
+            return super().getrandbits(k)
+        return int.from_bytes(_urandom((k + 7) // 8)) >> (-k % 8)
+
+    def _randbelow(self, n):
+        if self.is_seeded or n > 2**32:
+            return self._randbelow_with_getrandbits(n)
+        return int(api.random() * n)

@@ -1,0 +1,95 @@
+"""Compiles a node's code, and watches it run: loops count their rounds, and traced code reports its lines."""
+
+import ast
+import functools
+import inspect
+from sys import monitoring
+from types import CodeType
+
+from .running import OWN_FILE, current, own_line
+
+# The limits for the loops of one handler.
+ROUNDS_MAX = 200_000
+LOOPS_MS = 1000
+# The number of rounds between two readings of the real clock.
+_CLOCK_ROUNDS = 256
+_TOOL = monitoring.DEBUGGER_ID
+# The builtin that a call of `object()` becomes.
+PLAIN_OBJECT = "__plain_object__"
+
+_rounds = 0
+_deadline = 0
+# The error that has stopped this handler. It counts even if the code catches it.
+stopped = None
+# The lines that ran in this handler, as keys.
+reached = {}
+
+
+class EndlessLoop(BaseException):
+    def __init__(self, duration):
+        super().__init__(f"Endless loop: this loop went on for {duration}, and was stopped")
+        self.line = own_line()
+
+
+def reset():
+    global _rounds, stopped
+    _rounds, stopped = 0, None
+
+
+def count_round(code=None, source=0, target=0):
+    """Also serves as the callback for jumps. A jump backwards ends a round of a loop."""
+    global _rounds
+    if target > source:
+        return monitoring.DISABLE
+    _rounds += 1
+    if stopped or _rounds % _CLOCK_ROUNDS == 0:
+        _check_limits()
+
+
+def _check_limits():
+    global _deadline, stopped
+    if stopped is None:
+        now = current().bridge.realTime()
+        if _rounds == _CLOCK_ROUNDS:
+            _deadline = now + LOOPS_MS
+        elif _rounds > ROUNDS_MAX:
+            stopped = EndlessLoop(f"{ROUNDS_MAX:,} rounds")
+        elif now > _deadline:
+            stopped = EndlessLoop("more than a second")
+    if stopped:
+        raise stopped
+
+
+def _note_line(code, line):
+    reached[line] = None
+
+
+def install():
+    monitoring.use_tool_id(_TOOL, "synod")
+    monitoring.register_callback(_TOOL, monitoring.events.JUMP, count_round)
+    monitoring.register_callback(_TOOL, monitoring.events.LINE, _note_line)
+
+
+def code_objects(code):
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from code_objects(constant)
+
+
+def _with_plain_objects(source, file):
+    tree = ast.parse(source, file)
+    for part in ast.walk(tree):
+        match part:
+            case ast.Call(func=ast.Name(id="object"), args=[]):
+                part.func.id = PLAIN_OBJECT
+    return tree
+
+
+@functools.lru_cache(maxsize=50)
+def compile_watched(source, file, traced):
+    code = compile(_with_plain_objects(source, file) if "object()" in source else source, file, "exec")
+    for part in code_objects(code):
+        has_lines = traced and file == OWN_FILE and part.co_flags & inspect.CO_OPTIMIZED
+        monitoring.set_local_events(_TOOL, part, monitoring.events.JUMP | (monitoring.events.LINE if has_lines else 0))
+    return code
