@@ -134,6 +134,11 @@ export function pbftVotes(script) {
     .slice(0, 2)
     .map((request, at) => ({ view, number: at + 1, request }));
   if (view > 0) group.deliver([group.newView(view, () => [])]);
+  if (script.chance(20)) {
+    // The other nodes are a view ahead, and prepare the same request there.
+    const ahead = group.others.map((node) => signed(node, { type: "prepare", ...votes[0], view: view + 1 }));
+    group.deliver([group.phases(votes[0])[0], ...ahead]);
+  }
   group.play(votes);
   group.timeOut();
   // While the node waits for the next view, it gets messages of the old view and of the new one.
@@ -170,6 +175,9 @@ export function pbftViews(script) {
     });
   if (script.chance(50)) group.timeOut();
   group.deliver([group.newView(view, preparedAt)]);
+  // The same node is the primary of earlier and later views, whose proposals do not count now.
+  const otherViews = [view - group.nodes, view + group.nodes].filter((it) => it >= 0);
+  group.deliver(otherViews.map((it) => group.phases({ view: it, number: 6, request: REQUESTS[0] })[0]));
   group.deliver([1, 5].map((number) => group.phases({ view, number, request: REQUESTS[1] })[0]));
   return group.scenario();
 }

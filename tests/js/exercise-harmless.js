@@ -1,0 +1,117 @@
+// The mutants of exercise-mutants.js that are still correct solutions, by exercise and reason.
+
+export const HARMLESS = {
+  paxos: {
+    "Ballots are larger, but still rise and belong to one node.": [
+      "next_ballot: highest «/ → *» nodes.length",
+      "next_ballot: Math.floor(highest / nodes.length) + «1 → 2»",
+    ],
+    "Only a repeated prepare is refused, and the proposer retries.": [
+      "handle_prepare: ballot «< → <=» promised",
+    ],
+    "Equal ballots have equal values.": ["handle_promise: each.ballot «> → >=» last.ballot"],
+  },
+  raft: {
+    "An earlier test rules out the added case.": [
+      "handle_vote: message.last_term «=== → >=» own",
+      "handle_vote: message.term «=== → >=» term",
+      "advance: term_at(index) «=== → >=» term",
+    ],
+    "At worst, the voter starts one more election.": ["handle_vote: «wait(); → ;»"],
+    "A missing entry has term 0, which gives the same result.": [
+      "handle_append: «prev_index > entries.length || term_at(prev_index) !== prev_term → term_at(prev_index) !== prev_term»",
+      "handle_append: «index <= entries.length && term_at(index) !== entry.term → term_at(index) !== entry.term»",
+    ],
+    "The index may fall for a while, but nothing that was applied is undone.": [
+      "handle_append: «Math.max(commit, Math.min(message.commit, index)) → Math.min(message.commit, index)»",
+      "handle_append_reply: «Math.max(match_index[sender], message.match) → message.match»",
+    ],
+    "Only leaders answer, and a leader applies all committed entries first.": [
+      "handle_append: «apply_committed(); → ;»",
+    ],
+    "The leader sends more entries than needed, or sends them with the next heartbeat.": [
+      "handle_append_reply: «(!message.ok) → (false)»",
+      "handle_append_reply: «Math.max(1, next_index[sender] - 1) → 1»",
+      "handle_append_reply: «next_index[sender] - 1 → 1»",
+      "handle_append_reply: next_index[sender] - «1 → 2»",
+      "handle_append_reply: «return send_entries(sender); → ;»",
+      "handle_append_reply: «next_index[sender] = match_index[sender] + 1; → ;»",
+      "handle_append_reply: «match_index[sender] + 1 → 1»",
+    ],
+    "Committing the same index again changes nothing.": ["advance: index «> → >=» commit"],
+    "Each answer adds one copy, so the count passes through the majority.": [
+      "advance: holders.length «>= → ===» majority",
+    ],
+  },
+  pbft: {
+    "Only one request can have a quorum of prepares for a number in a view.": [
+      "handle_prepare: digest(proposals[number]) «!== → <» digest(request)",
+      "what_stays: kept[one.number].view «< → <=» one.view",
+    ],
+    "The node repeats its commit, which counts once.": [
+      "handle_prepare: «Object.keys(prepares[key]).length < quorum || prepared[number]?.view === view → Object.keys(prepares[key]).length < quorum»",
+    ],
+    "Nothing is prepared in a later view than the current one.": [
+      "handle_prepare: prepared[number]?.view «=== → >=» view",
+    ],
+    "Only a liar sends a false proof, and its other proofs are not needed.": [
+      "what_stays: «continue → break»;",
+    ],
+  },
+  clocks: {
+    "No counter is below 0, so the result is the same.": [
+      "compare: «b[node] ?? 0 → b[node]»",
+      "compare: b[node] ?? «0 → (-1)»",
+      "compare: «a[node] ?? 0 → a[node]» again",
+      "compare: a[node] ?? «0 → (-1)» again",
+      "merge: merged[node] ?? «0 → (-1)»",
+      "put: version.clock[name] ?? «0 → (-1)»",
+    ],
+    "No relation sorts after “equal”.": ['newest: relation «=== → >=» "equal"'],
+    "The last copy stays instead of the first.": ["newest: at «< → >» place"],
+    "The node skips a counter.": [
+      "put: version.clock[name] ?? «0 → 1»",
+      "put: context[name] ?? «0 → 1»",
+      "put: Math.max(context[name] ?? 0, ...counts) + «1 → 2»",
+    ],
+  },
+  text: {
+    "The first step that differs is smaller on the left.": [
+      "between: compare([step], [right[at]]) «=== → >=» 0",
+    ],
+    "Another place between the same neighbours works too.": [
+      "between: right[start.length][0] / «2 → 3»",
+      "between: goes_on ? right[start.length][0] / 2 : «1 → 2»",
+    ],
+    "A node knows all its own letters, so it never picks a place twice.": [
+      "between: «[place, me, count] → [place, me]»",
+    ],
+    "The list is sorted afterwards.": ["add: letters.«push → unshift»"],
+    "Only the letter of a tombstone changes, and nobody sees it.": [
+      "remove: compare(other.position, position) «=== → !==» 0",
+      "remove: compare(other.position, position) «=== → >=» 0",
+      "remove: compare(other.position, position) «=== → <=» 0",
+      "remove: compare(other.position, position) === «0 → 1»",
+      "remove: compare(other.position, position) === «0 → (-1)»",
+      'remove: «{ position, letter: known ? known.letter : "", deleted: true } → {position, deleted: true}»',
+      'remove: «known ? known.letter : "" → ""»',
+    ],
+  },
+  locks: {
+    "The count never falls below 0.": ["release: held.count «=== → <=» 0"],
+    "A lock with a queue always has a holder.": [
+      "is_deadlock: «!holder || seen.has(holder) → seen.has(holder)»",
+    ],
+    "The order of the search does not matter.": ["is_deadlock: ways.«push → unshift»"],
+    "No result counts as false.": ["is_deadlock: «return false; → ;»"],
+    "A lease may end after exactly one second.": [
+      "tick: clock - heard[owner] «<= → <» lease",
+      "tick: clock - heard[locks[lock].owner] «> → >=» lease",
+    ],
+    "Tokens begin at 1, so the first write still succeeds.": [
+      "write: «newest[resource] ?? 0 → newest[resource]»",
+      "write: newest[resource] ?? «0 → 1»",
+      "write: newest[resource] ?? «0 → (-1)»",
+    ],
+  },
+};
