@@ -22,6 +22,11 @@ async function open(page, language = "javascript") {
   );
   await page.goto("/#/exercises?lesson=paxos");
   await expect(page.locator(".exercise-editor .cm-content")).toContainText("on_start");
+  // Python takes seconds to start, and much longer on a busy machine.
+  if (language === "python")
+    await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
+      timeout: 60_000,
+    });
 }
 
 /** Types a text in place of all that is there. @param {Page} page @param {string} code */

@@ -22,6 +22,10 @@ const check = (/** @type {Page} */ page, /** @type {string} */ name) =>
 async function open(page) {
   await page.goto("/#/exercises?lesson=paxos");
   await expect(content(page)).toContainText("on_start");
+  // Python takes seconds to start, and much longer on a busy machine.
+  await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
+    timeout: 60_000,
+  });
 }
 
 /** Types a text in place of all that is there. @param {Page} page @param {string} code */
