@@ -6,6 +6,7 @@ import {
   mkdirSync,
   readFileSync,
   readdirSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -21,7 +22,7 @@ import { Failure, Steps, say } from "./run.js";
 const OUT = "release";
 /** The folders that the archives are made from. `cargo publish` runs in the one named `crates`. */
 const STAGE = resolve(target, "stage");
-const CRATES = ["synod-types", "synod-macros", "synod-check", "synod"];
+const CRATES = ["synod-types", "synod-macros", "synod-check", "synod-python", "synod"];
 /** The size limit of the crate registry. */
 const CRATE_BYTES_MAX = 10_000_000;
 /** The files that Cargo needs to load the workspace, and those that `include` in Cargo.toml names. */
@@ -84,6 +85,11 @@ async function packCrates(step, version) {
   for (const path of [...WORKSPACE, ...LICENCES].filter(existsSync))
     cpSync(path, join(workspace, path), { recursive: true, verbatimSymlinks: true, filter });
   copyPage(join(workspace, "page"));
+  // With Python's files, one crate would be too large.
+  const python = join(workspace, "crates/python");
+  mkdirSync(join(python, "page"));
+  renameSync(join(workspace, "page/python"), join(python, "page/python"));
+  cpSync("tools/vite/pyodide-notices.txt", join(python, "NOTICES.txt"));
   const where = ["--manifest-path", join(workspace, "Cargo.toml"), "--target-dir", join(workspace, "target")];
   const packages = CRATES.flatMap((crate) => ["--package", crate]);
   // `./build.sh test packages` builds the packed crates.

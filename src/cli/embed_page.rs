@@ -15,6 +15,11 @@ pub fn write(out: &Path) {
     let mut files = Vec::new();
     if let Some(page) = &page {
         collect(page, page, &mut files);
+        // In the published crates, Python's files are in `synod-python`.
+        let python = PathBuf::from(env::var_os("DEP_SYNOD_PYTHON_PAGE").unwrap_or_default());
+        if python.is_dir() && !page.join("python").is_dir() {
+            collect(&python, &python, &mut files);
+        }
     }
     files.sort();
     let files: String = files

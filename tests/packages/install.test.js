@@ -172,7 +172,7 @@ function unpacked(ending, folder) {
 test(
   "the packed crate installs without Node, and serves the page",
   inEmptyFolder(async (folder) => {
-    const patches = ["synod-check", "synod-macros", "synod-types"].flatMap((name) => [
+    const patches = ["synod-check", "synod-macros", "synod-python", "synod-types"].flatMap((name) => [
       "--config",
       `patch.crates-io.${name}.path=${JSON.stringify(unpacked(`${name}-${version}.crate`, folder))}`,
     ]);
