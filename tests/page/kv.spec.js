@@ -3,7 +3,7 @@
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
+import { failOnErrors, openLesson, openRun, withoutPauses } from "./runs.js";
 
 failOnErrors();
 test.beforeEach(({ page }) => withoutPauses(page));
@@ -311,4 +311,14 @@ test("on a phone the diagrams have room, and nothing is wider than the screen", 
   const ready = await page.getByLabel("Ready resolvers").boundingBox();
   const dialog = await page.getByRole("dialog").boundingBox();
   expect((ready?.x ?? 0) + (ready?.width ?? 0)).toBeLessThan((dialog?.x ?? 0) + (dialog?.width ?? 0));
+});
+
+test("a clicker shows the quorums overlap, and then compares the vectors", async ({ page }) => {
+  await openRun(page, "kv?lesson=quorums-overlap");
+  for (let k = 0; k < 4; k++) await page.keyboard.press("PageDown");
+  await expect(page.locator("#headline")).toContainText("Node 2 is in both quorums");
+  for (const words of ["Write quorum for “Rome”", "Read quorum", "In both quorums"])
+    await expect(page.locator("#stage")).toContainText(words);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#stage")).toContainText("“Rome” is newer");
 });

@@ -109,7 +109,7 @@ function rankClients({ moment: { mark, position }, key }, requests) {
 /** Draws all clients. If the row is short, only the latest ones show their requests. @param {Drawing} drawing @param {Scene} scene @param {Box} row */
 export function drawClients(drawing, scene, row) {
   const { moment, history } = scene;
-  const ids = seatingOf(moment);
+  const ids = seatingOf(moment).filter((id) => id < moment.clients || !drawing.isNarrow);
   const requests = new Map(
     ids.map((id) => [id, latest(history.requests.get(id) ?? [], moment.position, 1)[0]]),
   );
