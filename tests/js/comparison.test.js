@@ -64,6 +64,20 @@ test("a run that gets the other run's faults keeps only its steps before them", 
   assert.deepEqual(pair.hasRecap, [false, true]);
 });
 
+test("a change of the time stays in the future that a step has chosen", async () => {
+  const lesson = lessonsOf("raft").find(({ name }) => name === "figure-8");
+  const pair = await pairOf(bothWays(lesson.scenario, lesson.rules[0]), [lesson]);
+  const [left] = pair.directors;
+  const branch = left.steps.findIndex(({ script }) => script);
+  for (const step of [branch - 1, branch]) {
+    pair.goToStep(0, step);
+    pair.seek(pair.clock.now + 0.01);
+    assert.equal(left.loaded.scenario, left.steps[step].scenario);
+    pair.move(-1);
+    assert.equal(left.index, step);
+  }
+});
+
 test("runs that no ready scenario describes have no named steps", async () => {
   const lessons = lessonsOf("pbft");
   const scenarios = bothWays({ ...lessons[0].scenario, seed: 987 }, lessons[0].rules[0]);

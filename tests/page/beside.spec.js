@@ -59,7 +59,7 @@ test("two branches have one clock, and the picture marks what differs", async ({
 });
 
 test("a clicker goes through the steps of both runs, and the pictures keep one size", async ({ page }) => {
-  await openLesson(page, "locks", "sleeper");
+  await page.goto("./#/locks?lesson=sleeper&rule=1");
   await compareRule(page);
   await expect(count(page)).toHaveText("1 of 7");
   const stages = page.locator("#compare .scene-stage");
@@ -147,7 +147,9 @@ test("a rule that is an option stays out in a link, and its violation is in the 
 });
 
 test("the table does not call one value chosen when two are", async ({ page }) => {
-  await page.goto("./#/compare?protocol=paxos&lesson=second-adopts");
+  await page.goto("./#/paxos?lesson=second-adopts&rule=1");
+  await compareRule(page);
+  await expect(count(page)).toHaveText(/^1 of/);
   await choose(page, "Differences and results");
   const cells = (name) => page.getByRole("row", { name }).getByRole("cell");
   await expect(cells(/^Violations/)).toHaveText(["none", /Two values are chosen/]);

@@ -18,7 +18,7 @@ const moment = (page) => page.locator(".lecture-moves span");
 test("a clicker goes through every step and recap of a playlist, forward and back", async ({ page }) => {
   await collect(page, [
     "#/locks?lesson=deadlock&rule=1&note=Who+waits",
-    "#/compare?protocol=pbft&lesson=two-liars",
+    "#/compare?protocol=locks&lesson=sleeper",
     "#/learn",
     "#/embed?protocol=locks&lesson=upgrade&rule=1",
     "#/pbft?lesson=silent-primary&rule=1",

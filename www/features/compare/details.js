@@ -41,7 +41,7 @@ export function openDetails(pair, sides) {
     DETAILS,
     () =>
       html`<h1>${DETAILS}</h1>
-        <p class="soft">${partingWords(pair)}</p>
+        <section><p class="soft">${partingWords(pair)}</p></section>
         ${
           nodes.length > 0
             ? html`<section>

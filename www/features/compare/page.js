@@ -209,7 +209,9 @@ export class ComparePage {
   /** @param {number} side */
   drawSideSteps(side) {
     const { pair } = this;
-    if (!pair) return nothing;
+    if (!pair?.isGuided) return nothing;
+    if (pair.directors[side].steps.length === 0)
+      return html`<p>This run follows the steps of the other one.</p>`;
     const steps = drawSteps(pair.directors[side], (step) => this.change(() => pair.goToStep(side, step)));
     return html`<div class="steps-host">${steps}</div>`;
   }

@@ -110,11 +110,21 @@ export class Pair {
   /** Moves both runs to a time. @param {number} ms */
   seek(ms) {
     const now = Math.max(0, Math.min(this.end, ms));
-    for (const player of this.players) player.seek(now);
-    this.reached = this.stops.findLastIndex(({ step }) => step.place.now < now + SAME_MS);
-    this.isAtStop = this.reached >= 0 && isSame(this.stops[this.reached].step.place.now, now);
-    this.trail = [];
-    if (this.isAtStop) this.show(this.reached);
+    const reached = this.stopBefore(now);
+    // The stop loads the scripts of its future.
+    if (this.isGuided) this.show(Math.max(0, reached));
+    this.isAtStop = reached >= 0 && isSame(this.stops[reached].step.place.now, now);
+    if (!this.isAtStop) for (const player of this.players) player.seek(now);
+    [this.reached, this.trail] = [reached, []];
+  }
+
+  /** Returns the index of the last stop up to a time, or -1. It does not go on to another future. @param {number} ms */
+  stopBefore(ms) {
+    const times = this.stops.map(({ step }) => step.place.now);
+    let index = Math.min(this.reached, times.length - 1);
+    while (times[index] > ms + SAME_MS) index--;
+    while (times[index + 1] < ms + SAME_MS && times[index + 1] >= (times[index] ?? 0)) index++;
+    return index;
   }
 
   /** Goes to the next stop or headline, or to the previous one. @param {1 | -1} way */

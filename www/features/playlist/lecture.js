@@ -52,6 +52,8 @@ export function drawLecture(route) {
     >
       ${icon(arrow)}
     </button>`;
+  host.setAttribute("role", "region");
+  host.setAttribute("aria-label", "Playlist");
   render(
     html`<div class="lecture-words" role="status" tabindex="0">
         <b>${item && nameOfItem(item)}</b>

@@ -209,14 +209,16 @@ export class PlaylistPage {
           </div>
           ${this.drawPresent()}
         </header>
-        <div class="playlist-title">
-          <input
-            aria-label="Title"
-            placeholder="Title of the playlist"
-            maxlength=${TITLE_MAX}
-            .value=${title}
-            @change=${(/** @type {Event} */ event) => this.change({ title: valueOf(event) })}
-          />
+        <div class="playlist-head">
+          <div class="playlist-title">
+            <input
+              aria-label="Title"
+              placeholder="Title of the playlist"
+              maxlength=${TITLE_MAX}
+              .value=${title}
+              @change=${(/** @type {Event} */ event) => this.change({ title: valueOf(event) })}
+            />
+          </div>
           ${this.drawTools()}
         </div>
         <ol class="playlist-items">
