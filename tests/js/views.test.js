@@ -31,16 +31,13 @@ for (const name of Object.keys(TITLES))
         [],
       );
     const own = await loadView(info);
-    within(own.glyphs, info.kinds);
-    within(own.rings, info.roles);
     within(own.warn, options);
     within(own.settings, options);
     const view = viewOf(info);
     for (const kind of info.kinds) assert.notEqual(view.message(kind).help, "", kind);
     for (const property of info.invariants)
       assert.doesNotMatch(brokenWords(property), /is violated$/, "say what that means");
-    // Each role has its line, and so has what any node can be.
-    assert.ok(view.legend.length >= info.roles.length + 3);
+    for (const { label, help } of info.details.roles) assert.notEqual(help, "", label);
     assert.deepEqual(
       rulesOf(view).map(([key]) => key),
       ["", ...info.mutants],

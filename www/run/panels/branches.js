@@ -195,7 +195,9 @@ function protocolOutcome(details) {
       ["Leader in the end", who("leader")],
       ["Executed", `up to slot ${most("executed")}`],
     ];
-  // Without one of its rules, Paxos can choose several values.
-  const chosen = new Set(nodes.flatMap((node) => node.view.decided ?? []).map(String));
-  return view.mode === "single" ? [["Chosen", chosen.size > 0 ? listed([...chosen].sort()) : "nothing"]] : [];
+  // A value can be chosen although no running node has learned it. Without one of its rules, Paxos can choose several.
+  const learned = [...new Set(nodes.flatMap((node) => node.view.decided ?? []).map(String))].sort();
+  return view.mode === "single"
+    ? [["Learned by running nodes", learned.length > 0 ? listed(learned) : "nothing"]]
+    : [];
 }
