@@ -43,11 +43,24 @@ function headlineOf(name, ms) {
 }
 
 test("copies of an older term's entry are not said to commit it", () => {
-  const { watch } = headlineOf("commit-rule", 600);
+  const { headline, watch } = headlineOf("commit-rule", 600);
+  assert.equal(headline, "Node 0 has entry 1 on a majority, yet cannot commit it");
+  assert.equal(headlineOf("commit-rule", 595).headline, "Node 0 is elected leader of term 3");
   assert.match(
     watch,
     /^Entry 1 is from an older term\. It can be committed only together with an entry of term 3/,
   );
+});
+
+test("the crash of the leader is the headline, also if it leaves too few voters", () => {
+  const { headline, watch } = headlineOf("commit-rule", 640);
+  assert.equal(headline, "The leader, node 0, has crashed");
+  assert.match(watch, /^Only 1 of 3 voters is up/);
+});
+
+test("a change of members is the headline while the old and the new ones decide together", () => {
+  assert.equal(headlineOf("membership-change", 560).headline, "The cluster adds node 3");
+  assert.equal(headlineOf("membership-change", 1610).headline, "The cluster removes node 0");
 });
 
 test("copies are counted that a follower has confirmed, not logs that are as long", () => {

@@ -51,7 +51,7 @@ export function nameStretches(drawing, { moment }, id, slots) {
   }
 }
 
-/** @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {keyof KEY} look */
+/** @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {keyof typeof KEY} look */
 function drawEntry(drawing, box, entry, look) {
   const colour = colourOf(entry.term);
   const term = [`term ${entry.term}`, String(entry.term), ""];
@@ -91,7 +91,7 @@ function commandOf({ kind, text }) {
   return text.includes("learners") ? ["add learner", "learner"] : ["new members", "members"];
 }
 
-/** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof KEY} look */
+/** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof typeof KEY} look */
 function addToKey({ key }, look) {
   const order = Object.values(KEY);
   key.push({ look, colour: "soft", text: KEY[look] });

@@ -234,7 +234,7 @@ function oldOnMajority(state, leader) {
   if (commit >= last || log.last_term === leader.epoch || copies.length + 1 < needed) return null;
   return {
     node: leader.id,
-    headline: `Entry ${last} is on a majority, yet not committed`,
+    headline: `Node ${leader.id} has entry ${last} on a majority, yet cannot commit it`,
     watch: copying(state, leader),
     step: "old entry",
   };

@@ -1,4 +1,4 @@
-// Raft's own diagram: the logs side by side, one row a node, one column an index.
+// The logs as a table, with the leader's match index and next index for each follower.
 
 import { toneOf } from "../../lib/color.js";
 import { html, nothing, render } from "../../lib/dom.js";

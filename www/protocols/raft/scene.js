@@ -99,7 +99,7 @@ export class Scene {
   /** The key whose value the nodes show, in runs that are about what clients read. */
   get key() {
     const { mark, options } = this.moment;
-    const isAtRisk = ["local", "lease"].includes(options.reads) || options.sessions === false;
+    const isAtRisk = options.reads === "local" || options.reads === "lease" || options.sessions === false;
     const shown = this.leaders[0] ?? this.nodes[0];
     return /** @type {string | undefined} */ (
       mark.focus?.key ?? (isAtRisk ? Object.keys(this.view(shown.id).machine)[0] : undefined)

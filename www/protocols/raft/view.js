@@ -1,16 +1,7 @@
-// Raft as the page sees it: data in, data out. Only `diagram` draws.
+// Raft as the page sees it: its words, its pictures and its table.
 
-import { capital, counted, duration, inMs, listed, nodesListed } from "../../lib/format.js";
-import {
-  answerDots,
-  downWords,
-  factsOf,
-  named,
-  nodeLook,
-  pausedWords,
-  said,
-  valuesOf,
-} from "../common/words.js";
+import { capital, counted, duration, inMs, nodesListed } from "../../lib/format.js";
+import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 import { membership } from "./card.js";
 import { candidacy, electionNeeds, isStanding, raftHeadline } from "./headline.js";
 import { label } from "./label.js";
@@ -18,23 +9,10 @@ import { drawLogs } from "./log.js";
 import { clusterPicture } from "./picture-cluster.js";
 import { logsPicture } from "./picture-logs.js";
 
-/** @type {NonNullable<OwnView["rings"]>} */
-const rings = { leader: "double", candidate: "halo", "pre-candidate": "faint-halo", learner: "dashed" };
-
 /** @type {OwnView} */
 export const raft = {
   node: look,
-  wantsDetail: (node) => node.status !== "crashed" && (isStanding(node) || node.role === "learner"),
-  glyphs: {
-    RequestVote: "diamond",
-    RequestVoteReply: "diamond",
-    PreVote: "triangle",
-    PreVoteReply: "triangle",
-    InstallSnapshot: "square",
-    InstallSnapshotReply: "square",
-    TimeoutNow: "hexagon",
-  },
-  rings,
+  wantsDetail: (node) => node.status !== "crashed" && node.role === "learner",
   headline: raftHeadline,
   explain,
   facts,
@@ -42,7 +20,6 @@ export const raft = {
   pictures: { cluster: clusterPicture, logs: logsPicture },
   label,
   diagramTitle: "Logs",
-  face: "both",
   diagram: drawLogs,
   actions: [
     {
@@ -52,7 +29,6 @@ export const raft = {
       action: (node) => ({ do: "request", op: { transfer: node.id } }),
     },
   ],
-  signs: [["candidate", "dots: the votes that a candidate has, waits for or was refused"]],
 };
 
 /** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] @returns {NodeLook} */
@@ -61,9 +37,6 @@ function look(node, detail) {
   const words = labelOf(node, detail);
   return nodeLook(node, {
     label: words,
-    figure: `term ${epoch}`,
-    ring: rings[role],
-    dots: isStanding(node) ? votes(node, detail?.view) : [],
     spoken: `${words || role}, term ${epoch}, log up to ${glance.last}, committed up to ${glance.commit}`,
   });
 }
@@ -76,14 +49,7 @@ function labelOf(node, detail) {
   if (paused) return role === "follower" ? paused : `${role}, ${paused}`;
   if (isStanding(node)) return `${role}, ${votes} of ${needed} votes`;
   const hasVoted = role === "follower" && leader < 0 && votedFor >= 0 && votedFor !== node.id;
-  return hasVoted ? `voted for ${votedFor}` : role;
-}
-
-/** @param {NodeSummary} node that stands for election @param {RaftView} [view] */
-function votes({ glance }, view) {
-  const refused = view?.election?.refused.length ?? 0;
-  const voters = view?.config.voters.length ?? 0;
-  return answerDots(glance.votes, refused, Math.max(voters, glance.votes + refused, glance.needed));
+  return hasVoted ? `voted for node ${votedFor}` : role;
 }
 
 /**
@@ -159,18 +125,18 @@ function facts(detail) {
   const { log, lease_until_ms: lease } = view;
   const { voters, outgoing, learners } = view.config;
   const { granted = [], needed } = view.election ?? {};
-  const votersWords = voters.length > 9 ? String(voters.length) : listed(voters);
+  const votersWords = voters.length > 9 ? `${voters.length} nodes` : voters.length > 0 && nodesListed(voters);
   return factsOf(detail, view.role === "learner" ? membership(detail) : view.role, [
     ["Term", String(view.term)],
     ["Voted for", named(view.voted_for, id, "nobody")],
     ["Leader", named(view.leader, id, "unknown")],
-    ["Votes", view.election && `${granted.length} of ${needed} needed: ${listed(granted)}`],
-    ["Log", log.last === 0 ? "empty" : `${log.last}, last of term ${log.last_term}`],
-    ["Committed", `up to ${view.commit}`],
-    ["Applied", `up to ${view.applied}`],
-    ["Snapshot", log.snapshot && `up to ${log.snapshot.index}, term ${log.snapshot.term}`],
+    ["Votes", view.election && `${granted.length} of ${needed} needed, from ${nodesListed(granted)}`],
+    ["Log", log.last === 0 ? "empty" : `up to entry ${log.last}, of term ${log.last_term}`],
+    ["Committed", `up to entry ${view.commit}`],
+    ["Applied", `up to entry ${view.applied}`],
+    ["Snapshot", log.snapshot && `up to entry ${log.snapshot.index}, of term ${log.snapshot.term}`],
     ["Values", valuesOf(view)],
-    ["Voters", outgoing.length ? `${listed(voters)}, and still ${listed(outgoing)}` : votersWords],
+    ["Voters", outgoing.length ? `new: ${nodesListed(voters)}; old: ${nodesListed(outgoing)}` : votersWords],
     ["Learners", learners.length > 0 && nodesListed(learners)],
     ["Waiting reads", view.reads_waiting > 0 && String(view.reads_waiting)],
     ["Lease until", lease != null && `${inMs(lease)}, on its clock`],
