@@ -6,6 +6,18 @@ import { Scene } from "../../run/scene.js";
 
 /** The playing time of a whole counterexample, in real milliseconds. */
 const PLAYS_MS = 15_000;
+/** Where another picture than the protocol's first one shows a violation best: the picture, by property. @type {Record<string, string>} */
+const PICTURES = {
+  "leader append-only": "logs",
+  "log matching": "logs",
+  "leader completeness": "logs",
+  "state machine safety": "logs",
+  "acknowledged is never lost": "logs",
+  "mutual exclusion at the resource": "leases",
+  "a lease lasts while its holder trusts it": "leases",
+  "deadlocks are real": "waits",
+  "no deadlock outlives its detection": "waits",
+};
 
 export class ViolationScene extends Scene {
   /** The note on a client that gets no response, or "". */
@@ -33,6 +45,7 @@ export class ViolationScene extends Scene {
       player.play();
     };
     const [first] = player.violations;
+    this.state.set({ picture: PICTURES[first?.invariant] ?? "" });
     if (first) player.seekEvent(first.event);
     else player.seek(until_ms);
   }
