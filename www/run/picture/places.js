@@ -1,6 +1,6 @@
 // Finds free space in a drawing.
 
-import { boxAround, centreOf, clamp, contains, gapBetween, grown, overlap } from "./geometry.js";
+import { boxAround, centreOf, clamp, grown, overlap } from "./geometry.js";
 
 /** The space that stays free around a placed box, in pixels. */
 const MARGIN = 4;
@@ -40,7 +40,7 @@ export function findPlace(drawing, shapes, near, reach = Infinity) {
 
 /** @param {Drawing} drawing @param {Size} size @param {Box} near @param {number} radius */
 function search(drawing, size, near, radius) {
-  const { area, linePoints } = drawing;
+  const { area, linePoints, taken } = drawing;
   const target = centreOf(near);
   const xs = candidates(
     target.x,
@@ -56,19 +56,33 @@ function search(drawing, size, near, radius) {
     area.y + size.height / 2,
     area.y + area.height - size.height / 2,
   );
-  /** @type {{ box: Box, cost: number } | null} */
+  const [across, down] = [size.width / 2 + MARGIN, size.height / 2 + MARGIN];
+  /** @type {Point | null} */
   let best = null;
-  for (const y of ys)
+  let least = Infinity;
+  for (const y of ys) {
+    const dy = Math.abs(y - target.y);
+    const gapY = Math.max(0, dy - (near.height + size.height) / 2);
+    if (gapY > radius || gapY >= least) continue;
+    // Only the boxes and lines at this height can be in the way.
+    const boxes = taken.filter((box) => box.y < y + down && y - down < box.y + box.height);
+    const points = linePoints.filter((point) => Math.abs(point.y - y) <= down);
     for (const x of xs) {
-      const box = boxAround({ x, y }, size);
-      const gap = gapBetween(box, near);
-      let cost = gap + 0.15 * Math.min(Math.abs(x - target.x), Math.abs(y - target.y) * 2);
-      if (gap > radius || cost >= (best?.cost ?? Infinity) || !isFree(drawing, box)) continue;
-      const padded = grown(box, MARGIN);
-      if (linePoints.some((point) => contains(padded, point))) cost += LINE_COST;
-      if (cost < (best?.cost ?? Infinity)) best = { box, cost };
+      const dx = Math.abs(x - target.x);
+      const gap = Math.sqrt(Math.max(0, dx - (near.width + size.width) / 2) ** 2 + gapY ** 2);
+      let cost = gap + 0.15 * Math.min(dx, dy * 2);
+      if (gap > radius || cost >= least || isCovered(boxes, x - across, x + across)) continue;
+      if (points.some((point) => Math.abs(point.x - x) <= across)) cost += LINE_COST;
+      if (cost < least) [best, least] = [{ x, y }, cost];
     }
-  return best;
+  }
+  return best && { box: boxAround(best, size), cost: least };
+}
+
+/** @param {Box[]} boxes @param {number} left @param {number} right */
+function isCovered(boxes, left, right) {
+  for (const box of boxes) if (box.x < right && left < box.x + box.width) return true;
+  return false;
 }
 
 /**
