@@ -209,7 +209,7 @@ test("a red cell of forgery opens a run that marks its forger", async ({ page })
   const row = page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "1", exact: true }) });
   await row.getByRole("cell").nth(1).getByRole("link", { name: "✗ unsafe" }).click({ timeout: PLAYED_MS });
   await page.waitForFunction(() => window.synod.simulation?.scenario().protocol === "raft");
-  const forgers = page.locator("#stage .art").getByText("Forger", { exact: true });
+  const forgers = page.locator("#stage .art").getByText(/^Forger/);
   await seek(page, 600);
   await expect(forgers).toHaveCount(1);
   await expect(page.locator("#stage [data-node='1']")).toHaveAccessibleName(/^Node 1, .*forges messages$/);

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { textOf } from "../../www/features/exercises/format.js";
 import { packRun } from "../../www/run/links/share.js";
+import { chooseLesson } from "./runs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -207,3 +208,13 @@ test("a reader who refuses the code of a link can see it again", async ({ page }
   await dialog.getByRole("button", { name: "Run the code" }).click();
   await expect(page.locator("#stage")).toBeVisible();
 });
+
+for (const way of ["a link", "the gallery"])
+  test(`a ready scenario with own code opens at its first step from ${way}`, async ({ page }) => {
+    const empty = await packRun({ scenario: { protocol: "custom", nodes: 1 }, position: 0, now_ms: 0 });
+    await page.goto(way === "a link" ? "./#/custom" : `./#/custom?run=${empty}`);
+    await expect(page.locator("#stage [data-node]").first()).toBeAttached();
+    if (way === "the gallery") await chooseLesson(page, "pass-it-on");
+    await expect(page.locator("#headline")).toHaveText("Node 0 sends the number 1");
+    await expect(page.locator("#notices")).toBeEmpty();
+  });

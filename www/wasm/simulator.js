@@ -100,6 +100,11 @@ export async function prepareRun(scenario) {
   if (scenario.protocol === "custom") await own?.prepareRun(scenario);
 }
 
+/** Prepares a ready scenario. Its code comes with the page, so the user need not confirm it. @param {Scenario} scenario */
+export async function prepareReadyRun(scenario) {
+  if (scenario.protocol === "custom") await own?.computeRun(scenario);
+}
+
 /**
  * Creates a simulation, passes it to a function, and frees it. Returns the function's result.
  * @template T

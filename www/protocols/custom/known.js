@@ -79,6 +79,11 @@ export const known = new KnownStates();
  */
 export async function prepareRun(scenario) {
   await confirmCode(scenario);
+  await computeRun(scenario);
+}
+
+/** Computes a whole run without asking the user. @param {Scenario} scenario */
+export async function computeRun(scenario) {
   known.clear();
   await known.learn(scenario, (scenario.until_ms ?? 5000) + AHEAD_MS);
 }

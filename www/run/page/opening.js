@@ -10,6 +10,7 @@ import { unpackRun } from "../links/share.js";
 import { offerOtherDefault } from "../panels/earlier-default.js";
 import { TIMELINE } from "../panels/head.js";
 import { scenarioOf } from "../story/director.js";
+import { prepareSteps } from "../story/lessons.js";
 import { openingOf } from "../story/narrator.js";
 import { TITLES } from "../titles.js";
 import { loadProtocol, rulesOf } from "../views.js";
@@ -143,6 +144,8 @@ export async function openRoute(run, route) {
   if (file !== null) return openServedScenario(run, file, isLeft);
   if (packed === null && lesson === null && counterexample === null && run.player.sim)
     return current.resume();
+  if (packed === null) await prepareSteps(current.lessons);
+  if (isLeft()) return;
   if (counterexample !== null) await openStored(run, counterexample, isLeft);
   else if (packed !== null) {
     const wrong = await openShared(run, packed, isLeft);

@@ -2,8 +2,9 @@
 
 import { openDialog } from "../../lib/dialog.js";
 import { html, nothing } from "../../lib/dom.js";
+import { errorWords, notice } from "../../lib/notices.js";
 import { withTerms } from "../../lib/terms.js";
-import { galleryGroups } from "../story/lessons.js";
+import { galleryGroups, prepareSteps } from "../story/lessons.js";
 import { lessonThumbnail } from "../thumbnail.js";
 import { drawRules } from "./rules.js";
 
@@ -15,7 +16,10 @@ export function openGallery(run) {
     const card = (/** @type {Lesson} */ lesson) => {
       const open = () => {
         close();
-        run.openLesson(lesson.name);
+        prepareSteps([lesson]).then(
+          () => run.isShown && run.player === player && run.openLesson(lesson.name),
+          (error) => notice(errorWords(error), { bad: true }),
+        );
       };
       return html`<li>
         <button

@@ -2,6 +2,7 @@
 
 import { once } from "../../lib/once.js";
 import { loadAdvice } from "../../lib/single-file.js";
+import { prepareReadyRun } from "../../wasm/simulator.js";
 import { TITLES } from "../titles.js";
 
 /**
@@ -44,6 +45,11 @@ async function readLessons(protocol) {
   /** @type {[Pick<Lesson, "name" | "scenario" | "guide">[], Record<string, Partial<Lesson>>]} */
   const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
   return all.map((lesson) => ({ answer: "", rules: [], ...points[lesson.name], ...lesson }));
+}
+
+/** If nodes have code of their own, the sandbox must run it before the page can find their steps. @param {Lesson[]} lessons */
+export async function prepareSteps(lessons) {
+  for (const { guide, scenario } of lessons) if (guide) await prepareReadyRun(scenario);
 }
 
 /** Returns the groups of the gallery: the first scenarios to try, and then the others by idea. @param {Lesson[]} lessons */
