@@ -1,7 +1,6 @@
 // The versions of a key as a graph: each stands right of those that its writer had read. Those that
 // nobody has replaced are its open heads.
 
-import { toneOf } from "../../lib/color.js";
 import { html, svg } from "../../lib/dom.js";
 import { listed, nodesListed, shortened } from "../../lib/format.js";
 import { dotWords, originOf, shortName, unread, valueWords, versionsOf } from "./events.js";
@@ -83,7 +82,7 @@ function drawChip({ version, x, y }, holders, open) {
     : state;
   const { node } = originOf(version.id);
   const name = version.dot ? dotWords(version.dot, shortActor) : `through node ${node}`;
-  return svg`<g class=${`chip tone-${toneOf(node + 1)} is-${state}`} transform=${`translate(${x} ${y})`}>
+  return svg`<g class=${`chip tone-0 is-${state}`} transform=${`translate(${x} ${y})`}>
     <title>${words}, ${name}: ${stateWords(state, holders)}</title>
     <rect width=${CHIP.w} height=${CHIP.h} rx="6" />
     <text class="value" x="8" y="18">${shortened(words, LETTERS)}</text>
