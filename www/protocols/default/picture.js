@@ -27,7 +27,7 @@ const SIZES = [
   { width: 160, height: 84 },
   { width: 112, height: 100 },
 ];
-const [ROW_MIN, ROW_MAX] = [20, 38];
+const [ROW_MIN, ROW_MAX] = [20, 48];
 /** The least room for messages between the coordinator and the other nodes. */
 const GAP_MIN = 96;
 const LEADS = /^(leader|coordinator|primary)$/;
@@ -42,7 +42,9 @@ const ORDINARY = /^(node|follower|participant|replica|backup|acceptor|learner)$/
 export const clusterPicture = (rowsFor, roleWords = (role) => role) => ({
   title: "Cluster",
   draw(drawing, moment) {
-    for (const [id, box] of starLayout(drawing, moment) ?? ringLayout(drawing, moment, SIZES, { gap: 48 })) {
+    // Five of the largest cards would stand in a grid, whose rows hide messages.
+    const sizes = SIZES.slice(moment.nodes.length > 4 ? 1 : 0);
+    for (const [id, box] of starLayout(drawing, moment) ?? ringLayout(drawing, moment, sizes, { gap: 48 })) {
       const node = moment.nodes[id];
       const leads = LEADS.test(node.role);
       const active = !leads && !ORDINARY.test(node.role);
@@ -77,14 +79,15 @@ function starLayout(drawing, moment) {
 /** @param {Drawing} drawing @param {number} id @param {Box} body @param {Row[]} rows */
 function drawRows(drawing, id, body, rows) {
   const height = Math.min(body.height, ROW_MAX * rows.length);
-  rowsOf({ ...body, height }, rows.length).forEach((line, k) => {
+  rowsOf({ ...body, y: body.y + (body.height - height) / 2, height }, rows.length).forEach((line, k) => {
     const { key, name, value, colour, look, isMain } = rows[k];
-    const size = Math.max(13, Math.min(line.height * 0.62, line.width / 11));
+    const size = Math.max(13, Math.min(line.height * 0.6, line.width / 11));
     const nameStyle = { size: Math.min(16, size), bold: isMain, colour: isMain ? "ink" : "soft" };
     const nameWidth = textWidth([name].flat().at(-1) ?? "", nameStyle.size, isMain) + 6;
     const room = line.width - Math.min(nameWidth, line.width * 0.45);
     const width = Math.min(room, textWidth(value, size, true) + 12);
-    const box = { x: line.x + line.width - width, y: line.y + 1.5, width, height: line.height - 3 };
+    const inset = line.height > 34 ? 4 : 1.5;
+    const box = { x: line.x + line.width - width, y: line.y + inset, width, height: line.height - 2 * inset };
     const y = line.y + line.height / 2;
     // A cell speaks for itself if its name has no room.
     drawing.text(

@@ -1,5 +1,6 @@
 // What was said of each number and of each view, read from the trace's lines.
 
+import { firstWhere } from "../../lib/search.js";
 import { Follower } from "../common/follow.js";
 
 /** The phase that each kind of message belongs to. @type {Record<string, string>} */
@@ -47,6 +48,7 @@ const READ_MAX = 2500;
 /** Messages remembered, beside those. */
 const KEPT_MAX = 4000;
 
+const FIELDS = { n: /\bn=(\w+)/, v: /\bv=(\w+)/, by: /\bby=(\w+)/, d: /\bd=(\w+)/ };
 const LINE = /([nc]\d+) <- ([nc]\d+) (?:lost \([^)]*\) )?([A-Z]\w+) (.*)$/;
 
 /**
@@ -60,7 +62,7 @@ export function parseLine(line) {
   if (!(kind in PHASES)) return [];
   const end = (/** @type {string} */ name) =>
     name.startsWith("c") ? -1 - Number(name.slice(1)) : Number(name.slice(1));
-  const field = (/** @type {string} */ name) => new RegExp(`\\b${name}=(\\w+)`).exec(rest)?.[1] ?? "";
+  const field = (/** @type {keyof typeof FIELDS} */ name) => FIELDS[name].exec(rest)?.[1] ?? "";
   const said = {
     phase: PHASES[kind],
     seq: Number(field("n")),
@@ -77,6 +79,16 @@ export function parseLine(line) {
   };
   if (kind !== "NewView") return [said];
   return [said, ...said.claims.map((claim) => ({ ...said, ...claim, phase: "pre-prepare", claims: [] }))];
+}
+
+/** All messages get the same fields in the same order, which keeps the many filters fast. @param {Line} line @param {number} event @param {Said["fate"]} fate @param {Flight} [flight] @returns {Said} */
+function saidOf(
+  { phase, seq, view, from, to, by, digest, request, words, claims, forged = false },
+  event,
+  fate,
+  flight,
+) {
+  return { phase, seq, view, from, to, by, digest, request, words, claims, forged, event, fate, flight };
 }
 
 /** The highest number or view of some messages. @param {"seq" | "view"} what @param {Said[]} said @param {number} [least] */
@@ -130,7 +142,7 @@ export class PhaseMessages extends Follower {
   take(event) {
     if (event.kind === "deliver" || event.kind === "lose") {
       const fate = event.kind === "lose" ? "lost" : "arrived";
-      for (const line of parseLine(event.line)) this.said.push({ ...line, event: event.id, fate });
+      for (const line of parseLine(event.line)) this.said.push(saidOf(line, event.id, fate));
     } else if (event.kind === "ignore" && isRefusal(event.name)) {
       const forged = /^an invalid (signature|authenticator)/.test(event.name);
       for (const said of this.said)
@@ -138,9 +150,10 @@ export class PhaseMessages extends Follower {
     }
   }
 
-  /** All that was said by now, and what is under way. @param {Run} data @returns {Said[]} */
-  all(data) {
-    const said = this.said.filter((s) => s.event < data.position);
+  /** All that was said by now, and what is under way. @param {Run} data @param {number} count of the past messages, at most @returns {Said[]} */
+  all(data, count) {
+    const end = firstWhere(this.said.length, (k) => this.said[k].event >= data.position);
+    const said = this.said.slice(Math.max(0, end - count), end);
     if (this.flying.size > KEPT_MAX) this.flying.clear();
     for (const flight of data.flights()) {
       const { id } = flight;
@@ -155,7 +168,7 @@ export class PhaseMessages extends Follower {
           lines.forEach((line) => (line.forged = true));
       }
       for (const line of lines)
-        said.push({ ...line, event: Infinity, fate: "under way", flight: /** @type {Flight} */ (flight) });
+        said.push(saidOf(line, Infinity, "under way", /** @type {Flight} */ (flight)));
     }
     return said;
   }

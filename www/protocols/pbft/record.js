@@ -133,11 +133,19 @@ export function knowledgeOf(moment) {
   const knowledge = { record, said: [], views: [] };
   moments.set(moment, knowledge);
   if (moment.nodes.length > DETAILED_MAX) return knowledge;
-  const source = { ...moment, summaries: moment.nodes, flights: () => moment.flights };
+  const { position, histories, trace, message } = moment;
+  const source = {
+    position,
+    histories,
+    trace,
+    message,
+    summaries: moment.nodes,
+    flights: () => moment.flights,
+  };
   messages.read(source);
   // Only a step or a violation asks for an old number. Otherwise the messages of the last few requests are enough.
   const isRecent = !moment.mark.focus && record.violated === 0;
-  knowledge.said = messages.all(source).slice(isRecent ? -(100 + 10 * moment.nodes.length ** 2) : 0);
+  knowledge.said = messages.all(source, isRecent ? 100 + 10 * moment.nodes.length ** 2 : Infinity);
   knowledge.views = moment.nodes.map(({ id }) => moment.detail(id).view);
   for (const { digest, text } of knowledge.views.flatMap(({ log }) => log))
     if (digest && !record.digests.has(digest) && text.endsWith(")"))

@@ -14,7 +14,7 @@
 
 /** @type {WeakMap<object, History>} */
 const histories = new WeakMap();
-/** @type {WeakMap<object, Letter[]>} */
+/** The letters of each node, and the runs that they were made from. @type {WeakMap<History, Map<number, { runs: string, view: SequenceView, letters: Letter[] }>>} */
 const documents = new WeakMap();
 
 /** An ID is the replica's name and a number, as in "2:14". @param {string} id */
@@ -62,16 +62,27 @@ function indexed(edits) {
 /** Returns a replica's letters, with tombstones. An ID is null if a missing rule has made it ambiguous. @param {Moment<SequenceView>} moment @param {number} node */
 export function lettersOf(moment, node) {
   const { view } = moment.detail(node);
-  const known = documents.get(view);
-  if (known) return known;
-  const { origins, followers } = historyOf(moment);
+  const history = historyOf(moment);
+  const cache = documents.get(history) ?? new Map();
+  documents.set(history, cache);
+  const known = cache.get(node);
+  if (known?.view === view) return /** @type {Letter[]} */ (known.letters);
+  // Most events change no letter, although they give the node a new view.
+  const runs = `${view.edits} ${view.runs.map(({ id, text, deleted }) => `${id} ${text.length} ${deleted}`).join()}`;
+  const letters = known?.runs === runs ? known.letters : spelled(history, view);
+  cache.set(node, { runs, view, letters });
+  return /** @type {Letter[]} */ (letters);
+}
+
+/** @param {History} history @param {SequenceView} view @returns {Letter[]} */
+function spelled({ origins, followers }, view) {
   // A run names only its first letter. The next one is the latest that its author typed directly after it, or else its
   // right neighbour.
   const next = (/** @type {string} */ id) =>
     followers.get(id)?.findLast((other) => nameOf(other) === nameOf(id) && knows(view, other)) ??
     origins.get(id)?.right ??
     null;
-  const letters = view.runs.flatMap((run) => {
+  return view.runs.flatMap((run) => {
     /** @type {string | null} */
     let id = run.id;
     return [...run.text].map((text, k) => {
@@ -80,8 +91,6 @@ export function lettersOf(moment, node) {
       return { id, text, node: run.node, deleted: run.deleted };
     });
   });
-  documents.set(view, letters);
-  return letters;
 }
 
 /** The letters that a deletion deletes. @param {History} history @param {Edit} edit */

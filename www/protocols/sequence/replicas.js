@@ -106,5 +106,8 @@ export function drawConflict(drawing, moment) {
   const counts = new Set(pair?.nodes.map((id) => moment.nodes[id].glance.edits));
   const same = counts.size === 1 ? "Same edits" : "Same version vector";
   if (cards.length > 0)
-    drawing.note(`${same}, different texts`, grown(cards[0], 6), { colour: "bad", optional: true });
+    drawing.note(`${same}, different texts`, drawing.take(grown(cards[0], 8)), {
+      colour: "bad",
+      optional: true,
+    });
 }
