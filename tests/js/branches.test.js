@@ -69,7 +69,7 @@ test("branches are compared by what their protocol has", async () => {
   for (const [protocol, lesson, names] of /** @type {[string, string, string[]][]} */ ([
     ["raft", "leader-crash", ["Leader in the end", "Terms", "Committed"]],
     ["pbft", "silent-primary", ["Primary in the end", "Views", "Executed"]],
-    ["paxos", "duel", ["Chosen"]],
+    ["paxos", "duel", ["Learned by running nodes"]],
     ["kv", "two-themes", []],
     ["sequence", "undo", []],
   ])) {
