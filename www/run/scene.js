@@ -36,6 +36,7 @@ const SPEED_MAX = 1;
  * @property {boolean} [cuts] whether the user can partition the cluster and lose messages by dragging
  * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
  * @property {boolean} [quiet] whether Next is a plain button, because the page has another dark one
+ * @property {boolean} [calm] whether a narrow picture leaves out the labels of messages, which would cover its cards
  * @property {boolean} [endless] whether playback continues past the scenario's end
  * @property {(realNow: number) => void} [tick] advances playback in place of the director
  * @property {() => void} [followed] called after each frame
@@ -196,7 +197,9 @@ export class Scene {
       render(this.callbacks.bar?.() ?? this.drawBar(director), this.bar);
     }
     const { picture, notes, wrong, presents } = this.state.now;
-    const { mark, isStep } = this.story;
+    const { mark } = this.story;
+    // At a step, only the messages that it names get a label.
+    const isStep = this.story.isStep || Boolean(this.callbacks.calm && this.stage.drawing?.isNarrow);
     const own = {
       outline: [...(mark.outline ?? []), ...Object.keys(notes)],
       notes: { ...mark.notes, ...notes },

@@ -51,6 +51,7 @@ export class HomePage {
     );
     this.panel = /** @type {HTMLElement} */ (host.querySelector(".door-step"));
     this.guide = new Guide(stage, () => this.draw());
+    this.guide.scene.callbacks.calm = true;
     listenForKeys(() => (host.hidden ? [] : timeKeys(this.guide.scene)));
   }
 
