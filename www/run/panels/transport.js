@@ -5,7 +5,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 
 /** The timeline names at most this many steps at a time. */
-const NAMES_MAX = 6;
+const NAMES_MAX = 7;
 
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void }} Move */
 

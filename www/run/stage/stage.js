@@ -86,19 +86,19 @@ export class Stage {
     if (this.size.width === 0 || this.size.height === 0) return;
     this.scale = scaleFor(this.size, presents);
     const size = { width: this.size.width / this.scale, height: this.size.height / this.scale };
+    const viewBox = `0 0 ${size.width} ${size.height}`;
+    if (viewBox !== this.svg.getAttribute("viewBox")) this.svg.setAttribute("viewBox", viewBox);
+    // The height is not part of it: the user's first action changes the bars below the stage, and the cards should still glide.
     const layout = [
-      size.width,
-      size.height,
+      this.size.width,
+      presents,
       view.protocol,
       picture,
       player.frameReader.nodes,
       player.scenario.title,
     ].join();
-    if (layout !== this.layout) {
-      this.layout = layout;
-      this.motion.forget();
-      this.svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
-    }
+    if (layout !== this.layout) this.motion.forget();
+    this.layout = layout;
     const moment = momentOf(player, story);
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
