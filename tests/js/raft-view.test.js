@@ -59,8 +59,11 @@ test("the crash of the leader is the headline, also if it leaves too few voters"
 });
 
 test("a change of members is the headline while the old and the new ones decide together", () => {
-  assert.equal(headlineOf("membership-change", 560).headline, "The cluster adds node 3");
-  assert.equal(headlineOf("membership-change", 1610).headline, "The cluster removes node 0");
+  assert.equal(headlineOf("membership-change", 560).headline, "Node 0 changes the members: it adds node 3");
+  assert.equal(
+    headlineOf("membership-change", 1610).headline,
+    "Node 0 changes the members: it removes node 0",
+  );
 });
 
 test("copies are counted that a follower has confirmed, not logs that are as long", () => {

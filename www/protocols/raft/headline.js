@@ -220,7 +220,7 @@ function changing(state, leader) {
   );
   return {
     node: leader.id,
-    headline: `The cluster ${listed(changes) || "changes its members"}`,
+    headline: `Node ${leader.id} changes the members${changes.length > 0 ? `: it ${listed(changes)}` : ""}`,
     watch: copying(state, leader),
     step: "members",
   };

@@ -119,7 +119,8 @@ function drawTable(drawing, scene, ids, room, stressed) {
     drawing.faded(node.status === "crashed" ? 0.7 : 1, () => drawLog(drawing, scene, id, slots));
     if (key && value && node.status !== "crashed")
       drawValue(drawing, scene, id, key, { ...inner, x: end + 8, width: value - 12 });
-    drawing.take(drawing.part(`node ${id} log`, { ...inner, x: left, width: end + value - left }));
+    drawing.part(`node ${id} log`, { ...inner, x: left, width: end + value - left });
+    drawing.take({ ...stripe, width: end + value + 10 - stripe.x });
     nameStretches(drawing, scene, id, slots);
     rows.set(id, { stripe, slots });
   }
