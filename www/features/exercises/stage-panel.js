@@ -53,8 +53,9 @@ export class StagePanel {
   /** Whether the nodes of a run have the code that is in the editor. @param {Scenario} run */
   isOfThisCode(run) {
     const { exercise, language, work } = this.page;
-    const [options] = programsOf(run);
-    return options.language === language && options.code === work.code + exercise?.library[language];
+    // Shrinking removes an option that has its default value.
+    const [{ language: used = "javascript", code }] = programsOf(run);
+    return used === language && code === work.code + exercise?.library[language];
   }
 
   /** Fills an empty stage with a paused run. It prefers a check in which several nodes run the learner's code. */

@@ -129,6 +129,7 @@ export async function openPage(frame) {
   }
   const { synod, document: inner } = frame.contentWindow;
   inner.body.dataset.within = "exercises";
+  inner.querySelector("main")?.setAttribute("aria-label", frame.title);
   const root = document.documentElement;
   const copyTheme = () => (inner.documentElement.dataset.theme = root.dataset.theme);
   new MutationObserver(copyTheme).observe(root, { attributeFilter: ["data-theme"] });
