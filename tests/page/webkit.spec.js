@@ -145,7 +145,7 @@ const PAGES = {
     await go("#/exercises");
     await browser.shows(".exercise-checks li", /There was no answer to/);
     await browser.click(".exercise-checks li button[aria-pressed]");
-    await browser.until(() => !!window.synod.exercises.shownRun);
+    await browser.until(() => !!window.synod.exercises.panel.watched && !!window.synod.exercises.panel.run);
     const solution = textOf(readFileSync("www/content/exercises/paxos/solution.py", "utf8"), "solution");
     await browser.evaluate((code) => {
       const { view } = window.synod.exercises.editor;
