@@ -91,20 +91,10 @@ export interface NodeSummary {
   glance: Record<string, number>;
 }
 
-/** A node's appearance. A view returns it, and the stage draws it. */
+/** A node in words, for its menu, for comparisons and for a screen reader. */
 export interface NodeLook {
-  /** The text beside the node. */
+  /** What the node is doing, if anything. */
   label: string;
-  /** In one word. */
-  role: string;
-  /** The epoch that selects the node's colour; negative for the neutral colour. */
-  tone: number;
-  /** The short text inside the node. */
-  figure: string;
-  ring: "plain" | "double" | "halo" | "faint-halo" | "dashed";
-  dots: ("have" | "coming" | "no")[];
-  /** Marks a node that misbehaves, or has misbehaved. */
-  mark?: "horns" | "hollow horns";
   /** The whole state in a few words. */
   state: string;
   /** The node's name and state, for a screen reader. */
@@ -140,9 +130,7 @@ export interface StageState<V = unknown> {
 }
 
 /** Everything that the page knows about a protocol: its appearance and its description. */
-export type View = Omit<OwnView, "glyphs" | "rings" | "signs"> &
-  Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> &
-  Description;
+export type View = OwnView & Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> & Description;
 
 /** The part of a view that comes from the protocol's `describe`. */
 export interface Description {
@@ -174,12 +162,6 @@ export interface OwnView {
   pictures: Record<string, Picture>;
   /** Says what a message is and what it carries. The default is the label of its kind. */
   label?: (message: MessageDetail, moment: Moment) => MessageLabel | undefined;
-  /** Unused; to be deleted from the views. */
-  glyphs?: Record<string, string>;
-  /** The ring of each role. The default is a single ring. */
-  rings?: Record<string, NodeLook["ring"]>;
-  /** More legend entries for nodes. */
-  signs?: [shape: string, words: string][];
   node(node: NodeSummary, detail?: NodeDetail | null): NodeLook;
   /** Whether `node` needs the full state, not only the summary. */
   wantsDetail?: (node: NodeSummary) => boolean;
@@ -205,9 +187,6 @@ export interface OwnView {
   facts(detail: NodeDetail, details?: Details): [name: string, value: string][];
   /** A question that the user can ask about a node that has not crashed. */
   question: (node: NodeSummary) => string;
-  diagramTitle: string;
-  /** The initial layout, if it is not the diagram alone. */
-  face?: string;
   /** How many nodes of a large cluster the diagram shows. Overrides the page's default. */
   diagramNodes?: number;
   diagram(host: HTMLElement, data: DiagramData, details?: Details): void;

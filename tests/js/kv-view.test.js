@@ -116,9 +116,9 @@ test("writes, handoffs and replica IDs are named in words", () => {
   assert.match(written.watch, /^This is write 2 of node 0\./);
   assert.equal(
     wordsOf(at("stand-in", 1285).sim).headline,
-    "Node 2 hands “name” back to node 4 (hinted handoff)",
+    "Node 2 returns “name” to node 4 (hinted handoff)",
   );
-  assert.equal(wordsOf(at("newcomer", 940).sim).headline, "Node 0 hands “item 9” over to node 4");
+  assert.equal(wordsOf(at("newcomer", 940).sim).headline, "Node 0 transfers “item 9” to node 4");
   const facts = new Map(kv.facts(at("new-name", 420).nodes[0]));
   assert.equal(facts.get("Replica ID"), "0 (new ID since 400 ms), counter 1");
 });

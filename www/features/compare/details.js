@@ -23,8 +23,7 @@ export function resultsOf({ simulation, violations }) {
   );
   rows.set("Violations", firsts.map(({ text }) => text.replace(/\.$/, "")).join(". ") || "none");
   if (report.linearizable !== null) rows.set("Linearizable", report.linearizable ? "yes" : "no");
-  // The report has only what the running nodes have learned. A value can be chosen without that.
-  return [...rows].map(([name, words]) => [name === "Chosen" ? "Learned by running nodes" : name, words]);
+  return [...rows];
 }
 
 /** @param {Pair} pair @param {{ title: string, results: Outcome }[]} sides */

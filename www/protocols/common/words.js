@@ -20,40 +20,15 @@ export const pausedWords = ({ status, waiting }) =>
   status === "paused" ? `paused${waiting ? `, ${waiting} waiting` : ""}` : "";
 
 /**
- * How a node looks; one that is down shows nothing but that.
+ * Describes a node. Of one that is down, it says only that.
  * @param {NodeSummary} node
- * @param {Partial<NodeLook> & Pick<NodeLook, "label" | "spoken">} look
+ * @param {Pick<NodeLook, "label" | "spoken">} look
  * @returns {NodeLook}
  */
-export function nodeLook(node, { label, figure = "", spoken, role = node.role, ring = "plain", dots = [] }) {
-  const { id, status, epoch } = node;
+export function nodeLook({ id, status }, { label, spoken }) {
   const down = status === "crashed";
-  return {
-    label: down ? "" : label,
-    role: status === "up" ? role : status,
-    tone: down ? -1 : epoch,
-    figure: down ? status : figure,
-    ring: down ? "plain" : ring,
-    dots: down ? [] : dots,
-    state: down ? status : spoken,
-    spoken: `Node ${id}, ${down ? status : spoken}`,
-  };
-}
-
-/**
- * The answers that a node has, waits for or was refused, as dots beside it; none where they are too many.
- * @param {number} have
- * @param {number} refused
- * @param {number} all
- * @returns {NodeLook["dots"]}
- */
-export function answerDots(have, refused, all) {
-  if (all > 15) return [];
-  return [
-    ...Array(have).fill("have"),
-    ...Array(Math.max(0, all - have - refused)).fill("coming"),
-    ...Array(refused).fill("no"),
-  ];
+  const state = down ? status : spoken;
+  return { label: down ? "" : label, state, spoken: `Node ${id}, ${state}` };
 }
 
 /** What a crash has left of a node's state. @param {number} id @param {string[]} kept @param {string} [are] */

@@ -24,7 +24,6 @@ export function crdtView(info) {
     facts: valuesOf,
     pictures: { copies },
     label: (message, moment) => copyLabel(message, moment) ?? view.label?.(message, moment),
-    diagramTitle: "Copies",
     diagram: drawCopies,
   };
 }

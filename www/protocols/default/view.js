@@ -32,7 +32,6 @@ export function defaultView(info) {
       const epoch = node.epoch > 0 ? `${details.epoch} ${node.epoch}` : "";
       return nodeLook(node, {
         label: said(node.role !== NO_ROLE && role, paused).join(", "),
-        role,
         spoken: said(role, paused, epoch).join(", "),
       });
     },
@@ -68,7 +67,6 @@ export function defaultView(info) {
       ),
     },
     label: (message) => messageLabel(message, info),
-    diagramTitle: "State",
     diagram: drawState,
     requests: requests.length > 0,
     asks: () => requestKinds(requests),

@@ -164,8 +164,8 @@ const news = {
         }
       : {
           headline: isFirstRing(state)
-            ? `Node ${node} hands “${key}” back to node ${to} (hinted handoff)`
-            : `Node ${node} hands “${key}” over to node ${to}`,
+            ? `Node ${node} returns “${key}” to node ${to} (hinted handoff)`
+            : `Node ${node} transfers “${key}” to node ${to}`,
           watch: `The copy has arrived, so node ${node} may delete its own.`,
         },
   suspected: (_, node, { nodes, detail, options }) => {

@@ -24,7 +24,6 @@ export const kv = {
     glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
   pictures: { replicas, vectors },
   label,
-  diagramTitle: "Store",
   diagram: drawKv,
   actions: [COMPARE],
   notes: [

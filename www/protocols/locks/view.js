@@ -29,7 +29,6 @@ export const locks = {
   ],
   pictures: { locks: locksPicture, waits: waitsPicture, leases: leasesPicture },
   label,
-  diagramTitle: "Locks",
   diagram: drawLocks,
   warn: {
     "machine.fencing": (options) =>

@@ -23,7 +23,6 @@ export const paxos = {
   question,
   pictures: { quorums, ballots, slots },
   label: paxosLabel,
-  diagramTitle: "Ballots",
   diagramNodes: 31,
   diagram: drawPaxos,
   actions: [

@@ -20,7 +20,6 @@ export const pbft = {
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
   pictures: { phases, cluster },
   label,
-  diagramTitle: "Votes and logs",
   diagram: drawTables,
   actions: [
     {

@@ -19,7 +19,6 @@ export const raft = {
   question,
   pictures: { cluster: clusterPicture, logs: logsPicture },
   label,
-  diagramTitle: "Logs",
   diagram: drawLogs,
   actions: [
     {

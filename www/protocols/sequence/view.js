@@ -26,7 +26,6 @@ export const sequence = {
   question: () => "What happened here last?",
   pictures: { texts, letters },
   label: editLabel,
-  diagramTitle: "Text",
   diagram: drawSequence,
   actions: [
     COMPARE,
