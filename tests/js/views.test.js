@@ -70,7 +70,8 @@ test("the facts that views read have the fields that their protocols describe", 
     const protocol = name.toLowerCase();
     /** @type {ProtocolInfo} */
     const { details } = (await started(protocol)).describe(protocol);
-    for (const line of body.split("\n")) {
+    // An entry may continue on lines that are indented further, up to its closing brace.
+    for (const line of body.split(/\n(?= {2}\w)/)) {
       const [key, ...fields] = line.match(/\w+(?=:)/g) ?? [];
       const known = details.facts.find((fact) => fact.key === key)?.fields.map((field) => field.name);
       assert.ok(known && fields.every((field) => known.includes(field)), `${protocol}: ${line}`);
