@@ -38,7 +38,7 @@ test("a trip is asked for in the bar", async ({ page }) => {
 test("an option is changed, and the run is another one", async ({ page }) => {
   await open(page, "one-refuses", 100);
   await expect(page.locator("#headline")).toContainText("aborts");
-  await page.getByRole("button", { name: "Options", exact: true }).click();
+  await page.keyboard.press("o");
   await page.getByLabel("Places for sale, minimum").fill("20");
   await page.getByLabel("Places for sale, maximum").fill("20");
   await page.getByRole("button", { name: "Run with these" }).click();

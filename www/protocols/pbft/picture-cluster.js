@@ -59,6 +59,7 @@ function drawBody(drawing, round, id, body) {
   /** @type {Line[]} */
   const lines = [...own, [["executed", "done"], (box) => drawLog(drawing, round, id, box)]];
   const rows = rowsOf(body, Math.max(1, Math.min(3, Math.floor(body.height / 22))), body.height > 80 ? 5 : 2);
+  const taken = drawing.taken.length;
   const indent = body.width >= 200 ? 110 : 62;
   lines.slice(0, rows.length).forEach(([names, draw], k) => {
     const row = rows[k];
@@ -67,6 +68,8 @@ function drawBody(drawing, round, id, body) {
     drawing.text(names, { x: row.x, y: centreOf(row).y }, { size: 13, colour: "soft", room: left - 3 });
     draw({ ...row, x: row.x + left, width: row.width - left });
   });
+  // All of this lies inside the card, so the search for free places can skip it.
+  drawing.taken.length = taken;
 }
 
 /** @param {Drawing} drawing @param {Round} round @param {number} id @returns {Line[]} */

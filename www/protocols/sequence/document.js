@@ -107,10 +107,14 @@ export function focusOf(moment) {
   return edit ? [edit.target ?? edit.id] : [];
 }
 
+/** @type {WeakMap<Letter[], Map<string | null, number>>} */
+const indexes = new WeakMap();
+
 /** Where a replica has the letter in focus, or else the nearest letter that it was typed after. @param {Moment} moment @param {Letter[]} letters */
 export function focusIndex(moment, letters) {
   const { origins } = historyOf(moment);
-  const places = new Map(letters.map(({ id }, k) => [id, k]));
+  const places = indexes.get(letters) ?? new Map(letters.map(({ id }, k) => [id, k]));
+  indexes.set(letters, places);
   /** @type {string | null | undefined} */
   let id = focusOf(moment)[0];
   // The bound ends a cycle, which a reused name can make.

@@ -1,11 +1,11 @@
 // The picture "Letters": a row of letters for each replica. Arrows lead from an insertion to the neighbours between which
 // it was typed.
 
-import { drawCard } from "../../run/picture/cards.js";
+import { CLIENT_SIZE, drawCard, drawClient } from "../../run/picture/cards.js";
 import { centreOf, clamp, grown, pointsAlong } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { focusIndex, focusOf, historyOf, lettersOf, shifted, authorOf, stretchStart } from "./document.js";
-import { authorColour, cardLook, drawConflict, drawTypists, waitingWords } from "./replicas.js";
+import { authorColour, cardLook, drawConflict, typistsOf, waitingWords } from "./replicas.js";
 import { texts } from "./texts.js";
 import { quoted } from "./words.js";
 
@@ -48,13 +48,26 @@ export const letters = {
       { area: rows, vertical: true, gap: 8 },
     );
     for (const [id, box] of seats) drawReplica(drawing, moment, id, box, { edits, longest });
-    // Notes may stand on the rows, but clients may not.
-    const reserved = drawing.taken.push(rows) - 1;
-    drawTypists(drawing, moment);
-    drawing.taken.splice(reserved, 1);
+    const margin = isNarrow
+      ? { ...area, y: area.y + area.height - FOOT + 8, height: FOOT - 8 }
+      : { ...area, width: left - 8 };
+    drawTypists(drawing, moment, margin);
     drawConflict(drawing, moment);
   },
 };
+
+/** Lines up the clients in the margin beside or below the rows. @param {Drawing} drawing @param {Moment} moment @param {Box} margin */
+function drawTypists(drawing, moment, margin) {
+  const ids = typistsOf(moment);
+  const [across, down] = drawing.isNarrow
+    ? [Math.min(CLIENT_SIZE.width + 6, margin.width / ids.length), 0]
+    : [0, Math.min(CLIENT_SIZE.height + 8, margin.height / ids.length)];
+  const width = across ? across * 0.94 : Math.min(CLIENT_SIZE.width, margin.width);
+  const height = down ? down * 0.8 : CLIENT_SIZE.height;
+  ids.forEach((id, k) =>
+    drawClient(drawing, moment, id, { x: margin.x + k * across, y: margin.y + k * down, width, height }),
+  );
+}
 
 /** Says where an insertion was typed, from the longest wording to the shortest. @param {Moment} moment @param {Edit} edit */
 function captions(moment, { id, text, left, right }) {

@@ -1,7 +1,6 @@
 // What both pictures of the replicated text share: labels of edits, the look of cards, clients and conflicts.
 
 import { capital, counted } from "../../lib/format.js";
-import { drawClientsInCorners } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
@@ -72,19 +71,16 @@ export const cardLook = ({ id, glance: { edits } }) => ({
   active: true,
 });
 
-/** Draws the clients that type by themselves or have sent a request. @param {Drawing} drawing @param {Moment} moment */
-export function drawTypists(drawing, moment) {
-  const asked = new Set(moment.facts().map(({ kind, client }) => (kind === "request" ? client : null)));
-  const all = Array.from({ length: moment.clients }, (_, id) => id);
-  const count = moment.scenario.clients?.count ?? 0;
-  drawClientsInCorners(
-    drawing,
-    moment,
-    all.filter((id) => id < count || asked.has(id)),
-  );
+/** The clients that type by themselves or have sent a request. @param {Moment} moment */
+export function typistsOf({ clients, scenario, facts }) {
+  const all = Array.from({ length: clients }, (_, id) => id);
+  const count = scenario.clients?.count ?? 0;
+  if (count >= clients) return all;
+  const asked = new Set(facts().map(({ kind, client }) => (kind === "request" ? client : null)));
+  return all.filter((id) => id < count || asked.has(id));
 }
 
-/** Adds the authors and tombstones among some letters to the legend. @param {Drawing} drawing @param {Letter[]} letters */
+/** Adds the authors and tombstones among some letters to the legend. @param {Drawing} drawing @param {Omit<Letter, "id">[]} letters */
 export function addKey(drawing, letters) {
   const authors = [...new Set(letters.map(({ node }) => node))].sort((a, b) => a - b);
   for (const node of authors.length <= AUTHORS_MAX ? authors : [])

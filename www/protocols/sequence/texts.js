@@ -1,14 +1,14 @@
 // The picture "Texts": each replica's text on its card, coloured by author, with edits travelling between the cards.
 
-import { drawCard } from "../../run/picture/cards.js";
+import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
 import { centreOf } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { focusIndex, lettersOf, stretchStart } from "./document.js";
-import { addKey, authorColour, cardLook, drawConflict, drawTypists, waitingWords } from "./replicas.js";
+import { addKey, authorColour, cardLook, drawConflict, typistsOf, waitingWords } from "./replicas.js";
 
 /** @typedef {import("./document.js").Letter} Letter */
-/** Adjacent letters with one look. `x` and `width` are in units of the font size. @typedef {Letter & { x: number, width: number, line: number }} Piece */
+/** Adjacent letters with one look. `x` and `width` are in units of the font size. @typedef {Omit<Letter, "id"> & { x: number, width: number, line: number }} Piece */
 
 const FONT_SIZES = [64, 44, 36, 30, 25, 21, 18, 15];
 const LINE = 1.35;
@@ -30,6 +30,7 @@ export const texts = {
       );
     }
     const size = fontSize(moment, bodies);
+    const cards = drawing.taken.length;
     const shown = [...bodies].flatMap(([id, body]) => {
       const pieces = body.height < size ? [] : fitted(moment, lettersOf(moment, id), body, size);
       const isDown = moment.nodes[id].status === "crashed";
@@ -38,7 +39,9 @@ export const texts = {
         drawing.text("Empty", centreOf(body), { colour: "soft", align: "middle", room: body.width });
       return pieces.filter(({ node }) => node >= 0);
     });
-    drawTypists(drawing, moment);
+    // The words lie inside the cards, so the search for free places can skip them.
+    drawing.taken.length = cards;
+    drawClientsInCorners(drawing, moment, typistsOf(moment));
     drawConflict(drawing, moment);
     drawAgreement(drawing, moment);
     addKey(drawing, shown);
@@ -123,7 +126,8 @@ function wrapped(letters, body, size) {
     if (last?.line === line && last.node === letter.node && last.deleted === letter.deleted && !startsWord) {
       last.text += shown[k];
       last.width += widths[k];
-    } else pieces.push({ ...letter, text: shown[k], x, width: widths[k], line });
+    } else
+      pieces.push({ text: shown[k], node: letter.node, deleted: letter.deleted, x, width: widths[k], line });
     x += widths[k];
   });
   return line < linesIn(body, size) ? pieces : null;
@@ -133,8 +137,9 @@ function wrapped(letters, body, size) {
 function drawPieces(drawing, pieces, body, size) {
   const lines = (pieces.at(-1)?.line ?? 0) + 1;
   const top = body.y + (body.height - lines * size * LINE) / 2;
-  for (const { text, node, deleted, line, ...place } of pieces) {
-    const [x, width] = [body.x + place.x * size, place.width * size];
+  for (const piece of pieces) {
+    const { text, node, deleted, line } = piece;
+    const [x, width] = [body.x + piece.x * size, piece.width * size];
     const y = top + (line + 0.5) * size * LINE;
     const colour = deleted || node < 0 ? "faint" : authorColour(node);
     const tint = { x, y: y - size * 0.6, width, height: size * 1.2 };
