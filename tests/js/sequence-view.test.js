@@ -70,3 +70,9 @@ test("nodes that show the same text have the same letter", () => {
   assert.deepEqual(groupsOf(["x", "y", "x"]), ["A", "B", "A"]);
   assert.equal([...quoted("one two three", 8)].length, 10);
 });
+
+test("a screen reader does not hear that a long text is empty", () => {
+  const [node] = at("five-typists", 3000).nodes;
+  assert.ok(node.glance.length > 0);
+  assert.doesNotMatch(sequence.node(node, null).spoken, /empty/);
+});

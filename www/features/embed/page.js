@@ -79,6 +79,8 @@ export class EmbedPage {
         : nothing,
       this.words,
     );
+    this.scene.headline.setAttribute("role", "heading");
+    this.scene.headline.setAttribute("aria-level", said?.title ? "2" : "1");
     // The keyboard must be able to scroll a long note.
     this.words.tabIndex = said ? 0 : -1;
   }

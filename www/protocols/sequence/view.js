@@ -83,7 +83,7 @@ export function asks() {
 function look(node, detail) {
   const label = labelOf(node, detail);
   const size = counted(node.glance.length, "letter");
-  return nodeLook(node, { label, spoken: `${size}, ${label || "empty"}` });
+  return nodeLook(node, { label, spoken: said(size, label).join(", ") });
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] */

@@ -68,7 +68,7 @@ const heldWords = (held) =>
     ? nothing
     : html`<details class="good">
         <summary>
-          ● ${held.length === 1 ? `${capital(held[0])} holds` : `All ${held.length} properties hold`} so far
+          ● ${held.length === 1 ? `“${capital(held[0])}” holds` : `All ${held.length} properties hold`} so far
         </summary>
         ${capital(held.join(", "))}
       </details>`;
