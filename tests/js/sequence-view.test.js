@@ -72,7 +72,7 @@ test("nodes that show the same text have the same letter", () => {
 });
 
 test("a screen reader does not hear that a long text is empty", () => {
-  const [node] = at("five-typists", 3000).nodes;
+  const [node] = momentOf(info, at("five-typists", 3000)).nodes;
   assert.ok(node.glance.length > 0);
   assert.doesNotMatch(sequence.node(node, null).spoken, /empty/);
 });
