@@ -131,3 +131,12 @@ test("a paused leader keeps its role, and a crashed one has none", () => {
   assert.equal(role(), "crashed");
   sim.free();
 });
+
+test("without the commit rule, an old entry is not said to be of the leader's own term", () => {
+  const scenario = JSON.parse(readFileSync("www/content/scenarios/raft/figure-8.json", "utf8"));
+  const sim = new Simulation({ ...scenario, options: { ...scenario.options, mutant: "old_term_commit" } });
+  sim.advance_ms(scenario.until_ms);
+  const commit = sim.trace(0, sim.length).find(({ fact }) => fact?.committed?.index === 2);
+  sim.seek_ms(commit.at_ms + 1);
+  assert.equal(raftHeadline(momentOf(info, sim)).headline, "Node 0 commits entry 2 of an older term");
+});

@@ -194,6 +194,12 @@ test("cards glide apart at a partition, and jump where less motion is wanted", a
   }
 });
 
+test("the help opens at its title", async ({ page }) => {
+  await openRun(page, "raft");
+  await page.getByRole("button", { name: "Help" }).click();
+  await expect(page.locator("#dialog h1")).toBeInViewport();
+});
+
 test("notices do not pile up over the picture", async ({ page }) => {
   await openRun(page, "raft");
   const notices = await page.evaluate(() => {

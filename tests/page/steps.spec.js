@@ -29,6 +29,7 @@ for (const [protocol, name] of [
         await expect(sentence).toHaveText(step.why);
         await expect(count).toHaveText(`${k + 1} of ${part.length}`);
         await expect(count).toBeVisible();
+        await expect(page.getByText("Rule left out:")).toHaveCount(part === steps ? 0 : 1);
         await page.keyboard.press("PageDown");
       }
       await expect(headline).toHaveText(RECAP);

@@ -159,7 +159,7 @@ function drawLeaseLeft({ drawing, scene, axis, lanes }, { client, token }, past)
           `Lease: ${ms}`,
           `Token ${token}`,
         ]
-      : [`Lease: ${ms}`, ms];
+      : [`Lease: ${ms}`, ms, "Lease"];
   const style = { fill: "panel", stroke: colour, dash: "5 4" };
   const box = axis.bar({ from: now, to: now + left }, lanes.lock, style, named, colour);
   if (box && past) drawing.part(`lease ${token}`, { ...past, width: box.x + box.width - past.x });

@@ -105,7 +105,10 @@ function columnsOfRow(drawing, row, hasStorage) {
       rest: { ...row, y: row.y + top.height + 8, height: row.height - top.height - 8 },
     };
   }
-  const box = boxAround(centreOf(row), { width: row.width, height: Math.min(row.height, ROW.max) });
+  const box = boxAround(centreOf(row), {
+    width: row.width,
+    height: Math.min(row.height, ROW.max, row.width * 0.36),
+  });
   const storage =
     hasStorage && !drawing.isNarrow ? { ...box, width: clamp(box.width * 0.18, 116, 220) } : null;
   const x = storage ? box.x + storage.width + LINK : box.x;
@@ -245,10 +248,11 @@ function drawQueue(drawing, scene, { name, queue, waiting, holders }, space, tar
   const title = box.height >= 84 ? 26 : 0;
   const pad = box.height >= 66 ? 10 : 3;
   const room = grown({ ...box, y: box.y + title, height: box.height - title }, -pad);
-  const places = drawClientCards(drawing, scene, cards, room, { sizes: WAITER_SIZES, total: waiting });
+  const sizes = WAITER_SIZES.slice(drawing.width < 1000 ? 1 : 0);
+  const places = drawClientCards(drawing, scene, cards, room, { sizes, total: waiting });
   const lane = drawing.take(drawing.part(`queue ${name}`, box));
   drawing.on("bands", () => drawing.rect(lane, { stroke: "mark", dash: "6 4", radius: 14 }));
-  const size = box.height > 200 ? 18 : 14;
+  const size = drawing.width >= 1000 && box.height > 200 ? 18 : 14;
   const count = waiting === 0 ? "No client waits" : counted(waiting, "client waits", "clients wait");
   if (places.length === 0)
     drawing.text([count, ""], { x, y }, { size, colour: "soft", align: "middle", room: box.width - 8 });

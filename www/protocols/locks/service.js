@@ -63,7 +63,9 @@ function drawCopy(drawing, scene, id, body) {
   const showsExpired = disagree(scene) || scene.moment.mark.focus?.nodes === "expired";
   const expired = `Expired: ${ids(sessions.filter((session) => session.expired))}`;
   const [lock] = locks;
-  const held = lock ? `Lock ${lock.name}: ${ids(lock.holders)}` : "No lock is held";
+  const held = lock
+    ? [`Lock ${lock.name}: ${ids(lock.holders)}`, `${lock.name}: ${ids(lock.holders)}`]
+    : ["No lock is held", "No lock"];
   const queue = lock ? [`Queue: ${ids(lock.queue)}`, `${lock.waiting} waiting`] : "";
   const lines = [held, showsExpired ? expired : queue];
   lines.slice(0, Math.floor(body.height / LINE)).forEach((text, k) => {

@@ -91,6 +91,7 @@ function drawBounce({ drawing, axis, lanes }, x, { token, newest }) {
   const places = (/** @type {number} */ width) => [
     { x: beside + 8 + width / 2, y: centreOf(chip).y },
     { x: x - 12 - width / 2, y: centreOf(chip).y },
+    { x: x + 8 + width / 2, y: end.y - size },
   ];
   axis.tag([`Rejected: older than token ${newest}`, "Rejected: too old", "Rejected"], places, "bad", size);
 }

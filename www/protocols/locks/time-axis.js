@@ -66,7 +66,7 @@ export class TimeAxis {
     }
   }
 
-  /** Draws each label into the widest part of its bar that nothing crosses or covers. */
+  /** Draws each label into the widest part of its bar that nothing crosses or covers, or else beside the bar. */
   drawLabels() {
     this.labels.forEach(({ box, texts, colour }, k) => {
       const [y, right] = [box.y + box.height / 2, box.x + box.width];
@@ -78,9 +78,17 @@ export class TimeAxis {
         if (cover.x - x > best.width) best = { x, width: cover.x - x };
         x = Math.max(x, cover.x + cover.width);
       }
-      const style = { size: box.height >= 36 ? 16 : 14, bold: true, colour, room: best.width - 6 };
-      if (box.height >= 16)
-        this.drawing.text([...texts, ""], { x: best.x + best.width / 2, y }, { ...style, align: "middle" });
+      const size = this.drawing.isNarrow ? 13 : box.height >= 36 ? 16 : 14;
+      const text = texts.find((each) => textWidth(each, size, true) <= best.width - 6);
+      if (box.height < 16) return;
+      if (text)
+        this.drawing.text(
+          text,
+          { x: best.x + best.width / 2, y },
+          { size, bold: true, colour, align: "middle" },
+        );
+      else if (colour !== "on")
+        this.tag(texts.slice(-2), (width) => [{ x: right + 8 + width / 2, y }], colour, size);
     });
   }
 

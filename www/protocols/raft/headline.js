@@ -254,9 +254,14 @@ function savedBy(state, leader, elected) {
   );
   if (!done) return null;
   const { first, index: last } = /** @type {import("../common/facts.js").RaftFacts} */ (done.fact).committed;
-  const older = viewOf(state, leader.id).log.entries.filter(
-    ({ index, term }) => index >= first && index < last && term < leader.epoch,
-  );
+  const log = viewOf(state, leader.id).log.entries;
+  // Only a leader without the commit rule gets here.
+  if (log.some(({ index, term }) => index === last && term < leader.epoch))
+    return {
+      headline: `Node ${leader.id} commits entry ${last} of an older term`,
+      watch: "It only counted the copies. A later leader may still overwrite this entry.",
+    };
+  const older = log.filter(({ index, term }) => index >= first && index < last && term < leader.epoch);
   if (older.length === 0) return null;
   const [are, them, they] = older.length === 1 ? ["is", "it", "it"] : ["are", "them", "they"];
   return {

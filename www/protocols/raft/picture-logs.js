@@ -21,7 +21,7 @@ import { LOGS_MAX, Scene } from "./scene.js";
 
 const [HEAD, FOOT] = [32, 26];
 /** A narrow picture has its notes below the rows. */
-const NOTES = 62;
+const NOTES = 76;
 const ROW = { min: 26, max: 126 };
 /** A cell is at most this part of the picture's width. */
 const CELL_SHARE = 0.115;

@@ -13,7 +13,15 @@ import { drawSteps, drawTransport } from "./transport.js";
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
 
 /** @type {Panel} */
-export const drawNamedSteps = (run) => drawSteps(run.director, (index) => run.goToStep(index));
+export function drawNamedSteps(run) {
+  const { director, shown } = run;
+  const steps = drawSteps(director, (index) => run.goToStep(index));
+  // A slide of a broken protocol must not pass for the real one.
+  const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
+  return shown.presents && rule
+    ? html`<span class="rule-left-out"><b>Rule left out:</b> ${rule.rule}</span>${steps}`
+    : steps;
+}
 
 /** @type {Panel} */
 export function drawOpeners(run) {

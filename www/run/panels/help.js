@@ -16,7 +16,7 @@ function drawHelp({ commands, view, info }) {
   const messages = info.kinds
     .map((kind) => view.message(kind))
     .filter(({ help, reply }) => help !== "" && !reply);
-  return html`<h1>How to read and use this page</h1>
+  return html`<h1 tabindex="-1" autofocus>How to read and use this page</h1>
     <section>
       <h2>The picture</h2>
       <p>
