@@ -106,7 +106,7 @@ holdClaims("kv", [
     holds: ({ run }) => !broken(run, "finality of deletion"),
   },
   {
-    says: /^Node \d+ hands “(.+)” (?:over|back) to node (\d+)/,
+    says: /^Node \d+ (?:returns|transfers) “(.+)” to node (\d+)/,
     holds: ({ state }, key, to) => versions(state.detail(to)?.view, String(key)).length > 0,
   },
   {

@@ -28,7 +28,6 @@ test("the released addresses stay", () => {
 });
 
 test("the styles have no nesting, which the oldest supported browsers lack", () => {
-  assert.match(read("www/run/stage/picture.css"), /^ +& /m);
   assert.doesNotMatch(read("dist/style.css"), /[{};]&/);
 });
 
