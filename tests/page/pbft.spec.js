@@ -103,7 +103,7 @@ test("a message tells whether its signature holds", async ({ page }) => {
 
 test("the tables show the votes for each number, and the change of a view", async ({ page }) => {
   const rowOf = (table, node) => page.getByRole("region", { name: table }).locator("tbody tr").nth(node);
-  await open(page, "silent-primary", 704);
+  await open(page, "silent-primary", 706);
   await expect(rowOf("Logs of the replicas", 1)).toContainText(/wants 1, has \d of 3 view changes/);
   await seek(page, 1000);
   await expect(rowOf("Logs of the replicas", 1)).toContainText("1 to 2 executed");
