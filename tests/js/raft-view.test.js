@@ -43,10 +43,26 @@ function headlineOf(name, ms) {
 }
 
 test("copies of an older term's entry are not said to commit it", () => {
-  const { watch } = headlineOf("commit-rule", 600);
+  const { headline, watch } = headlineOf("commit-rule", 600);
+  assert.equal(headline, "Node 0 has entry 1 on a majority, yet cannot commit it");
+  assert.equal(headlineOf("commit-rule", 595).headline, "Node 0 is elected leader of term 3");
   assert.match(
     watch,
     /^Entry 1 is from an older term\. It can be committed only together with an entry of term 3/,
+  );
+});
+
+test("the crash of the leader is the headline, also if it leaves too few voters", () => {
+  const { headline, watch } = headlineOf("commit-rule", 640);
+  assert.equal(headline, "The leader, node 0, has crashed");
+  assert.match(watch, /^Only 1 of 3 voters is up/);
+});
+
+test("a change of members is the headline while the old and the new ones decide together", () => {
+  assert.equal(headlineOf("membership-change", 560).headline, "Node 0 changes the members: it adds node 3");
+  assert.equal(
+    headlineOf("membership-change", 1610).headline,
+    "Node 0 changes the members: it removes node 0",
   );
 });
 
@@ -114,4 +130,13 @@ test("a paused leader keeps its role, and a crashed one has none", () => {
   sim.apply({ do: "crash", node });
   assert.equal(role(), "crashed");
   sim.free();
+});
+
+test("without the commit rule, an old entry is not said to be of the leader's own term", () => {
+  const scenario = JSON.parse(readFileSync("www/content/scenarios/raft/figure-8.json", "utf8"));
+  const sim = new Simulation({ ...scenario, options: { ...scenario.options, mutant: "old_term_commit" } });
+  sim.advance_ms(scenario.until_ms);
+  const commit = sim.trace(0, sim.length).find(({ fact }) => fact?.committed?.index === 2);
+  sim.seek_ms(commit.at_ms + 1);
+  assert.equal(raftHeadline(momentOf(info, sim)).headline, "Node 0 commits entry 2 of an older term");
 });

@@ -26,7 +26,6 @@ export const sequence = {
   question: () => "What happened here last?",
   pictures: { texts, letters },
   label: editLabel,
-  diagramTitle: "Text",
   diagram: drawSequence,
   actions: [
     COMPARE,
@@ -84,7 +83,7 @@ export function asks() {
 function look(node, detail) {
   const label = labelOf(node, detail);
   const size = counted(node.glance.length, "letter");
-  return nodeLook(node, { label, spoken: `${size}, ${label || "empty"}` });
+  return nodeLook(node, { label, spoken: said(size, label).join(", ") });
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] */
