@@ -154,6 +154,8 @@ function handle_new_view(message) {
     message.changes.filter((one) => one.view === message.view && is_genuine(one)).map((one) => one.from),
   );
   if (message.view < view || message.from !== primary(message.view) || askers.size < quorum) return;
+  // A view begins only once. A second copy of the message must not erase the proposals.
+  if (message.view === view && !changing) return;
   view = message.view;
   changing = false;
   proposals = {};

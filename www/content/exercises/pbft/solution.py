@@ -195,6 +195,9 @@ def handle_new_view(message):
     askers = {one["from"] for one in message["changes"] if one["view"] == message["view"] and is_genuine(one)}
     if message["view"] < view or message["from"] != primary(message["view"]) or len(askers) < quorum:
         return
+    # A view begins only once. A second copy of the message must not erase the proposals.
+    if message["view"] == view and not changing:
+        return
     view = message["view"]
     changing = False
     proposals = {}

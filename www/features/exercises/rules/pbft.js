@@ -50,7 +50,7 @@ class PbftNode {
   answered = new Set();
   /** @type {Set<string>} the prepares that a primary has asked for before this node began that view */
   early = new Set();
-  /** A node may forget its proposals if the message that began its view arrives again. */
+  /** Stored solutions have given code that forgets its proposals if the message that began the view arrives again. */
   hasRepeatedView = false;
 
   /** @param {import("./monitor.js").Setup} setup */
