@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { runCheck } from "../www/features/exercises/checks.js";
-import { readExercise } from "../www/features/exercises/format.js";
+import { exerciseFor, readExercise } from "../www/features/exercises/format.js";
 import { LANGUAGES, Program } from "../www/protocols/custom/program.js";
 import { loadPython } from "../www/protocols/custom/python.js";
 import { initSync, run as runScenario, setProgram } from "../www/wasm/nodes.js";
@@ -31,7 +31,8 @@ const run = (/** @type {Scenario} */ scenario) => {
 };
 
 own.on("message", async (/** @type {import("./grade.js").Task} */ { id, language, code, name }) => {
-  const exercise = await readExercise(id, (path) => readFile(exerciseFile(".", path), "utf8"));
+  const whole = await readExercise(id, (path) => readFile(exerciseFile(".", path), "utf8"));
+  const exercise = exerciseFor(whole, language, code);
   const check = exercise.checks.find((each) => each.name === name);
   if (check) own.send?.({ verdict: runCheck(run, exercise, check, language, code) });
 });

@@ -4,7 +4,7 @@ import { fork } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { readExercise } from "../www/features/exercises/format.js";
+import { exerciseFor, readExercise } from "../www/features/exercises/format.js";
 import { inLanguage } from "../www/features/exercises/values.js";
 import { readWorks } from "../www/features/exercises/work.js";
 import { escapeControls } from "../www/lib/text.js";
@@ -145,7 +145,8 @@ async function grade() {
 
 /** Grades one work, and gives how many checks fail. @param {Examiner} examiner @param {string} id @param {Language} language @param {string} code */
 async function gradeWork(examiner, id, language, code) {
-  const exercise = await readExercise(id, async (file) => textIn(exerciseFile(root, file)));
+  const whole = await readExercise(id, async (file) => textIn(exerciseFile(root, file)));
+  const exercise = exerciseFor(whole, language, code);
   /** @type {Verdict[]} */
   const verdicts = [];
   for (const { name } of exercise.checks) verdicts.push(await examiner.check({ id, language, code, name }));

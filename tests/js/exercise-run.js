@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { runCheck } from "../../www/features/exercises/checks.js";
-import { readExercise } from "../../www/features/exercises/format.js";
+import { exerciseFor, readExercise } from "../../www/features/exercises/format.js";
 import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
 import { loadPython } from "../../www/protocols/custom/python.js";
 import { initSync, run as runScenario, setProgram } from "../../www/wasm/nodes.js";
@@ -54,5 +54,7 @@ export const exerciseOf = (id) =>
   readExercise(id, (path) => readFile(`www/content/exercises/${path}`, "utf8"));
 
 /** Runs all checks. @param {Exercise} exercise @param {Language} language @param {string} code */
-export const checkAll = (exercise, language, code) =>
-  exercise.checks.map((check) => runCheck(run, exercise, check, language, code));
+export function checkAll(exercise, language, code) {
+  const fitting = exerciseFor(exercise, language, code);
+  return fitting.checks.map((check) => runCheck(run, fitting, check, language, code));
+}

@@ -1,9 +1,11 @@
 // Reads an exercise from its folder. docs/EXERCISES.md describes the format. It runs in browsers and in Node.
 
 import { generate } from "./generators/index.js";
+import { classIn } from "../../protocols/custom/classes.js";
 import { asLibrary } from "../../protocols/custom/library.js";
 import { parseExercise } from "./validate.js";
 
+/** @typedef {import("./validate.js").ExerciseFile} ExerciseFile */
 /** @typedef {"javascript" | "python"} Language */
 /** @typedef {Scenario & { script: ScriptEntry[], until_ms: number }} CodeScenario */
 
@@ -56,6 +58,9 @@ import { parseExercise } from "./validate.js";
  * @property {string} [uses] the exercise whose solution this one builds on
  * @property {Record<Language, string>} library that exercise's code, which is appended to the learner's
  * @property {Record<string, string>} parts the code of the test nodes, by name
+ * @property {string} [class] the Python class that a learner can write in place of handlers
+ * @property {Exercise} [classes] the exercise for code that defines that class
+ * @property {boolean} [isClass] whether this is such an exercise; it has a solution only in Python
  */
 
 /**
@@ -79,8 +84,7 @@ import { parseExercise } from "./validate.js";
 
 /** Test nodes that several exercises share. Their files are outside the exercises' folders. */
 const SHARED = ["probe", "puppet"];
-/** @type {Record<string, string>} */
-const EXTENSIONS = { javascript: "js", python: "py" };
+const SOURCES = { javascript: "solution.js", python: "solution.py" };
 
 /**
  * @param {string} id
@@ -89,25 +93,59 @@ const EXTENSIONS = { javascript: "js", python: "py" };
  */
 export async function readExercise(id, read) {
   const file = parseExercise(`${id}/exercise.json`, await read(`${id}/exercise.json`));
+  const [exercise, classes] = await Promise.all([
+    withCode(id, file, SOURCES, read),
+    file.class ? readClasses(id, file, read) : undefined,
+  ]);
+  return classes ? { ...exercise, classes } : exercise;
+}
+
+/** @param {string} id @param {ExerciseFile} file @param {(path: string) => Promise<string>} read @returns {Promise<Exercise>} */
+async function readClasses(id, { uses: _, ...base }, read) {
+  const file = parseExercise(`${id}/classes.json`, await read(`${id}/classes.json`), base);
+  return { ...(await withCode(id, file, { python: "classes.py" }, read)), isClass: true };
+}
+
+/**
+ * Adds the solutions, the library and the test nodes to an exercise.
+ * @param {string} id
+ * @param {ExerciseFile} file
+ * @param {Partial<Record<Language, string>>} sources the file of each language's solution
+ * @param {(path: string) => Promise<string>} read
+ * @returns {Promise<Exercise>}
+ */
+async function withCode(id, file, sources, read) {
   const checks = file.checks.map((it) => (it.generate ? { ...it, scenario: generate(it.generate, 1) } : it));
   const names = checks.flatMap((check) => Object.values(check.scenario.parts ?? {}));
-  const languages = Object.keys(EXTENSIONS);
+  const languages = Object.keys(sources);
   /** @param {string[]} all @param {(name: string) => string} pathOf @returns {Promise<Record<string, string>>} */
   const textsOf = async (all, pathOf) =>
     Object.fromEntries(await Promise.all(all.map(async (name) => [name, await read(pathOf(name))])));
   const sourceIn = (/** @type {string | undefined} */ folder) =>
-    textsOf(folder ? languages : [], (it) => `${folder}/solution.${EXTENSIONS[it]}`);
+    textsOf(folder ? languages : [], (it) => `${folder}/${Reflect.get(sources, it)}`);
   const [source, used, parts] = await Promise.all([
     sourceIn(id),
     sourceIn(file.uses),
     textsOf([...new Set(names)], (it) => `${SHARED.includes(it) ? "" : `${id}/`}${it}.js`),
   ]);
-  for (const language of languages) validateMarks(`${id}/solution.${EXTENSIONS[language]}`, source[language]);
+  for (const [language, name] of Object.entries(sources)) validateMarks(`${id}/${name}`, source[language]);
   const libraryOf = (/** @type {Language} */ it) =>
     used[it] ? asLibrary(it, textOf(used[it], "library")) : "";
   const library = { javascript: libraryOf("javascript"), python: libraryOf("python") };
-  return { ...file, checks, id, source, library, parts };
+  return { ...file, checks, id, source: { javascript: "", python: "", ...source }, library, parts };
 }
+
+/**
+ * The form of an exercise that fits some code: that of `classes.json` if the code defines the exercise's class.
+ * @param {Exercise} exercise
+ * @param {Language} language
+ * @param {string} code
+ */
+export const exerciseFor = (exercise, language, code) =>
+  exercise.classes && language === "python" && classIn(code) === exercise.class ? exercise.classes : exercise;
+
+/** The starter with a Python class; null if the exercise has none. @param {Exercise} exercise */
+export const classStarter = ({ classes }) => (classes ? textOf(classes.source.python, "starter") : null);
 
 /** Refuses a misspelt or missing mark, which would put the solution into the starter. @param {string} file @param {string} source */
 function validateMarks(file, source) {

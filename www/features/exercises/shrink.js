@@ -24,7 +24,8 @@ export function shrinkFailure(run, exercise, check, verdict, hasTime) {
   const [options] = programsOf(verdict.scenario);
   const language = /** @type {Language} */ (options.language);
   const code = String(options.code).slice(0, -exercise.library[language].length || undefined);
-  const reference = textOf(exercise.source.javascript, "solution") + exercise.library.javascript;
+  const fastest = exercise.isClass ? "python" : "javascript";
+  const reference = textOf(exercise.source[fastest], "solution") + exercise.library[fastest];
   const failsAlike = (/** @type {CodeScenario} */ scenario, /** @type {Expect} */ expect) => {
     const failure = findFailure(run, scenario, { expect });
     return failure !== null && (!rule || failure.rule === rule);
@@ -39,7 +40,7 @@ export function shrinkFailure(run, exercise, check, verdict, hasTime) {
   const part = smallest(whole, ({ scenario, places }) => {
     const expect = expectOf(check.expect, whole.script, places);
     if (!hasTime() || !failsAlike(scenario, expect) || (harmful && !harmOf(scenario, expect))) return false;
-    const options = { ...scenario.options, language: "javascript", code: reference };
+    const options = { ...scenario.options, language: fastest, code: reference };
     return findFailure(run, { ...scenario, options }, { expect }) === null;
   });
   const expect = expectOf(check.expect, whole.script, part.places);

@@ -1,11 +1,12 @@
 // Refuses an exercise with a mistake in it. Otherwise a check could always pass, or blame the learner for the teacher's mistake.
 
 import { isRecord } from "../../lib/unchecked.js";
+import { CLASSES } from "../../protocols/custom/classes.js";
 import { GENERATORS } from "./generators/index.js";
 import { ACTIVE, READ_MS } from "./random-run.js";
 import { MONITORS } from "./rules/index.js";
 
-/** @typedef {Omit<Exercise, "id" | "source" | "library" | "parts">} ExerciseFile */
+/** @typedef {Omit<Exercise, "id" | "source" | "library" | "parts" | "classes">} ExerciseFile */
 /** @typedef {[description: string, test: (value: unknown) => boolean]} Kind */
 
 /** @type {Kind} */
@@ -41,10 +42,15 @@ const EXPECTATIONS = {
   same: listOf(LIST),
 };
 
-/** @param {string} file its name, for errors @param {string} text @returns {ExerciseFile} */
-export function parseExercise(file, text) {
+/**
+ * @param {string} file its name, for errors
+ * @param {string} text
+ * @param {Partial<ExerciseFile>} [base] the fields that the file need not repeat
+ * @returns {ExerciseFile}
+ */
+export function parseExercise(file, text, base = {}) {
   try {
-    const exercise = JSON.parse(text);
+    const exercise = { ...base, ...JSON.parse(text) };
     validateExercise(exercise);
     return exercise;
   } catch (error) {
@@ -61,7 +67,11 @@ function validateExercise(exercise) {
     hints: listOf(TEXT),
     checks: listOf(OBJECT),
   };
-  validateFields("the exercise", exercise, required, { uses: TEXT, hunt: OBJECT });
+  validateFields("the exercise", exercise, required, {
+    uses: TEXT,
+    hunt: OBJECT,
+    class: oneOf(...Object.keys(CLASSES)),
+  });
   const { hunt, checks } = exercise;
   if (hunt && "property" in hunt) validateRequestHunt(hunt);
   else if (hunt)

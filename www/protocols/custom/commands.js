@@ -35,6 +35,8 @@ export class Commands {
     this.currentLine = () => null;
     /** Messages that the node has sent to itself. It receives them as soon as its handler returns. @type {string[]} */
     this.own = [];
+    /** What the driver of a class has observed, as JSON. Only the rules of an exercise read it. @type {string[]} */
+    this.notes = [];
   }
 
   /** Delivers the messages that the node has sent to itself. @param {(text: string) => void} take */
@@ -54,7 +56,7 @@ export class Commands {
     const outcome = { commands: this.lines.join("\n"), lines: this.codeLines?.splice(0), error };
     this.lines = [];
     if (this.own.length > 0) this.own = [];
-    return outcome;
+    return this.notes.length > 0 ? { ...outcome, notes: this.notes.splice(0) } : outcome;
   }
 
   /** @param {string} line */

@@ -21,7 +21,7 @@ import { Tree } from "./tree.js";
  * @property {() => void} [end] frees the node's resources; the node accepts no input afterwards
  */
 /** An error in the code, with its line if that is known. @typedef {{ text: string, line: number | null }} CodeError */
-/** @typedef {{ commands: string, lines?: (number | null)[], error: CodeError | null }} Outcome */
+/** @typedef {{ commands: string, lines?: (number | null)[], notes?: string[], error: CodeError | null }} Outcome */
 
 /** The maximum length of a node's variables as JSON. The page shows a note in place of longer ones. */
 const MEMORY_LENGTH_MAX = 50_000;
@@ -90,6 +90,7 @@ export class Program extends Tree {
     const {
       commands,
       lines = NO_LINES,
+      notes,
       error,
     } = flood ? { commands: "", error: { text: flood, line: null } } : code.handle(input);
     const took = Date.now() - start;
@@ -103,6 +104,7 @@ export class Program extends Tree {
       failed === null ? commands : `${commands}${commands && "\n"}failed ${JSON.stringify(failed)}`;
     /** @type {State} */
     const state = { before, input, commands: issued, next: 0, older: 0, dead: failed !== null, traffic };
+    if (notes) state.notes = notes;
     if (this.traced) {
       state.memory = tooLarge ? TOO_LONG : memoryOf(code);
       state.lines = failed === null ? lines : [...lines, error?.line ?? null];

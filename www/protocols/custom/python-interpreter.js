@@ -53,7 +53,7 @@ export async function startRuntime(launch) {
   /** @type {Internals} */
   const internals = Reflect.get(pyodide, "_module");
   limitHeap(internals.memory);
-  pyodide.FS.mkdirTree(PACKAGE);
+  pyodide.FS.mkdirTree(`${PACKAGE}/classes`);
   for (const [name, source] of Object.entries(SOURCES)) pyodide.FS.writeFile(`${PACKAGE}/${name}`, source);
   const runtime = pyodide.runPython(`
 import sys

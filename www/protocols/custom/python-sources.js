@@ -6,7 +6,8 @@ const FOLDER = new URL("python/", import.meta.url);
 
 /** @type {Record<string, string>} */
 export default Object.fromEntries(
-  readdirSync(FOLDER)
+  readdirSync(FOLDER, { recursive: true, encoding: "utf8" })
+    .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => name.endsWith(".py"))
     .sort()
     .map((name) => [name, readFileSync(new URL(name, FOLDER), "utf8")]),

@@ -1,5 +1,6 @@
 // Nodes written in Python, which CPython runs. All nodes share one interpreter; each has variables of its own.
 
+import { CLASSES, classIn } from "./classes.js";
 import { Commands, DIGEST_SIGNER, toJson } from "./commands.js";
 import { splitLibrary } from "./library.js";
 import { withAdvice, withoutAddresses } from "./python-errors.js";
@@ -27,6 +28,7 @@ export async function loadPython(launch = launchInstalled) {
     const key = ++keys;
     const commands = new Commands(given, traced);
     const { own, library, exports } = splitLibrary(given.code);
+    const driver = CLASSES[classIn(own) ?? ""] ?? "";
     const identity = [bridgeOf(commands), given.node, given.nodes, traced];
     /** @type {number[]} */
     let reached = [];
@@ -34,7 +36,7 @@ export async function loadPython(launch = launchInstalled) {
       handle: ({ now, kind, who, text }) => {
         let error =
           kind === "start"
-            ? start(key, now, ...identity, own, library, exports.join(" "), given.saved)
+            ? start(key, now, ...identity, own, library, exports.join(" "), driver, given.saved)
             : handle(key, now, kind, who, text);
         for (let count = 0; !error && commands.own.length > 0; count++)
           error =
@@ -67,6 +69,7 @@ function bridgeOf(commands) {
   commands.currentLine = () => line || null;
   return {
     random: () => commands.random(),
+    note: (/** @type {string} */ text) => void commands.notes.push(text),
     realTime: () => Date.now(),
     issue: safe((call, at, first, second) => {
       line = Number(at);

@@ -15,6 +15,7 @@
  * @property {Input} input
  * @property {string} commands lines, as docs/CUSTOM.md lists them
  * @property {(number | null)[]} [lines] in a traced program, the line of the learner's code that issued each command; null for hidden code
+ * @property {string[]} [notes] what the driver of a class has observed in this step, as JSON
  * @property {boolean} dead whether the node's code has failed
  * @property {number} next the index of the newest child state; 0 for none
  * @property {number} older the index of the next older sibling; 0 for none

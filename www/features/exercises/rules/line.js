@@ -11,9 +11,12 @@ import { Program } from "../../../protocols/custom/program.js";
  * @param {string} code the learner's code, without a library
  * @returns {number | null}
  */
-export function lineOf(states, place, { command, within }, code) {
+export function lineOf(states, place, { command, within, note, at = [] }, code) {
   const lines = code.split("\n");
   const state = replay(states, place);
+  const noted = JSON.parse(state.notes?.[note ?? -1] ?? "{}").lines ?? {};
+  const best = at.find((name) => noted[name]);
+  if (best) return noted[best];
   /** @type {number[]} */
   const ran = JSON.parse(state.memory ?? "{}")["lines that ran"] ?? [];
   const issued = command === undefined ? null : state.lines?.[command];
@@ -35,10 +38,11 @@ function replay(states, place) {
   return state;
 }
 
-/** The lines of a top-level function, counted from 1; null if the code has no such function. @param {string[]} lines @param {string} name */
+/** The lines of a top-level function or a method, counted from 1; null if the code has no such function. @param {string[]} lines @param {string} name */
 function rangeOf(lines, name) {
-  const start = lines.findIndex((line) => new RegExp(`^(def|function) ${name}\\b`).test(line));
+  const start = lines.findIndex((line) => new RegExp(`^(\\s*(async )?def|function) ${name}\\b`).test(line));
   if (start < 0) return null;
-  const end = lines.findIndex((line, at) => at > start && /^\w/.test(line));
+  const next = new RegExp(`^\\s{0,${lines[start].search(/\S/)}}[\\w@]`);
+  const end = lines.findIndex((line, at) => at > start && next.test(line));
   return { first: start + 1, last: end < 0 ? lines.length : end };
 }

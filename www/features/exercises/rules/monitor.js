@@ -14,6 +14,9 @@ import { toJson } from "../../../protocols/custom/commands.js";
  * @typedef {object} Clue
  * @property {number} [command] the index of the command that breaks the rule
  * @property {string} [within] the starter's function that is responsible for the rule; by default, the message's handler
+ * @property {number} [note] the index of the note that shows the broken rule
+ * @property {string[]} [at] with `note`, where to look, best first: a method for its last line that ran, or
+ *   "self.NAME" for the line that last changed a field
  * @property {number} [since_ms] when the node learned the fact that it now contradicts
  */
 

@@ -23,6 +23,7 @@ import { programsOf } from "../../../protocols/custom/options.js";
  * @property {Json} op the request, or an empty object
  * @property {Sent[]} sent
  * @property {Reply[]} replies
+ * @property {Json[]} notes what the driver of a class has observed; each has a `kind`, and its index as `note`
  */
 
 const COMMAND = /^(send|reply|broadcast) (?:(?<!broadcast )(\S+) )?(.*)$/s;
@@ -37,7 +38,7 @@ export function* stepsOf(states, scenario) {
   const testNodes = programsOf(scenario).map(({ node }) => node);
   /** For each state, the input that started its node. @type {State["input"][]} */
   const starts = [];
-  for (const [place, { before, input, commands, dead }] of states.entries()) {
+  for (const [place, { before, input, commands, notes = [], dead }] of states.entries()) {
     if (place === 0) continue;
     if (dead) return;
     const start = (starts[place] = before === 0 ? input : starts[before]);
@@ -54,6 +55,7 @@ export function* stepsOf(states, scenario) {
       message: (kind === "message" && JSON.parse(text)) || {},
       client: String(who),
       op: (kind === "request" && JSON.parse(text)) || {},
+      notes: notes.map((text, note) => ({ ...JSON.parse(text), note })),
       ...outputsOf(commands),
     };
   }

@@ -18,7 +18,7 @@ def _convert(value):
 _encode = json.JSONEncoder(separators=(",", ":"), default=_convert).encode
 
 
-def _text(value):
+def to_json(value):
     """Returns JSON, or else an empty text, which the bridge refuses with advice."""
     try:
         return _encode(value)
@@ -34,25 +34,29 @@ def _simple(value):
 
 
 def _issue(command, first, second=None):
+    issue_at(own_line() if current().traced else 0, command, first, second)
+
+
+def issue_at(line, command, first, second=None):
     node = current()
-    error = node.issue(command, own_line() if node.traced else 0, first, second)
+    error = None if node.is_muted else node.issue(command, line, first, second)
     if error:
         raise NodeError(error)
 
 
 def _signature(call, signer, value):
-    signature = current().bridge.signature(call, signer, _text(value))
+    signature = current().bridge.signature(call, signer, to_json(value))
     if signature.startswith(call):
         raise NodeError(signature)
     return signature
 
 
 def send(node, message):
-    _issue("send", _simple(node), _text(message))
+    _issue("send", _simple(node), to_json(message))
 
 
 def broadcast(message):
-    _issue("broadcast", _text(message))
+    _issue("broadcast", to_json(message))
 
 
 def set_timer(name, ms=None):
@@ -60,11 +64,11 @@ def set_timer(name, ms=None):
 
 
 def save(value):
-    _issue("save", _text(value))
+    _issue("save", to_json(value))
 
 
 def reply(client, result=None):
-    _issue("reply", _simple(client), _text(result))
+    _issue("reply", _simple(client), to_json(result))
 
 
 def log(*values, sep=" ", end="", file=None, flush=False):

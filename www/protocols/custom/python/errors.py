@@ -15,10 +15,8 @@ def describe(error):
     frames = traceback.walk_tb(error.__traceback__)
     lines = [line for frame, line in frames if frame.f_code.co_filename == OWN_FILE]
     line = lines[-1] if lines else None
-    if isinstance(error, EndlessLoop):
+    if isinstance(error, (EndlessLoop, NodeError)):
         return str(error), error.line or line
-    if isinstance(error, NodeError):
-        return str(error), line
     # This adds Python's suggestions for misspelt names.
     summary = traceback.TracebackException.from_exception(error, limit=0, lookup_lines=False)
     return " ".join("".join(summary.format_exception_only()).split()).removeprefix("node."), line

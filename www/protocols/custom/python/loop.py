@@ -47,6 +47,8 @@ class Loop(asyncio.BaseEventLoop):
         # The tasks that have raised an error, and whether the log shows it.
         self.failed = {}
         self.callback_error = None
+        # The kinds of errors that fail the node even if other code awaits the task.
+        self.fatal_errors = ()
         # A heap of (time, number, handle). Timers with the same time fire in the order of their creation.
         self.timers = []
         # The time for which the node's timer is set.
@@ -96,6 +98,8 @@ class Loop(asyncio.BaseEventLoop):
 
     def note_done(self, task):
         self.tasks.discard(task)
+        if isinstance(task._exception, self.fatal_errors):
+            raise task._exception
         if task._log_traceback:
             self.failed[task] = False
 

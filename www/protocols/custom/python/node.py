@@ -9,7 +9,7 @@ import sys
 import warnings
 from types import CoroutineType, ModuleType
 
-from . import api, loop, modules, objects, running, simulated, variables, watch
+from . import api, classes, loop, modules, objects, running, simulated, variables, watch
 from .errors import describe
 
 # The number of new objects after which cycles are collected.
@@ -41,6 +41,10 @@ class Node:
         self.unlogged = ""
         self.context = contextvars.Context()
         self.loop = None
+        # Takes the inputs if the code defines a class in place of handlers.
+        self.driver = None
+        # Whether the node repeats earlier work, whose commands it has issued already.
+        self.is_muted = False
         self.module = self._new_module()
         # The variables of the hidden code, if there is any, and then those of the learner's code.
         self.namespaces = [vars(self.module)]
@@ -50,8 +54,11 @@ class Node:
         vars(module).update(__builtins__=dict(_BUILTINS), me=self.number, nodes=list(range(self.count)))
         return module
 
-    def start(self, code, library, exports, saved):
-        exec(watch.compile_watched(code, running.OWN_FILE, self.traced), vars(self.module))
+    def start(self, code, library, exports, driver, saved):
+        if driver:
+            self.driver = classes.driver_for(self, driver)
+        compiled = self.driver.prepare(code) if driver else watch.compile_watched(code, running.OWN_FILE, self.traced)
+        exec(compiled, vars(self.module))
         if library:
             self._link(library, exports.split())
         self.call("on_start", json.loads(saved))
@@ -74,6 +81,8 @@ class Node:
 
     def handler(self, name):
         """Returns the function that takes an input, or None."""
+        if self.driver:
+            return getattr(self.driver, name)
         for namespace in self.namespaces:
             if name in namespace:
                 return namespace[name]
@@ -98,6 +107,8 @@ class Node:
             self.loop.settle()
         if watch.stopped:
             raise watch.stopped
+        if self.driver:
+            self.driver.end_step()
 
     def __enter__(self):
         running.node = self
@@ -124,7 +135,7 @@ def _run(node, now, act, *args):
         except BaseException as error:
             cause = watch.stopped or error
             watch.reset()
-            return json.dumps(describe(cause))
+            return json.dumps(node.driver.explain(*describe(cause)) if node.driver else describe(cause))
 
 
 def install(freeze_at):
@@ -139,9 +150,9 @@ def install(freeze_at):
     gc.freeze()
 
 
-def start(key, now, bridge, number, count, traced, code, library, exports, saved):
+def start(key, now, bridge, number, count, traced, code, library, exports, driver, saved):
     node = _nodes[key] = Node(bridge, number, count, traced)
-    return _run(node, now, node.start, code, library, exports, saved)
+    return _run(node, now, node.start, code, library, exports, driver, saved)
 
 
 def handle(key, now, kind, who, text):
@@ -161,6 +172,7 @@ def memory(key):
         numbers, node.numbers = node.numbers, dict(node.numbers)
         try:
             shown = {name: value for each in node.namespaces for name, value in variables.of(each).items()}
+            shown = node.driver.variables() if node.driver else shown
             return json.dumps({name: variables.plain(value) for name, value in shown.items()})
         except BaseException:
             return ""

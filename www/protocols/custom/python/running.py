@@ -12,6 +12,10 @@ node = None
 class NodeError(Exception):
     """A wrong use of the API. Its text is shown without the name of a class."""
 
+    def __init__(self, text, line=None):
+        super().__init__(text)
+        self.line = line
+
 
 def current():
     # Python may finalize the objects of one node at any time. Their code must not act for another node.

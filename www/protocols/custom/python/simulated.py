@@ -6,7 +6,7 @@ import sys
 import time
 
 from . import api
-from .running import NodeError
+from .running import NodeError, current
 
 
 def _seconds():
@@ -18,6 +18,9 @@ def _nanoseconds():
 
 
 def _sleep(seconds):
+    driver = current().driver
+    if driver and driver.blocking:
+        return driver.sleep(seconds)
     raise NodeError("a node cannot block; use set_timer and on_timer, or await asyncio.sleep")
 
 

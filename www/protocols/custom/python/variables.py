@@ -14,6 +14,11 @@ _NOT_DATA = (type, ModuleType, FunctionType, MethodType, asyncio.AbstractEventLo
 _OPAQUE_MODULES = ("typing", "logging", "__future__")
 
 
+def is_own(kind):
+    """Whether a node's code has defined a class, or a driver supplies it."""
+    return kind.__module__ == "node" or kind.__module__.startswith(f"{__package__}.classes.")
+
+
 def _is_data(value):
     return not callable(value) and not isinstance(value, _NOT_DATA) and type(value).__module__ not in _OPAQUE_MODULES
 
@@ -42,7 +47,7 @@ def plain(value, depth=0):
         return [plain(item, depth + 1) for item in value]
     if isinstance(value, asyncio.Future):
         return "done" if value.done() else "waiting"
-    if type(value).__module__ != "node":
+    if not is_own(type(value)):
         return str(value)
     slots = getattr(value, "__slots__", ())
     fields = {name: getattr(value, name) for name in slots if name[0] != "_" and hasattr(value, name)}
@@ -70,4 +75,4 @@ def hold_more_than(namespaces, limit):
 
 def _is_container(value):
     kind = type(value)
-    return issubclass(kind, (dict, *_SEQUENCES)) or (kind.__module__ == "node" and not issubclass(kind, type))
+    return issubclass(kind, (dict, *_SEQUENCES)) or (is_own(kind) and not issubclass(kind, type))

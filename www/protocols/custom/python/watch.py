@@ -6,7 +6,8 @@ import inspect
 from sys import monitoring
 from types import CodeType
 
-from .running import OWN_FILE, current, own_line
+from . import running
+from .running import OWN_FILE, NodeError, current, own_line
 
 # The limits for the loops of one handler.
 ROUNDS_MAX = 200_000
@@ -29,6 +30,13 @@ class EndlessLoop(BaseException):
     def __init__(self, duration):
         super().__init__(f"Endless loop: this loop went on for {duration}, and was stopped")
         self.line = own_line()
+
+
+def fail(text, line=None):
+    """Fails the node, even if its code catches the error."""
+    global stopped
+    stopped = stopped or NodeError(text, line or own_line())
+    raise stopped
 
 
 def reset():
@@ -62,6 +70,8 @@ def _check_limits():
 
 def _note_line(code, line):
     reached[line] = None
+    if running.node and running.node.driver:
+        running.node.driver.lines.take(code, line)
 
 
 def install():
@@ -77,7 +87,7 @@ def code_objects(code):
             yield from code_objects(constant)
 
 
-def _with_plain_objects(source, file):
+def parse(source, file):
     tree = ast.parse(source, file)
     for part in ast.walk(tree):
         match part:
@@ -88,8 +98,11 @@ def _with_plain_objects(source, file):
 
 @functools.lru_cache(maxsize=50)
 def compile_watched(source, file, traced):
-    code = compile(_with_plain_objects(source, file) if "object()" in source else source, file, "exec")
+    return watched(compile(parse(source, file) if "object()" in source else source, file, "exec"), traced)
+
+
+def watched(code, traced):
     for part in code_objects(code):
-        has_lines = traced and file == OWN_FILE and part.co_flags & inspect.CO_OPTIMIZED
+        has_lines = traced and code.co_filename == OWN_FILE and part.co_flags & inspect.CO_OPTIMIZED
         monitoring.set_local_events(_TOOL, part, monitoring.events.JUMP | (monitoring.events.LINE if has_lines else 0))
     return code

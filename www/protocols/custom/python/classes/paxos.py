@@ -1,0 +1,154 @@
+"""Drives `PaxosNode`. A client's request calls `propose`, which waits for its peers."""
+
+import functools
+
+from .. import api, variables
+from ..watch import fail
+from . import wire
+from .driver import Driver
+
+# The longest pause before a node proposes again, in seconds for each node and each failed attempt.
+_PAUSE = 0.04
+_ATTEMPTS_COUNTED = 4
+# The type of a request's message, and that of a reply that agrees.
+_TYPES = {"handle_prepare": ("prepare", "promise"), "handle_accept": ("accept", "accepted")}
+
+
+def _ballot(number):
+    """A proposal number as JSON that sorts in the same way."""
+    shown = variables.plain(number)
+    return list(shown.values()) if type(shown) is dict else shown
+
+
+def _proposal(proposal):
+    if not (hasattr(proposal, "number") and hasattr(proposal, "value")):
+        fail(f"a proposal needs the fields number and value, as in Proposal(number, value), but this is {proposal!r}")
+    return {"ballot": _ballot(proposal.number), "value": variables.plain(proposal.value)}
+
+
+def _request(method, args):
+    return {"ballot": _ballot(args[0])} if method == "handle_prepare" else _proposal(args[0])
+
+
+def _agrees(method, result):
+    if method == "handle_accept":
+        return bool(result.get("accepted", result.get("ok")) if type(result) is dict else result)
+    if not isinstance(result, dict) or "promised" not in result or (result["promised"] and "accepted" not in result):
+        fail(f'handle_prepare must return a dict with the keys "promised" and "accepted", not {result!r}')
+    return bool(result["promised"])
+
+
+class PaxosDriver(Driver):
+    CLASS = "PaxosNode"
+    EXERCISES = ("propose", "handle_prepare", "handle_accept", "_send_prepare", "_send_accept")
+    WATCHED = ("proposal_number", "promised_proposal", "accepted_proposal")
+    BLOCKS = True
+
+    def __init__(self, node):
+        super().__init__(node)
+        # The clients that wait, each with its value. The first one's value is being proposed.
+        self.clients = {}
+        self.attempts = 0
+        # The nodes that are known to have accepted each proposal, by its text.
+        self.acceptors = {}
+        # A list with the chosen value, once this node knows it.
+        self.chosen = []
+
+    def methods(self):
+        def prepare(_, peer, number):
+            return self.peers.call_peer(peer, "handle_prepare", number) or {"promised": False, "accepted": None}
+
+        return {"_simulate_prepare_response": prepare}
+
+    def create(self, cls):
+        for name in _TYPES:
+            if hasattr(cls, name):
+                setattr(cls, name, self._observed(name, getattr(cls, name)))
+        return cls(self.name, set(self.all_names))
+
+    def _observed(self, name, method):
+        """Notes each answer of the acceptor, also one to its own proposer."""
+
+        def noted(args, result):
+            answer = self.describe_reply(name, args, result)
+            self.note("answer", request=self.describe_call(name, args), answer=answer)
+            self._count(self.node.number, answer)
+            return result
+
+        async def awaited(args, coroutine):
+            return noted(args, await coroutine)
+
+        @functools.wraps(method)
+        def observed(target, *args, **keywords):
+            result, given = method(target, *args, **keywords), (*args, *keywords.values())
+            return awaited(given, result) if hasattr(result, "__await__") else noted(given, result)
+
+        return observed
+
+    def describe_call(self, method, args):
+        if method not in _TYPES or not args:
+            return super().describe_call(method, args)
+        return {"type": _TYPES[method][0], **_request(method, args)}
+
+    def describe_reply(self, method, args, result):
+        if method not in _TYPES or not args:
+            return super().describe_reply(method, args, result)
+        request = _request(method, args)
+        if not _agrees(method, result):
+            return {"type": "refuse", "ballot": request["ballot"]}
+        report = {"accepted": _proposal(result["accepted"]) if result["accepted"] else None} if method == "handle_prepare" else {}
+        return {"type": _TYPES[method][1], **request, **report}
+
+    def durable(self):
+        """All fields survive a restart, except those that are no data."""
+        saved = {}
+        for name, value in wire.fields_of(self.object).items():
+            try:
+                saved[name] = wire.encode(value)
+            except wire.NotData:
+                pass
+        return saved
+
+    def on_message(self, sender, message):
+        if message.get("type") == "chosen" and "call" not in message:
+            self.chosen = [message["value"]]
+        self._count(sender, message)
+        super().on_message(sender, message)
+
+    def _count(self, acceptor, answer):
+        if answer.get("type") != "accepted" or "ballot" not in answer or self.node.is_muted:
+            return
+        acceptors = self.acceptors.setdefault(repr((answer["ballot"], answer["value"])), set())
+        acceptors.add(acceptor)
+        if len(acceptors) > self.node.count // 2 and not self.chosen:
+            self.chosen = [answer["value"]]
+            self.send(None, {"type": "chosen", "value": answer["value"]})
+
+    def on_request(self, client, op):
+        is_idle = not self.clients
+        self.clients.setdefault(client, op["propose"])
+        if is_idle:
+            self._propose()
+
+    def _propose(self):
+        client, value = next(iter(self.clients.items()))
+        self.note("propose", value=value)
+        self.run("propose", value, then=lambda result: self._finish(client, value, result))
+
+    def _finish(self, client, value, result):
+        """The client learns the chosen value. If nobody knows it yet, the node proposes again after a pause."""
+        if type(result) is tuple or (type(result) is not bool and result is not None and [result] != self.chosen and result != value):
+            fail(f"propose must return True or False, not {result!r}", self.line_of("propose"))
+        is_own = result is True or (type(result) is not bool and result == value)
+        self.note("proposed", value=value, result=is_own)
+        if is_own or self.chosen:
+            self.reply(client, value if is_own else self.chosen[0], self.lines.ran.get("propose"))
+            del self.clients[client]
+            self.attempts = 0
+        else:
+            self.attempts = min(self.attempts + 1, _ATTEMPTS_COUNTED)
+        if self.clients:
+            self.loop.call_later(api.random() * _PAUSE * self.node.count * self.attempts, self._propose)
+
+
+DRIVER = PaxosDriver
