@@ -105,7 +105,10 @@ test("workers, the sandbox and a teacher's new exercise work without a reload by
   expect(loads).toBe(1);
   mkdirSync(file("exercises"));
   writeFileSync(file("exercises/index.json"), '[{ "id": "mirror", "title": "Mirror" }]');
-  await expect(page.getByRole("link", { name: "Mirror" })).toBeVisible();
+  await expect(async () => {
+    await page.locator("#exercise-menu").click();
+    await expect(page.getByRole("menuitem", { name: "Mirror" })).toBeVisible({ timeout: 1000 });
+  }).toPass();
 });
 
 test.describe(() => {

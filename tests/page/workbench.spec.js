@@ -137,7 +137,8 @@ test("Undo does not bring in the code of another exercise, and a part's link lea
   await page.keyboard.type("\nx = 1");
   const code = () => page.evaluate(() => window.synod.exercises.editor.code);
   expect(await code()).toContain('"accepted": accepted}\n    x = 1\n');
-  await page.getByRole("link", { name: "Your own" }).click();
+  await page.locator("#exercise-menu").click();
+  await page.getByRole("menuitem", { name: "Your own" }).click();
   await expect(content(page)).toContainText("Your own protocol");
   await content(page).press("ControlOrMeta+z");
   expect(await code()).toContain("Your own protocol");

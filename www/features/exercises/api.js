@@ -28,3 +28,8 @@ export const HANDLERS = [
   ["on_timer", "on_timer(name)", "a timer fires"],
   ["on_request", "on_request(client, op)", "a client sends a request"],
 ];
+
+export const PYTHON_NOTES = [
+  "Your code runs in CPython, without files, threads or a network. Clocks, random numbers and `asyncio` follow the simulation.",
+  "Messages and saved values are JSON. Tuples come back as lists, and the keys of a dict come back as strings.",
+];

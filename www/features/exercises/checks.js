@@ -2,6 +2,7 @@
 // Node.
 
 import { programsOf } from "../../protocols/custom/options.js";
+import { costOf } from "./cost.js";
 import { scenarioOf } from "./format.js";
 import { failureOf, lockFigures } from "./judge.js";
 import { findBrokenRule } from "./rules/index.js";
@@ -20,6 +21,7 @@ import { findBrokenRule } from "./rules/index.js";
  * @property {Failure} [failure]
  * @property {CodeScenario} [scenario] the run that fails
  * @property {string} [figures] performance figures of a passing run, as text
+ * @property {import("./cost.js").Cost} [cost] that of the first run, if the check asks for it
  */
 
 /**
@@ -36,6 +38,10 @@ export function runCheck(run, exercise, check, language, code, seeds = seedsOf(c
     const scenario = scenarioOf(exercise, check, language, code, seed);
     const failure = findFailure(run, scenario, check, code);
     if (failure) return { name: check.name, passed: false, failure, scenario };
+  }
+  if (check.expect.figures === "cost") {
+    const measured = scenarioOf(exercise, check, language, code, seeds[0]);
+    return { name: check.name, passed: true, cost: costOf(run(measured), measured) };
   }
   const scenario = scenarioOf(exercise, check, language, code);
   const figures = check.expect.figures && lockFigures(run(scenario), scenario);

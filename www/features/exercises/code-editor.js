@@ -31,10 +31,13 @@ import {
 } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { CALLS, HANDLERS } from "./api.js";
+import { folding, refolding, unfolding } from "./folding.js";
 
 const LANGUAGES = { javascript, python };
 /** How long parsing may delay showing code, in milliseconds. */
 const PARSE_MS = 500;
+/** How many lines stay in view above the current part. */
+const LINES_ABOVE = 3;
 
 const highlighting = syntaxHighlighting(
   HighlightStyle.define([
@@ -85,8 +88,9 @@ const hangingIndent = ViewPlugin.fromClass(
 /** Sets the CSS variable `--hang` on each visible line: the indent of its continuation. @param {EditorView} view */
 function indentDecorations({ state, visibleRanges }) {
   const lines = new RangeSetBuilder();
+  let at = 0;
   for (const { from, to } of visibleRanges)
-    for (let at = from; at <= to;) {
+    for (at = Math.max(at, from); at <= to;) {
       const line = state.doc.lineAt(at);
       const [space] = /** @type {RegExpExecArray} */ (/^\s*/.exec(line.text));
       const style = `--hang: ${countColumn(space, state.tabSize) + WRAP_INDENT}ch`;
@@ -116,7 +120,7 @@ function complete(context) {
 export class CodeEditor {
   /**
    * @param {HTMLElement} host
-   * @param {(code: string) => void} onChange called when the learner has edited the code
+   * @param {(code: string, isReplaced: boolean) => void} onChange called when the learner has edited or replaced the code
    */
   constructor(host, onChange) {
     this.extensions = [
@@ -128,6 +132,7 @@ export class CodeEditor {
       closeBrackets(),
       highlightActiveLine(),
       lintGutter(),
+      folding,
       ran,
       highlighting,
       hangingIndent,
@@ -144,8 +149,9 @@ export class CodeEditor {
         "aria-label": "The code of a node. Escape, then Tab, leaves it.",
         tabindex: "0", // lets keyboard users reach the scrolling area
       }),
-      EditorView.updateListener.of(({ docChanged }) => {
-        if (docChanged) onChange(this.code);
+      EditorView.updateListener.of(({ docChanged, changes, startState }) => {
+        const isReplaced = changes.touchesRange(1, startState.doc.length - 1) === "cover";
+        if (docChanged) onChange(this.code, isReplaced || startState.doc.length === 0);
       }),
     ];
     this.view = new EditorView({ parent: host, extensions: this.extensions });
@@ -174,6 +180,26 @@ export class CodeEditor {
     const { from, to } = state.doc.line(lineExists ? line : 1);
     const diagnostic = { from, to, severity: /** @type {const} */ ("error"), message: failure?.text ?? "" };
     this.view.dispatch(setDiagnostics(state, lineExists ? [diagnostic] : []));
+    if (lineExists) this.view.dispatch({ effects: unfolding(state, from, to) });
+  }
+
+  /** Folds these lines, and no others. @param {import("./outline.js").Lines[]} folds */
+  fold(folds) {
+    this.view.dispatch({ effects: refolding(this.view.state, folds) });
+  }
+
+  /** Scrolls a line to the top, and puts the cursor at the end of another. The focus stays. @param {number} top @param {number} cursor */
+  reveal(top, cursor) {
+    const { view } = this;
+    const { doc } = view.state;
+    view.dispatch({ selection: { anchor: doc.line(cursor).to } });
+    const scroll = () => {
+      if (view.state.doc !== doc) return;
+      view.scrollDOM.scrollTop =
+        view.lineBlockAt(doc.line(top).from).top - LINES_ABOVE * view.defaultLineHeight;
+    };
+    scroll();
+    view.requestMeasure({ read: () => {}, write: scroll });
   }
 
   /**

@@ -1,103 +1,10 @@
-// Draws the parts of the workbench around the editor: the task, the checks, the hints and the solution.
+// Draws the checks, the hunt, and the captions of the stage.
 
 import { html, nothing } from "../../lib/dom.js";
 import { counted } from "../../lib/format.js";
 import { programsOf } from "../../protocols/custom/options.js";
-import { CALLS, HANDLERS } from "./api.js";
-import { textOf } from "./format.js";
-import { solutionView } from "./solution.js";
 
 /** @typedef {import("./grader.js").Grader} Grader */
-/** @typedef {import("./work.js").Work} Work */
-
-/** Renders the parts of a text between backquotes as code. @param {string} text */
-const withCode = (text) =>
-  text.split("`").map((part, place) => (place % 2 === 1 ? html`<code>${part}</code>` : part));
-
-/**
- * Finds the "Part N:" comments of the starter code. Returns the last line of each; the learner writes below it.
- * @param {string} code
- */
-function partsIn(code) {
-  const lines = code.split("\n");
-  const found = lines.flatMap((text, place) => {
-    const part = /^\s*(?:#|\/\/) Part (\d+):/.exec(text);
-    if (!part) return [];
-    const end = lines.findIndex((line, at) => at > place && !/^\s*(?:#|\/\/)/.test(line));
-    return [{ part: Number(part[1]), line: end < 0 ? lines.length : end }];
-  });
-  const first = found.filter(({ part }, place) => found.findIndex((other) => other.part === part) === place);
-  return first.sort((a, b) => a.part - b.part);
-}
-
-/**
- * Says how many checks pass, and which one to fix next. A running check does not count as failed.
- * @param {Exercise} exercise
- * @param {Grader} grader
- */
-function progressWords({ checks }, grader) {
-  if (grader.loaded !== null)
-    return `${grader.loaded < 100 ? "Loading" : "Starting"} Python. You can read and type meanwhile.`;
-  const all = checks.length;
-  const known = checks.flatMap(({ name }) => grader.verdictOf(name) ?? []);
-  const passed = known.filter((verdict) => verdict.passed).length;
-  const running = checks.filter(({ name }) => grader.isPending(name)).length;
-  // Verdicts on earlier code must not declare the exercise solved.
-  if (passed === all && running > 0)
-    return `The checks are running. ${all - running} of ${all} have passed so far.`;
-  if (passed === all) return "All checks pass.";
-  const failed = known.find((verdict) => !verdict.passed);
-  if (!failed) return `The checks are running. ${passed} of ${all} have passed so far.`;
-  return `${passed} of ${counted(all, "check")} ${passed === 1 ? "passes" : "pass"}. Next: ${failed.name}.`;
-}
-
-/**
- * @param {Exercise} exercise
- * @param {Grader} grader
- * @param {Language} language
- * @param {string} code
- * @param {(line: number) => void} goTo
- */
-export function drawText(exercise, grader, language, code, goTo) {
-  const parts = partsIn(code);
-  return html`<h1>${exercise.goal}</h1>
-    <p class="soft" role="status">${progressWords(exercise, grader)}</p>
-    ${grader.loaded === null ? nothing : html`<progress max="100" value=${grader.loaded} aria-label="Python loaded so far"></progress>`}
-    ${
-      parts.length > 0
-        ? html`<p class="exercise-parts">
-            Go to:
-            ${parts.map(({ part, line }) => html`<button class="link" @click=${() => goTo(line)}>Part ${part}</button> `)}
-          </p>`
-        : nothing
-    }
-    <details open>
-      <summary>How it works</summary>
-      ${exercise.text.map((paragraph) => html`<p>${withCode(paragraph)}</p>`)}
-    </details>
-    <details>
-      <summary>What a node can do</summary>
-      <dl class="exercise-calls">
-        ${[...HANDLERS, ...CALLS].map(
-          ([, form, help]) =>
-            html`<dt><code>${form}</code></dt>
-              <dd>${help}</dd>`,
-        )}
-      </dl>
-    </details>
-    ${language === "python" ? drawPythonNotes() : nothing}`;
-}
-
-const PYTHON_NOTES = [
-  "Your code runs in CPython, without files, threads or a network. Clocks, random numbers and `asyncio` follow the simulation.",
-  "Messages and saved values are JSON. Tuples come back as lists, and the keys of a dict come back as strings.",
-];
-
-const drawPythonNotes = () =>
-  html`<details>
-    <summary>How this Python differs</summary>
-    ${PYTHON_NOTES.map((note) => html`<p>${withCode(note)}</p>`)}
-  </details>`;
 
 /**
  * @param {Exercise} exercise
@@ -211,40 +118,5 @@ export function drawHunt(hunt, { isBusy, state, runs, verdict, trouble }, { star
         ${isBusy ? "Stop" : state === "over" ? "Hunt again" : "Hunt"}
       </button>
     </div>
-  </div>`;
-}
-
-/**
- * @param {Exercise} exercise
- * @param {Language} language
- * @param {Work} work
- * @param {Grader} grader
- * @param {(change: Partial<Work>) => void} help
- */
-export function drawHelp(exercise, language, work, grader, help) {
-  const { hints } = exercise;
-  const source = exercise.source[language];
-  const hasSolution = textOf(source, "solution") !== textOf(source, "starter");
-  const solved = exercise.checks.every(({ name }) => grader.verdictOf(name)?.passed);
-  return html`<div class="exercise-help">
-    ${hints.slice(0, work.hints).map((hint) => html`<p>${withCode(hint)}</p>`)}
-    ${
-      work.hints < hints.length
-        ? html`<button @click=${() => help({ hints: work.hints + 1 })}>
-            Hint ${work.hints + 1} of ${hints.length}
-          </button>`
-        : nothing
-    }
-    ${
-      hasSolution && (solved || work.hints >= hints.length)
-        ? html`<button
-            aria-expanded=${work.shown ? "true" : "false"}
-            @click=${() => help({ shown: !work.shown })}
-          >
-            ${work.shown ? "Hide the solution" : solved ? "Compare with our solution" : "Give up and show the solution"}
-          </button>`
-        : nothing
-    }
-    ${work.shown ? solutionView(exercise, language, work.code) : nothing}
   </div>`;
 }

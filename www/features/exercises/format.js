@@ -13,6 +13,7 @@ import { parseExercise } from "./validate.js";
  * @typedef {object} Check
  * @property {string} name
  * @property {string} demands one sentence
+ * @property {number} [part] the number of the part that makes it pass
  * @property {number} [seeds] how many seeds to try; 1 by default
  * @property {string} [generate] the generator that makes a scenario for each seed
  * @property {CheckScenario} scenario with a generator, that of the first seed
@@ -42,7 +43,7 @@ import { parseExercise } from "./validate.js";
  * @property {number} [busy] the minimum number of answered requests
  * @property {number} [longest] the maximum length of an answer
  * @property {boolean} [prefixes] of any two answers, one must be a prefix of the other
- * @property {"locks"} [figures] which performance figures to report when the check passes
+ * @property {"locks" | "cost"} [figures] which performance figures to report when the check passes
  * @property {number[][]} [same] groups of requests that have the same answer
  */
 /**
@@ -51,7 +52,9 @@ import { parseExercise } from "./validate.js";
  * @property {string} title
  * @property {string} goal
  * @property {string[]} text paragraphs
- * @property {string[]} hints
+ * @property {string[]} hints those of an exercise without tasks
+ * @property {import("./parts.js").Task[]} [tasks] the text of each part
+ * @property {import("./cost.js").Target} [target]
  * @property {Check[]} checks
  * @property {Record<Language, string>} source the solution, with the starter code in marked sections
  * @property {Cluster | RequestHunt} [hunt] how to search for other failing runs
@@ -100,8 +103,10 @@ export async function readExercise(id, read) {
   return classes ? { ...exercise, classes } : exercise;
 }
 
-/** @param {string} id @param {ExerciseFile} file @param {(path: string) => Promise<string>} read @returns {Promise<Exercise>} */
-async function readClasses(id, { uses: _, ...base }, read) {
+/** @param {string} id @param {ExerciseFile} handlers @param {(path: string) => Promise<string>} read @returns {Promise<Exercise>} */
+async function readClasses(id, handlers, read) {
+  // The tasks and the target describe the handlers.
+  const { uses: _uses, tasks: _tasks, target: _target, ...base } = handlers;
   const file = parseExercise(`${id}/classes.json`, await read(`${id}/classes.json`), base);
   return { ...(await withCode(id, file, { python: "classes.py" }, read)), isClass: true };
 }

@@ -2,6 +2,7 @@
 
 import { Sandbox, Stopped } from "../../protocols/custom/sandbox.js";
 import { seedsOf } from "./checks.js";
+import { inRunningOrder } from "./parts.js";
 import { inLanguage } from "./values.js";
 
 export class Grader {
@@ -27,25 +28,31 @@ export class Grader {
     this.loaded = null;
   }
 
-  /** @param {Exercise} exercise @param {Language} language @param {string} code @param {number} after_ms */
-  grade(exercise, language, code, after_ms) {
+  /**
+   * @param {Exercise} exercise @param {Language} language @param {string} code @param {number} after_ms
+   * @param {number} [part] the part whose checks come first
+   */
+  grade(exercise, language, code, after_ms, part) {
     clearTimeout(this.timer);
     const turn = ++this.turn;
     if (this.given?.exercise !== exercise || this.given.language !== language) this.former = [];
-    else if (this.verdicts.length > 0) this.former = this.verdicts;
+    else {
+      const isOutdated = (/** @type {Verdict} */ { name }) => this.verdicts.some((it) => it.name === name);
+      this.former = [...this.verdicts, ...this.former.filter((verdict) => !isOutdated(verdict))];
+    }
     this.verdicts = [];
     this.state = "running";
     this.given = { exercise, language, code };
     if (language !== "python" || this.sandbox.hasPython) this.loaded = null;
-    this.timer = setTimeout(() => void this.run(turn), after_ms);
+    this.timer = setTimeout(() => void this.run(turn, part), after_ms);
   }
 
-  /** @param {number} turn */
-  async run(turn) {
+  /** @param {number} turn @param {number} [part] */
+  async run(turn, part) {
     const { exercise, language, code } = /** @type {NonNullable<typeof this.given>} */ (this.given);
     this.onVerdict();
     await this.load(turn, language);
-    for (const check of exercise.checks) {
+    for (const check of inRunningOrder(exercise.checks, part)) {
       // Run one check at a time. Stopping the sandbox would also cancel any checks queued in it.
       await this.checking;
       if (turn !== this.turn) return;

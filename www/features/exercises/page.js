@@ -1,19 +1,24 @@
 // The workbench: an exercise's text, an editor, the stage, and the checks that run while the learner types.
 
 import { html, nothing, onFile, render, saveFile } from "../../lib/dom.js";
-import { choice } from "../../lib/fields.js";
+import { choice, tick } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
 import { prefer, preference } from "../../lib/preferences.js";
-import { drawChecks, drawHelp, drawHunt, drawText } from "./drawing.js";
-import { readExercise, textOf } from "./format.js";
+import { checkOfTarget } from "./cost.js";
+import { drawChecks, drawHunt } from "./drawing.js";
+import { readExercise, scenarioOf, textOf } from "./format.js";
 import { Grader } from "./grader.js";
+import { Guide } from "./guide.js";
+import { drawHelp, drawHelpButtons } from "./help.js";
 import { Hunter } from "./hunter.js";
+import { Meter } from "./meter.js";
 import { StagePanel } from "./stage-panel.js";
+import { drawExerciseMenu, drawReference, drawSteps, drawTask } from "./task.js";
 import { WorkStore, readWorks } from "./work.js";
 import { fetchText } from "../../protocols/custom/sandbox.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { onRoute, routeHash } from "../../run/links/route.js";
+import { onRoute } from "../../run/links/route.js";
 
 /** @typedef {import("./work.js").Work} Work */
 
@@ -42,6 +47,8 @@ export class ExercisesPage {
     this.work = { code: "", hints: 0, shown: false, passed: [] };
     /** The ID of the exercise that the learner chose last. */
     this.wanted = "";
+    this.guide = new Guide(this);
+    this.meter = new Meter(this);
     this.panel = new StagePanel(this);
     this.stage = this.panel.stage;
     this.draw();
@@ -61,13 +68,15 @@ export class ExercisesPage {
         const { CodeEditor } = await import("./code-editor.js");
         this.editor = new CodeEditor(
           /** @type {HTMLElement} */ (this.host.querySelector(".exercise-editor")),
-          (code) => this.typed(code),
+          (code, isReplaced) => this.typed(code, isReplaced),
         );
       }
       const exists = this.list.some(({ id }) => id === route.lesson);
       if (route.lesson !== null && !exists)
         notice(`There is no exercise “${route.lesson}” here.`, { bad: true, stays: true });
-      const id = (exists ? route.lesson : this.exercise?.id) ?? this.list[0].id;
+      const { works } = this.shelf;
+      const begun = this.list.find(({ id }) => works[id]);
+      const id = (exists ? route.lesson : this.exercise?.id) ?? (begun ?? this.list[0]).id;
       this.wanted = id;
       if (id !== this.exercise?.id) await this.open(id);
     } catch (error) {
@@ -92,6 +101,7 @@ export class ExercisesPage {
     prefer(LANGUAGE, language);
     this.work = this.savedWork(exercise);
     this.editor?.show(this.work.code, language);
+    this.guide.open(exercise);
     this.grade(0);
     this.draw();
   }
@@ -102,10 +112,11 @@ export class ExercisesPage {
     return this.shelf.workOn(id, this.language) ?? { code, hints: 0, shown: false, passed: [] };
   }
 
-  /** @param {string} code */
-  typed(code) {
+  /** @param {string} code @param {boolean} isReplaced whether nothing of the earlier code is left */
+  typed(code, isReplaced) {
     const linesMoved = code.split("\n").length !== this.work.code.split("\n").length;
     this.work.code = code;
+    this.guide.edited(isReplaced);
     this.keep();
     this.grade(PAUSE_MS);
     if (linesMoved) this.draw(); // the “Go to” links hold line numbers
@@ -119,7 +130,9 @@ export class ExercisesPage {
   /** @param {number} after_ms */
   grade(after_ms) {
     this.hunter.stop();
-    if (this.exercise) this.grader.grade(this.exercise, this.language, this.work.code, after_ms);
+    this.meter.clear();
+    const { exercise, language, work, guide } = this;
+    if (exercise) this.grader.grade(exercise, language, work.code, after_ms, guide.part?.number);
   }
 
   /** Called when grading begins, and after each check. */
@@ -131,11 +144,40 @@ export class ExercisesPage {
       this.work.passed = grader.verdicts.filter(({ passed }) => passed).map(({ name }) => name);
       // Do not save unedited starter code, and do not overwrite newer code from another tab.
       if (this.shelf.workOn(exercise.id, this.language)?.code === this.work.code) this.keep();
+      if (grader.verdicts.every(({ passed }) => passed)) void this.meter.measure();
     }
-    this.editor?.mark(grader.verdicts.find(({ failure }) => failure?.line)?.failure);
+    this.guide.follow();
+    this.markFailure();
     this.draw();
     // The stage waits for the first verdict, so that it does not delay it.
     if (grader.verdicts.length > 0) void this.panel.preview();
+  }
+
+  /** The checks of the current part, or all checks. The target lists only those that fail. */
+  get shownChecks() {
+    const { part } = this.guide;
+    const checks = (part ?? this.exercise)?.checks ?? [];
+    return part?.isTarget ? checks.filter(({ name }) => this.grader.verdictOf(name)?.failure) : checks;
+  }
+
+  /** Marks the line of the first failure among the checks that the page shows. */
+  markFailure() {
+    const { grader } = this;
+    const finished = this.shownChecks.filter(({ name }) => !grader.isPending(name));
+    this.editor?.mark(finished.map(({ name }) => grader.verdictOf(name)?.failure).find((it) => it?.line));
+  }
+
+  /** @param {import("./parts.js").Part} part */
+  choose(part) {
+    this.guide.moveTo(part);
+    this.markFailure();
+    this.draw();
+  }
+
+  /** Moves to a part, and the focus to its heading. @param {import("./parts.js").Part} part */
+  goOn(part) {
+    this.choose(part);
+    this.host.querySelector("h1")?.focus();
   }
 
   export() {
@@ -177,6 +219,7 @@ export class ExercisesPage {
   /** Shows one more hint, or the solution. @param {Partial<Work>} change */
   help(change) {
     Object.assign(this.work, change);
+    this.guide.follows = false;
     this.keep();
     this.draw();
   }
@@ -193,65 +236,81 @@ export class ExercisesPage {
     </p>`;
   }
 
+  drawHead() {
+    const { guide, language } = this;
+    const toggleAll = () => {
+      guide.toggleAll();
+      this.draw();
+    };
+    return html`<div class="exercise-head">
+      ${drawExerciseMenu(this)} ${drawSteps(this)}
+      <div>
+        ${guide.part ? tick("All code", guide.showsAll, toggleAll, { title: "Unfold the given code" }) : nothing}
+        ${choice("Language", language, Object.entries(LANGUAGES), (chosen) => this.turn(/** @type {Language} */ (chosen)))}
+      </div>
+    </div>`;
+  }
+
+  drawBar() {
+    return html`<div class="exercise-bar">
+      ${this.exercise ? drawHelpButtons(this.exercise, this) : nothing} ${this.drawStorage()}
+      <div>
+        <button class="quiet" @click=${() => this.export()}>Export</button>
+        <label class="pick file"
+          >Import<input
+            class="hidden"
+            type="file"
+            accept=".json,application/json"
+            @change=${onFile((file) => this.import(file))}
+        /></label>
+        <button class="quiet" @click=${() => this.reset()}>Start over</button>
+      </div>
+    </div>`;
+  }
+
+  /** Draws the checks of the current part. Once all checks pass, the cost comes first. @param {Exercise} exercise */
+  drawResults(exercise) {
+    const { grader, guide, hunter, meter, panel, language, work } = this;
+    const { target, hunt } = exercise;
+    const isGreen = exercise.checks.every(({ name }) => grader.verdictOf(name)?.passed);
+    const watchCost = () => {
+      const scenario = target && scenarioOf(exercise, checkOfTarget(target), language, work.code);
+      void panel.show("Measured run", async () => ({ scenario }));
+    };
+    const hunting = {
+      start: () => void hunter.start(exercise, language, work.code),
+      stop: () => {
+        hunter.stop();
+        this.draw();
+      },
+      watch: () => void panel.show("Hunt", async () => hunter.verdict ?? {}),
+    };
+    return html`${target && (isGreen || guide.part?.isTarget) ? meter.draw(target, isGreen, watchCost) : nothing}
+    ${drawChecks({ ...exercise, checks: this.shownChecks }, grader, panel.watched, {
+      watch: (name) => void panel.watch(name),
+      goTo: (line) => this.editor?.goTo(line),
+    })}
+    ${hunt ? drawHunt(hunt, hunter, hunting) : nothing} ${drawReference(language)}`;
+  }
+
   draw() {
-    const { exercise, work, grader, language, panel } = this;
-    const goTo = (/** @type {number} */ line) => this.editor?.goTo(line);
+    const { exercise } = this;
     render(
       html`<main class="exercises">
-        <nav class="exercise-list" aria-label="Exercises">
-          ${this.list.map(
-            ({ id, title }, place) =>
-              html`<a
-                class="pick"
-                href=${routeHash("exercises", { lesson: id })}
-                aria-current=${id === exercise?.id ? "page" : nothing}
-                >${place + 1} ${title}</a
-              >`,
-          )}
-        </nav>
-        <section class="exercise-task" aria-label="The task">
-          ${exercise ? drawText(exercise, grader, language, work.code, goTo) : html`<h1>Loading the exercises</h1>`}
+        <div class="exercise-work">
+          ${this.drawHead()}
+          <section class="exercise-task" aria-label="The task">
+            ${exercise ? drawTask(exercise, this) : html`<h1>Loading the exercises</h1>`}
+          </section>
+          <section class="exercise-code" aria-label="Your code">
+            <div class="exercise-editor"></div>
+            ${this.drawBar()}
+          </section>
+        </div>
+        <section class="exercise-checks" aria-label="Hints and checks">
+          ${exercise ? [drawHelp(exercise, this), this.drawResults(exercise)] : nothing}
         </section>
-        <section class="exercise-code" aria-label="Your code">
-          <div class="exercise-bar">
-            ${choice("Language", language, Object.entries(LANGUAGES), (chosen) => this.turn(/** @type {Language} */ (chosen)))}
-            <button @click=${() => this.export()}>Export</button>
-            <label class="pick file"
-              >Import<input
-                class="hidden"
-                type="file"
-                accept=".json,application/json"
-                @change=${onFile((file) => this.import(file))}
-            /></label>
-            <button @click=${() => this.reset()}>Start over</button>
-          </div>
-          ${this.drawStorage()}
-          <div class="exercise-editor"></div>
-          ${exercise ? drawHelp(exercise, language, work, grader, (change) => this.help(change)) : nothing}
-        </section>
-        <section class="exercise-checks" aria-label="Checks">
-          ${
-            exercise
-              ? drawChecks(exercise, grader, panel.watched, {
-                  watch: (name) => void panel.watch(name),
-                  goTo,
-                })
-              : nothing
-          }
-          ${
-            exercise?.hunt
-              ? drawHunt(exercise.hunt, this.hunter, {
-                  start: () => void this.hunter.start(exercise, language, work.code),
-                  stop: () => {
-                    this.hunter.stop();
-                    this.draw();
-                  },
-                  watch: () => void panel.show("Hunt", async () => this.hunter.verdict ?? {}),
-                })
-              : nothing
-          }
-        </section>
-        ${panel.draw()}
+        ${this.panel.draw()}
       </main>`,
       this.host,
     );

@@ -2,18 +2,12 @@
 
 import { diff } from "@codemirror/merge";
 import { html } from "../../lib/dom.js";
-import { textOf } from "./format.js";
 
 /** The number of unchanged lines to show before and after a change. */
 const CONTEXT_LINES = 2;
 
-/**
- * @param {Exercise} exercise
- * @param {Language} language
- * @param {string} code
- */
-export function solutionView(exercise, language, code) {
-  const solution = textOf(exercise.source[language], "solution");
+/** @param {string} code @param {string} solution */
+export function solutionView(code, solution) {
   const rows = diffLines(code, solution);
   if (rows.every(([sign]) => sign === " "))
     return html`<p class="soft">Your code is the same as our solution.</p>`;

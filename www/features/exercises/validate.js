@@ -14,6 +14,8 @@ const TEXT = ["a string", (value) => typeof value === "string"];
 /** @type {Kind} */
 const COUNT = ["a whole number above 0", (value) => Number.isInteger(value) && Number(value) > 0];
 /** @type {Kind} */
+const POSITIVE = ["a number above 0", (value) => typeof value === "number" && value > 0];
+/** @type {Kind} */
 const FLAG = ["true or false", (value) => typeof value === "boolean"];
 /** @type {Kind} */
 const OBJECT = ["an object", isRecord];
@@ -52,7 +54,7 @@ export function parseExercise(file, text, base = {}) {
   try {
     const exercise = { ...base, ...JSON.parse(text) };
     validateExercise(exercise);
-    return exercise;
+    return { hints: [], ...exercise };
   } catch (error) {
     throw new Error(`${file}: ${/** @type {Error} */ (error).message}.`);
   }
@@ -64,12 +66,14 @@ function validateExercise(exercise) {
     title: TEXT,
     goal: TEXT,
     text: listOf(TEXT),
-    hints: listOf(TEXT),
     checks: listOf(OBJECT),
   };
   validateFields("the exercise", exercise, required, {
     uses: TEXT,
     hunt: OBJECT,
+    hints: listOf(TEXT),
+    tasks: listOf(OBJECT),
+    target: OBJECT,
     class: oneOf(...Object.keys(CLASSES)),
   });
   const { hunt, checks } = exercise;
@@ -82,6 +86,29 @@ function validateExercise(exercise) {
     if (checks.findIndex(({ name }) => name === check.name) < index)
       throw new Error(`two checks are named “${check.name}”`);
   }
+  validateTasks(exercise);
+  if (exercise.target) validateTarget(exercise.target);
+}
+
+const EXPLANATION = { why: TEXT, what: TEXT, hints: listOf(TEXT) };
+
+/** @param {ExerciseFile} exercise */
+function validateTasks({ tasks = [], checks }) {
+  for (const [index, task] of tasks.entries()) {
+    validateFields(`task ${index + 1}`, task, { title: TEXT, ...EXPLANATION }, { shows: listOf(TEXT) });
+    if (!checks.some(({ part }) => part === index + 1)) throw new Error(`no check has “part” ${index + 1}`);
+  }
+  const lost = checks.find(({ part }) => (part ? part > tasks.length : tasks.length > 0));
+  if (lost) throw new Error(`the check “${lost.name}” needs a “part” that is the number of a task`);
+}
+
+/** @param {import("./cost.js").Target} target */
+function validateTarget(target) {
+  const required = { ...EXPLANATION, below: OBJECT, scenario: OBJECT, expect: OBJECT };
+  validateFields("“target”", target, required, { seeds: COUNT });
+  validateFields("“below”", target.below, { messages: POSITIVE, latency_ms: POSITIVE });
+  validateFields("“expect” of “target”", target.expect, {}, EXPECTATIONS);
+  validateScenario("“target”", target);
 }
 
 /** @param {import("./format.js").RequestHunt} hunt */
@@ -99,7 +126,7 @@ function validateRequestHunt(hunt) {
 /** @param {string} place @param {Check} check */
 function validateCheck(place, check) {
   const required = { name: TEXT, demands: TEXT, expect: OBJECT };
-  const optional = { seeds: COUNT };
+  const optional = { seeds: COUNT, part: COUNT };
   if ("generate" in check)
     validateFields(place, check, { ...required, generate: oneOf(...Object.keys(GENERATORS)) }, optional);
   else validateFields(place, check, { ...required, scenario: OBJECT }, optional);
@@ -111,7 +138,7 @@ function validateCheck(place, check) {
     throw new Error(`${place} has generated requests, so it cannot expect “results” or “same”`);
 }
 
-/** @param {string} place @param {Check} check */
+/** @param {string} place @param {Pick<Check, "scenario" | "expect">} check */
 function validateScenario(place, { scenario, expect }) {
   validateFields(
     `the scenario of ${place}`,

@@ -9,6 +9,7 @@ import { recall, remember } from "../../lib/session.js";
  * @typedef {object} Work
  * @property {string} code
  * @property {number} hints how many hints the learner has opened
+ * @property {Record<string, number>} [part_hints] the same for each part, by its number
  * @property {boolean} shown whether the solution is open
  * @property {string[]} passed the checks that passed in the last complete grading
  * @property {number} [checks_version] the version of the checks that `passed` refers to
@@ -18,7 +19,7 @@ import { recall, remember } from "../../lib/session.js";
 const KEY = "synod.exercises";
 const FILE_VERSION = 1;
 /** Raise this when the checks change. Verdicts of other versions are dropped, and the page computes them again. */
-const CHECKS_VERSION = 2;
+const CHECKS_VERSION = 3;
 const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
 export class WorkStore {
@@ -139,13 +140,19 @@ export function readWorks(text, exercises) {
   return { works: Object.fromEntries(found.filter(([exercise]) => exists(exercise))), left };
 }
 
+/** @param {unknown} found */
+const countIn = (found) => (Number.isInteger(found) ? Math.max(0, Number(found)) : 0);
+
 /** @param {unknown} found @returns {Work} */
 function workIn(found) {
-  const { code, hints, shown, passed, checks_version } = isRecord(found) ? found : {};
+  const { code, hints, part_hints, shown, passed, checks_version } = isRecord(found) ? found : {};
   if (typeof code !== "string") throw new Error("This file of exercises is damaged: some work has no code.");
   return {
     code,
-    hints: Number.isInteger(hints) ? Math.max(0, Number(hints)) : 0,
+    hints: countIn(hints),
+    part_hints: Object.fromEntries(
+      Object.entries(fieldsOf(part_hints)).map(([part, it]) => [part, countIn(it)]),
+    ),
     shown: shown === true,
     passed: checks_version === CHECKS_VERSION && Array.isArray(passed) ? passed.map(String) : [],
     checks_version: CHECKS_VERSION,

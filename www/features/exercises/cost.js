@@ -1,0 +1,55 @@
+// What a solution costs: the messages between nodes, and the time that clients wait.
+
+import { stepsOf } from "./rules/steps.js";
+
+/**
+ * @typedef {object} Cost
+ * @property {number} messages per request
+ * @property {number} latency_ms the mean time from a request to its answer
+ */
+/**
+ * The runs in which solutions are measured, and the figures to beat.
+ * @typedef {object} Target
+ * @property {string} why
+ * @property {string} what
+ * @property {string[]} hints
+ * @property {Cost} below a solution beats the target if both of its figures are below these
+ * @property {number} [seeds]
+ * @property {import("./format.js").CheckScenario} scenario
+ * @property {import("./format.js").Expect} expect
+ */
+
+/** @param {number[]} values */
+const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+/** The target's runs as a check. A run counts only if it meets the expectations, and answers every request. @param {Target} target @returns {Check} */
+export const checkOfTarget = ({ scenario, seeds, expect }) => ({
+  name: "Measured run",
+  demands: "Every request is answered correctly.",
+  scenario,
+  seeds,
+  expect: { ...expect, answered: true, figures: "cost" },
+});
+
+/** @param {ReturnType<import("./checks.js").Run>} report @param {Scenario} scenario @returns {Cost} */
+export function costOf({ states = [], history }, scenario) {
+  // A broadcast counts once for each other node. A node's messages to itself are free.
+  let messages = 0;
+  for (const { node, sent } of stepsOf(states, scenario))
+    for (const { to } of sent) messages += to === null ? Number(scenario.nodes) - 1 : Number(to !== node);
+  return {
+    messages: messages / history.length,
+    latency_ms: mean(history.map(({ call_ms, return_ms }) => Number(return_ms) - call_ms)),
+  };
+}
+
+/** The mean of several runs, with the one decimal that the page shows. @param {Cost[]} costs @returns {Cost} */
+export function meanCost(costs) {
+  const rounded = (/** @type {keyof Cost} */ figure) =>
+    Number(mean(costs.map((it) => it[figure])).toFixed(1));
+  return { messages: rounded("messages"), latency_ms: rounded("latency_ms") };
+}
+
+/** @param {Cost} cost @param {Target} target */
+export const beats = ({ messages, latency_ms }, { below }) =>
+  messages < below.messages && latency_ms < below.latency_ms;

@@ -1,0 +1,71 @@
+// Draws the help below the editor: the hints of the current part one by one, and then its solution.
+
+import { html, nothing } from "../../lib/dom.js";
+import { textOf } from "./format.js";
+import { codeOfPart } from "./outline.js";
+import { solutionView } from "./solution.js";
+import { paragraphs, titleOf } from "./task.js";
+
+/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
+
+/** The hints of the current part or of the exercise, and how many are open. @param {Exercise} exercise @param {ExercisesPage} page */
+function hintsOf(exercise, { guide: { part }, work }) {
+  if (!part) return { hints: exercise.hints, opened: work.hints };
+  return { hints: part.hints, opened: work.part_hints?.[part.number] ?? 0 };
+}
+
+/** @param {Exercise} exercise @param {ExercisesPage} page */
+export function drawHelpButtons(exercise, page) {
+  const { work, grader, language, guide } = page;
+  const { part, next } = guide;
+  const { hints, opened } = hintsOf(exercise, page);
+  const source = exercise.source[language];
+  const hasSolution = textOf(source, "solution") !== textOf(source, "starter");
+  const isSolved = (part ?? exercise).checks.every(({ name }) => grader.verdictOf(name)?.passed);
+  const openHint = () =>
+    page.help(
+      part ? { part_hints: { ...work.part_hints, [part.number]: opened + 1 } } : { hints: opened + 1 },
+    );
+  const solutionLabel = isSolved ? "Compare with ours" : "Show the solution";
+  return html`${
+    next
+      ? html`<button class="primary" @click=${() => page.goOn(next)}>
+          ${next.isTarget ? titleOf(next) : `Go to part ${next.number}`}
+        </button>`
+      : nothing
+  }
+  ${
+    opened < hints.length && !next
+      ? html`<button @click=${openHint}>Hint ${opened + 1} of ${hints.length}</button>`
+      : nothing
+  }
+  ${
+    hasSolution && (isSolved || work.shown || opened >= hints.length)
+      ? html`<button
+          aria-expanded=${work.shown ? "true" : "false"}
+          @click=${() => page.help({ shown: !work.shown })}
+        >
+          ${work.shown ? "Hide the solution" : solutionLabel}
+        </button>`
+      : nothing
+  }`;
+}
+
+/** @param {Exercise} exercise @param {ExercisesPage} page */
+export function drawHelp(exercise, page) {
+  const { hints, opened } = hintsOf(exercise, page);
+  return html`<div class="exercise-help">
+    <div aria-live="polite">${paragraphs(hints.slice(0, opened))}</div>
+    ${page.work.shown ? drawSolution(exercise, page) : nothing}
+  </div>`;
+}
+
+/** @param {Exercise} exercise @param {ExercisesPage} page */
+function drawSolution({ source }, { work, language, guide: { part } }) {
+  const [starter, solution] = [textOf(source[language], "starter"), textOf(source[language], "solution")];
+  if (!part || part.isTarget) return solutionView(work.code, solution);
+  return solutionView(
+    codeOfPart(work.code, starter, part.number),
+    codeOfPart(solution, starter, part.number),
+  );
+}

@@ -1,0 +1,47 @@
+// Divides an exercise into the parts that the page shows one at a time.
+
+/**
+ * The text of one part in exercise.json.
+ * @typedef {object} Task
+ * @property {string} title
+ * @property {string} why the problem that the part solves
+ * @property {string} what what the code must achieve
+ * @property {string[]} hints
+ * @property {string[]} [shows] further functions that the editor leaves unfolded
+ */
+/**
+ * The target comes after the last task, and has all checks.
+ * @typedef {Task & { number: number, checks: Check[], isTarget?: boolean }} Part
+ */
+
+/** Lists the parts. The list is empty if the checks belong to no parts. @param {Exercise} exercise @returns {Part[]} */
+export function partsOf({ tasks = [], checks, target }) {
+  const parts = (checks.every(({ part }) => part) ? tasks : []).map((task, index) => ({
+    ...task,
+    number: index + 1,
+    checks: checks.filter(({ part }) => part === index + 1),
+  }));
+  if (!target || parts.length === 0) return parts;
+  const { why, what, hints } = target;
+  const title = "Beat the target";
+  return [...parts, { title, why, what, hints, number: parts.length + 1, checks, isTarget: true }];
+}
+
+/**
+ * Returns the first part with a check that has not passed, or else the last part.
+ * @param {Part[]} parts
+ * @param {string[]} passed the names of the checks that have passed
+ */
+export const firstOpenPart = (parts, passed) =>
+  parts.find(({ checks }) => checks.some(({ name }) => !passed.includes(name))) ?? parts.at(-1);
+
+/**
+ * Sorts checks so that the first verdicts come soon: single runs before many runs, and in each group the part's own first.
+ * @param {Check[]} checks
+ * @param {number} [part] the part that the learner works on
+ */
+export function inRunningOrder(checks, part) {
+  const rankOf = (/** @type {Check} */ check) =>
+    ((check.seeds ?? 1) > 1 ? 2 : 0) + (check.part === part ? 0 : 1);
+  return [...checks].sort((a, b) => rankOf(a) - rankOf(b));
+}
