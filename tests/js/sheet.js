@@ -68,3 +68,10 @@ export function withLine(code, name, pattern, text) {
   lines[at] = replacement.replaceAll("$&", () => lines[at].trim());
   return lines.join("\n");
 }
+
+/** Replaces each text with the one after it. A text must occur exactly once. */
+export function replaced(code, from, to, ...more) {
+  assert.equal(code.split(from).length, 2, `“${from}” must occur once`);
+  const changed = code.replace(from, () => to);
+  return more.length > 0 ? replaced(changed, ...more) : changed;
+}

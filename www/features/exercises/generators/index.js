@@ -3,8 +3,10 @@
 import { clocksCluster, clocksCompare, clocksStore } from "./clocks.js";
 import { locksCluster, locksCycles, locksLeases, locksRequests } from "./locks.js";
 import { paxosAcceptor, paxosCluster, paxosProposer } from "./paxos.js";
+import { paxosClassAcceptor, paxosClassCluster, paxosClassProposer } from "./paxos-class.js";
 import { pbftCluster, pbftViews, pbftVotes } from "./pbft.js";
 import { raftCluster, raftFollower, raftLeader, raftVoter } from "./raft.js";
+import { raftClassCluster, raftClassElections, raftClassLeaders, raftClassLogs } from "./raft-class.js";
 import { Script } from "./script.js";
 import { textCluster, textEdits } from "./text.js";
 
@@ -13,10 +15,17 @@ export const GENERATORS = {
   "paxos-acceptor": paxosAcceptor,
   "paxos-proposer": paxosProposer,
   "paxos-cluster": paxosCluster,
+  "paxos-class-acceptor": paxosClassAcceptor,
+  "paxos-class-proposer": paxosClassProposer,
+  "paxos-class-cluster": paxosClassCluster,
   "raft-voter": raftVoter,
   "raft-follower": raftFollower,
   "raft-leader": raftLeader,
   "raft-cluster": raftCluster,
+  "raft-class-elections": raftClassElections,
+  "raft-class-logs": raftClassLogs,
+  "raft-class-leaders": raftClassLeaders,
+  "raft-class-cluster": raftClassCluster,
   "pbft-votes": pbftVotes,
   "pbft-views": pbftViews,
   "pbft-cluster": pbftCluster,

@@ -6,8 +6,10 @@ import { lineOf } from "./line.js";
 import { watchLocks } from "./locks.js";
 import { BrokenRule } from "./monitor.js";
 import { watchPaxos } from "./paxos.js";
+import { watchPaxosClass } from "./paxos-class.js";
 import { watchPbft } from "./pbft.js";
 import { watchRaft } from "./raft.js";
+import { watchRaftClass } from "./raft-class.js";
 import { stepsOf } from "./steps.js";
 import { watchText } from "./text.js";
 
@@ -16,7 +18,9 @@ import { watchText } from "./text.js";
 /** The monitors that a check can name. @type {Record<string, import("./monitor.js").Monitor>} */
 export const MONITORS = {
   paxos: watchPaxos,
+  "paxos-class": watchPaxosClass,
   raft: watchRaft,
+  "raft-class": watchRaftClass,
   pbft: watchPbft,
   clocks: watchClocks,
   text: watchText,

@@ -7,7 +7,7 @@ import { BrokenRule, entryOf, isEqual, isResult, keyOf, majorityOf, perNode } fr
 /** @typedef {import("./steps.js").Sent} Sent */
 /** @typedef {{ ballot: number, value: unknown } | null} Accepted */
 
-const RULES = {
+export const RULES = {
   promise: "An acceptor never goes back on a promise.",
   report: "A promise reports the last value that the acceptor has accepted.",
   answer: "An acceptor agrees to a ballot unless it knows a higher one.",

@@ -8,7 +8,7 @@ import { RaftLog } from "./raft-log.js";
 /** @typedef {import("./steps.js").Step} Step */
 /** @typedef {import("./steps.js").Sent} Sent */
 
-const RULES = {
+export const RULES = {
   term: "A node's term never goes down, and it takes over any higher term.",
   oldTerm: "A node refuses requests from an old term.",
   oneVote: "A node votes for only one candidate in a term.",

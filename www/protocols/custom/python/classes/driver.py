@@ -85,6 +85,11 @@ class Driver:
     def describe_reply(self, method, args, result):
         return {"type": f"{method.removeprefix('handle_')}_reply"}
 
+    def answer(self, sender, request, result):
+        """Like `describe_reply`, for a driver that needs the whole message of the call."""
+        call = request["call"]
+        return self.describe_reply(call["method"], self.decode(call["args"]), result)
+
     def target_of(self, method):
         """The object that has a method."""
         return self.object

@@ -1,10 +1,15 @@
 """Remembers which lines of the learner's code ran last, so that a broken rule can name one. Only a traced node does that."""
 
+import sys
+
+from ..running import OWN_FILE
+
 
 class Lines:
     def __init__(self, driver):
         self.driver = driver
-        # The last line that ran in each function, and the line that last changed each field, as "self.NAME".
+        # The last line that ran in each function, the line that last called it, as "call of NAME", and the line that
+        # last changed each field, as "self.NAME".
         self.ran = {}
         self.last = None
         self.seen = {}
@@ -13,6 +18,10 @@ class Lines:
         """Python calls this before each line."""
         self.compare_fields()
         self.ran[code.co_name] = self.last = line
+        # Above this frame are those of the monitoring callback and of the learner's function.
+        caller = sys._getframe(2).f_back
+        if caller and caller.f_code.co_filename == OWN_FILE:
+            self.ran[f"call of {code.co_name}"] = caller.f_lineno
 
     def compare_fields(self):
         driver = self.driver

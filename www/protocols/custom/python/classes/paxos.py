@@ -8,8 +8,9 @@ from . import wire
 from .driver import Driver
 
 # The longest pause before a node proposes again, in seconds for each node and each failed attempt.
-_PAUSE = 0.04
-_ATTEMPTS_COUNTED = 4
+_PAUSE = 0.05
+# After this many failed attempts, the client has to ask another node.
+_ATTEMPTS_MAX = 8
 # The type of a request's message, and that of a reply that agrees.
 _TYPES = {"handle_prepare": ("prepare", "promise"), "handle_accept": ("accept", "accepted")}
 
@@ -28,6 +29,10 @@ def _proposal(proposal):
 
 def _request(method, args):
     return {"ballot": _ballot(args[0])} if method == "handle_prepare" else _proposal(args[0])
+
+
+def _call(method, args):
+    return {"type": _TYPES[method][0], **_request(method, args)}
 
 
 def _agrees(method, result):
@@ -71,7 +76,7 @@ class PaxosDriver(Driver):
 
         def noted(args, result):
             answer = self.describe_reply(name, args, result)
-            self.note("answer", request=self.describe_call(name, args), answer=answer)
+            self.note("answer", request=_call(name, args), answer=answer)
             self._count(self.node.number, answer)
             return result
 
@@ -88,7 +93,8 @@ class PaxosDriver(Driver):
     def describe_call(self, method, args):
         if method not in _TYPES or not args:
             return super().describe_call(method, args)
-        return {"type": _TYPES[method][0], **_request(method, args)}
+        self.note("call", **_call(method, args))
+        return _call(method, args)
 
     def describe_reply(self, method, args, result):
         if method not in _TYPES or not args:
@@ -125,6 +131,8 @@ class PaxosDriver(Driver):
             self.send(None, {"type": "chosen", "value": answer["value"]})
 
     def on_request(self, client, op):
+        if type(op) is not dict or "propose" not in op:
+            return self.reply(client, {"error": "the request must be a proposal"})
         is_idle = not self.clients
         self.clients.setdefault(client, op["propose"])
         if is_idle:
@@ -141,12 +149,12 @@ class PaxosDriver(Driver):
             fail(f"propose must return True or False, not {result!r}", self.line_of("propose"))
         is_own = result is True or (type(result) is not bool and result == value)
         self.note("proposed", value=value, result=is_own)
-        if is_own or self.chosen:
-            self.reply(client, value if is_own else self.chosen[0], self.lines.ran.get("propose"))
+        self.attempts += 1
+        answers = [value] if is_own else self.chosen or [{"ask": None}] * (self.attempts > _ATTEMPTS_MAX)
+        if answers:
+            self.reply(client, answers[0], self.lines.ran.get("propose"))
             del self.clients[client]
             self.attempts = 0
-        else:
-            self.attempts = min(self.attempts + 1, _ATTEMPTS_COUNTED)
         if self.clients:
             self.loop.call_later(api.random() * _PAUSE * self.node.count * self.attempts, self._propose)
 

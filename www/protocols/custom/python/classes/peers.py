@@ -56,18 +56,18 @@ class Peers:
         if "answer" in message:
             self._end(message["answer"]["number"], message["answer"]["result"])
         elif "call" in message:
-            self._serve(sender, message["call"])
+            self._serve(sender, message)
         else:
             return False
         return True
 
-    def _serve(self, sender, call):
-        driver, method = self.driver, call["method"]
+    def _serve(self, sender, message):
+        driver, call = self.driver, message["call"]
 
         def answer(result):
             if "number" in call:
-                shown = driver.describe_reply(method, driver.decode(call["args"]), result)
+                shown = driver.answer(sender, message, result)
                 answer = {"number": call["number"], "result": wire.encode(result)}
-                driver.send(sender, {**shown, "answer": answer}, driver.lines.ran.get(method))
+                driver.send(sender, {**shown, "answer": answer}, driver.lines.ran.get(call["method"]))
 
         driver.drive(lambda: self._bind(call)(), answer)

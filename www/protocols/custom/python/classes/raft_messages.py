@@ -1,0 +1,54 @@
+"""Gives the calls between Raft nodes the fields that the stage shows. The learner chooses the keys, so this guesses them."""
+
+import re
+
+from ..variables import is_own
+from .wire import fields_of
+
+_TERM = re.compile(r"(leader|current|candidate|my|sender)?_?term", re.IGNORECASE)
+_PREVIOUS = re.compile(r"prev.*(index|idx)", re.IGNORECASE)
+_COMMIT = re.compile(r".*commit.*", re.IGNORECASE)
+_GRANTED = re.compile(r".*grant.*", re.IGNORECASE)
+_SUCCESS = re.compile(r"success|ok|accepted", re.IGNORECASE)
+
+
+def _fields(value):
+    return value if type(value) is dict else fields_of(value) if is_own(type(value)) else {}
+
+
+def _find(value, pattern, kind):
+    """The first field of a dict or an object that has such a name and type, or None."""
+    found = (item for key, item in _fields(value).items() if type(item) is kind and pattern.fullmatch(str(key)))
+    return next(found, None)
+
+
+def call(method, args, term, entries):
+    """Returns the fields, and whether the request itself names their term. `term` and `entries` are the caller's."""
+    request = args[0] if args else None
+    named = _find(request, _TERM, int)
+    return _describe(method, request, term if named is None else named, entries), named is not None
+
+
+def _describe(method, request, term, entries):
+    """Returns None for a call that is neither an append nor a request for a vote."""
+    if "vote" in method.lower() and "pre" not in method.lower():
+        return {"type": "vote", "term": term, "last_index": len(entries), "last_term": entries[-1][0] if entries else 0}
+    if method != "handle_append_entries":
+        return None
+    previous, commit = _find(request, _PREVIOUS, int), _find(request, _COMMIT, int)
+    sent = next((item for item in _fields(request).values() if type(item) is list), None)
+    if previous is None or sent is None:
+        return {"type": "append", "term": term}
+    shown = [{"term": each} for each, _ in entries[previous:][: len(sent)]]
+    return {"type": "append", "term": term, "prev_index": previous, "entries": shown, "commit": commit}
+
+
+def reply(request, result, term):
+    """`granted` and `ok` are None if the result does not show them."""
+    if request["type"] == "vote" and "term" in request:
+        return {"type": "vote_reply", "term": term, "granted": result if type(result) is bool else _find(result, _GRANTED, bool)}
+    if request["type"] != "append" or "term" not in request:
+        return None
+    ok = _find(result, _SUCCESS, bool)
+    match = {"match": request["prev_index"] + len(request["entries"])} if ok and "entries" in request else {}
+    return {"type": "append_reply", "term": term, "ok": ok, **match}
