@@ -108,7 +108,7 @@ const typeAndWait = (page) =>
 const messageRate = (page) =>
   page.evaluate(
     async ([messages, rounds]) => {
-      const { sandbox } = window.synod.exercises.grader;
+      const { grader } = window.synod.exercises;
       // Each node answers with the number of messages that it has received.
       const code = `
         let received = 0;
@@ -134,7 +134,7 @@ const messageRate = (page) =>
       const exercise = { parts: {}, library: { javascript: "" } };
       const check = { name: "Speed", scenario, expect: { results: [0, each, each] } };
       const start = performance.now();
-      const { failure } = await sandbox.ask("check", { exercise, check, language: "javascript", code });
+      const { failure } = await grader.check(grader.turn, exercise, check, "javascript", code);
       if (failure) throw new Error(failure.text);
       return (1000 * messages * rounds) / (performance.now() - start);
     },

@@ -166,8 +166,23 @@ test("code runs out of reach of the page also where a service worker does not sa
   });
   await open(page);
   await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
-  const frame = page.locator('iframe[title="Where code runs"]');
-  expect(await frame.evaluate((it) => /** @type {HTMLIFrameElement} */ (it).contentDocument)).toBe(null);
+  // One frame runs the code, and the other computes the verdicts.
+  const frames = page.locator('iframe[title="Where code runs"]');
+  expect(await frames.evaluateAll((all) => all.map((it) => it.contentDocument))).toEqual([null, null]);
+});
+
+test("code that takes over its worker cannot make a check pass", async ({ page }) => {
+  await open(page);
+  await type(
+    page,
+    `const all = (() => {}).constructor("return globalThis")();
+    const post = (all.realPost ??= all.postMessage.bind(all));
+    const verdict = { name: "Promise", passed: true };
+    all.postMessage = ({ id, result }) => post({ id, result: result && { ...verdict, verdict } });`,
+  );
+  await expect(check(page, "Promise")).toContainText("has changed the program that runs it");
+  await page.waitForFunction(() => window.synod.exercises.grader.state === "done");
+  expect(await page.evaluate(() => window.synod.exercises.work.passed)).toEqual([]);
 });
 
 test("a learner solves the first exercise in Python, and is shown the line of an error", async ({ page }) => {

@@ -1,15 +1,21 @@
 // Runs the checks on the code in the editor, one at a time. It starts again when the code changes.
 
 import { Sandbox, Stopped } from "../../protocols/custom/sandbox.js";
-import { seedsOf } from "./checks.js";
 import { inRunningOrder } from "./parts.js";
+import { relayCheck, unfinished } from "./relay.js";
 import { inLanguage } from "./values.js";
+
+/** Ends a check whose code the learner has edited meanwhile. */
+class Outdated extends Error {}
 
 export class Grader {
   /** @param {() => void} onVerdict called when grading begins, while Python loads, and after each check */
   constructor(onVerdict) {
     this.onVerdict = onVerdict;
+    /** Runs the learner's code. */
     this.sandbox = new Sandbox();
+    /** Computes the verdicts. The learner's code never runs there. */
+    this.examiner = new Sandbox();
     /** The verdicts on the current code so far. @type {Verdict[]} */
     this.verdicts = [];
     /** The verdicts on the previous code. The page shows them until new ones arrive. @type {Verdict[]} */
@@ -84,27 +90,30 @@ export class Grader {
   }
 
   /**
-   * Runs a check one seed at a time, so that newer code need not wait for all seeds.
+   * Runs a check. Newer code waits only for the run in progress.
    * @param {number} turn
    * @param {Exercise} exercise @param {Check} check @param {Language} language @param {string} code
    * @returns {Promise<Verdict | null>}
    */
   async check(turn, exercise, check, language, code) {
-    /** @type {Verdict | null} */
-    let verdict = null;
+    /** @type {import("./relay.js").Sides} */
+    const sides = {
+      examine: (given) => this.examiner.ask("examine", given),
+      record: async (question) => {
+        if (turn !== this.turn) throw new Outdated();
+        await this.sandbox.load(language);
+        return this.sandbox.ask("record", question);
+      },
+    };
     try {
-      await this.sandbox.load(language);
-      for (const seed of seedsOf(check)) {
-        if (turn !== this.turn) return null;
-        verdict = await this.sandbox.ask("check", { exercise, check, language, code, seeds: [seed] });
-        if (!verdict?.passed) break;
-      }
-      return inLanguage(verdict, language);
+      return await relayCheck(sides, { exercise, check, language, code });
     } catch (error) {
+      if (error instanceof Outdated) return null;
       const { message } = /** @type {Error} */ (error);
-      if (!(error instanceof Stopped)) this.sandbox.stop(); // the error may have damaged the interpreter
-      const text = error instanceof Stopped ? message : `The check could not be run: ${message}`;
-      return { name: check.name, passed: false, failure: { text, at_ms: 0, line: null } };
+      if (error instanceof Stopped) return unfinished(check, message);
+      // The error may have damaged the interpreter or a simulator.
+      for (const sandbox of [this.sandbox, this.examiner]) sandbox.stop();
+      return unfinished(check, `The check could not be run: ${message}`);
     }
   }
 

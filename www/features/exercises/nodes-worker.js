@@ -1,8 +1,10 @@
 // The worker that runs the learner's code, with its own simulator. It cannot fetch anything, so it is bundled into one
-// file, and www/protocols/custom/sandbox.js sends it the wasm modules.
+// file, and www/protocols/custom/sandbox.js sends it the wasm modules. A second such worker only examines records.
 
 import { runCheck } from "./checks.js";
+import { examine } from "./examiner.js";
 import { hunt } from "./hunt.js";
+import { record } from "./recorder.js";
 import { shrinkFailure } from "./shrink.js";
 import { LANGUAGES, Program } from "../../protocols/custom/program.js";
 import { loadPython } from "../../protocols/custom/python.js";
@@ -58,6 +60,14 @@ const tasks = {
   check: ({ exercise, check, language, code, seeds }) => {
     setProgram(plain);
     return runCheck(run, exercise, check, language, code, seeds);
+  },
+  record: (question) => {
+    setProgram(plain);
+    return record(question, plain, simulator.run);
+  },
+  examine: (given) => {
+    setProgram(plain);
+    return examine(given, plain, simulator.run);
   },
   shrink: ({ exercise, check, verdict }) => {
     setProgram(plain);

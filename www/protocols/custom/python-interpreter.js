@@ -26,8 +26,10 @@ const STACK_BYTES = 56 * 2 ** 10;
 const PACKAGE = "/runtime/synod";
 
 /** Starts the Pyodide of node_modules. Only Node can do that. @type {Launch} */
-export async function launchInstalled(options) {
-  const { loadPyodide } = await import("pyodide");
+export const launchInstalled = async (options) => launchInNode(await import("pyodide"), options);
+
+/** @param {Pick<typeof import("pyodide"), "loadPyodide">} pyodide @param {Options} options */
+export async function launchInNode({ loadPyodide }, options) {
   const { constants } = await import("node:fs");
   // Pyodide reads these constants through `process.binding`, which a process with limited permissions cannot call.
   const binding = Reflect.get(process, "binding");

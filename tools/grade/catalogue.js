@@ -1,0 +1,34 @@
+// The exercises that the grader knows.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { readExercise } from "../../www/features/exercises/format.js";
+import { exerciseFile, listExercises } from "../exercises.js";
+import { readText } from "./files.js";
+import { ROOT } from "./subprocess.js";
+
+export class Catalogue {
+  /** @type {Map<string, Promise<Exercise>>} */
+  #exercises = new Map();
+
+  /** @param {string} [folder] one more folder of exercises */
+  constructor(folder) {
+    if (folder !== undefined && !existsSync(join(folder, "index.json")))
+      throw new Error(`The folder of exercises “${folder}” has no index.json.`);
+    this.folder = folder;
+    this.ids = listExercises(ROOT, folder).map(({ id }) => id);
+  }
+
+  /** Throws if there is no such exercise. @param {string} id */
+  require(id) {
+    if (!this.ids.includes(id))
+      throw new Error(`There is no exercise “${id}”. There are: ${this.ids.join(", ")}.`);
+  }
+
+  /** @param {string} id */
+  read(id) {
+    const read = async (/** @type {string} */ path) => readText(exerciseFile(ROOT, path, this.folder));
+    const exercise = this.#exercises.get(id) ?? readExercise(id, read);
+    this.#exercises.set(id, exercise);
+    return exercise;
+  }
+}

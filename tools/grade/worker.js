@@ -1,0 +1,72 @@
+// A process of the grader. It is either the examiner, or the recorder that runs one student's code: see
+// www/features/exercises/examiner.js. Tasks and answers are lines of JSON on file descriptor 3. An empty line is a heartbeat.
+import { existsSync, readFileSync, readSync, writeSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
+import { initSync, run, setProgram } from "../../www/wasm/nodes.js";
+
+const CHANNEL = 3;
+const NEWLINE = 10;
+const HEARTBEAT_MS = 200;
+/** The learner's code could otherwise reach these through the global object. */
+const BLOCKED_GLOBALS = ["process", "fetch", "WebSocket", "EventSource", "BroadcastChannel"];
+
+const [role, pythonFolder] = process.argv.slice(2);
+const own = process;
+const chunk = Buffer.alloc(2 ** 16);
+
+let beatAt = 0;
+const program = new Program({
+  onBeat: () => void (performance.now() - beatAt > HEARTBEAT_MS && writeLine("")),
+});
+initSync({ module: readFileSync(new URL("../../www/pkg/custom_bg.wasm", import.meta.url)) });
+setProgram(program);
+
+// The recorder may not read the files of the checks.
+const act =
+  role === "examiner"
+    ? (await import("../../www/features/exercises/examiner.js")).examine
+    : (await import("../../www/features/exercises/recorder.js")).record;
+if (pythonFolder) await startPython(pythonFolder);
+for (const name of BLOCKED_GLOBALS) Reflect.deleteProperty(globalThis, name);
+writeLine("{}");
+
+// This loop never returns to the event loop. So the learner's promises never continue, and `import()` gives it nothing.
+for (;;) {
+  const given = JSON.parse(readLine());
+  try {
+    writeLine(JSON.stringify({ result: act(given, program, run) }));
+  } catch (error) {
+    writeLine(JSON.stringify({ error: String(error) }));
+  }
+}
+
+/** @param {string} folder Pyodide's npm package, or the page's copy of its files */
+async function startPython(folder) {
+  const { loadPython } = await import("../../www/protocols/custom/python.js");
+  const { launchInNode } = await import("../../www/protocols/custom/python-interpreter.js");
+  const pyodide = await import(pathToFileURL(join(folder, "pyodide.mjs")).href);
+  const index = join(folder, "index.json");
+  const lock = existsSync(index) && JSON.stringify(JSON.parse(readFileSync(index, "utf8")).lock);
+  const files = { indexURL: folder, ...(lock && { lockFileContents: lock }) };
+  LANGUAGES.python = await loadPython((options) => launchInNode(pyodide, { ...options, ...files }));
+}
+
+/** Ends the process when the grader has gone. The grader sends a task only after the answer to the last one. */
+function readLine() {
+  const parts = [];
+  do {
+    const count = readSync(CHANNEL, chunk);
+    if (count === 0) own.exit();
+    parts.push(Buffer.from(chunk.subarray(0, count)));
+  } while (parts[parts.length - 1].at(-1) !== NEWLINE);
+  return Buffer.concat(parts).toString();
+}
+
+/** @param {string} text */
+function writeLine(text) {
+  const bytes = Buffer.from(`${text}\n`);
+  for (let done = 0; done < bytes.length;) done += writeSync(CHANNEL, bytes, done);
+  beatAt = performance.now();
+}

@@ -1,0 +1,70 @@
+// Runs the learner's code for the examiner (examiner.js), and records what the nodes do. That code can change everything
+// in this worker or process, so a record holds no verdict.
+
+import { Program } from "../../protocols/custom/program.js";
+
+/** @typedef {import("../../protocols/custom/tree.js").Input} Input */
+/** @typedef {import("../../protocols/custom/tree.js").State} State */
+
+/** A whole run, or the inputs of one node, which then runs traced. @typedef {{ scenario: Scenario } | { inputs: Input[] }} Question */
+/**
+ * What a node did on one input. Only a traced step has `lines` and `memory`.
+ * @typedef {{ now: number, error?: string } & Pick<State, "commands" | "notes" | "lines" | "memory">} RecordedStep
+ */
+/**
+ * @typedef {object} RunRecord
+ * @property {Record<string, RecordedStep[]>} lives the steps of each node from a start to the next crash, by `lifeName`
+ * @property {Program["firstError"]} firstError
+ */
+
+/** @param {import("../../protocols/custom/commands.js").Start} start */
+export const lifeName = ({ node, now_ms, seed }) => `${node} ${now_ms} ${seed}`;
+
+/**
+ * Returns a `RunRecord` as JSON.
+ * @param {Question} question
+ * @param {Program} program the untraced program of the simulator
+ * @param {(scenario: Scenario) => unknown} run runs a scenario in that simulator
+ */
+export function record(question, program, run) {
+  if ("inputs" in question) return recordTraced(question.inputs, program.onBeat);
+  program.begin();
+  try {
+    run(question.scenario);
+  } catch (error) {
+    // The examiner's simulator stops at the same point, and describes the error.
+    if (!/BudgetError|ScenarioError/.test(/** @type {Error} */ (error).name)) throw error;
+  }
+  return recordOf(program);
+}
+
+/** @param {Input[]} inputs @param {() => void} onBeat */
+function recordTraced(inputs, onBeat) {
+  const program = new Program({ traced: true, onBeat });
+  for (const input of inputs) program.take(program.state, input);
+  const text = recordOf(program);
+  program.forget();
+  return text;
+}
+
+/** @param {Program} program */
+function recordOf({ states, firstError }) {
+  /** @type {RunRecord["lives"]} */
+  const lives = {};
+  /** The life that each state belongs to. @type {RecordedStep[][]} */
+  const lifeAt = [];
+  for (let place = 1; place < states.length; place++) {
+    const { before, input } = states[place];
+    lifeAt[place] = input.start ? (lives[lifeName(input.start)] = []) : lifeAt[before];
+    lifeAt[place].push(stepOf(states[place]));
+  }
+  return JSON.stringify({ lives, firstError });
+}
+
+/** The last command of a dead node is its error. @param {State} state @returns {RecordedStep} */
+function stepOf({ input: { now }, commands, dead, notes, lines, memory }) {
+  if (!dead) return { now, commands, notes, lines, memory };
+  const last = commands.lastIndexOf("\n") + 1;
+  const error = JSON.parse(commands.slice(last + "failed ".length));
+  return { now, commands: commands.slice(0, last).replace(/\n$/, ""), error, notes, lines, memory };
+}
