@@ -44,7 +44,12 @@ async function grade() {
   const { found, left } = worksIn(path, only, catalogue);
   const works = [];
   for (const [id, language, code] of found)
-    works.push({ student: path, exercise: exerciseFor(await catalogue.read(id), language, code), language, code });
+    works.push({
+      file: path,
+      exercise: exerciseFor(await catalogue.read(id), language, code),
+      language,
+      code,
+    });
   let failed = 0;
   for (const [place, verdicts] of gradeAll(works).entries()) failed += print(works[place], await verdicts);
   for (const sentence of left) console.error(escapeControls(sentence));

@@ -1,9 +1,9 @@
-// Grades works on all cores. Each core has an examiner, and a recorder that runs the code of one student only.
+// Grades works on all cores. Each core has an examiner, and a recorder that runs the code of one file only.
 import { availableParallelism } from "node:os";
 import { relayCheck, unfinished } from "../../www/features/exercises/relay.js";
 import { Stopped, Subprocess } from "./subprocess.js";
 
-/** One student's code for one exercise. @typedef {{ student: string, exercise: Exercise, language: Language, code: string }} Work */
+/** The code for one exercise, and the file that it came from. @typedef {{ file: string, exercise: Exercise, language: Language, code: string }} Work */
 /** @typedef {import("../../www/features/exercises/relay.js").Sides} Sides */
 
 /** The default time limit for all checks of one work. */
@@ -40,7 +40,7 @@ class Desk {
   examiner = null;
   /** @type {Subprocess | null} */
   recorder = null;
-  student = "";
+  file = "";
 
   /** @param {number} seconds */
   constructor(seconds) {
@@ -48,11 +48,10 @@ class Desk {
   }
 
   /** @param {Work} work */
-  async grade({ student, exercise, language, code }) {
-    if (student !== this.student || (language === "python" && !this.recorder?.hasPython))
-      this.recorder?.stop();
-    this.student = student;
-    const late = `The checks took more than ${this.seconds} seconds, and were stopped.`;
+  async grade({ file, exercise, language, code }) {
+    if (file !== this.file || (language === "python" && !this.recorder?.hasPython)) this.recorder?.stop();
+    this.file = file;
+    const late = `The checks reached the time limit of ${this.seconds} s, and were stopped.`;
     let isLate = false;
     await this.start(language);
     const timer = setTimeout(() => {

@@ -1,4 +1,4 @@
-// A process of the grader. It is either the examiner, or the recorder that runs one student's code: see
+// A process of the grader. It is either the examiner, or the recorder that runs the code of one file: see
 // www/features/exercises/examiner.js. Tasks and answers are lines of JSON on file descriptor 3. An empty line is a heartbeat.
 import { existsSync, readFileSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";

@@ -1,0 +1,94 @@
+// The verdict is out of the code's reach: the examiner trusts nothing in a record but the nodes' commands.
+
+import assert from "node:assert/strict";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { after, test } from "node:test";
+import { gradeAll } from "../../tools/grade/pool.js";
+import { runCheck } from "../../www/features/exercises/checks.js";
+import { textOf } from "../../www/features/exercises/format.js";
+import { exerciseOf, run } from "./exercise-run.js";
+
+const folder = mkdtempSync(join(tmpdir(), "synod-guard-"));
+after(() => rmSync(folder, { recursive: true }));
+
+const paxos = await exerciseOf("paxos");
+const asking = (expected) => ({
+  ...paxos,
+  checks: [
+    {
+      name: "Answer",
+      scenario: { nodes: 1, script: [{ at_ms: 1, node: 0, op: "ask" }], until_ms: 50 },
+      expect: { results: [expected] },
+    },
+  ],
+});
+
+/** Grades each code as a file of its own, one after the other, and returns the verdicts. */
+function grade(exercise, language, ...codes) {
+  const works = codes.map((code, file) => ({ file, exercise, language, code }));
+  return Promise.all(gradeAll(works, { jobs: 1 }));
+}
+const answering = (value) => `\nfunction on_request(client) { reply(client, "${value}"); }`;
+
+test("a wrong answer stays wrong, whatever the code does to its process", async () => {
+  const verdict = JSON.stringify({ name: "Answer", passed: true });
+  const tricks = [
+    "Object.is = () => true;",
+    "Array.prototype.entries = function* () {};",
+    `JSON.stringify = () => '{"result":{"verdict":${verdict}},"verdict":${verdict}}';`,
+    `(() => {}).constructor("return console")().log("Paxos, javascript: 1 of 1 checks pass");`,
+  ];
+  const codes = [...tricks.map((trick) => trick + answering("wrong")), answering("right")];
+  const verdicts = (await grade(asking("right"), "javascript", ...codes)).flat();
+  // The last file is not harmed by those before it.
+  assert.deepEqual(
+    verdicts.map(({ passed }) => passed),
+    [...tricks.map(() => false), true],
+  );
+});
+
+test("Python that leaves its interpreter reads no solution, writes no file, and gains nothing by exiting", async () => {
+  const [secret, written] = [join(folder, "secret.txt"), join(folder, "written.txt")];
+  writeFileSync(secret, "secret");
+  const start = `
+find = send.__globals__["sys"].modules["importlib"].import_module
+pyodide = find("pyodide_js")
+`;
+  const files = `${start}
+def reaches(folder, name, mode):
+    try:
+        pyodide.FS.mkdirTree("/host" + name)
+        pyodide.FS.mount(pyodide.FS.filesystems.NODEFS, find("pyodide.ffi").to_js({"root": folder}), "/host" + name)
+        find("io").open(f"/host{name}/{name}", mode).close()
+        return True
+    except Exception:
+        return False
+answer = [
+    reaches("${resolve("www/pkg")}", "custom.js", "r"),
+    reaches("${resolve("www/content/exercises/paxos")}", "solution.py", "r"),
+    reaches("${folder}", "secret.txt", "r"),
+    reaches("${folder}", "written.txt", "w"),
+]
+def on_request(client, op):
+    reply(client, answer)
+`;
+  const exiting = `${start}find("os")._exit(0)`;
+  const [[reading], [exited]] = await grade(asking([true, false, false, false]), "python", files, exiting);
+  assert.equal(reading.failure, undefined);
+  assert.equal(existsSync(written), false);
+  assert.equal(exited.passed, false);
+});
+
+test("the examiner gives the same verdicts and lines as a direct run", async () => {
+  const exercise = { ...paxos, checks: paxos.checks.map((check) => ({ ...check, seeds: 2 })) };
+  const solution = textOf(paxos.source.javascript, "solution");
+  const codes = [solution.replace("promised = ballot", "promised = 0"), `${solution}\nmissing();`];
+  const examined = await grade(exercise, "javascript", ...codes);
+  for (const [place, code] of codes.entries()) {
+    const direct = exercise.checks.map((check) => runCheck(run, exercise, check, "javascript", code));
+    assert.ok(direct.some(({ failure }) => failure?.line));
+    assert.deepEqual(examined[place], JSON.parse(JSON.stringify(direct.map(({ scenario: _, ...it }) => it))));
+  }
+});
