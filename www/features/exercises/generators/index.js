@@ -7,6 +7,7 @@ import { paxosClassAcceptor, paxosClassCluster, paxosClassProposer } from "./pax
 import { pbftCluster, pbftViews, pbftVotes } from "./pbft.js";
 import { raftCluster, raftFollower, raftLeader, raftVoter } from "./raft.js";
 import { raftClassCluster, raftClassElections, raftClassLeaders, raftClassLogs } from "./raft-class.js";
+import { documentCluster, documentEdits, documentGaps, storeCluster, storeHistories } from "./replicas.js";
 import { Script } from "./script.js";
 import { textCluster, textEdits } from "./text.js";
 
@@ -32,6 +33,11 @@ export const GENERATORS = {
   "clocks-compare": clocksCompare,
   "clocks-store": clocksStore,
   "clocks-cluster": clocksCluster,
+  "store-histories": storeHistories,
+  "store-cluster": storeCluster,
+  "document-edits": documentEdits,
+  "document-gaps": documentGaps,
+  "document-cluster": documentCluster,
   "text-edits": textEdits,
   "text-cluster": textCluster,
   "locks-requests": locksRequests,

@@ -1,6 +1,7 @@
 // Judges every step of a run by the rules of a protocol, and describes the first broken rule.
 
 import { formatValue } from "../judge.js";
+import { watchClocksClass } from "./clocks-class.js";
 import { watchClocks } from "./clocks.js";
 import { lineOf } from "./line.js";
 import { watchLocks } from "./locks.js";
@@ -11,6 +12,7 @@ import { watchPbft } from "./pbft.js";
 import { watchRaft } from "./raft.js";
 import { watchRaftClass } from "./raft-class.js";
 import { stepsOf } from "./steps.js";
+import { watchTextClass } from "./text-class.js";
 import { watchText } from "./text.js";
 
 /** @typedef {import("./steps.js").Step} Step */
@@ -23,7 +25,9 @@ export const MONITORS = {
   "raft-class": watchRaftClass,
   pbft: watchPbft,
   clocks: watchClocks,
+  "clocks-class": watchClocksClass,
   text: watchText,
+  "text-class": watchTextClass,
   locks: watchLocks,
 };
 
@@ -42,7 +46,7 @@ export function findBrokenRule({ rules, responds = false }, scenario, states, co
     const broken = judgeStep(take, step);
     if (!broken) continue;
     const clue = { ...broken.clue, within: broken.clue.within ?? `handle_${step.message.type}` };
-    const line = code === undefined ? null : lineOf(states, step.place, clue, code);
+    const line = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
     return { rule: broken.message, text: describe(broken, step, line), at_ms: step.at_ms, line };
   }
   return null;

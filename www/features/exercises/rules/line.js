@@ -11,7 +11,7 @@ import { Program } from "../../../protocols/custom/program.js";
  * @param {string} code the learner's code, without a library
  * @returns {number | null}
  */
-export function lineOf(states, place, { command, within, note, at = [] }, code) {
+export function lineOf(states, place, { command, within, pattern, note, at = [] }, code) {
   const lines = code.split("\n");
   const state = replay(states, place);
   const noted = JSON.parse(state.notes?.[note ?? -1] ?? "{}").lines ?? {};
@@ -21,9 +21,11 @@ export function lineOf(states, place, { command, within, note, at = [] }, code) 
   const ran = JSON.parse(state.memory ?? "{}")["lines that ran"] ?? [];
   const issued = command === undefined ? null : state.lines?.[command];
   const range = within ? rangeOf(lines, within) : null;
+  const matching = ran.filter((line) => pattern?.test(lines[line - 1] ?? ""));
+  const isInside = (/** @type {number} */ line) => range && line >= range.first && line <= range.last;
+  if (matching.length > 0) return matching.findLast(isInside) ?? matching[matching.length - 1];
   if (!range)
     return (issued && issued <= lines.length ? issued : ran.findLast((it) => it <= lines.length)) ?? null;
-  const isInside = (/** @type {number} */ line) => line >= range.first && line <= range.last;
   return issued && isInside(issued) ? issued : (ran.findLast(isInside) ?? range.first);
 }
 

@@ -14,6 +14,8 @@ import { toJson } from "../../../protocols/custom/commands.js";
  * @typedef {object} Clue
  * @property {number} [command] the index of the command that breaks the rule
  * @property {string} [within] the starter's function that is responsible for the rule; by default, the message's handler
+ * @property {RegExp} [pattern] prefers a line that ran and matches this
+ * @property {number} [place] the state after an earlier step, if that step made the mistake
  * @property {number} [note] the index of the note that shows the broken rule
  * @property {string[]} [at] with `note`, where to look, best first: a method for its last line that ran, or
  *   "self.NAME" for the line that last changed a field

@@ -1,0 +1,60 @@
+"""Copies a whole object through a text.
+
+wire.py writes values as readable JSON. A replica needs more: two of its fields may share an object, a tree may point to
+its parents, and a field may hold a method or a `defaultdict` with a lambda.
+"""
+
+import base64
+import io
+import itertools
+import pickle
+import threading
+from types import CellType, FunctionType
+
+from .. import modules, watch
+from ..running import OWN_FILE, current
+from .wire import NotData
+
+_LOCKS = {type(make()): make for make in (threading.Lock, threading.RLock)}
+
+
+def _codes():
+    return list(watch.code_objects(current().driver.code))
+
+
+def _function(index, defaults, captured):
+    cells = tuple(map(CellType, captured))
+    return FunctionType(_codes()[index], vars(current().module), None, defaults, cells)
+
+
+def _logger(name):
+    return modules.import_module("logging").getLogger(name)
+
+
+class _Packer(pickle.Pickler):
+    def reducer_override(self, value):
+        kind = type(value)
+        if kind is FunctionType and value.__code__.co_filename == OWN_FILE and "<" in value.__qualname__:
+            captured = [cell.cell_contents for cell in value.__closure__ or ()]
+            return _function, (_codes().index(value.__code__), value.__defaults__, captured)
+        if kind is itertools.count:
+            return kind, tuple(map(int, repr(value).removeprefix("count(").removesuffix(")").split(",")))
+        if kind in _LOCKS:
+            return _LOCKS[kind], ()
+        if kind.__module__ == "logging" and hasattr(value, "getChild"):
+            return _logger, (value.name,)
+        return NotImplemented
+
+
+def pack(value):
+    data = io.BytesIO()
+    try:
+        _Packer(data).dump(value)
+    except (pickle.PicklingError, TypeError, ValueError) as error:
+        reason = str(error).replace("pickle", "copy")
+        raise NotData(f"Synod copies this {type(value).__name__} to other nodes, so it can hold only data: {reason}") from None
+    return base64.b64encode(data.getvalue()).decode()
+
+
+def unpack(text):
+    return pickle.loads(base64.b64decode(text))
