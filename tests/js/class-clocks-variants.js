@@ -17,7 +17,11 @@ const SEEN = `
 
 /** Each has one mistake. `rule` is the rule that it breaks first, and `method` has the line that Synod names. */
 export const WRONG = {
-  "keeps copies": { rule: /each version once/, method: "_find_concurrent_versions", bodies: newest("in kept)", "in [])") },
+  "keeps copies": {
+    rule: /each version once/,
+    method: "_find_concurrent_versions",
+    bodies: newest("in kept)", "in [])"),
+  },
   "drops only a copy that follows its original": {
     rule: /each version once/,
     method: "_find_concurrent_versions",

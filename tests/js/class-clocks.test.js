@@ -19,10 +19,16 @@ const KEEP_DIFFERENT = `
   different = [one for at, one in enumerate(versions) if one not in versions[:at]]
   return [one for one in different if all(it.clock.compare(one.clock) != "happens-after" for it in different)]`;
 
-const OWN_CLOCK = 'self.clock = vars(self).setdefault("clocks", {}).setdefault(key, VectorClock(self.node_id))';
+const OWN_CLOCK =
+  'self.clock = vars(self).setdefault("clocks", {}).setdefault(key, VectorClock(self.node_id))';
 const withClockForEachKey = (code) => withLine(code, "put", /increment/, `${OWN_CLOCK}\n$&`);
 const withNewClock = (code) =>
-  withLine(code, "_default_resolver", /return/, `${OWN_CLOCK}\nmerged_clock = self.clock.merge(merged_clock).increment().copy()\n$&`);
+  withLine(
+    code,
+    "_default_resolver",
+    /return/,
+    `${OWN_CLOCK}\nmerged_clock = self.clock.merge(merged_clock).increment().copy()\n$&`,
+  );
 
 test("the sheet's untouched starter has an empty method", NEEDS_SHEET, () => {
   const line = lineIn(pasted(), "_find_concurrent_versions");
@@ -40,7 +46,12 @@ test("one clock for all keys erases a version that nobody has read", NEEDS_SHEET
 test("a resolved version needs a new clock", NEEDS_SHEET, () => {
   for (const code of [completed(), completed(KEEP_DIFFERENT), withClockForEachKey(completed())]) {
     const line = lineIn(code, "_default_resolver", /clock=/);
-    assertFinds(code, "Two nodes resolve", /Broken rule: Different values of a key have different clocks/, line);
+    assertFinds(
+      code,
+      "Two nodes resolve",
+      /Broken rule: Different values of a key have different clocks/,
+      line,
+    );
   }
 });
 
@@ -54,8 +65,15 @@ test("a learner's own VectorClock wins", () => {
 });
 
 test("an error in a supplied class has the line of the learner's call", () => {
-  const code = withBodies(bench.solution, { _new_version: "return VectorClock(self.node_id).merge(context)" });
-  assertFinds(code, "Concurrent writes", /needs a VectorClock, not None/, lineIn(code, "_new_version", /merge/));
+  const code = withBodies(bench.solution, {
+    _new_version: "return VectorClock(self.node_id).merge(context)",
+  });
+  assertFinds(
+    code,
+    "Concurrent writes",
+    /needs a VectorClock, not None/,
+    lineIn(code, "_new_version", /merge/),
+  );
 });
 
 test("a field that cannot be copied, and a wrong result of get, are explained", () => {

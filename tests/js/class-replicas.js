@@ -42,10 +42,20 @@ export async function benchOf(id) {
 
 /** The method that has a line of the code. */
 export const methodAt = (code, line) =>
-  [...code.split("\n").slice(0, line).join("\n").matchAll(/^ {4}def (\w+)/gm)].at(-1)[1];
+  [
+    ...code
+      .split("\n")
+      .slice(0, line)
+      .join("\n")
+      .matchAll(/^ {4}def (\w+)/gm),
+  ].at(-1)[1];
 
 /** Tests our own solution, its starter, and its variants. */
-export function testOwnClass({ solution, starter, firstFailure, assertPasses }, firstPart, { WRONG, CORRECT }) {
+export function testOwnClass(
+  { solution, starter, firstFailure, assertPasses },
+  firstPart,
+  { WRONG, CORRECT },
+) {
   const variant = ({ code = "", bodies }) => `${code}\n${withBodies(solution, bodies)}`;
 
   test("our solution passes", () => assertPasses(solution));

@@ -24,8 +24,16 @@ const BUFFERED_INSERT = `
 
 /** Each has one mistake. `rule` is the rule that it breaks first, and `method` has the line that Synod names. */
 export const WRONG = {
-  "has no counter in a position": { rule: /id of its own/, method: "insert", bodies: between("self.counter", "0") },
-  "has no site in a position": { rule: /id of its own/, method: "insert", bodies: between("self.site_id", "0") },
+  "has no counter in a position": {
+    rule: /id of its own/,
+    method: "insert",
+    bodies: between("self.counter", "0"),
+  },
+  "has no site in a position": {
+    rule: /id of its own/,
+    method: "insert",
+    bodies: between("self.site_id", "0"),
+  },
   "ignores a right neighbour that is two steps deeper": {
     rule: /where it was typed/,
     method: "_generate_position_between",

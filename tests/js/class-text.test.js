@@ -45,7 +45,12 @@ const withOperationsMended = (code) =>
   });
 
 test("the sheet's untouched starter has an empty method", NEEDS_SHEET, () => {
-  assertFinds(pasted(), "Typing", /this method is still empty/, lineIn(pasted(), "_generate_position_between"));
+  assertFinds(
+    pasted(),
+    "Typing",
+    /this method is still empty/,
+    lineIn(pasted(), "_generate_position_between"),
+  );
 });
 
 test("a duplicate inserts twice", NEEDS_SHEET, () => {
@@ -75,7 +80,12 @@ test("merge raises", NEEDS_SHEET, () => {
 
 test("once duplicates are dropped, a new letter must not take a deleted letter's id", NEEDS_SHEET, () => {
   const code = withOperationsMended(completed());
-  assertFinds(code, "Where a letter was", /Broken rule: Each letter has an id of its own/, lineIn(code, "insert", /ID\(/));
+  assertFinds(
+    code,
+    "Where a letter was",
+    /Broken rule: Each letter has an id of its own/,
+    lineIn(code, "insert", /ID\(/),
+  );
 });
 
 test("the sheet's document passes once all four bugs are mended", NEEDS_SHEET, () => {

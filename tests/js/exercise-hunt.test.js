@@ -36,7 +36,7 @@ const MISTAKES = {
 
 /** @param {Awaited<ReturnType<typeof codeOf>>} work @param {number} limit how many runs to try */
 const huntIn = (work, limit) =>
-  hunt(simulator, program, { ...work, language: "javascript", seed: 1 }, (runs) => runs < limit);
+  hunt({ ...simulator, run }, program, { ...work, language: "javascript", seed: 1 }, (runs) => runs < limit);
 
 for (const { id } of sampleOf(JSON.parse(readFileSync("www/content/exercises/index.json", "utf8")))) {
   test(`${id}: a hunt finds nothing in the solution`, async () => {
@@ -51,6 +51,17 @@ for (const { id } of sampleOf(JSON.parse(readFileSync("www/content/exercises/ind
     assert.ok(verdict.scenario.script.length <= 12, JSON.stringify(verdict.scenario.script));
   });
 }
+
+test("a hunt names the broken rule and its line, also where no client sees any harm", async () => {
+  const mistakes = {
+    paxos: ["save({ promised, accepted })", "save({ promised: 0, accepted })"],
+    clocks: [") + 1", ")"],
+  };
+  for (const [id, change] of Object.entries(mistakes)) {
+    const { failure } = huntIn(await codeOf(id, change), 12).verdict ?? {};
+    assert.match(failure?.text, /^Broken rule: .* See line \d+\./, id);
+  }
+});
 
 test("a hunt that cannot check its property is refused", () => {
   const file = JSON.parse(readFileSync("www/content/exercises/text/exercise.json", "utf8"));

@@ -79,7 +79,7 @@ test("the first visit shows the learner's nodes, paused, beside a readable task"
   const frame = page.frameLocator(".exercise-stage iframe");
   await expect(page.locator(".exercise-stage")).toContainText("These nodes run your code.");
   await expect(frame.locator("#stage [data-node]")).toHaveCount(3);
-  await expect(frame.locator("#stage")).toContainText("highest");
+  await expect(frame.locator("#stage")).toContainText("promised");
   for (const part of ["#stage", "#transport"]) await expect(frame.locator(part)).toBeInViewport({ ratio: 1 });
   await expect(frame.locator("#inspector")).toBeHidden();
   await expect(page.locator(".exercise-checks [aria-pressed=true], .cm-line.ran")).toHaveCount(0);
@@ -100,7 +100,7 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   const stage = page.frameLocator(".exercise-stage iframe");
-  await expect(page.locator(".exercise-stage > p .bad")).toBeVisible();
+  await expect(stage.locator("#headline")).toContainText("Broken rule");
   await expect(stage.locator("#stage")).toBeVisible();
   await expect(page.locator(".exercise-editor .cm-line.ran").first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
@@ -295,8 +295,7 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText(/Run \d+ failed:/, { timeout: 60_000 });
   await hunt.getByRole("button", { name: "Watch it fail" }).click();
-  await expect(page.locator(".exercise-stage > p .bad")).toBeVisible();
-  await expect(page.frameLocator(".exercise-stage iframe").locator("#stage")).toBeVisible();
+  await expect(page.frameLocator(".exercise-stage iframe").locator("#headline")).toContainText("Broken rule");
   await type(page, solution);
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText("No failure in");

@@ -76,18 +76,38 @@ test("lines are marked only while a node acts that runs the learner's code, and 
   expect([...acted].sort()).toEqual([0, 1]);
 });
 
+test("a failing run stops at the broken rule and its line, and Next plays the harm", async ({ page }) => {
+  await open(page);
+  await type(page, wrong);
+  await expect(check(page, "Stress test").getByRole("img")).toHaveAccessibleName("fails");
+  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  const frame = await watch(page, "Stress test");
+  await expect(frame.locator("#headline")).toContainText("Broken rule: A proposer takes the accepted value");
+  await expect(frame.locator("#watch")).toContainText(/^Node \d asked to accept .*None.* See line \d+\.$/);
+  await expect(frame.getByRole("button", { name: /^✕ Accept in/ })).toBeVisible();
+  await expect(frame.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  const line = page.locator(".cm-line.wrong");
+  await expect(line).toContainText('"type": "accept"');
+  await expect(line).toBeInViewport();
+  await frame.getByRole("button", { name: "Play the harm" }).click();
+  await expect(frame.locator("#watch")).toContainText(/^Client \d received/);
+  await expect(line).toHaveCount(0);
+  await page.getByRole("button", { name: "Open as a full page" }).click();
+  await expect(page.locator("#stage")).toContainText("Both chosen");
+});
+
 test("once the code is mended, the stage says that its run is of the code before", async ({ page }) => {
   await open(page);
   await type(page, wrong);
   await expect(check(page, "Earlier values first").getByRole("img")).toHaveAccessibleName("fails");
   await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
-  await watch(page, "Stress test");
+  const frame = await watch(page, "Stress test");
   const caption = page.locator(".exercise-stage > p:not([hidden])");
-  await expect(caption.locator(".bad")).toBeVisible();
+  await expect(frame.locator("#headline")).toContainText("Broken rule");
   await type(page, solution);
   await expect(status(page)).toHaveText("All checks pass.");
   await expect(caption).toContainText("You have changed your code since this run.");
-  await expect(caption.locator(".bad")).toHaveCount(0);
+  await expect(page.locator(".cm-line.wrong")).toHaveCount(0);
   await caption.getByRole("button", { name: "Play it with the new code" }).click();
   await expect(caption).toHaveText("Stress test");
 });
@@ -106,7 +126,8 @@ test("a check that is watched right after an edit shows its failure, and names t
     solution.replace("promised = ballot\n", "promised = 0\n"),
   );
   const caption = page.locator(".exercise-stage > p:not([hidden])");
-  await expect(caption.locator(".bad")).toContainText("An acceptor never goes back on a promise.");
+  const headline = page.frameLocator(".exercise-stage iframe").locator("#headline");
+  await expect(headline).toContainText("An acceptor never goes back on a promise");
   await expect(caption).toContainText("Node 1 is a test node");
 });
 

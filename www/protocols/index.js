@@ -14,6 +14,7 @@ const OWN = {
   locks: async () => (await import("./locks/view.js")).locks,
   sequence: async () => (await import("./sequence/view.js")).sequence,
   crdt: async (info) => (await import("./crdt/view.js")).crdtView(info),
+  custom: async (info) => (await import("./exercises/view.js")).exercisesView(info),
 };
 
 /** @type {Map<string, OwnView>} */

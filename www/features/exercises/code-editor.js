@@ -49,24 +49,23 @@ const highlighting = syntaxHighlighting(
   ]),
 );
 
-/** Sets the lines that ran at the current step. @type {import("@codemirror/state").StateEffectType<number[]>} */
+/** Sets the lines that ran at the current step, and the one that failed. @type {import("@codemirror/state").StateEffectType<{ lines: number[], wrong?: number }>} */
 const setRan = StateEffect.define();
 const ran = StateField.define({
   create: () => Decoration.none,
   update: (marks, { effects, state, docChanged }) => {
     const effect = effects.find((each) => each.is(setRan));
     if (!effect) return docChanged ? Decoration.none : marks; // the edited code has not run yet
-    const lines = /** @type {number[]} */ (effect.value).filter(
-      (line) => line >= 1 && line <= state.doc.lines,
-    );
+    const { lines, wrong } = /** @type {{ lines: number[], wrong?: number }} */ (effect.value);
     return Decoration.set(
-      lines.map((line) => RAN.range(state.doc.line(line).from)),
+      lines.map((line) => (line === wrong ? WRONG : RAN).range(state.doc.line(line).from)),
       true,
     );
   },
   provide: (field) => EditorView.decorations.from(field),
 });
 const RAN = Decoration.line({ class: "ran" });
+const WRONG = Decoration.line({ class: "ran wrong" });
 
 /** The extra indent of a wrapped line's continuation, in columns. */
 const WRAP_INDENT = 4;
@@ -205,11 +204,13 @@ export class CodeEditor {
   /**
    * Marks the lines that ran, and scrolls to them unless the editor has the focus.
    * @param {number[]} lines in the order in which they ran
+   * @param {number} [wrong] the line of a failure
    */
-  markRan(lines) {
+  markRan(lines, wrong) {
     const { view } = this;
-    view.dispatch({ effects: setRan.of(lines) });
-    const existing = lines.filter((line) => line <= view.state.doc.lines);
+    const all = [...lines.filter((line) => line !== wrong), ...(wrong ? [wrong] : [])];
+    const existing = all.filter((line) => line >= 1 && line <= view.state.doc.lines);
+    view.dispatch({ effects: setRan.of({ lines: existing, wrong }) });
     if (existing.length === 0 || view.hasFocus) return;
     this.bringIntoView(existing);
     // CodeMirror knows the real height of these lines only after it has drawn them, so scroll again.

@@ -50,19 +50,18 @@ export function drawChecks(exercise, grader, playing, { watch, goTo }) {
 }
 
 /**
- * The caption of a run: its check, its failure, and its test nodes.
+ * The caption of a run: its check and its test nodes.
  * @param {string} name
  * @param {Scenario} run
- * @param {Failure} [failure]
  */
-export function drawCaption(name, run, failure) {
+export function drawCaption(name, run) {
   const others = programsOf(run).flatMap(({ node }) => node ?? []);
   const note =
     others.length === 1
       ? `Node ${others[0]} is a test node: it does not run your code.`
       : `Nodes ${others.join(", ")} are test nodes: they do not run your code.`;
   return html`<p>
-    <strong>${name}</strong> ${failure ? html`<span class="bad">${failure.text}</span>` : nothing}
+    <strong>${name}</strong>
     ${others.length > 0 ? html`<span class="soft">${note}</span>` : nothing}
   </p>`;
 }

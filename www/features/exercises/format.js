@@ -188,6 +188,9 @@ export function textOf(source, wanted) {
   return lines.join("\n");
 }
 
+/** The name of the rules that an exercise's checks use, if any. @param {Exercise} exercise */
+export const rulesOf = ({ checks }) => checks.find(({ expect }) => expect.rules)?.expect.rules;
+
 /**
  * Builds the scenario that runs a check with the given code.
  * @param {Exercise} exercise

@@ -12,7 +12,8 @@ import { capital } from "../../lib/format.js";
  * @property {number} at_ms the time of the failure in the run
  * @property {number | null} line in the learner's code
  * @property {string} [rule] the rule of the protocol that a node has broken
- * @property {number} [harm_ms] when the broken rule harms a client, if the run shows that
+ * @property {import("./rules/index.js").BrokenStep} [step] the step in which it did so
+ * @property {{ text: string, at_ms: number }} [harm] how the broken rule harms a client, if the run shows that
  */
 
 /** How long the stage shows a request that gets no answer, in virtual milliseconds. */

@@ -1,9 +1,10 @@
-// The hunt for an exercise whose requests no built-in model describes. It checks one property in random runs.
+// The hunt for an exercise whose requests no built-in model describes. It checks one property and the
+// exercise's rules in random runs.
 
 import { findFailure } from "./checks.js";
-import { textOf } from "./format.js";
+import { rulesOf, textOf } from "./format.js";
 import { randomIntegers, randomRun, withFinalReads } from "./random-run.js";
-import { smallest } from "./shrink.js";
+import { explainedFailure, harmOf, smallest } from "./shrink.js";
 
 /** @typedef {import("./format.js").RequestHunt} RequestHunt */
 
@@ -33,23 +34,23 @@ export function huntWithRequests(run, hunt, { exercise, language, code, seed }, 
   // The final reads are added here, so that shrinking cannot remove them or the recovery before them.
   const judge = (/** @type {CodeScenario} */ candidate) => {
     const scenario = hunt.property === "convergence" ? withFinalReads(candidate, hunt) : candidate;
-    return {
-      scenario,
-      failure: findFailure(run, scenario, { expect: expectations[hunt.property](scenario) }),
-    };
+    const expect = { ...expectations[hunt.property](scenario), rules: rulesOf(exercise) };
+    const failure = findFailure(run, scenario, { expect });
+    return { scenario, expect, failure, hasHarm: () => harmOf(run, scenario, expect) !== null };
   };
 
   const below = randomIntegers(seed);
   for (let runs = 1; ; runs++) {
     const candidate = { ...randomRun(hunt, below), options: optionsOf(code) };
-    const { failure } = judge(candidate);
+    const { failure, hasHarm } = judge(candidate);
     if (failure) {
-      const small = smallest(
-        candidate,
-        (part) => onProgress(runs, true) && judge(part.scenario).failure !== null,
-      );
-      const found = judge(small.scenario);
-      return { runs, found: { scenario: found.scenario, failure: found.failure ?? failure } };
+      // The smaller run must break the same rule, and keep its harm.
+      const keepsHarm = Boolean(failure.rule) && hasHarm();
+      const failsAlike = (/** @type {ReturnType<typeof judge>} */ other) =>
+        other.failure !== null && other.failure.rule === failure.rule && (!keepsHarm || other.hasHarm());
+      const small = smallest(candidate, (part) => onProgress(runs, true) && failsAlike(judge(part.scenario)));
+      const { scenario, expect } = judge(small.scenario);
+      return { runs, found: { scenario, failure: explainedFailure(run, scenario, expect, code) ?? failure } };
     }
     if (!onProgress(runs, false)) return { runs };
   }

@@ -30,28 +30,40 @@ export function shrinkFailure(run, exercise, check, verdict, hasTime) {
     const failure = findFailure(run, scenario, { expect });
     return failure !== null && (!rule || failure.rule === rule);
   };
-  const harmOf = (/** @type {CodeScenario} */ scenario, /** @type {Expect} */ expect) =>
-    findFailure(run, scenario, { expect: { ...expect, rules: undefined } });
   // Prefer a run in which the broken rule also harms a client.
   const harmful = (rule ? seedsOf(check) : [])
     .map((seed) => scenarioOf(exercise, check, language, code, seed))
-    .find((it) => hasTime() && harmOf(it, check.expect) && failsAlike(it, check.expect));
+    .find((it) => hasTime() && harmOf(run, it, check.expect) && failsAlike(it, check.expect));
   const whole = harmful ?? verdict.scenario;
   const part = smallest(whole, ({ scenario, places }) => {
     const expect = expectOf(check.expect, whole.script, places);
-    if (!hasTime() || !failsAlike(scenario, expect) || (harmful && !harmOf(scenario, expect))) return false;
+    if (!hasTime() || !failsAlike(scenario, expect) || (harmful && !harmOf(run, scenario, expect)))
+      return false;
     const options = { ...scenario.options, language: fastest, code: reference };
     return findFailure(run, { ...scenario, options }, { expect }) === null;
   });
   const expect = expectOf(check.expect, whole.script, part.places);
-  const failure = findFailure(run, part.scenario, { expect }, code) ?? verdict.failure;
-  const harm = harmful && harmOf(part.scenario, expect);
-  if (!failure || !harm) return { ...verdict, scenario: part.scenario, failure };
-  const text = `${failure.text} The harm: ${harm.text}`;
+  const failure = explainedFailure(run, part.scenario, expect, code) ?? verdict.failure;
+  return { ...verdict, scenario: part.scenario, failure };
+}
+
+/** The failure that a run has apart from its rules. @param {Run} run @param {CodeScenario} scenario @param {Expect} expect */
+export const harmOf = (run, scenario, expect) =>
+  findFailure(run, scenario, { expect: { ...expect, rules: undefined } });
+
+/**
+ * Returns the failure of a run. A broken rule comes with its line, and with its harm if the run shows any.
+ * @param {Run} run @param {CodeScenario} scenario @param {Expect} expect @param {string} code
+ * @returns {Failure | null}
+ */
+export function explainedFailure(run, scenario, expect, code) {
+  const failure = findFailure(run, scenario, { expect }, code);
+  const harm = failure?.rule && harmOf(run, scenario, expect);
+  if (!failure || !harm) return failure;
   return {
-    ...verdict,
-    scenario: part.scenario,
-    failure: { ...failure, text, harm_ms: Math.max(failure.at_ms, harm.at_ms) },
+    ...failure,
+    text: `${failure.text} The harm: ${harm.text}`,
+    harm: { text: harm.text, at_ms: Math.max(failure.at_ms, harm.at_ms) },
   };
 }
 

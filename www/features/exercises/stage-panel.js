@@ -18,8 +18,6 @@ export class StagePanel {
   isPreview = false;
   /** The run itself, once the stage shows it. @type {Scenario | null} */
   run = null;
-  /** The failure in that run. @type {Failure | undefined} */
-  failure = undefined;
   /** Why the run cannot be shown, or "". */
   errorText = "";
 
@@ -34,7 +32,8 @@ export class StagePanel {
         IS_SINGLE_FILE
           ? openScene(/** @type {HTMLElement} */ (find(".exercise-scene")))
           : openPage(/** @type {HTMLIFrameElement} */ (find("iframe"))),
-      (lines, run) => page.editor?.markRan(this.isOfThisCode(run) ? lines : []),
+      (lines, run, wrong) =>
+        this.isOfThisCode(run) ? page.editor?.markRan(lines, wrong) : page.editor?.markRan([]),
     );
   }
 
@@ -45,7 +44,7 @@ export class StagePanel {
 
   /** Empties the stage. @param {string} [name] of the run that comes next */
   clear(name = "", isPreview = false) {
-    Object.assign(this, { name, isPreview, run: null, failure: undefined, errorText: "" });
+    Object.assign(this, { name, isPreview, run: null, errorText: "" });
     this.stage.pause();
     return ++this.requests;
   }
@@ -95,9 +94,9 @@ export class StagePanel {
     try {
       const [{ scenario, failure }] = await Promise.all([find(), stage.open()]);
       if (request !== this.requests || !scenario) return;
-      await (isPreview ? stage.preview(scenario) : stage.play(scenario, failure?.harm_ms ?? failure?.at_ms));
+      await (isPreview ? stage.preview(scenario) : stage.play(scenario, failure));
       if (request !== this.requests) return stage.pause();
-      Object.assign(this, { run: scenario, failure });
+      this.run = scenario;
     } catch (error) {
       if (request !== this.requests) return;
       this.errorText = `The run cannot be shown. ${errorWords(error)}`;
@@ -109,8 +108,7 @@ export class StagePanel {
   drawCaption() {
     const { name, run, page } = this;
     if (!run) return html`<p><strong>${name}</strong> ${this.errorText || "Preparing the run…"}</p>`;
-    if (this.isOfThisCode(run))
-      return this.isPreview ? drawPreviewCaption(name) : drawCaption(name, run, this.failure);
+    if (this.isOfThisCode(run)) return this.isPreview ? drawPreviewCaption(name) : drawCaption(name, run);
     const isCheck = page.exercise?.checks.some((check) => check.name === name);
     return drawOutdatedCaption(name, isCheck ? () => void this.watch(name) : null);
   }

@@ -8,6 +8,7 @@ import { momentAddress } from "../../run/links/address.js";
 import { routeHash } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
 import { Scene } from "../../run/scene.js";
+import { stopsOf } from "./failure-stops.js";
 
 /** How often the marked lines are updated, in milliseconds. */
 const UPDATE_MS = 150;
@@ -27,29 +28,46 @@ const START_MS = 60_000;
 
 /**
  * The page or scene that plays a run.
- * @typedef {{ load: (scenario: Scenario) => Promise<Player>, page?: RunPage }} RunHost
+ * @typedef {{ load: (scenario: Scenario) => Promise<Director>, page?: RunPage }} RunHost
  */
 
 export class Stage {
   /**
    * @param {() => Promise<RunHost>} open called when a run is shown for the first time
-   * @param {(lines: number[], scenario: Scenario) => void} onLines called with the lines of the learner's code that ran
-   *   last, and with the current run
+   * @param {(lines: number[], scenario: Scenario, wrong?: number) => void} onLines called with the lines of the
+   *   learner's code that ran last, with the current run, and with the line of its failure while the stage shows that
    */
   constructor(open, onLines) {
     this.open = once(open);
-    this.position = -1;
-    /** @type {Player | null} */
-    this.player = null;
+    /** Identifies the moment whose lines are marked. */
+    this.marked = "";
+    /** The line of the failure at the run's first stop. @type {number | undefined} */
+    this.line = undefined;
+    /** @type {Director | null} */
+    this.director = null;
     /** The page around the player, if there is one. @type {RunPage | undefined} */
     this.page = undefined;
     /** Runs load one at a time, so that a slow one cannot replace a later one. @type {Promise<unknown>} */
     this.loading = Promise.resolve();
     setInterval(() => {
-      if (!this.player?.sim || this.player.sim.position === this.position) return;
-      this.position = this.player.sim.position;
-      onLines(linesThatRan(this.player), this.player.scenario);
+      if (!this.player?.sim || this.moment === this.marked) return;
+      this.marked = this.moment;
+      onLines(linesThatRan(this.player), this.player.scenario, this.wrongLine);
     }, UPDATE_MS);
+  }
+
+  get player() {
+    return this.director?.player ?? null;
+  }
+
+  /** The line of the failure, while the stage shows the first stop. */
+  get wrongLine() {
+    const stops = this.director?.stops;
+    return stops?.current && stops.current === stops.all[0] ? this.line : undefined;
+  }
+
+  get moment() {
+    return `${this.player?.position} ${this.wrongLine}`;
   }
 
   pause() {
@@ -62,27 +80,34 @@ export class Stage {
   }
 
   /**
-   * Plays a run. A failing run plays from its first request or fault up to the failure.
+   * Plays a run. A failing run plays from its first request or fault, and stops at the failure.
    * @param {CodeScenario} scenario
-   * @param {number} [at_ms] when it fails
+   * @param {Failure} [failure]
    */
-  async play(scenario, at_ms = Infinity) {
-    const until_ms = Math.min(scenario.until_ms, at_ms + AFTER_MS);
+  async play(scenario, failure) {
+    const at_ms = failure?.at_ms ?? Infinity;
+    const until_ms = Math.min(scenario.until_ms, (failure?.harm?.at_ms ?? at_ms) + AFTER_MS);
     // Built-in clients send requests from the start, whatever the script says.
     const skipsStart = at_ms < Infinity && scenario.script.length > 0 && !scenario.clients?.count;
     const first = skipsStart ? Math.min(at_ms, ...scenario.script.map((entry) => entry.at_ms)) : 0;
-    const player = await this.load({ ...scenario, until_ms }, first);
+    const director = await this.load({ ...scenario, until_ms }, first);
+    const { player } = director;
+    director.stopAt(failure ? stopsOf(player, failure) : []);
+    this.line = failure?.line ?? undefined;
     player.seek(Math.max(0, first - BEFORE_MS));
-    player.play();
+    const [stop] = director.stops.all;
+    if (!stop) player.play();
+    else if (director.stops.next === stop) director.stops.playOn();
+    else director.stops.goTo(stop);
   }
 
   /** Shows a run paused, just after its first request or fault. It marks no lines yet. @param {CodeScenario} scenario */
   async preview(scenario) {
     const first = scenario.script[0]?.at_ms ?? 0;
-    const player = await this.load(scenario, first);
+    const { player } = await this.load(scenario, first);
     player.pause();
     player.seek(first + PREVIEW_MS);
-    this.position = player.position;
+    this.marked = this.moment;
   }
 
   /** @param {CodeScenario} scenario @param {number} from_ms where playback will begin */
@@ -93,13 +118,12 @@ export class Stage {
       return host.load(scenario);
     });
     this.loading = loaded.catch(() => {});
-    const player = await loaded;
-    this.player = player;
-    this.page = host.page;
-    this.position = -1;
+    const director = await loaded;
+    const { player } = director;
+    Object.assign(this, { director, page: host.page, marked: "", line: undefined });
     player.lookAhead(scenario.until_ms);
     player.setSpeed(Math.min((scenario.until_ms - from_ms) / PLAYS_MS, SPEED_MAX));
-    return player;
+    return director;
   }
 }
 
@@ -145,7 +169,7 @@ export async function openPage(frame) {
       trustCode(scenario, frame);
       inner.querySelector(".run-page")?.scrollTo(0, 0);
       await synod.load(scenario);
-      return synod.player;
+      return page.director;
     },
   };
 }
@@ -156,8 +180,8 @@ export async function openScene(place) {
   return {
     load: async (scenario) => {
       const problem = await scene.open(scenario);
-      if (problem || !scene.player) throw new Error(problem);
-      return scene.player;
+      if (problem || !scene.director) throw new Error(problem);
+      return scene.director;
     },
   };
 }

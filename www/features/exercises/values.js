@@ -30,6 +30,11 @@ export function inPython(text) {
  */
 export function inLanguage(verdict, language) {
   if (!verdict?.failure || language !== "python") return verdict;
-  const { failure } = verdict;
-  return { ...verdict, failure: { ...failure, text: inPython(failure.text) } };
+  const { text, step, harm } = verdict.failure;
+  const converted = {
+    text: inPython(text),
+    ...(step && { step: { ...step, action: inPython(step.action) } }),
+    ...(harm && { harm: { ...harm, text: inPython(harm.text) } }),
+  };
+  return { ...verdict, failure: { ...verdict.failure, ...converted } };
 }

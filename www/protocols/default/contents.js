@@ -17,7 +17,7 @@ const COMPARED = 7;
 const withoutIds = (text) => text.replace(/\bc(\d+)#(\d+)/g, "request $2 of client $1");
 
 /** A value in a few words. A map by request gives only its values. @param {unknown} value */
-function briefWords(value) {
+export function briefWords(value) {
   const keys = value && typeof value === "object" ? Object.keys(value) : [];
   const isByRequest = keys.length > 0 && keys.every((key) => REQUEST_ID.test(key));
   const words = valueWords(isByRequest ? Object.values(Object(value)) : value);

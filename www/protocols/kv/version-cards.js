@@ -9,12 +9,13 @@ import { colourOfWrite, isReplaced } from "./scene.js";
 /** @typedef {import("./clocks.js").Vector} Vector */
 /** @typedef {import("../../run/picture/drawing.js").CellLook} CellLook */
 /** `fault`: what is wrong with it, longest first. @typedef {{ text: string, longer?: string, sizeMax?: number, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
+/** What a table of vectors needs of a scene. @typedef {Pick<Scene, "columns" | "writerColumns" | "isDotted"> & { writes: { dot: { counter: number } }[] }} Columns */
 
 const GAP = 8;
 /** A narrower card has only its value. */
 const CARD_WIDTH_MIN = 58;
 const CHIP = { width: 58, height: 22 };
-const HEADER = 17;
+export const HEADER = 17;
 /** The room for the names of a vector's rows. */
 const ROW_NAMES = 44;
 const LOST_MAX = 2;
@@ -85,8 +86,8 @@ export function cardsAt(scene, id) {
 /** @param {{ id: string }} write */
 export const timestampOf = ({ id }) => `${Math.round(originOf(id).at_ms)} ms`;
 
-/** The columns of the widest table of vectors that fits, if any does. @param {Scene} scene @param {number} room */
-function tableIn({ columns: all, writerColumns, writes, isDotted }, room) {
+/** The columns of the widest table of vectors that fits, if any does. @param {Columns} scene @param {number} room */
+export function tableIn({ columns: all, writerColumns, writes, isDotted }, room) {
   const widthMin = 10 + 9 * String(Math.max(0, ...writes.map(({ dot }) => dot.counter))).length;
   return [all, writerColumns]
     .flatMap((columns) => {
@@ -107,12 +108,12 @@ function tableIn({ columns: all, writerColumns, writes, isDotted }, room) {
 /**
  * Draws vectors as a small table with a column for each writer, if it fits.
  * @param {Drawing} drawing
- * @param {Scene} scene
+ * @param {Columns} scene
  * @param {Box} box
  * @param {{ name: string, vector: Vector, zero?: string }[]} rows
  * @param {Colour} colour
  */
-function drawVector(drawing, scene, box, rows, colour) {
+export function drawVector(drawing, scene, box, rows, colour) {
   const table = tableIn(scene, box.width);
   if (!table) return;
   const { columns, left, width, isNamed } = table;
@@ -151,7 +152,7 @@ function drawOrder(drawing, scene, box, { write, colour, fault }) {
 }
 
 /** Splits a box into its upper part and a strip at its bottom. @param {Box} box @param {number} height @returns {[Box, Box]} */
-const splitOff = (box, height) => [
+export const splitOff = (box, height) => [
   { ...box, height: box.height - height - 4 },
   { ...box, y: box.y + box.height - height, height },
 ];

@@ -7,6 +7,7 @@ import { centreOf } from "../../run/picture/geometry.js";
  * @typedef {object} ClientCard
  * @property {number} client
  * @property {string} [part] a client can have several cards, and this names one
+ * @property {string} [title] the default is "Client N"
  * @property {string | string[]} [role]
  * @property {Colour} [colour]
  * @property {(body: Box) => void} [drawBody]
@@ -46,7 +47,12 @@ function placesIn(box, count, sizes, isCentred) {
 }
 
 /** Draws one card. Messages go to a client's first card. @param {Drawing} drawing @param {import("./scene.js").Scene} scene @param {ClientCard} card @param {Box} place */
-export function drawClientCard(drawing, { moment, blamed }, { client, part, role, colour, drawBody }, place) {
+export function drawClientCard(
+  drawing,
+  { moment, blamed },
+  { client, part, title, role, colour, drawBody },
+  place,
+) {
   const name = `client ${client}`;
   const first = drawing.parts.get(name);
   const box = first ? place : drawing.ease(name, place);
@@ -56,7 +62,7 @@ export function drawClientCard(drawing, { moment, blamed }, { client, part, role
     moment,
     client,
     box,
-    { role, colour: blamed.has(client) ? "bad" : colour, scale },
+    { title, role, colour: blamed.has(client) ? "bad" : colour, scale },
     drawBody,
   );
   if (first) drawing.part(name, first);

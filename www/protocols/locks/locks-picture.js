@@ -225,7 +225,7 @@ function believersOf(drawing, scene, { name, holders }) {
 }
 
 /** @param {number} number */
-const ordinal = (number) =>
+export const ordinal = (number) =>
   `${number}${(Math.floor(number / 10) % 10 !== 1 && ["", "st", "nd", "rd"][number % 10]) || "th"}`;
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} space @param {Box | null} target the box that the queue points at */

@@ -25,6 +25,7 @@ import { seatsOf } from "./wait-seats.js";
 /** @typedef {import("./wait-graph.js").Edge} Edge */
 /** @typedef {ReturnType<typeof graphOf>} Graph */
 /** @typedef {import("../../run/picture/geometry.js").Curve} Curve */
+/** @typedef {(client: number) => { title?: string, role: string | string[] }} CardOf */
 
 const WORDS = { holds: "held by", waits: "waits for", refused: "refused" };
 /** Two edges between the same boxes bend this far apart. */
@@ -39,34 +40,43 @@ export const waitsPicture = {
     const scene = sceneOf(moment);
     const graph = graphOf(scene);
     const below = drawServiceOnTop(drawing, scene);
-    const area = { ...below, y: below.y + 4, height: below.height - FOOT - 12 };
-    const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow);
-    for (const [name, seat] of seats) drawVertex(drawing, scene, graph, name, seat);
-    const drawn = graph.edges.flatMap((edge) => {
-      const curve = curveOf(drawing, graph, edge);
-      return curve ? [{ edge, curve }] : [];
-    });
-    for (const { edge, curve } of drawn) drawEdge(drawing, edge, curve, graph.cycle.length > 0);
-    drawLegend(drawing, hidden);
-    drawVerdict(drawing, scene, graph, area, seats.size);
-    // In a crowded graph, the legend names the edges outside a cycle.
-    for (const { edge, curve } of drawn)
-      if (edge.inCycle || drawn.length <= LABELS_MAX)
-        drawEdgeLabel(drawing, edge, curve, graph.cycle.length > 0);
+    drawGraph(drawing, scene, graph, below, (client) => ({ role: roleOf(graph, client) }));
     drawCuts(drawing, moment);
   },
 };
 
-/** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {string} name @param {Box} seat */
-function drawVertex(drawing, scene, { edges, cycle, victim }, name, seat) {
+/** @param {Graph} graph @param {number} client */
+function roleOf({ edges, victim }, client) {
+  const waits = edges.some((edge) => edge.client === client && edge.kind === "waits");
+  return client === victim ? "Victim" : waits ? "Blocked" : "Running";
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {Box} below the room down to the picture's edge @param {CardOf} cardOf */
+export function drawGraph(drawing, scene, graph, below, cardOf) {
+  const area = { ...below, y: below.y + 4, height: below.height - FOOT - 12 };
+  const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow);
+  for (const [name, seat] of seats) drawVertex(drawing, scene, graph, name, seat, cardOf);
+  const drawn = graph.edges.flatMap((edge) => {
+    const curve = curveOf(drawing, graph, edge);
+    return curve ? [{ edge, curve }] : [];
+  });
+  for (const { edge, curve } of drawn) drawEdge(drawing, edge, curve, graph.cycle.length > 0);
+  drawLegend(drawing, hidden);
+  drawVerdict(drawing, scene, graph, area, seats.size);
+  // In a crowded graph, the legend names the edges outside a cycle.
+  for (const { edge, curve } of drawn)
+    if (edge.inCycle || drawn.length <= LABELS_MAX)
+      drawEdgeLabel(drawing, edge, curve, graph.cycle.length > 0);
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {string} name @param {Box} seat @param {CardOf} cardOf */
+function drawVertex(drawing, scene, { cycle }, name, seat, cardOf) {
   if (name.startsWith("client ")) {
     const client = Number(name.slice("client ".length));
-    const waits = edges.some((edge) => edge.client === client && edge.kind === "waits");
-    const role = client === victim ? "Victim" : waits ? "Blocked" : "Running";
     return void drawClientCard(
       drawing,
       scene,
-      { client, role, colour: cycle.includes(client) ? "bad" : undefined },
+      { client, ...cardOf(client), colour: cycle.includes(client) ? "bad" : undefined },
       seat,
     );
   }
@@ -77,7 +87,7 @@ function drawVertex(drawing, scene, { edges, cycle, victim }, name, seat) {
   const { x, y } = centreOf(box);
   const style = { colour, align: /** @type {const} */ ("middle"), room: box.width - 28 };
   const title = drawing.text(
-    `L${name.slice(1)}`,
+    [`L${name.slice(1)}`, name.slice("lock ".length)],
     { x: x + 9, y: y - 9 },
     { ...style, bold: true, size: box.width > 120 ? 18 : 15 },
   );
@@ -180,7 +190,7 @@ function drawVerdict(drawing, { node }, { cycle, victim, edges }, area, count) {
   const middle = boxAround(centreOf(area), shape);
   const isClear =
     isFree(drawing, middle) && !drawing.linePoints.some((point) => contains(grown(middle, 4), point));
-  const corner = { x: area.x, y: drawing.area.y, width: 0, height: 0 };
+  const corner = { x: area.x, y: Math.max(drawing.area.y, area.y - 48), width: 0, height: 0 };
   const box = isClear ? middle : findPlace(drawing, [shape], corner, 60);
   if (box)
     drawing.part(

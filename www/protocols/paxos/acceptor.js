@@ -59,7 +59,12 @@ function drawPromise(drawing, history, ballot, room, size) {
   if (!ballot) return void drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
   const name = history.name(ballot);
   drawing.text(
-    [name, ...(name.includes(" of ") ? [name.replace("ballot ", "")] : []), shortName(ballot)],
+    [
+      name,
+      ...(name.includes(" of ") ? [name.replace("ballot ", "")] : []),
+      shortName(ballot),
+      ballot.split(".")[0],
+    ],
     endOf(room),
     {
       size: textWidth(name, size, true) <= room.width ? size : 13,

@@ -72,6 +72,11 @@ export class History {
     if (!tally.nodes.includes(node) && tally.nodes.push(node) === this.needed) this.chosen.push(tally);
   }
 
+  /** Green if a node has learnt the one chosen value, and else red. @param {string} value @returns {Colour} */
+  colourOfLearnt(value) {
+    return !this.conflict && this.chosen[0]?.value === value ? "good" : "bad";
+  }
+
   /** "ballot 2", or "ballot 2 of node 4" if another node has a ballot 2. @param {string} ballot */
   name(ballot) {
     const [round] = ballot.split(".");

@@ -1,11 +1,12 @@
-// The names and colours of ballots. The core writes a ballot as "2.4": round 2, begun by node 4.
+// The names and colours of ballots. The core writes a ballot as "2.4": round 2, begun by node 4. The ballots
+// of a learner's code are whole numbers.
 
 import { colourOf } from "../../run/picture/drawing.js";
 
 /** A number that is ordered as ballots are. It is the core's epoch. @param {string} ballot */
 export function orderOf(ballot) {
   const [round, node] = ballot.split(".").map(Number);
-  return round * 1002 + node + 1;
+  return node === undefined ? round : round * 1002 + node + 1;
 }
 
 /** All ballots of a proposer have the same colour. @param {string | null} [ballot] */

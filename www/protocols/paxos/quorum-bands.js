@@ -16,7 +16,7 @@ export const STRIP = 28;
 const APART_WIDTH_MIN = 210;
 
 /** A step's `focus.ballot` leaves out all later ballots. @param {Moment<PaxosView>} moment @param {History} history @returns {Quorum[]} */
-function quorumsOf(moment, history) {
+export function quorumsOf(moment, history) {
   const { chosen, conflict, acceptors } = history;
   const focus = history.rounds.findIndex(({ ballot }) => ballot === moment.mark.focus?.ballot);
   const rounds = focus < 0 ? history.rounds : history.rounds.slice(0, focus + 1);
@@ -60,9 +60,9 @@ function quorumsOf(moment, history) {
   ];
 }
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats in the order of the row */
-export function drawQuorums(drawing, moment, history, seats) {
-  const quorums = quorumsOf(moment, history).filter(({ nodes }) => nodes.some((id) => seats.has(id)));
+/** @param {Drawing} drawing @param {Quorum[]} all @param {Map<number, Box>} seats in the order of the row */
+export function drawQuorums(drawing, all, seats) {
+  const quorums = all.filter(({ nodes }) => nodes.some((id) => seats.has(id)));
   const [first, second] = quorums.map(({ nodes }) => boundsOf(nodes.flatMap((id) => seats.get(id) ?? [])));
   // The upper label keeps away from the lower band.
   const side =

@@ -9,7 +9,7 @@ import { textWidth } from "../../run/picture/measure.js";
 import { ROWS_WIDTH_MIN, drawAcceptor } from "./acceptor.js";
 import { historyOf } from "./history.js";
 import { ballotColour, shortName } from "./names.js";
-import { STRIP, drawQuorums } from "./quorum-bands.js";
+import { STRIP, drawQuorums, quorumsOf } from "./quorum-bands.js";
 
 /** @typedef {import("./history.js").History} History */
 
@@ -19,29 +19,42 @@ export const quorums = {
   when: ({ mode }) => mode === "single",
   draw(drawing, moment) {
     const history = historyOf(moment);
-    const seats = seatAcceptors(drawing, moment, history);
-    for (const [id, box] of seats) {
-      drawAcceptor(drawing, moment, history, id, box);
-      // Messages arrive at the upper edge, so that they pass no other card.
-      const edge = { ...grown(box, -box.width / 20, 0), height: 12 };
-      drawing.ports.set(`node ${id}`, edge).set(`acceptor ${id}`, edge);
-    }
-    drawQuorums(drawing, moment, history, seats);
-    drawProposers(drawing, moment, history, seats);
-    markForcing(drawing, moment, history, seats);
-    drawConflict(drawing, history, seats);
-    // A request goes from a proposer to an acceptor, and its reply goes back. Clients and cut links end at the proposer.
-    const below = (/** @type {string} */ name) => {
-      const acceptor = name.replace("node", "acceptor");
-      return drawing.ports.has(acceptor) ? acceptor : name;
-    };
-    drawing.endsOf = (from, to, isReply) => {
-      if (from.startsWith("client") || to.startsWith("client")) return [from, to];
-      return isReply ? [below(from), to] : [from, below(to)];
-    };
-    drawClientsInCorners(drawing, moment);
+    drawRoles(drawing, moment, history, quorumsOf(moment, history), (id, box) =>
+      drawAcceptor(drawing, moment, history, id, box),
+    );
   },
 };
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment<PaxosView>} moment
+ * @param {History} history
+ * @param {import("./quorum-bands.js").Quorum[]} bands
+ * @param {(id: number, box: Box) => void} drawSeat draws the card of an acceptor
+ */
+export function drawRoles(drawing, moment, history, bands, drawSeat) {
+  const seats = seatAcceptors(drawing, moment, history);
+  for (const [id, box] of seats) {
+    drawSeat(id, box);
+    // Messages arrive at the upper edge, so that they pass no other card.
+    const edge = { ...grown(box, -box.width / 20, 0), height: 12 };
+    drawing.ports.set(`node ${id}`, edge).set(`acceptor ${id}`, edge);
+  }
+  drawQuorums(drawing, bands, seats);
+  drawProposers(drawing, moment, history, seats);
+  markForcing(drawing, moment, history, seats);
+  drawConflict(drawing, history, seats);
+  // A request goes from a proposer to an acceptor, and its reply goes back. Clients and cut links end at the proposer.
+  const below = (/** @type {string} */ name) => {
+    const acceptor = name.replace("node", "acceptor");
+    return drawing.ports.has(acceptor) ? acceptor : name;
+  };
+  drawing.endsOf = (from, to, isReply) => {
+    if (from.startsWith("client") || to.startsWith("client")) return [from, to];
+    return isReply ? [below(from), to] : [from, below(to)];
+  };
+  drawClientsInCorners(drawing, moment);
+}
 
 /** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history */
 function seatAcceptors(drawing, moment, { acceptors }) {
@@ -138,8 +151,7 @@ function drawProposer(drawing, moment, history, id, box) {
     const isUp = node.status !== "crashed";
     if (decided && isUp) {
       if (wish && wish !== decided && box.width > 240) pair("wanted", wish, { look: "struck" });
-      const isRight = !history.conflict && history.chosen[0]?.value === decided;
-      return pair("has learnt", decided, { colour: isRight ? "good" : "bad" });
+      return pair("has learnt", decided, { colour: history.colourOfLearnt(decided) });
     }
     if (proposal && wish && wish !== proposal.value && box.width > 240)
       pair("wanted", wish, { look: "struck" });

@@ -56,8 +56,13 @@ function drawBody(drawing, round, id, body) {
   if (round.views.length === 0) return;
   const { checkpoints } = round.moment.mark.focus ?? {};
   const own = (checkpoints ? checkpointLines : round.isChange ? changeLines : voteLines)(drawing, round, id);
+  drawLines(drawing, own, (box) => drawLog(drawing, round, id, box), body);
+}
+
+/** Draws the lines of a card, and below them its executed requests. @param {Drawing} drawing @param {Line[]} own @param {Line[1]} drawExecuted @param {Box} body */
+export function drawLines(drawing, own, drawExecuted, body) {
   /** @type {Line[]} */
-  const lines = [...own, [["executed", "done"], (box) => drawLog(drawing, round, id, box)]];
+  const lines = [...own, [["executed", "done"], drawExecuted]];
   const rows = rowsOf(body, Math.max(1, Math.min(3, Math.floor(body.height / 22))), body.height > 80 ? 5 : 2);
   const taken = drawing.taken.length;
   const indent = body.width >= 200 ? 110 : 62;

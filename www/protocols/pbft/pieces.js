@@ -9,6 +9,12 @@ import { certificatesAt, isLie, preparedAt, reportOf, requestOf } from "./round.
 
 /** @typedef {import("./round.js").Round} Round */
 /** @typedef {import("./record.js").Request} Request */
+/**
+ * What `drawLog` needs of a round.
+ * @typedef {object} Logs
+ * @property {{ committed: Round["record"]["committed"], named: (digest: string) => Pick<Request, "letter" | "colour"> }} record
+ * @property {Pick<PbftView, "executed" | "low" | "faulty">[]} views
+ */
 
 export const LETTER = 22;
 export const LEGEND = 24;
@@ -39,7 +45,7 @@ export function drawReplica(drawing, { nodes }, node, box, drawBody) {
   drawCard(drawing, node, box, { role, lies, leads, active, colour: lies ? "bad" : "ink" }, drawBody);
 }
 
-/** @param {Drawing} drawing @param {Request} request @param {Point} centre @param {import("../../run/picture/drawing.js").CellLook} [look] */
+/** @param {Drawing} drawing @param {Pick<Request, "letter" | "colour">} request @param {Point} centre @param {import("../../run/picture/drawing.js").CellLook} [look] */
 export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid", size = LETTER) {
   const box = { x: x - size / 2, y: y - size / 2, width: size, height: size };
   return drawing.cell(box, letter, { colour, look, size: letter.length > 1 ? 13 : size * 0.64 });
@@ -119,10 +125,10 @@ export function drawClaims(drawing, { record }, claims, box, { isWrong, isUnsent
   drawing.text([...numbers, ""], { x: left, y }, { ...style, room: box.x + box.width - left - 3 });
 }
 
-/** The highest number that a replica has executed. @param {Round} round */
+/** The highest number that a replica has executed. @param {Pick<Logs, "views">} round */
 export const lastExecuted = ({ views }) => Math.max(0, ...views.map(({ executed }) => executed));
 
-/** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Round} round @param {number} id @param {Box} box */
+/** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Logs} round @param {number} id @param {Box} box */
 export function drawLog(drawing, round, id, box) {
   const { record, views } = round;
   const fitting = Math.floor((box.width + 3) / Math.max(1, lastExecuted(round))) - 3;
@@ -139,7 +145,7 @@ export function drawLog(drawing, round, id, box) {
     const digest = record.committed[id]?.[seq];
     const centre = { x: box.x + size / 2 + (seq - first) * (size + 3), y };
     const cell = drawLetter(drawing, record.named(digest), centre, seq <= low ? "open" : "solid", size);
-    const differs = (/** @type {PbftView} */ other, /** @type {number} */ k) =>
+    const differs = (/** @type {Logs["views"][number]} */ other, /** @type {number} */ k) =>
       !other.faulty && other.executed >= seq && (record.committed[k]?.[seq] ?? digest) !== digest;
     if (digest && !faulty && views.some(differs)) drawing.rect(grown(cell, 1.5), { stroke: "bad", width: 3 });
   }

@@ -22,10 +22,9 @@ const COMMANDS = { from: 310, count: 5 };
 /** A candidate that needs more votes shows no dot for each. */
 const DOTS_MAX = 5;
 
-/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} body @param {number[]} stressed the indices that the moment is about */
-export function drawBody(drawing, scene, node, body, stressed) {
+/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} body @param {number[]} stressed the indices that the moment is about @param {Status} [status] */
+export function drawBody(drawing, scene, node, body, stressed, status = statusOf(scene, node)) {
   const hasLine = body.height >= STATUS_FROM;
-  const status = statusOf(scene, node);
   const top = hasLine ? STATUS : -2;
   const row = { ...body, y: body.y + top + INDICES, height: body.height - top - INDICES - (hasLine ? 3 : 1) };
   if (row.height < 14) return;
@@ -88,7 +87,7 @@ function slotsOf(scene, row, hasCommands, stressed) {
 }
 
 /** The status of an election has a colour. @param {Scene} scene @param {NodeSummary} node @returns {Status} */
-function statusOf(scene, { id, role, epoch, status, glance }) {
+export function statusOf(scene, { id, role, epoch, status, glance }) {
   const { votes, needed, voted_for: vote, leader, commit, last } = glance;
   if (status === "crashed") return { texts: [last > 0 ? "Its log stays on disk" : "", ""] };
   if (role.endsWith("candidate")) {

@@ -15,7 +15,7 @@ export function membership(detail) {
   return voters.length === 0 ? "not a member yet" : "has left";
 }
 
-/** @param {Scene} scene @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
+/** @param {Pick<Scene, "moment">} scene @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
 export function cardLook({ moment }, { id, role, epoch }) {
   const word = capital(role === "learner" ? membership(moment.detail(id)) : role);
   const short = { "Not a member yet": "New", "Pre-candidate": "Pre-vote" }[word] ?? word;

@@ -47,8 +47,8 @@ export function label(message, moment) {
   }
 }
 
-/** @param {Body} body @param {boolean} isCopy @returns {MessageLabel} */
-function appendLabel({ prev, entries }, isCopy) {
+/** @param {{ prev: { index: number }, entries: Body["entries"] }} body @param {boolean} isCopy @returns {MessageLabel} */
+export function appendLabel({ prev, entries }, isCopy) {
   if (entries.length === 0) return { text: "Heartbeat", routine: true };
   const last = entries.length > 1 ? `–${prev.index + entries.length}` : "";
   return {

@@ -61,7 +61,7 @@ export const clusterPicture = {
 };
 
 /** A band around two cards that stand above each other has its label between them. @param {Drawing} drawing @param {import("./quorums.js").Quorum} quorum @param {number} pad */
-function drawQuorum(drawing, { nodes, colour, label }, pad) {
+export function drawQuorum(drawing, { nodes, colour, label }, pad) {
   const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
   const isPair = cards.length === 2 && cards[0].x === cards[1].x;
   drawBand(drawing, { nodes, colour, pad, label: isPair ? "" : label });

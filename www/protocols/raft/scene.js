@@ -82,7 +82,7 @@ export class Scene {
     return entries.slice(0, last + 1);
   }
 
-  /** Solid: the node knows that the entry is committed. Open: it does not know yet. @param {number} id @param {Entry} entry */
+  /** Solid: the node knows that the entry is committed. Open: it does not know yet. @param {number} id @param {Entry} entry @returns {"solid" | "open" | "dashed"} */
   lookOf(id, entry) {
     const { status, glance } = this.nodes[id];
     if (entry.index <= glance.commit) return "solid";

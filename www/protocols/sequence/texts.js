@@ -29,24 +29,43 @@ export const texts = {
         bodies.set(id, node.glance.waiting > 0 ? drawWaiting(drawing, moment, id, body) : body),
       );
     }
-    const size = fontSize(moment, bodies);
-    const cards = drawing.taken.length;
-    const shown = [...bodies].flatMap(([id, body]) => {
-      const pieces = body.height < size ? [] : fitted(moment, lettersOf(moment, id), body, size);
-      const isDown = moment.nodes[id].status === "crashed";
-      drawing.faded(isDown ? 0.55 : 1, () => drawPieces(drawing, pieces, body, size));
-      if (pieces.length === 0 && body.height >= size)
-        drawing.text("Empty", centreOf(body), { colour: "soft", align: "middle", room: body.width });
-      return pieces.filter(({ node }) => node >= 0);
-    });
-    // The words lie inside the cards, so the search for free places can skip them.
-    drawing.taken.length = cards;
+    const shown = drawTexts(
+      drawing,
+      moment,
+      bodies,
+      (id) => lettersOf(moment, id),
+      (letters) => focusIndex(moment, letters),
+    );
     drawClientsInCorners(drawing, moment, typistsOf(moment));
     drawConflict(drawing, moment);
     drawAgreement(drawing, moment);
     addKey(drawing, shown);
   },
 };
+
+/**
+ * Draws each node's text into the body of its card, all in one size. Returns the pieces that have an author.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Map<number, Box>} bodies
+ * @param {(id: number) => Letter[]} lettersAt
+ * @param {(letters: Letter[]) => number} focusIn returns the index that must be in sight
+ */
+export function drawTexts(drawing, moment, bodies, lettersAt, focusIn) {
+  const size = fontSize(lettersAt, bodies);
+  const cards = drawing.taken.length;
+  const shown = [...bodies].flatMap(([id, body]) => {
+    const pieces = body.height < size ? [] : fitted(focusIn, lettersAt(id), body, size);
+    const isDown = moment.nodes[id].status === "crashed";
+    drawing.faded(isDown ? 0.55 : 1, () => drawPieces(drawing, pieces, body, size));
+    if (pieces.length === 0 && body.height >= size)
+      drawing.text("Empty", centreOf(body), { colour: "soft", align: "middle", room: body.width });
+    return pieces.filter(({ node }) => node >= 0);
+  });
+  // The words lie inside the cards, so the search for free places can skip them.
+  drawing.taken.length = cards;
+  return shown;
+}
 
 /** The cards are as large as leaves room for the edits between them. @param {Drawing} drawing @param {Moment} moment */
 function cardSizes({ area, isNarrow }, { nodes: { length } }) {
@@ -70,11 +89,11 @@ function drawWaiting(drawing, moment, id, body) {
   return { ...body, height: body.height - height - 2 };
 }
 
-/** The largest size at which all texts fit. @param {Moment} moment @param {Map<number, Box>} bodies */
-function fontSize(moment, bodies) {
+/** The largest size at which all texts fit. @param {(id: number) => Letter[]} lettersAt @param {Map<number, Box>} bodies */
+function fontSize(lettersAt, bodies) {
   const fits = (/** @type {number} */ size) =>
     [...bodies].every(([id, body]) => {
-      const letters = lettersOf(moment, id);
+      const letters = lettersAt(id);
       return (
         body.height >= size * LINE &&
         letters.length <= 1.3 * capacity(body, size) &&
@@ -90,12 +109,12 @@ const linesIn = (body, size) => Math.max(1, Math.floor(body.height / (size * LIN
 /** About how many letters fit. @param {Box} body @param {number} size */
 const capacity = (body, size) => Math.floor((linesIn(body, size) * body.width) / (size * AVERAGE));
 
-/** Lays out the whole text, or else the stretch around the latest edit. @param {Moment} moment @param {Letter[]} letters @param {Box} body @param {number} size */
-function fitted(moment, letters, body, size) {
+/** Lays out the whole text, or else the stretch around the latest edit. @param {(letters: Letter[]) => number} focusIn @param {Letter[]} letters @param {Box} body @param {number} size */
+function fitted(focusIn, letters, body, size) {
   const most = Math.ceil(1.3 * capacity(body, size));
   const whole = letters.length <= most && wrapped(letters, body, size);
   if (whole) return whole;
-  const index = focusIndex(moment, letters);
+  const index = focusIn(letters);
   for (let count = capacity(body, size); count > 0; count = Math.floor(count * 0.88)) {
     const from = stretchStart(letters.length, index, count);
     const stretch = letters.slice(from, from + count);

@@ -19,7 +19,9 @@ export function tellStory(run) {
   current.opens = false;
   const { calm = false } = write(run);
   // The director sets the pace from step to step.
-  const isPaced = director.isGuided && director.reached < director.steps.length - 1;
+  const isPaced = director.isGuided
+    ? director.reached < director.steps.length - 1
+    : director.stops.fastForward > 0;
   if (!calm || player.now < current.newsAt) current.newsAt = player.now;
   const factor = Math.min(FAST_FORWARD_MAX, FAST_FORWARD + (player.now - current.newsAt) / FAST_FORWARD_MS);
   if (!isPaced) player.fastForward = calm && player.speed <= READING_SPEED_MAX ? factor : 1;

@@ -129,7 +129,7 @@ export function drawTimer(drawing, { now }, { status, timerSet, timerDue }, bar)
  * @param {Moment} moment
  * @param {number} id
  * @param {Box} box
- * @param {{ role?: string | string[], colour?: Colour, scale?: number }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head
+ * @param {{ role?: string | string[], colour?: Colour, scale?: number, title?: string }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head
  * @param {(body: Box) => void} [drawBody] called if the card has room below its name and role
  */
 export function drawClient(
@@ -137,7 +137,7 @@ export function drawClient(
   { pausedClients },
   id,
   box,
-  { role = "", colour, scale = 1 } = {},
+  { role = "", colour, scale = 1, title } = {},
   drawBody,
 ) {
   const isPaused = pausedClients.has(id);
@@ -161,10 +161,10 @@ export function drawClient(
   const { x, y: middle } = centreOf(head);
   const y = middle - (hasRole ? 8 * scale : 0);
   const size = 14 * scale;
-  const shift = box.width >= textWidth(`Client ${id}`, size, true) + 32 ? 9 * scale : 0;
+  const shift = box.width >= textWidth(title ?? `Client ${id}`, size, true) + 32 ? 9 * scale : 0;
   const how = { size, bold: true, align: /** @type {const} */ ("middle"), room: box.width - 6 };
   if (box.height < 18) return;
-  const name = drawing.text([`Client ${id}`, `C${id}`, ""], { x: x + shift, y }, how);
+  const name = drawing.text(title ?? [`Client ${id}`, `C${id}`, ""], { x: x + shift, y }, how);
   if (shift > 0)
     drawing.icon(isPaused ? Pause : User, { x: name.x - 11 * scale, y }, size, isPaused ? "warn" : "soft");
   if (hasRole)

@@ -13,6 +13,7 @@ import { clamp } from "./geometry.js";
  * @property {MessageLabel} label
  * @property {number} share how far it has come, from 0 to 1
  * @property {boolean} isLost
+ * @property {boolean} [isWrong] whether a step marks it in red
  * @property {boolean} isHeld whether it waits until the user delivers it
  */
 
@@ -39,18 +40,19 @@ export function chooseMessages(drawing, moment, view) {
       isHeld: fate === "waiting",
     };
   };
-  if (isStep)
-    return [
-      ...new Set(
-        (mark.messages ?? []).flatMap((pattern) => {
-          const found = (pattern.past ? pastMessages(moment) : flying()).filter((each) =>
-            matches(each, pattern),
-          );
-          if (found.length === 0) drawing.problems.push(`no message matches ${JSON.stringify(pattern)}`);
-          return pattern.past ? latestOfEachLink(found) : found;
-        }),
-      ),
-    ].map(chosen);
+  /** @param {import("./types").MessagePattern} pattern */
+  const selected = (pattern) => {
+    if (pattern.id !== undefined) return [moment.message(pattern.id)];
+    const found = (pattern.past ? pastMessages(moment) : flying()).filter((each) => matches(each, pattern));
+    if (found.length === 0) drawing.problems.push(`no message matches ${JSON.stringify(pattern)}`);
+    return pattern.past ? latestOfEachLink(found) : found;
+  };
+  if (isStep) {
+    const named = (mark.messages ?? []).flatMap((pattern) =>
+      selected(pattern).map((each) => /** @type {const} */ ([each, pattern.wrong])),
+    );
+    return [...new Map(named)].map(([each, isWrong]) => (isWrong ? inRed(chosen(each)) : chosen(each)));
+  }
   if (flights.length > FLIGHTS_MAX) return [];
   // A paused run also shows the message that has just arrived: it explains what changed.
   const last = isStill ? moment.recent().findLast(({ message }) => message != null) : undefined;
@@ -63,6 +65,13 @@ export function chooseMessages(drawing, moment, view) {
     .filter(({ from, to }) => isDrawn(from) && isDrawn(to))
     .slice(0, drawing.isNarrow ? LABELS_MAX / 2 : LABELS_MAX);
 }
+
+/** A cross says the same as the colour. @param {Chosen} message @returns {Chosen} */
+const inRed = (message) => ({
+  ...message,
+  isWrong: true,
+  label: { ...message.label, text: `✕ ${message.label.text}`, colour: "bad" },
+});
 
 /** The label of a message that the protocol does not describe. @param {MessageDetail} message @param {View} view @returns {MessageLabel} */
 function plainLabel({ kind, from, to, text }, view) {

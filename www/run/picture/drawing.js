@@ -73,7 +73,7 @@ export class Drawing {
     this.parts = new Map();
     /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
     this.ports = new Map();
-    /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean) => [string, string]} */
+    /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean, message: number) => [string, string]} */
     this.endsOf = (from, to) => [from, to];
     /** The colour of a message's dot. A picture whose colours mean something else replaces it. */
     this.colourOfEpoch = colourOf;

@@ -39,7 +39,10 @@ const LOST_AT = 0.8;
  */
 export function drawMessages(drawing, moment, view, entrance) {
   const routed = chooseMessages(drawing, moment, view).flatMap((chosen) => {
-    const curve = routeOf(drawing, ...drawing.endsOf(chosen.from, chosen.to, Boolean(chosen.label.hollow)));
+    const curve = routeOf(
+      drawing,
+      ...drawing.endsOf(chosen.from, chosen.to, Boolean(chosen.label.hollow), chosen.id),
+    );
     if (!curve && moment.isStep) drawing.problems.push(`no route from ${chosen.from} to ${chosen.to}`);
     return curve
       ? [{ ...chosen, curve: chosen.isLost ? startOf(curve, lossOn(drawing, curve)) : curve }]
@@ -70,7 +73,7 @@ function drawDots(drawing, { flights, now, isStep }, labelled) {
   /** @type {Map<string, string>} */
   const paths = new Map();
   for (const { id, from, to, sent, due, epoch, flags } of flights) {
-    const ends = drawing.endsOf(endName(from), endName(to), (flags & FLAG.reply) !== 0);
+    const ends = drawing.endsOf(endName(from), endName(to), (flags & FLAG.reply) !== 0, id);
     const curve = labelled.has(id) ? null : routeOf(drawing, ...ends);
     if (!curve) continue;
     const share = flags & FLAG.held ? 0.5 : clamp((now - sent) / (due - sent || 1), 0, 1);
@@ -109,7 +112,7 @@ function measure({ text, cargo = [] }, prefix) {
 }
 
 /** Finds a free place for a label: on its line and near the message if possible. @param {Drawing} drawing @param {Routed} message @param {Size} size */
-function placeOf(drawing, { curve, share }, size) {
+function placeOf(drawing, { curve, share, isWrong }, size) {
   const wanted = 0.35 + 0.3 * share;
   const shares = Array.from({ length: 15 }, (_, k) => 0.15 + k * 0.05).sort(
     (a, b) => Math.abs(a - wanted) - Math.abs(b - wanted),
@@ -128,7 +131,12 @@ function placeOf(drawing, { curve, share }, size) {
       // The arrow's head must stay in sight.
       if (isFree(drawing, box) && distance(nearestIn(box, curve[2]), curve[2]) > 10) return box;
     }
-  return findPlace(drawing, [size], boxAround(pointOn(curve, 0.5), { width: 0, height: 0 }), 48);
+  return findPlace(
+    drawing,
+    [size],
+    boxAround(pointOn(curve, 0.5), { width: 0, height: 0 }),
+    isWrong ? Infinity : 48,
+  );
 }
 
 /** @param {Drawing} drawing @param {Routed} message @param {Moment} moment @param {number} entrance */

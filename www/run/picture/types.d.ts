@@ -33,6 +33,10 @@ export interface MessageLabel {
 
 /** Selects messages. Nodes are numbers; a client is a name such as "client 0". */
 export interface MessagePattern {
+  /** Selects this one message, whether it is in flight or not. */
+  id?: number;
+  /** Draws the selected messages in red. */
+  wrong?: boolean;
   kind?: string;
   from?: number | string;
   to?: number | string;

@@ -5,6 +5,7 @@ import { PACES, paceNow } from "../pace.js";
 import { Narrator } from "./narrator.js";
 import { without } from "./rules.js";
 import { placeSteps, seekPlace } from "./steps.js";
+import { Stops } from "./stops.js";
 
 /** @typedef {import("./lessons.js").Lesson} Lesson */
 /** @typedef {import("./steps.js").PlacedStep} PlacedStep */
@@ -33,6 +34,7 @@ export class Director {
     this.player = player;
     this.view = view;
     this.narrator = new Narrator(player, view);
+    this.stops = new Stops(player);
     /** @type {Lesson | null} */
     this.lesson = null;
     /** The index of the lesson's rule that is left out, or put back; -1 for none. */
@@ -53,10 +55,16 @@ export class Director {
   begin(lesson = null, rule = -1) {
     Object.assign(this, { lesson, rule, steps: [], last: -1, loaded: null });
     this.narrator = new Narrator(this.player, this.view);
+    this.stops = new Stops(this.player);
     if (!lesson) return;
     const scenario = scenarioOf(lesson, rule);
     this.loaded = { scenario, branch: this.player.current };
     this.steps = placeSteps(scenario, this.variant?.steps ?? []);
+  }
+
+  /** Gives stops to the current run, which has no named steps. @param {import("./stops.js").Stop[]} stops */
+  stopAt(stops) {
+    this.stops = new Stops(this.player, stops);
   }
 
   get variant() {
@@ -139,7 +147,7 @@ export class Director {
 
   /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
   move(way) {
-    if (!this.isGuided) return this.narrator.toHeadline(way);
+    if (!this.isGuided) return this.stops.move(way, () => this.narrator.toHeadline(way));
     const { index, reached } = this;
     this.goTo(Math.max(0, way > 0 || index >= 0 ? reached + way : reached));
   }
@@ -150,6 +158,7 @@ export class Director {
     const isOn = player.playing && player.held === 0 && this.isGuided;
     const next = isOn ? this.reached + 1 : -1;
     player.stop_ms = Infinity;
+    if (!this.isGuided) return this.stops.tick(realNow);
     // The recap follows the last step at once. Playback that begins there runs on to the scenario's end.
     if (next < 0 || next > steps.length || (next === steps.length && this.index < 0))
       return player.tick(realNow);
@@ -172,6 +181,8 @@ export class Director {
   /** Returns the words and marks of the current moment. The player's frame must have been read. @returns {Story} */
   story() {
     const { player, steps, index, reached } = this;
+    const stop = this.stops.story();
+    if (stop) return stop;
     // Between two steps, playback keeps the earlier headline.
     const shown = index >= 0 ? index : player.playing && reached < steps.length - 1 ? reached : -1;
     if (shown < 0) {

@@ -5,7 +5,10 @@ import { range } from "./script.js";
 /** @typedef {import("./script.js").Script} Script */
 
 const KEYS = ["cart", "list"];
-const ITEMS = "bread eggs jam milk rice tea figs ham kale leek mint nuts oats peas rye salt yams beans corn dill".split(" ");
+const ITEMS =
+  "bread eggs jam milk rice tea figs ham kale leek mint nuts oats peas rye salt yams beans corn dill".split(
+    " ",
+  );
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
 /** @param {Script} script @param {number} nodes @param {number} node */
@@ -28,7 +31,10 @@ function storeClient(script, nodes) {
     if (kind < 20 || values.length < 2) script.request(node, { put: [key, value()] }, pause_ms);
     else if (kind < 55) script.request(node, { sync: peerOf(script, nodes, node) }, pause_ms);
     else if (kind < 78 || readers.length === 0) {
-      const [by, next] = [script.pick(["ann", "bo", "cy"]), script.chance(35) ? peerOf(script, nodes, node) : node];
+      const [by, next] = [
+        script.pick(["ann", "bo", "cy"]),
+        script.chance(35) ? peerOf(script, nodes, node) : node,
+      ];
       script.request(node, { get: key, by, ...(next !== node && { next }) }, pause_ms);
       readers.push({ by, key, node: next });
     } else {
@@ -63,7 +69,8 @@ function typist(script) {
   const favourite = 1 + script.below(3);
   return (/** @type {number} */ node, /** @type {number} */ pause_ms) => {
     const at = script.pick([0, favourite, favourite, script.below(typed + 1), 99]);
-    if (typed > 2 && script.chance(30)) return script.request(node, { erase: at === 99 ? favourite : at }, pause_ms);
+    if (typed > 2 && script.chance(30))
+      return script.request(node, { erase: at === 99 ? favourite : at }, pause_ms);
     const word = LETTERS.slice(typed, (typed += 1 + script.below(2)));
     script.request(node, { type: [at, word] }, pause_ms);
   };
@@ -90,7 +97,8 @@ export function documentGaps(script) {
     (/** @type {number} */ typed) => typed >> 1,
     (/** @type {number} */ typed) => typed,
   ]);
-  for (const [typed, letter] of [...LETTERS].entries()) script.request(0, { type: [indexOf(typed), letter] }, 1);
+  for (const [typed, letter] of [...LETTERS].entries())
+    script.request(0, { type: [indexOf(typed), letter] }, 1);
   return script.reliable(1);
 }
 

@@ -14,12 +14,14 @@ import { BrokenRule, entryOf, isEqual, keyOf } from "./monitor.js";
  */
 
 const RULES = {
-  blind: "A write replaces only versions that its client has read, or that its node wrote or returned for this key.",
+  blind:
+    "A write replaces only versions that its client has read, or that its node wrote or returned for this key.",
   kept: "A node keeps each version until a later write replaces it.",
   resolved: "A read of concurrent versions returns all their values.",
   replaced: "A write replaces all versions that its client has read.",
   once: "A node keeps each version once. Two copies of one write are not a conflict.",
-  clock: "Different values of a key have different clocks. So a resolved version needs a new clock, as a write does.",
+  clock:
+    "Different values of a key have different clocks. So a resolved version needs a new clock, as a write does.",
   same: "Nodes that know the same writes return the same values.",
   both: "After sync_with, both stores have the same values.",
 };
@@ -52,7 +54,9 @@ class KeyCheck {
     this.writes = known.filter((it) => it.isWrite);
     const shown = wordsOf(view.value);
     /** The words of the answer that clients have written. A resolver may add others. */
-    this.words = [...new Set(this.writes.flatMap((it) => it.words))].filter((it) => shown.includes(it)).sort();
+    this.words = [...new Set(this.writes.flatMap((it) => it.words))]
+      .filter((it) => shown.includes(it))
+      .sort();
     this.clue = { within: step.op.put ? "put" : step.op.get ? "get" : NEWEST };
   }
 

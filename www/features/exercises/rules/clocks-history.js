@@ -23,7 +23,9 @@ import { entryOf, isEqual } from "./monitor.js";
 /** The words and numbers in a value, without the names of its fields. @param {Json} value @returns {string[]} */
 export function wordsOf(value) {
   if (value === null || typeof value === "boolean") return [];
-  return typeof value === "object" ? Object.values(value).flatMap(wordsOf) : (String(value).match(/\w+/g) ?? []);
+  return typeof value === "object"
+    ? Object.values(value).flatMap(wordsOf)
+    : (String(value).match(/\w+/g) ?? []);
 }
 
 /** @param {(Access | undefined)[]} accesses */
@@ -80,7 +82,12 @@ export class History {
     const context = this.contexts.get(`${step.node} ${key} ${step.op.by}`);
     const own = [...this.accessesAt(step.node, key)].filter((it) => it.node === step.node);
     const past = pastOf([...own, context?.read]);
-    this.add(step, key, view, { isWrite: true, value, mustReplace: context?.seen ?? new Set(), mayReplace: past });
+    this.add(step, key, view, {
+      isWrite: true,
+      value,
+      mustReplace: context?.seen ?? new Set(),
+      mayReplace: past,
+    });
   }
 
   /** @param {Step} step @param {View | undefined} view */

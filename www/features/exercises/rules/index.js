@@ -6,6 +6,7 @@ import { watchClocks } from "./clocks.js";
 import { lineOf } from "./line.js";
 import { watchLocks } from "./locks.js";
 import { BrokenRule } from "./monitor.js";
+import { wrongOutput } from "./output.js";
 import { watchPaxos } from "./paxos.js";
 import { watchPaxosClass } from "./paxos-class.js";
 import { watchPbft } from "./pbft.js";
@@ -16,6 +17,13 @@ import { watchTextClass } from "./text-class.js";
 import { watchText } from "./text.js";
 
 /** @typedef {import("./steps.js").Step} Step */
+/**
+ * @typedef {object} BrokenStep
+ * @property {number} node
+ * @property {string} action what the node did, and on which line, in sentences
+ * @property {Pick<import("./steps.js").State["input"], "kind" | "who" | "text">} input
+ * @property {import("./output.js").Output} [output] the message or reply that breaks the rule
+ */
 
 /** The monitors that a check can name. @type {Record<string, import("./monitor.js").Monitor>} */
 export const MONITORS = {
@@ -47,7 +55,12 @@ export function findBrokenRule({ rules, responds = false }, scenario, states, co
     if (!broken) continue;
     const clue = { ...broken.clue, within: broken.clue.within ?? `handle_${step.message.type}` };
     const line = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
-    return { rule: broken.message, text: describe(broken, step, line), at_ms: step.at_ms, line };
+    const [rule, action] = [broken.message, describe(broken, step, line)];
+    const { kind, who, text } = states[step.place].input;
+    return {
+      ...{ rule, text: `Broken rule: ${rule} ${action}`, at_ms: step.at_ms, line },
+      step: { node: step.node, action, input: { kind, who, text }, output: wrongOutput(step, broken) },
+    };
   }
   return null;
 }
@@ -68,10 +81,9 @@ function judgeStep(take, step) {
 }
 
 /** @param {BrokenRule} broken @param {Step} step @param {number | null} line */
-function describe({ message, action, clue }, { node, started_ms }, line) {
+function describe({ action, clue }, { node, started_ms }, line) {
   const hasRestarted = started_ms > (clue.since_ms ?? Infinity);
   return [
-    `Broken rule: ${message}`,
     `Node ${node} ${action}.`,
     ...(hasRestarted ? ["It had restarted in between, so it may have lost what it did not save."] : []),
     ...(line ? [`See line ${line}.`] : []),

@@ -41,7 +41,8 @@ class Replica {
     for (const edit of due) this.due.add(edit);
     for (const edit of heard) this.heard.add(edit);
     const isHere = (/** @type {Edit} */ edit) => this.due.has(edit) || this.arrived.has(edit);
-    for (const edit of this.arrived.keys()) if (!this.due.has(edit) && edit.past.every(isHere)) this.due.add(edit);
+    for (const edit of this.arrived.keys())
+      if (!this.due.has(edit) && edit.past.every(isHere)) this.due.add(edit);
   }
 }
 
@@ -86,7 +87,8 @@ class TextWatcher {
   send(replica, { node, place }, { type, serial, add, remove }) {
     const letter = add?.letter ?? remove;
     const heard = [...replica.heard];
-    if (type !== "edit") return void this.sent.set(`${node} ${type} ${serial}`, { due: [...replica.due], heard });
+    if (type !== "edit")
+      return void this.sent.set(`${node} ${type} ${serial}`, { due: [...replica.due], heard });
     const edit = { letter, isDelete: !add, past: heard, place, id: add?.id, position: add?.position };
     this.sent.set(`${node} ${type} ${serial}`, edit);
     replica.learn([edit], [edit]);
@@ -114,7 +116,10 @@ class TextWatcher {
     const [left, right] = [letters[at - 1], letters[at]].map((it) => this.typed.get(it));
     if (left?.position && isEqual(left.position, right?.position)) {
       const reason = `Both neighbours have the position ${formatValue(left.position)}, and nothing fits between equal positions`;
-      throw new BrokenRule(RULES.between, `${action}. ${reason}`, { within: "insert", pattern: /_between\(/ });
+      throw new BrokenRule(RULES.between, `${action}. ${reason}`, {
+        within: "insert",
+        pattern: /_between\(/,
+      });
     }
     this.checkUnique([...word].filter((it) => !text.includes(it)));
     throw new BrokenRule(RULES.between, action, { within: "_generate_position_between" });
@@ -155,7 +160,10 @@ class TextWatcher {
       const place = arrived.get(edit);
       const isEarly = Number(place) < Number(arrived.get(/** @type {Edit} */ (this.typed.get(letter))));
       if (!isEarly || clue.within === "merge") throw new BrokenRule(RULES.deleted, action, clue);
-      throw new BrokenRule(RULES.deleted, `${action} before the letter did`, { within: "_delete_by_id", place });
+      throw new BrokenRule(RULES.deleted, `${action} before the letter did`, {
+        within: "_delete_by_id",
+        place,
+      });
     }
   }
 

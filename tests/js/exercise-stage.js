@@ -1,0 +1,52 @@
+// Puts the runs of exercises on a stage without a browser. The code runs in this process instead of the sandbox.
+
+import { runCheck } from "../../www/features/exercises/checks.js";
+import { stopsOf } from "../../www/features/exercises/failure-stops.js";
+import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
+import { shrinkFailure } from "../../www/features/exercises/shrink.js";
+import { Program } from "../../www/protocols/custom/program.js";
+import { encloses } from "../../www/run/picture/geometry.js";
+import { setProgram } from "../../www/wasm/nodes.js";
+import { setOwnCodeLoader } from "../../www/wasm/simulator.js";
+import { exerciseOf, program, run } from "./exercise-run.js";
+import { directorOf } from "./lessons.js";
+
+const known = new Program({ traced: true });
+setOwnCodeLoader(async () => ({ known, shownRun: (Simulation, scenario) => new Simulation(scenario) }));
+
+/** Returns a director whose player has simulated the whole scenario. Only the latest director can be used. */
+export async function staged(scenario) {
+  known.forget();
+  setProgram(known);
+  const director = await directorOf(scenario);
+  director.player.lookAhead(scenario.until_ms);
+  return director;
+}
+
+async function workOn(id, name, edit, language) {
+  const exercise = await exerciseOf(id);
+  const check = exercise.checks.find((each) => each.name === name);
+  return [exercise, check, language, edit(textOf(exercise.source[language], "solution"))];
+}
+
+/** The run of a check with the reference solution, at a time or at its end. */
+export async function checkAt(id, name, { ms, edit = (code) => code, language = "javascript" } = {}) {
+  const director = await staged(scenarioOf(...(await workOn(id, name, edit, language))));
+  director.player.seek(ms ?? director.player.until);
+  return director;
+}
+
+/** The smallest run in which an edited solution fails a check, with its stops, at its start. */
+export async function failing(id, name, edit, language = "javascript") {
+  const work = await workOn(id, name, edit, language);
+  setProgram(program);
+  const { scenario, failure } = shrinkFailure(run, work[0], work[1], runCheck(run, ...work), () => true);
+  const director = await staged(scenario);
+  director.stopAt(stopsOf(director.player, failure));
+  director.player.seek(0);
+  return director;
+}
+
+/** The texts within a part of a drawing. */
+export const textsIn = ({ texts, parts }, name) =>
+  texts.filter(({ box }) => encloses(parts.get(name), box)).map(({ text }) => text);

@@ -1,0 +1,96 @@
+// Turns a failure into the stops of its run on the stage: first the broken rule, and then the harm that follows.
+
+import { isEqual } from "./rules/monitor.js";
+
+/** @typedef {import("../../run/story/stops.js").Stop} Stop */
+/** @typedef {import("./rules/index.js").BrokenStep} BrokenStep */
+
+/** Times that differ by less than this count as equal, in virtual milliseconds. */
+const SAME_MS = 0.002;
+/** The kind of event in which a node takes each kind of input. */
+const EVENTS = { start: "boot", message: "deliver", request: "deliver", timer: "fire" };
+
+/**
+ * Moves the player while it searches.
+ * @param {Player} player it has simulated the whole run
+ * @param {Failure} failure
+ * @returns {Stop[]}
+ */
+export function stopsOf(player, { rule, step, harm, text, at_ms }) {
+  const first = rule && step && ruleStop(player, rule, step, at_ms);
+  if (!first) return [symptomStop(player, "The check fails here", text, at_ms)];
+  if (!harm) return [first];
+  const second = {
+    ...symptomStop(player, "The harm that follows", harm.text, harm.at_ms),
+    label: "Play the harm",
+  };
+  return second.place.now > first.place.now ? [first, second] : [first];
+}
+
+/** @param {Player} player @param {number} at_ms */
+function eventsAt({ simulation }, at_ms) {
+  return simulation.trace(0, simulation.length).filter((event) => Math.abs(event.at_ms - at_ms) < SAME_MS);
+}
+
+/** @param {Player} player */
+const placeOf = ({ position, now }) => ({ position, now });
+
+/** @param {Player} player @param {string} rule @param {BrokenStep} step @param {number} at_ms @returns {Stop | undefined} */
+function ruleStop(player, rule, { node, action, input, output }, at_ms) {
+  const { simulation } = player;
+  const events = eventsAt(player, at_ms).filter((it) => it.node === node && it.kind === EVENTS[input.kind]);
+  const isInput = (/** @type {TraceEvent} */ { message }) =>
+    message !== null &&
+    isMessage(simulation.message(message), "from", input.who, JSON.parse(input.text || "null"));
+  const event = events.find(isInput) ?? events[0];
+  if (!event) return undefined;
+  player.seekEvent(event.id);
+  const copies = player
+    .frame()
+    .everyFlight()
+    .map(({ id }) => simulation.message(id))
+    .filter((it) => output && it.sent_by === event.id && isMessage(it, "to", output.to, output.value));
+  const sent = copies.find(({ why }) => why === null) ?? copies[0];
+  const messages = [
+    ...(sent ? [{ id: sent.id, wrong: true }] : []),
+    ...(event.message === null ? [] : [{ id: event.message, wrong: !sent }]),
+  ];
+  const headline = `Broken rule: ${rule.replace(/\.$/, "")}`;
+  return { place: placeOf(player), headline, why: action, mark: { wrong: [`node ${node}`], messages } };
+}
+
+/**
+ * @param {MessageDetail} message
+ * @param {"from" | "to"} end
+ * @param {number | string | null} peer the node or the request's ID at that end; null for any node
+ * @param {unknown} value
+ */
+function isMessage(message, end, peer, value) {
+  if (typeof peer === "string") return message.text.includes(` ${peer} `);
+  return (
+    "node" in message[end] && (peer === null || message[end].node === peer) && isEqual(message.body, value)
+  );
+}
+
+/** A stop at an error in the code, at a wrong answer, or after a silence. @param {Player} player @param {string} headline @param {string} why @param {number} at_ms @returns {Stop} */
+function symptomStop(player, headline, why, at_ms) {
+  const events = eventsAt(player, at_ms);
+  const failed = events.find(({ kind, name }) => kind === "milestone" && name === "failed");
+  const event = failed ?? events.find(({ kind }) => kind === "answer" || kind === "refused");
+  if (!event) {
+    player.seek(at_ms);
+    return { place: placeOf(player), headline, why, mark: {} };
+  }
+  player.seekEvent(event.id);
+  const id = events.find((cause) => cause.id === event.cause)?.message ?? null;
+  const mark = {
+    wrong: [failed ? `node ${event.node}` : `client ${event.client}`],
+    messages: id === null ? [] : [{ id, wrong: !failed }],
+  };
+  return {
+    place: placeOf(player),
+    headline: failed ? `The code of node ${event.node} fails` : headline,
+    why,
+    mark,
+  };
+}

@@ -1,0 +1,34 @@
+// Finds the message or reply with which a node has broken a rule, so that the stage can mark it.
+
+import { formatValue } from "../judge.js";
+
+/** @typedef {{ to: number | string | null, value: unknown }} Output `to` is a node, a request's ID, or null for all nodes */
+
+/** The beginning of an action that describes silence. */
+const SILENCE = /^(did not|sent no) /;
+
+/**
+ * If the monitor names no command, this returns the output that the action quotes most of.
+ * @param {import("./steps.js").Step} step
+ * @param {import("./monitor.js").BrokenRule} broken
+ * @returns {Output | undefined}
+ */
+export function wrongOutput({ sent, replies }, { action, clue }) {
+  if (SILENCE.test(action)) return undefined;
+  const outputs = [
+    ...replies.map(({ client, result, command }) => ({ to: client, value: result, command })),
+    ...sent.map(({ to, message, command }) => ({ to, value: message, command })),
+  ];
+  return (
+    outputs.find(({ command }) => command === clue.command) ??
+    outputs.sort((a, b) => quotedLength(b.value, action) - quotedLength(a.value, action))[0]
+  );
+}
+
+/** The length of the longest part of a value that a text quotes. @param {unknown} value @param {string} text @returns {number} */
+function quotedLength(value, text) {
+  const quote = formatValue(value);
+  if (text.includes(quote)) return quote.length;
+  const parts = typeof value === "object" ? Object.values(value ?? {}) : [];
+  return parts.reduce((longest, part) => Math.max(longest, quotedLength(part, text)), 0);
+}

@@ -1,0 +1,74 @@
+// The learner's replicas in the picture of texts: each letter has the colour of the node that typed it.
+
+import { counted } from "../../lib/format.js";
+import { drawCard } from "../../run/picture/cards.js";
+import { addKey, authorColour } from "../sequence/replicas.js";
+import { drawTexts } from "../sequence/texts.js";
+import { quoted } from "../sequence/words.js";
+import { drawNodes } from "./cards.js";
+import { isCount, isListOf } from "./values.js";
+
+/** @typedef {import("./types").Json} Json */
+/** @typedef {import("../sequence/document.js").Letter[]} State */
+
+/** @param {Json} one */
+const isLetter = (one) =>
+  typeof one?.letter === "string" && one.letter.length <= 2 && typeof one.deleted === "boolean";
+
+/** The starter's positions end with [place, node, count]. Returns -1 for any other position. @param {Json} position @param {number} nodes */
+function authorOf(position, nodes) {
+  const step = Array.isArray(position) ? position.at(-1) : null;
+  const isStep =
+    Array.isArray(step) && step.length === 3 && isCount(step[1]) && isCount(step[2]) && step[2] > 0;
+  return isStep && step[1] < nodes ? step[1] : -1;
+}
+
+/** @type {import("./types").ExercisePicture<State>} */
+export const text = {
+  title: "Texts",
+  names: [/\bbetween\(/, /\berase\(/],
+  read({ letters }, nodes) {
+    if (!isListOf(letters, isLetter)) return null;
+    const authors = letters.map(({ position }) => authorOf(position, nodes));
+    const hasAuthors = !authors.includes(-1);
+    // A deletion that came before its letter has no text.
+    return letters
+      .map(({ letter, deleted }, k) => ({
+        id: null,
+        text: letter,
+        deleted,
+        node: hasAuthors ? authors[k] : -1,
+      }))
+      .filter((one) => one.text !== "");
+  },
+  draw(drawing, cluster) {
+    /** @type {Map<number, Box>} */
+    const bodies = new Map();
+    drawing.colourOfEpoch = () => "soft";
+    drawNodes(drawing, cluster, { width: 560, height: 200, hasLegend: true }, (node, letters, box) => {
+      const role = counted(letters.filter(({ deleted }) => !deleted).length, "letter");
+      drawCard(drawing, node, box, { role, colour: authorColour(node.id), active: true }, (body) =>
+        bodies.set(node.id, body),
+      );
+    });
+    addKey(
+      drawing,
+      drawTexts(
+        drawing,
+        cluster.moment,
+        bodies,
+        (id) => cluster.states.get(id) ?? [],
+        () => 0,
+      ),
+    );
+  },
+  label({ type, add, remove, letters }, { from }) {
+    const colour = authorColour(from.node ?? -1);
+    if (type === "edit" && isLetter(add))
+      return { text: "Insert", colour, cargo: [{ text: quoted(add.letter, 8), colour }] };
+    if (type === "edit" && remove) return { text: "Delete", colour };
+    return Array.isArray(letters)
+      ? { text: `Sync: ${counted(letters.length, "letter")}`, colour: "soft", routine: true }
+      : undefined;
+  },
+};

@@ -1,0 +1,114 @@
+// The view of nodes with code of their own. The code of an exercise gets its protocol's picture, beside the default cards.
+
+import { capital } from "../../lib/format.js";
+import { isRecord } from "../../lib/unchecked.js";
+import { programsOf } from "../custom/options.js";
+import { messageLabel } from "../default/contents.js";
+import { defaultView } from "../default/view.js";
+import { clocks } from "./clocks.js";
+import { isConstant } from "./constants.js";
+import { locks } from "./locks.js";
+import { paxos } from "./paxos.js";
+import { pbft } from "./pbft.js";
+import { raft } from "./raft.js";
+import { text } from "./text.js";
+import { valueText } from "./values.js";
+
+/** @typedef {import("./types").ExercisePicture} ExercisePicture */
+/** @typedef {import("./types").Json} Json */
+
+/** The lock manager's code includes Raft's, so it comes first. @type {Record<string, ExercisePicture>} */
+const EXERCISES = { locks, pbft, paxos, raft, clocks, text };
+/** A larger cluster gets the default cards. */
+const NODES_MAX = 9;
+
+/** @type {{ code?: string, picture?: ExercisePicture }} */
+let last = {};
+
+/** The picture of the exercise that a run's code belongs to, if any. @param {ProtocolOptions} options */
+function pictureOf(options) {
+  const [{ code = "" }] = programsOf({ options });
+  const fits = (/** @type {ExercisePicture} */ { names }) => names.every((name) => name.test(code));
+  if (code !== last.code) last = { code, picture: Object.values(EXERCISES).find(fits) };
+  return last.picture;
+}
+
+/** @param {ProtocolInfo} info @returns {OwnView} */
+export function exercisesView(info) {
+  const view = defaultView(info);
+  /** @type {Picture} */
+  const cluster = {
+    title: "Variables",
+    draw: (drawing, moment) => view.pictures.cluster.draw(drawing, withoutConstants(moment)),
+  };
+  /** @param {MessageDetail} message @param {Moment} moment */
+  const label = (message, moment) => ownLabel(message, moment) ?? messageLabel(message, info);
+  /** @param {ExercisePicture} picture @returns {Picture} */
+  const offered = (picture) => ({
+    title: picture.title,
+    when: (options) => pictureOf(options) === picture,
+    draw(drawing, moment) {
+      const states = statesOf(picture, moment);
+      if (!states) return cluster.draw(drawing, moment);
+      picture.draw(drawing, {
+        moment,
+        states,
+        testNodes: testNodesOf(moment),
+        label: (message) => label(message, moment),
+      });
+    },
+  });
+  const pictures = Object.entries(EXERCISES).map(([name, picture]) => [name, offered(picture)]);
+  return { ...view, label, pictures: { ...Object.fromEntries(pictures), cluster } };
+}
+
+/** @param {Moment} moment */
+const testNodesOf = ({ scenario }) => [...new Set(programsOf(scenario).flatMap(({ node }) => node ?? []))];
+
+/** Reads the learner's nodes. Returns null if the variables of a running node have another shape. @param {ExercisePicture} picture @param {Moment} moment */
+export function statesOf({ read }, moment) {
+  const { nodes } = moment;
+  if (nodes.length > NODES_MAX) return null;
+  const testNodes = testNodesOf(moment);
+  const states = new Map();
+  for (const { id, status } of nodes.filter((node) => !testNodes.includes(node.id))) {
+    const { memory, saved } = moment.detail(id).view ?? {};
+    const variables = status === "crashed" ? saved : memory;
+    if (!isRecord(variables) || Object.keys(variables).length === 0) continue;
+    const state = read(variables, nodes.length);
+    if (state) states.set(id, state);
+    else if (status !== "crashed") return null;
+  }
+  return states;
+}
+
+/** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */
+function ownLabel(message, moment) {
+  const picture = pictureOf(moment.options);
+  const { from, to } = message;
+  /** @type {Json} */
+  const body = message.body;
+  if (!picture) return undefined;
+  if (from.node != null && to.node != null) return isRecord(body) ? picture.label(body, message) : undefined;
+  // A client only drives a test node.
+  const routine = testNodesOf(moment).includes(from.node ?? to.node ?? -1) || body?.ask !== undefined;
+  const request = capital(message.text.replace(/^\w+ c\d+#\d+ /, ""));
+  return { text: from.node == null ? request : `Answer: ${valueText(body)}`, colour: "soft", routine };
+}
+
+/** @param {Moment} moment @returns {Moment} */
+function withoutConstants(moment) {
+  const [common, ...parts] = programsOf(moment.scenario);
+  const detail = (/** @type {number} */ id) => {
+    const full = moment.detail(id);
+    const program = parts.find(({ node }) => node === id) ?? common;
+    const state = Object.entries(full.view?.memory ?? {}).filter(
+      ([name, value]) => !isConstant(program, name, value),
+    );
+    return { ...full, view: { ...full.view, memory: Object.fromEntries(state) } };
+  };
+  // A card asks for the state of all other nodes.
+  /** @type {NodeDetail[]} */
+  const details = [];
+  return { ...moment, detail: (id) => (details[id] ??= detail(id)) };
+}
