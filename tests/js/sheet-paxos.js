@@ -78,17 +78,17 @@ export const WRONG = {
   "silence counts as an accept": [
     changed('"handle_accept", proposal)]', '"handle_accept", proposal) is not False]'),
     /chosen/,
-    "propose",
+    "_send_accept",
   ],
   "a refusal counts as an accept": [
     changed('"handle_accept", proposal)]', '"handle_accept", proposal) is not None]'),
     /chosen/,
-    "propose",
+    "_send_accept",
   ],
   "the proposer counts itself twice": [
     changed("return [peer for", "return [self.node_id] + [peer for"),
     /chosen/,
-    "propose",
+    "_send_accept",
   ],
   "only two nodes have different numbers": [
     changed("int(self.node_id[4:])", "int(self.node_id[4:]) % 3"),

@@ -182,6 +182,19 @@ export const WRONG = {
     /majority has it/,
     "send_append_entries",
   ],
+  "a reply of an earlier term counts": [
+    changed(" or self.current_term != term:", ":"),
+    /only replies/,
+    "send_append_entries",
+  ],
+  "every append frees the vote": [
+    changed(
+      "self.reset_election_timer()  # the leader is alive",
+      "self.voted_for = None\n        self.reset_election_timer()",
+    ),
+    /only one candidate/,
+    "handle_request_vote",
+  ],
   "a later leader's commit counts as success": [
     changed(
       "while self.state == NodeState.LEADER and self.current_term == entry.term:",

@@ -6,8 +6,14 @@ import { paxosAcceptor, paxosCluster, paxosProposer } from "./paxos.js";
 import { paxosClassAcceptor, paxosClassCluster, paxosClassProposer } from "./paxos-class.js";
 import { pbftCluster, pbftViews, pbftVotes } from "./pbft.js";
 import { raftCluster, raftFollower, raftLeader, raftVoter } from "./raft.js";
-import { raftClassCluster, raftClassElections, raftClassLeaders, raftClassLogs } from "./raft-class.js";
 import { documentCluster, documentEdits, documentGaps, storeCluster, storeHistories } from "./replicas.js";
+import {
+  raftClassCluster,
+  raftClassElections,
+  raftClassLeaders,
+  raftClassLogs,
+  raftClassReplies,
+} from "./raft-class.js";
 import { Script } from "./script.js";
 import { textCluster, textEdits } from "./text.js";
 
@@ -26,6 +32,7 @@ export const GENERATORS = {
   "raft-class-elections": raftClassElections,
   "raft-class-logs": raftClassLogs,
   "raft-class-leaders": raftClassLeaders,
+  "raft-class-replies": raftClassReplies,
   "raft-class-cluster": raftClassCluster,
   "pbft-votes": pbftVotes,
   "pbft-views": pbftViews,

@@ -20,7 +20,7 @@ function presetLogs(script, nodes) {
   }
   const logs = range(nodes).map(() => script.pick(leaders.slice(1)).slice(0, script.pick([1, 2, 5, 5])));
   for (const [node, log] of logs.entries())
-    script.request(node, { preset: { term: Math.max(...log, script.pick([0, 3])), log } }, 0);
+    script.request(node, { preset: { term: Math.max(...log, script.pick([0, 3, 3, 5])), log } }, 0);
   script.at_ms += 15;
   return logs;
 }
@@ -78,6 +78,22 @@ export function raftClassLeaders(script) {
   if (script.chance(40)) script.add({ do: "cut", from: old, to: next }, 0);
   script.at_ms += 260;
   return script.reliable(nodes);
+}
+
+/** A leader loses its term and wins a later one, while a reply to it is still on its way. @param {Script} script */
+export function raftClassReplies(script) {
+  const [leader, slow, rival] = script.shuffled(range(3));
+  // The leader's loop may be asleep, so the seeds try each moment between two heartbeats.
+  script.request(leader, { timeout: true }, 70 + script.inTurn([0, 10, 20, 30, 40, 50]));
+  script.add({ do: "link", from: slow, to: leader, latency_ms: [66, 66], reorder: 1 }, 0);
+  script.request(leader, { put: ["x", 1] }, 4);
+  script.add({ do: "link", from: slow, to: leader, latency_ms: [1, 1] }, 0);
+  script.add({ do: "link", from: leader, to: slow, latency_ms: [20, 20] }, 0);
+  script.add({ do: "cut", from: rival, to: slow }, 0);
+  script.request(rival, { timeout: true }, 0);
+  for (let count = 0; count < 8; count++) script.request(leader, { timeout: true }, 5);
+  script.at_ms += 30;
+  return { ...script.reliable(3), network: { latency_ms: [1, 1] } };
 }
 
 /** Clients read and write while nodes restart and the network fails. In the end, all nodes must catch up. @param {Script} script */

@@ -13,6 +13,7 @@ const RULES = {
   answer: "An acceptor agrees to a proposal number unless it knows a higher one.",
   unique: "No two nodes use the same proposal number.",
   value: "A proposer takes the accepted value with the highest number, or else its own value.",
+  chosen: "A value is chosen only when a majority has accepted the same proposal.",
   oneValue: "A proposal number has only one value.",
   success: "“propose” reports success only if its own value is chosen.",
   failure: "“propose” reports success if a majority answers and no other proposal competes.",
@@ -170,7 +171,10 @@ class Cluster {
     const success = `reported success for ${formatValue(value)}`;
     if (this.chosen.length > 0)
       throw new BrokenRule(RULES.success, `${success}, but ${formatValue(this.chosen[0])} has won`, clue);
-    throw new BrokenRule(RULES.chosen, `${success}, which no majority has accepted`, clue);
+    throw new BrokenRule(RULES.chosen, `${success}, which no majority has accepted`, {
+      note,
+      at: ["_send_accept", "propose"],
+    });
   }
 }
 

@@ -13,6 +13,7 @@ const RULES = {
   ...SHARED,
   elected: "A node leads only after a majority has voted for it in this term.",
   sender: "Only the leader of a term sends appends in that term.",
+  stale: "A leader counts only replies to the appends of its current term.",
   calm: "A follower starts no election while it hears from its leader.",
 };
 
@@ -62,6 +63,7 @@ class Cluster {
       else if (note.kind === "answer") this.checkAppend(step, note);
       else if (note.kind === "success") this.logs.checkSuccess(step, note);
       else if (note.kind === "status") this.logs.checkSettled(step, note);
+      else if (note.kind === "stale") this.refuseStale(node.fields, note);
       else if (note.kind === "preset") node.isPreset = true;
       else if (note.kind === "timeout") node.heard_ms = -Infinity;
       else if (note.kind === "reply" && note.term > node.higher.term)
@@ -113,7 +115,8 @@ class Cluster {
   checkElected(id, old, note) {
     const { term } = this.nodes[id].fields;
     const votesIn = (/** @type {number} */ of) =>
-      this.nodes.filter(({ votes }) => votes.get(of) === id).length;
+      this.nodes.filter(({ votes, fields }) => (votes.get(of) ?? (fields.term === of && fields.vote)) === id)
+        .length;
     if (votesIn(term) >= this.majority) return void this.leaders.set(term, id);
     if (old.role === "leader")
       throw new BrokenRule(
@@ -149,6 +152,12 @@ class Cluster {
         `still leads term ${fields.term}, although a reply has named term ${higher.term}`,
         clue,
       );
+  }
+
+  /** @param {Fields} fields @param {Json} note */
+  refuseStale(fields, { term, note }) {
+    const action = `leads term ${fields.term}, and changed self.match_index for a reply to its append of term ${term}. The follower's log may have changed since`;
+    throw new BrokenRule(RULES.stale, action, { note, at: ["self.match_index"] });
   }
 
   /** @param {Step} step @param {Json} note */

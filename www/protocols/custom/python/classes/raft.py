@@ -1,5 +1,6 @@
 """Drives `RaftNode`. The node runs `run` as a task, and a client's request calls `replicate_command`."""
 
+from .. import variables
 from ..watch import fail
 from . import raft_messages
 from .driver import Driver
@@ -13,15 +14,17 @@ class RaftDriver(Driver):
     CLASS = "RaftNode"
     EXERCISES = ("request_vote", "send_append_entries", "handle_request_vote", "handle_append_entries", "replicate_command")
     DURABLE = ("current_term", "voted_for", "log")
-    WATCHED = (*DURABLE, "state", "commit_index")
+    WATCHED = (*DURABLE, "state", "commit_index", "match_index")
 
     def __init__(self, node):
         super().__init__(node)
         # The fields and the log as the last note showed them, and whether the disk lacks a change.
-        self.fields = self.entries = None
+        self.fields = self.entries = self.role = None
         self.is_unsaved = False
         # The requests for which `replicate_command` is running, each with its term.
         self.pending = set()
+        # While the leader takes a reply from one of its earlier terms: that term, and `match_index` before.
+        self.stale = None
 
     def create(self, cls):
         return cls(self.name, list(self.peer_names))
@@ -37,7 +40,7 @@ class RaftDriver(Driver):
         if fields == self.fields and entries == self.entries:
             return
         state, term, vote, commit = fields
-        role = str(getattr(state, "name", state)).lower()
+        role = self.role = str(getattr(state, "name", state)).lower()
         if role not in _ROLES or type(term) is not int or type(commit) is not int:
             fail(f"self.state must be a NodeState, and self.current_term and self.commit_index whole numbers; they are {state!r}, {term!r} and {commit!r}", self.line_of("__init__"))
         log = {} if entries == self.entries else {"log": [[term, _id_of(command)] for term, command in entries]}
@@ -62,7 +65,7 @@ class RaftDriver(Driver):
 
     def describe_call(self, method, args):
         self.observe()
-        call, names_term = raft_messages.call(method, args, self.fields[1], self.entries)
+        call, names_term = raft_messages.call(method, args, self.role, self.fields[1], self.entries)
         if not call:
             return super().describe_call(method, args)
         if call["type"] == "append":
@@ -81,14 +84,25 @@ class RaftDriver(Driver):
     def on_message(self, sender, message):
         if message.get("type") == "append_reply" and message.get("answer", {}).get("number") in self.peers.open:
             self.note("reply", term=message["term"])
+            if self.role == "leader" and message["asked"] < self.fields[1]:
+                self.stale = message["asked"], self._matches()
         super().on_message(sender, message)
+
+    def _matches(self):
+        return variables.plain(getattr(self.object, "match_index", None))
+
+    def end_step(self):
+        stale, self.stale = self.stale, None
+        if stale and stale[1] != self._matches():
+            self.note("stale", term=stale[0])
+        super().end_step()
 
     def on_request(self, client, op):
         match op:
             case {"preset": {"term": term, "log": terms}}:
                 self.reply(client, self._preset(term, terms))
             case {"timeout": True}:
-                if not self._leads():
+                if self.role != "leader":
                     self.object.election_timeout = 0
                     self.note("timeout")
                 self.reply(client, "done")
@@ -99,9 +113,6 @@ class RaftDriver(Driver):
                 self._replicate(client, op)
             case _:
                 self.reply(client, {"error": "the request must be a put or a get"})
-
-    def _leads(self):
-        return str(getattr(self.fields[0], "name", self.fields[0])).lower() == "leader"
 
     def _preset(self, term, terms):
         """Stands for an earlier run, in which each term's leader has added its own commands."""
@@ -116,7 +127,7 @@ class RaftDriver(Driver):
 
     def _replicate(self, client, op):
         key = client, self.fields[1]
-        if not self._leads():
+        if self.role != "leader":
             leader = self._number(getattr(self.object, "leader_id", None))
             return self.reply(client, {"ask": None if leader == self.node.number else leader})
         if key in self.pending:

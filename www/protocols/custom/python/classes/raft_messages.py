@@ -22,19 +22,20 @@ def _find(value, pattern, kind):
     return next(found, None)
 
 
-def call(method, args, term, entries):
-    """Returns the fields, and whether the request itself names their term. `term` and `entries` are the caller's."""
-    request = args[0] if args else None
+def call(method, args, role, term, entries):
+    """Returns the fields, and whether the request itself names their term. `role`, `term` and `entries` are the caller's."""
+    request = next(filter(_fields, args), None)
     named = _find(request, _TERM, int)
-    return _describe(method, request, term if named is None else named, entries), named is not None
+    words = " ".join([method, *(each for each in args if type(each) is str)]).lower()
+    return _describe(words, request, role, term if named is None else named, entries), named is not None
 
 
-def _describe(method, request, term, entries):
+def _describe(words, request, role, term, entries):
     """Returns None for a call that is neither an append nor a request for a vote."""
-    if "vote" in method.lower() and "pre" not in method.lower():
+    if "append" not in words:
+        if re.search("pre.?vote", words) or ("vote" not in words and role != "candidate"):
+            return None
         return {"type": "vote", "term": term, "last_index": len(entries), "last_term": entries[-1][0] if entries else 0}
-    if method != "handle_append_entries":
-        return None
     previous, commit = _find(request, _PREVIOUS, int), _find(request, _COMMIT, int)
     sent = next((item for item in _fields(request).values() if type(item) is list), None)
     if previous is None or sent is None:
@@ -51,4 +52,4 @@ def reply(request, result, term):
         return None
     ok = _find(result, _SUCCESS, bool)
     match = {"match": request["prev_index"] + len(request["entries"])} if ok and "entries" in request else {}
-    return {"type": "append_reply", "term": term, "ok": ok, **match}
+    return {"type": "append_reply", "term": term, "ok": ok, **match, "asked": request["term"]}

@@ -1,0 +1,118 @@
+// The sheet's PaxosNode and RaftNode: the checks find their given bugs and a learner's mistakes, and pass correct designs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runCheck } from "../../www/features/exercises/checks.js";
+import { classStarter, exerciseFor, textOf } from "../../www/features/exercises/format.js";
+import { shrinkFailure } from "../../www/features/exercises/shrink.js";
+import { exerciseOf, run, startPython } from "./exercise-run.js";
+import { ONE_IN } from "./sample.js";
+import * as paxos from "./sheet-paxos.js";
+import * as raft from "./sheet-raft.js";
+import { NEEDS_SHEET, lineIn, starterOf } from "./sheet.js";
+
+await startPython();
+const EXERCISES = { paxos: await exerciseOf("paxos"), raft: await exerciseOf("raft") };
+const LONG = ONE_IN === 1 ? NEEDS_SHEET : { skip: "a long test" };
+
+/** The first check that fails. Outside the long tests, a generated check runs only two seeds. */
+function firstFailure(id, code) {
+  const exercise = exerciseFor(EXERCISES[id], "python", code);
+  for (const check of exercise.checks) {
+    const verdict = runCheck(
+      run,
+      exercise,
+      check,
+      "python",
+      code,
+      ONE_IN > 1 && check.seeds ? [1, 2] : undefined,
+    );
+    if (!verdict.passed) return { ...verdict.failure, check, verdict };
+  }
+  return undefined;
+}
+
+function assertFails(id, code, text, line) {
+  const failure = firstFailure(id, code);
+  assert.match(failure?.text ?? "", text);
+  assert.equal(failure.line, line);
+  return failure;
+}
+
+test("paxos: an untouched starter names its empty method", NEEDS_SHEET, () => {
+  const code = starterOf("PaxosNode");
+  assertFails("paxos", code, /handle_prepare: this method is still empty/, lineIn(code, "handle_prepare"));
+});
+
+test("paxos: success is reported although another value has won", NEEDS_SHEET, () => {
+  const code = paxos.completed();
+  const { check, verdict } = assertFails(
+    "paxos",
+    code,
+    /success for "blue", but "red" has won/,
+    lineIn(code, "propose", /return/),
+  );
+  const { failure } = shrinkFailure(run, EXERCISES.paxos.classes, check, verdict, () => true);
+  assert.match(failure.text, /The harm: .*was "blue"/);
+});
+
+test("paxos: all proposers use the same numbers", NEEDS_SHEET, () => {
+  const code = paxos.withHonestResult(paxos.completed());
+  assertFails("paxos", code, /used number 1, as node \d had done/, lineIn(code, "propose", /\+=/));
+});
+
+test("raft: an untouched starter names its empty method", NEEDS_SHEET, () => {
+  const code = starterOf("RaftNode");
+  assertFails("raft", code, /request_vote: this method is still empty/, lineIn(code, "request_vote"));
+});
+
+test("raft: success is reported before the commit", NEEDS_SHEET, () => {
+  const code = raft.completed();
+  const { check, verdict } = assertFails(
+    "raft",
+    code,
+    /success .* not committed/,
+    lineIn(code, "replicate_command", /return/),
+  );
+  const small = shrinkFailure(run, EXERCISES.raft.classes, check, verdict, () => true);
+  assert.ok(small.scenario.script.length < verdict.scenario.script.length);
+  assert.equal(small.failure.line, verdict.failure.line);
+});
+
+test("raft: votes are counted after the term has changed", NEEDS_SHEET, () => {
+  const code = raft.withWaitForCommit(raft.completed());
+  assertFails(
+    "raft",
+    code,
+    /term changed while it waited.* leads term 2 too/,
+    lineIn(code, "start_election", /become_leader/),
+  );
+});
+
+for (const [id, { mended, WRONG, OTHER_SHAPES }] of Object.entries({ paxos, raft })) {
+  test(`${id}: the mended sheet passes`, NEEDS_SHEET, () =>
+    assert.equal(firstFailure(id, mended())?.text, undefined),
+  );
+
+  test(`${id}: our own class passes, and its starter names an empty method`, () => {
+    assert.equal(firstFailure(id, textOf(EXERCISES[id].classes.source.python, "solution"))?.text, undefined);
+    assert.match(firstFailure(id, classStarter(EXERCISES[id])).text, /this method is still empty/);
+  });
+
+  for (const [name, [make, rule, method]] of Object.entries(WRONG))
+    test(`${id} fails if ${name}`, LONG, () => {
+      const code = make();
+      const failure = firstFailure(id, code);
+      assert.match(failure?.rule ?? "", rule);
+      assert.match(
+        code
+          .split("\n")
+          .slice(0, failure.line)
+          .findLast((line) => /^ {4}(async )?def /.test(line)),
+        new RegExp(method),
+      );
+    });
+
+  for (const [name, make] of Object.entries(OTHER_SHAPES))
+    test(`${id} passes with ${name}`, LONG, () => assert.equal(firstFailure(id, make())?.text, undefined));
+}
