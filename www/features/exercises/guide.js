@@ -25,10 +25,15 @@ export class Guide {
 
   /** Begins with the part that the stored verdicts suggest. @param {Exercise} exercise */
   open(exercise) {
-    this.parts = partsOf(exercise);
-    this.part = firstOpenPart(this.parts, this.page.work.passed);
+    this.divide(exercise);
     this.follows = true;
     this.show();
+  }
+
+  /** Takes the parts of an exercise, and leaves the editor as it is. @param {Exercise} exercise */
+  divide(exercise) {
+    this.parts = partsOf(exercise);
+    this.part = firstOpenPart(this.parts, this.page.work.passed);
   }
 
   /** @param {boolean} isReplaced whether the edit has replaced all of the code */

@@ -7,13 +7,14 @@ import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../l
 import { prefer, preference } from "../../lib/preferences.js";
 import { checkOfTarget } from "./cost.js";
 import { drawChecks, drawHunt } from "./drawing.js";
-import { readExercise, scenarioOf, textOf } from "./format.js";
+import { exerciseFor, readExercise, scenarioOf } from "./format.js";
 import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
 import { drawHelp, drawHelpButtons } from "./help.js";
 import { Hunter } from "./hunter.js";
 import { Meter } from "./meter.js";
 import { StagePanel } from "./stage-panel.js";
+import { inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
 import { drawExerciseMenu, drawReference, drawSteps, drawTask } from "./task.js";
 import { WorkStore, readWorks } from "./work.js";
 import { fetchText } from "../../protocols/custom/sandbox.js";
@@ -21,11 +22,11 @@ import { errorWords, notice } from "../../lib/notices.js";
 import { onRoute } from "../../run/links/route.js";
 
 /** @typedef {import("./work.js").Work} Work */
+/** @typedef {import("./styles.js").Style} Style */
 
-const LANGUAGES = { python: "Python", javascript: "JavaScript" };
 /** The pause in typing after which the checks run, in milliseconds. */
 const PAUSE_MS = 250;
-/** The preference for the language that was chosen last. */
+/** The preference for the style that was chosen last. */
 const LANGUAGE = "exercises-language";
 
 export class ExercisesPage {
@@ -35,10 +36,14 @@ export class ExercisesPage {
     this.shelf = new WorkStore();
     /** @type {{ id: string, title: string }[]} */
     this.list = [];
-    /** @type {Exercise | null} */
+    /** The exercise with all its styles. @type {Exercise | null} */
+    this.whole = null;
+    /** The form of the exercise that fits the code. @type {Exercise | null} */
     this.exercise = null;
-    /** @type {Language} */
-    this.language = preference(LANGUAGE) === "javascript" ? "javascript" : "python";
+    const preferred = preference(LANGUAGE);
+    /** The style in which an exercise without saved work begins. @type {Style} */
+    this.preferred = preferred === "javascript" || preferred === "class" ? preferred : "python";
+    this.language = languageOf(this.preferred);
     this.grader = new Grader(() => this.graded());
     this.hunter = new Hunter(() => this.draw());
     /** @type {import("./code-editor.js").CodeEditor | null} */
@@ -55,7 +60,7 @@ export class ExercisesPage {
     onRoute(() => this.stage.pause());
     followPersistence(() => this.draw());
     this.shelf.onChange(() => {
-      if (this.exercise && this.savedWork(this.exercise).code !== this.work.code) this.turn(this.language);
+      if (this.whole && this.savedWork(this.whole).code !== this.work.code) this.turn(this.language);
     });
   }
 
@@ -88,38 +93,67 @@ export class ExercisesPage {
   async open(id) {
     const exercise = await readExercise(id, read);
     if (id !== this.wanted) return;
-    this.exercise = exercise;
+    this.whole = exercise;
     this.turn(this.language);
   }
 
   /** Switches to a language, and shows the learner's work in it. @param {Language} language */
   turn(language) {
-    const { exercise } = this;
-    if (!exercise) return;
+    const { whole } = this;
+    if (!whole) return;
     this.language = language;
+    if (languageOf(this.preferred) !== language) this.preferred = language;
     this.panel.clear();
-    prefer(LANGUAGE, language);
-    this.work = this.savedWork(exercise);
+    prefer(LANGUAGE, this.preferred);
+    this.work = this.savedWork(whole);
+    this.exercise = exerciseFor(whole, language, this.work.code);
     this.editor?.show(this.work.code, language);
-    this.guide.open(exercise);
+    this.guide.open(this.exercise);
     this.grade(0);
     this.draw();
   }
 
+  /** Switches to a language, or between the two styles of Python. @param {Style} style */
+  chooseStyle(style) {
+    const { whole, shelf } = this;
+    const language = languageOf(style);
+    const saved = whole && shelf.workOn(whole.id, language);
+    if (saved) shelf.keep(whole.id, language, inStyle(whole, saved, style));
+    this.preferred = style;
+    this.turn(language);
+  }
+
+  /** @returns {Style} */
+  get style() {
+    return this.whole ? styleOf(this.whole, this.language, this.work.code) : this.language;
+  }
+
+  /** Follows code that begins or ceases to define the exercise's class. Returns whether it has. */
+  refit() {
+    const fitting = this.whole && exerciseFor(this.whole, this.language, this.work.code);
+    if (!fitting || fitting === this.exercise) return false;
+    this.exercise = fitting;
+    this.work.passed = [];
+    this.panel.clear();
+    this.editor?.fold([]);
+    this.guide.divide(fitting);
+    return true;
+  }
+
   /** The saved work, or else the starter. @param {Exercise} exercise @returns {Work} */
-  savedWork({ id, source }) {
-    const code = textOf(source[this.language], "starter");
-    return this.shelf.workOn(id, this.language) ?? { code, hints: 0, shown: false, passed: [] };
+  savedWork(exercise) {
+    return this.shelf.workOn(exercise.id, this.language) ?? starterWork(exercise, this.preferred);
   }
 
   /** @param {string} code @param {boolean} isReplaced whether nothing of the earlier code is left */
   typed(code, isReplaced) {
     const linesMoved = code.split("\n").length !== this.work.code.split("\n").length;
     this.work.code = code;
+    const isRefitted = this.refit();
     this.guide.edited(isReplaced);
     this.keep();
     this.grade(PAUSE_MS);
-    if (linesMoved) this.draw(); // the “Go to” links hold line numbers
+    if (linesMoved || isRefitted) this.draw(); // the “Go to” links hold line numbers
   }
 
   keep() {
@@ -188,8 +222,11 @@ export class ExercisesPage {
   }
 
   reset() {
-    if (!this.exercise || !confirm("Start this exercise over? Your code for it is deleted.")) return;
-    this.shelf.keep(this.exercise.id, this.language, null);
+    const { whole, style } = this;
+    if (!whole || !confirm("Start this exercise over? Your code for it is deleted.")) return;
+    const { set_aside } = this.work;
+    this.shelf.keep(whole.id, this.language, set_aside ? { ...starterWork(whole, style), set_aside } : null);
+    this.preferred = style;
     this.turn(this.language);
   }
 
@@ -237,7 +274,7 @@ export class ExercisesPage {
   }
 
   drawHead() {
-    const { guide, language } = this;
+    const { guide } = this;
     const toggleAll = () => {
       guide.toggleAll();
       this.draw();
@@ -246,7 +283,7 @@ export class ExercisesPage {
       ${drawExerciseMenu(this)} ${drawSteps(this)}
       <div>
         ${guide.part ? tick("All code", guide.showsAll, toggleAll, { title: "Unfold the given code" }) : nothing}
-        ${choice("Language", language, Object.entries(LANGUAGES), (chosen) => this.turn(/** @type {Language} */ (chosen)))}
+        ${choice("Language", this.style, stylesOf(this.whole), (chosen) => this.chooseStyle(/** @type {Style} */ (chosen)))}
       </div>
     </div>`;
   }
@@ -290,7 +327,7 @@ export class ExercisesPage {
       watch: (name) => void panel.watch(name),
       goTo: (line) => this.editor?.goTo(line),
     })}
-    ${hunt ? drawHunt(hunt, hunter, hunting) : nothing} ${drawReference(language)}`;
+    ${hunt ? drawHunt(hunt, hunter, hunting) : nothing} ${drawReference(exercise, language)}`;
   }
 
   draw() {

@@ -115,8 +115,11 @@ function drawPartLinks({ work, editor }) {
   return links.length > 0 ? html`<p>Go to: ${links}</p>` : nothing;
 }
 
+/** A class has no handlers, and the exercise's text says what it can call. @param {Exercise} exercise @param {Language} language */
+export const drawReference = ({ isClass }, language) => (isClass ? nothing : drawCalls(language));
+
 /** @param {Language} language */
-export const drawReference = (language) =>
+const drawCalls = (language) =>
   html`<details>
       <summary>What a node can do</summary>
       <dl class="exercise-calls">

@@ -8,6 +8,7 @@ import { recall, remember } from "../../lib/session.js";
  * The work on one exercise in one language.
  * @typedef {object} Work
  * @property {string} code
+ * @property {string} [set_aside] the Python code in the style that is not open: handlers or a class
  * @property {number} hints how many hints the learner has opened
  * @property {Record<string, number>} [part_hints] the same for each part, by its number
  * @property {boolean} shown whether the solution is open
@@ -69,7 +70,9 @@ export class WorkStore {
     return Object.keys(works).filter((exercise) =>
       LANGUAGES.some((language) => {
         const [own, other] = [this.workOn(exercise, language), works[exercise][language]];
-        return own && other && own.code !== other.code;
+        return (
+          own && other && (own.code !== other.code || (own.set_aside ?? other.set_aside) !== other.set_aside)
+        );
       }),
     );
   }
@@ -145,10 +148,11 @@ const countIn = (found) => (Number.isInteger(found) ? Math.max(0, Number(found))
 
 /** @param {unknown} found @returns {Work} */
 function workIn(found) {
-  const { code, hints, part_hints, shown, passed, checks_version } = isRecord(found) ? found : {};
+  const { code, set_aside, hints, part_hints, shown, passed, checks_version } = isRecord(found) ? found : {};
   if (typeof code !== "string") throw new Error("This file of exercises is damaged: some work has no code.");
   return {
     code,
+    ...(typeof set_aside === "string" && { set_aside }),
     hints: countIn(hints),
     part_hints: Object.fromEntries(
       Object.entries(fieldsOf(part_hints)).map(([part, it]) => [part, countIn(it)]),

@@ -5,6 +5,7 @@
 import { range } from "./script.js";
 
 /** @typedef {import("./script.js").Script} Script */
+/** @typedef {import("../format.js").CheckScenario} CheckScenario */
 
 /** The time in which a calm cluster elects a leader and repairs all logs, in milliseconds. */
 const SETTLE_MS = 1600;
@@ -31,7 +32,7 @@ const ranked = (logs) =>
     (a, b) => Number(logs[b].at(-1)) - Number(logs[a].at(-1)) || logs[b].length - logs[a].length,
   );
 
-/** Nodes with different logs start elections in quick succession, and restart in between. @param {Script} script */
+/** Nodes with different logs start elections in quick succession, and restart in between. @param {Script} script @returns {CheckScenario} */
 export function raftClassElections(script) {
   const nodes = script.inTurn([3, 4, 5]);
   presetLogs(script, nodes);
@@ -45,7 +46,7 @@ export function raftClassElections(script) {
   return { ...script.reliable(nodes), network: { latency_ms: [1, 18], duplicate: 0.2, reorder: 0.5 } };
 }
 
-/** A new leader repairs different logs while a minority is down. Then requests come close together. @param {Script} script */
+/** A new leader repairs different logs while a minority is down. Then requests come close together. @param {Script} script @returns {CheckScenario} */
 export function raftClassLogs(script) {
   const nodes = script.inTurn([3, 4, 5, 3]);
   const [leader, ...others] = ranked(presetLogs(script, nodes));
@@ -62,7 +63,7 @@ export function raftClassLogs(script) {
   return { ...script.reliable(nodes), network: { latency_ms: [1, 20], duplicate: 0.3, reorder: 0.6 } };
 }
 
-/** A leader is cut off with requests in its log, and returns when another node leads. @param {Script} script */
+/** A leader is cut off with requests in its log, and returns when another node leads. @param {Script} script @returns {CheckScenario} */
 export function raftClassLeaders(script) {
   const nodes = script.inTurn([3, 3, 4, 5]);
   const [old, next, ...others] = script.shuffled(range(nodes));
@@ -80,7 +81,7 @@ export function raftClassLeaders(script) {
   return script.reliable(nodes);
 }
 
-/** A leader loses its term and wins a later one, while a reply to it is still on its way. @param {Script} script */
+/** A leader loses its term and wins a later one, while a reply to it is still on its way. @param {Script} script @returns {CheckScenario} */
 export function raftClassReplies(script) {
   const [leader, slow, rival] = script.shuffled(range(3));
   // The leader's loop may be asleep, so the seeds try each moment between two heartbeats.
@@ -96,7 +97,7 @@ export function raftClassReplies(script) {
   return { ...script.reliable(3), network: { latency_ms: [1, 1] } };
 }
 
-/** Clients read and write while nodes restart and the network fails. In the end, all nodes must catch up. @param {Script} script */
+/** Clients read and write while nodes restart and the network fails. In the end, all nodes must catch up. @param {Script} script @returns {CheckScenario} */
 export function raftClassCluster(script) {
   const nodes = script.inTurn([3, 4, 5]);
   const [first] = ranked(presetLogs(script, nodes));

@@ -1,0 +1,66 @@
+// A Python class in place of handlers: pasted from the exercise sheet, or chosen as our own starter.
+import { expect, test } from "@playwright/test";
+import { completed, withTermCheck, withWaitForCommit } from "../js/sheet-raft.js";
+import { NEEDS_SHEET, lineIn, starterOf } from "../js/sheet.js";
+
+/** Python takes seconds to start, and much longer on a busy machine. */
+const SLOW = { timeout: 120_000 };
+
+const content = (page) => page.locator(".exercise-editor .cm-content");
+const codeOf = (page) => page.evaluate(() => window.synod.exercises.editor.view.state.doc.toString());
+const check = (page, name) =>
+  page.locator(".exercise-checks li").filter({ has: page.getByRole("heading", { name, exact: true }) });
+
+async function paste(page, code) {
+  await content(page).focus();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.insertText(code);
+}
+
+test.beforeEach(async ({ page }) => {
+  await page.goto("/#/exercises?lesson=raft");
+  await expect(content(page)).toContainText("def ", SLOW);
+});
+
+test("the sheet's Raft gets its messages on its own lines", async ({ page }) => {
+  test.skip(Boolean(NEEDS_SHEET.skip), "the sheet is missing");
+  test.setTimeout(360_000);
+  const starter = starterOf("RaftNode");
+  await paste(page, starter);
+  await expect(page.locator(".exercise-task")).toContainText("Synod supplies await call_peer");
+  const line = lineIn(starter, "request_vote");
+  await expect(check(page, "Replication")).toContainText(
+    `line ${line}: request_vote: this method is still empty`,
+    SLOW,
+  );
+  await check(page, "Replication")
+    .getByRole("button", { name: new RegExp(`line ${line}`, "i") })
+    .click();
+  await expect(page.locator(".cm-line:has(.cm-lintRange-error)")).toContainText("def request_vote");
+
+  await paste(page, withWaitForCommit(completed()));
+  await expect(check(page, "Late votes")).toContainText("leads term 2 too", SLOW);
+  await check(page, "Late votes").getByRole("button", { name: "Watch it fail" }).click();
+  await expect(page.locator(".cm-line.wrong")).toContainText("become_leader", SLOW);
+  await page.screenshot({ path: "/tmp/shots/sheet-late.png" });
+
+  await paste(page, withTermCheck(withWaitForCommit(completed())));
+  await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.", SLOW);
+});
+
+test("the choice of style keeps the code of both Python styles", async ({ page }) => {
+  const choose = (name) => page.getByLabel("Language").selectOption({ label: name });
+  await paste(page, "# my handlers\n");
+  await choose("Python class");
+  expect(await codeOf(page)).toContain("class RaftNode:");
+  await expect(check(page, "Late votes")).toBeVisible();
+  await paste(page, "class RaftNode:\n    mine = 1\n");
+  await page.reload();
+  await expect(content(page)).toContainText("mine = 1", SLOW);
+  await expect(page.getByLabel("Language")).toHaveValue("class");
+  await choose("Python");
+  expect(await codeOf(page)).toBe("# my handlers\n");
+  await expect(check(page, "Late votes")).toHaveCount(0);
+  await choose("Python class");
+  expect(await codeOf(page)).toContain("mine = 1");
+});
