@@ -39,7 +39,7 @@ const ENDS = {
 for (const [id, [name, title, part, expected]] of Object.entries(ENDS)) {
   for (const language of ["javascript", "python"])
     test(`${id} in ${language} has its protocol's picture, beside the variables`, async () => {
-      const director = await checkAt(id, name, { language });
+      const director = await checkAt(id, name, { style: language });
       const titles = picturesOf(director.view, director.player.scenario.options).map(([, it]) => it.title);
       assert.deepEqual(titles, [title, "Variables"]);
       assert.match(shown(director, part), expected);

@@ -23,22 +23,25 @@ export async function staged(scenario) {
   return director;
 }
 
-async function workOn(id, name, edit, language) {
-  const exercise = await exerciseOf(id);
-  const check = exercise.checks.find((each) => each.name === name);
+/** `style` is a language, or "class". */
+async function workOn(id, name, edit, style) {
+  const handlers = await exerciseOf(id);
+  const exercise = style === "class" ? handlers.classes : handlers;
+  const language = style === "class" ? "python" : style;
+  const check = exercise.checks.find((each) => each.name === name) ?? exercise.checks[name];
   return [exercise, check, language, edit(textOf(exercise.source[language], "solution"))];
 }
 
 /** The run of a check with the reference solution, at a time or at its end. */
-export async function checkAt(id, name, { ms, edit = (code) => code, language = "javascript" } = {}) {
-  const director = await staged(scenarioOf(...(await workOn(id, name, edit, language))));
+export async function checkAt(id, name, { ms, edit = (code) => code, style = "javascript" } = {}) {
+  const director = await staged(scenarioOf(...(await workOn(id, name, edit, style))));
   director.player.seek(ms ?? director.player.until);
   return director;
 }
 
 /** The smallest run in which an edited solution fails a check, with its stops, at its start. */
-export async function failing(id, name, edit, language = "javascript") {
-  const work = await workOn(id, name, edit, language);
+export async function failing(id, name, edit, style = "javascript") {
+  const work = await workOn(id, name, edit, style);
   setProgram(program);
   const { scenario, failure } = shrinkFailure(run, work[0], work[1], runCheck(run, ...work), () => true);
   const director = await staged(scenario);

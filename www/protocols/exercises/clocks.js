@@ -61,6 +61,7 @@ export const clocks = {
     });
   },
   label({ type, store }) {
+    if (type === "context") return { text: "A client's context", colour: "soft" };
     if (!isStore(store) || !["write", "sync", "sync_reply"].includes(type)) return undefined;
     const cargo = Object.values(store)
       .flat()
@@ -87,7 +88,8 @@ function subjectOf({ moment, states }) {
     if (event !== null && isListOf(op?.compare, isClock) && op.compare.length === 2)
       return { key: "", compared: op.compare };
     const keys = isStore(body?.store) ? Object.keys(body.store) : [];
-    const key = op?.get ?? op?.resolve ?? op?.put?.[0] ?? (keys.length === 1 ? keys[0] : undefined);
+    const key =
+      op?.get ?? op?.peek ?? op?.resolve ?? op?.put?.[0] ?? (keys.length === 1 ? keys[0] : undefined);
     if (typeof key === "string") return { key };
   }
   return { key: [...states.values()].flatMap((store) => [...store.keys()])[0] ?? "" };

@@ -16,7 +16,7 @@ import { isCount, isDictOf, isListOf, valueText } from "./values.js";
 /**
  * @typedef {object} State
  * @property {string} role in Raft, or ""
- * @property {number} applied how many entries of the log it has executed
+ * @property {number} progress how many entries of the log it has executed, or else its term
  * @property {Lock[]} locks
  * @property {Map<string, number>} silences how long each owner has been silent, in milliseconds
  */
@@ -29,18 +29,20 @@ const FIRST_OWNER = 1000;
 
 /** @param {Json} one */
 const hasOwner = (one) => typeof one?.owner === "string";
+/** @param {Json} lock */
+const isLock = (lock) => hasOwner(lock) || lock?.owner === null;
 
 /** @type {import("./types").ExercisePicture<State>} */
 export const locks = {
   title: "Locks",
   names: [/\bis_deadlock\b/],
-  read({ locks: held, queues, heard, clock, role, applied }) {
-    if (!isDictOf(held, hasOwner) || !isDictOf(queues, (queue) => isListOf(queue, hasOwner))) return null;
+  read({ locks: held, queues, heard, clock, role, term, applied }) {
+    if (!isDictOf(held, isLock) || !isDictOf(queues, (queue) => isListOf(queue, hasOwner))) return null;
     const [holders, waiters] = [new Map(Object.entries(held)), new Map(Object.entries(queues))];
     const times = Number.isFinite(clock) && isDictOf(heard, Number.isFinite) ? Object.entries(heard) : [];
     return {
       role: ROLES.includes(role) ? role : "",
-      applied: isCount(applied) ? applied : 0,
+      progress: [applied, term].find(isCount) ?? 0,
       locks: [...new Set([...holders.keys(), ...waiters.keys()])].map((name) => ({
         name: valueText(name),
         holder: holders.get(name)?.owner ?? null,
@@ -90,10 +92,10 @@ function grantOf({ token, count }) {
   return [isCount(token) ? `token ${token}` : "held", ...times].join(", ");
 }
 
-/** The node whose locks are drawn: the one that breaks a rule, or else the one that has executed most. @param {Cluster} cluster */
+/** The node whose locks are drawn: the one that breaks a rule, or else the one that is furthest. @param {Cluster} cluster */
 function speakerOf({ moment, states }) {
-  const rank = (/** @type {[number, State]} */ [id, { applied, role }]) =>
-    moment.mark.wrong?.includes(`node ${id}`) ? Number.MAX_VALUE : 2 * applied + Number(role === "leader");
+  const rank = (/** @type {[number, State]} */ [id, { progress, role }]) =>
+    moment.mark.wrong?.includes(`node ${id}`) ? Number.MAX_VALUE : 2 * progress + Number(role === "leader");
   return [...states].sort((a, b) => rank(b) - rank(a)).at(0)?.[0];
 }
 

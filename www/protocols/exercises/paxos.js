@@ -1,14 +1,13 @@
 // The learner's Paxos nodes in the picture of quorums.
 
 import { shortened } from "../../lib/format.js";
-import { colourOf } from "../../run/picture/drawing.js";
 import { drawAcceptor } from "../paxos/acceptor.js";
 import { History } from "../paxos/history.js";
-import { ballotColour } from "../paxos/names.js";
+import { ballotColour, orderOf } from "../paxos/names.js";
 import { drawRoles } from "../paxos/quorums.js";
 import { drawNodes, drawStateless } from "./cards.js";
-import { messagesOf, requestsOf } from "./traffic.js";
-import { isCount, nodesIn, valueText } from "./values.js";
+import { hasArrived, messagesOf, requestsOf, startOf } from "./traffic.js";
+import { isCount, nodeIn, nodesIn, valueText } from "./values.js";
 
 /** @typedef {import("./types").Json} Json */
 /** @typedef {import("./types").Cluster<State>} Cluster */
@@ -18,28 +17,42 @@ import { isCount, nodesIn, valueText } from "./values.js";
  * @property {string | null} promised
  * @property {{ ballot: string, value: string } | null} accepted
  * @property {string | null} decided
- * @property {{ ballot: string, wish: string, phase: number, promised: number[], accepted: number[] } | null} proposal
+ * @property {{ ballot: string, wish?: string, phase?: number, promised?: number[], accepted?: number[] } | null} proposal
  */
 
 const REPLIES = ["promise", "accepted", "refuse"];
+/** The greatest cluster whose ballots `orderOf` can order. */
+const NODES_MAX = 1000;
+
+/** A whole number as "7", or a round and its proposer as "2.1". Returns null for any other ballot. @param {Json} ballot */
+function ballotIn(ballot) {
+  if (isCount(ballot)) return String(ballot);
+  if (!Array.isArray(ballot) || ballot.length !== 2 || !isCount(ballot[0])) return null;
+  const node = nodeIn(ballot[1], NODES_MAX);
+  return node < 0 ? null : `${ballot[0]}.${node}`;
+}
 
 /** @param {Json} vote */
-const isVote = (vote) => isCount(vote?.ballot) && vote.value !== undefined;
+function voteIn(vote) {
+  const ballot = ballotIn(vote?.ballot);
+  return ballot !== null && vote.value !== undefined ? { ballot, value: valueText(vote.value) } : null;
+}
 
 /** @type {import("./types").ExercisePicture<State>} */
 export const paxos = {
   title: "Quorums",
   names: [/\bhandle_prepare\b/, /\bhandle_accept\b/],
   read({ promised, accepted, chosen, proposal }, nodes) {
-    if (!isCount(promised) || !(accepted === null || isVote(accepted))) return null;
+    if (ballotIn(promised) === null || !(accepted === null || voteIn(accepted))) return null;
     return {
-      promised: promised > 0 ? String(promised) : null,
-      accepted: accepted && { ballot: String(accepted.ballot), value: valueText(accepted.value) },
+      promised: promised === 0 ? null : ballotIn(promised),
+      accepted: voteIn(accepted),
       decided: chosen?.value === undefined ? null : valueText(chosen.value),
       proposal: readProposal(proposal, nodes),
     };
   },
-  draw(drawing, cluster) {
+  draw(drawing, seen) {
+    const cluster = withProposals(seen);
     const moment = asPaxos(cluster);
     const history = new SeenHistory(factsOf(cluster), moment);
     const drawOwn = (/** @type {number} */ id, /** @type {Box} */ box) =>
@@ -53,44 +66,74 @@ export const paxos = {
     const { endsOf } = drawing;
     drawing.endsOf = (from, to, _, id) => endsOf(from, to, REPLIES.includes(moment.message(id).kind), id);
   },
-  label({ type, ballot, value, accepted, promised }) {
+  label(body) {
+    const { type, value } = body;
     if (type === "chosen" && value !== undefined)
       return { text: `${shortened(valueText(value), 12)} is chosen`, colour: "soft" };
-    if (!isCount(ballot)) return undefined;
-    const hollow = REPLIES.includes(type);
-    const cargo = (/** @type {Json} */ vote) => [
-      { text: valueText(vote.value), colour: colourOf(vote.ballot) },
-    ];
-    if (type === "prepare") return { text: `Prepare ${ballot}` };
-    if (type === "promise" && accepted === null) return { text: `Promise ${ballot}, no vote`, hollow };
-    if (type === "promise" && isVote(accepted))
-      return { text: `Promise ${ballot}, voted in ${accepted.ballot}`, cargo: cargo(accepted), hollow };
-    if (type === "refuse")
-      return { text: isCount(promised) ? `No: I promised ${promised}` : `No to ${ballot}`, hollow };
-    if ((type !== "accept" && type !== "accepted") || value === undefined) return undefined;
-    return {
-      text: `${hollow ? "Accepted" : "Accept"} in ${ballot}`,
-      cargo: cargo({ ballot, value }),
-      hollow,
-    };
+    const ballot = ballotIn(body.ballot);
+    const vote = voteIn(type === "promise" ? body.accepted : body);
+    const text = ballot === null ? undefined : wordsFor(body, ballot, vote);
+    const cargo = vote ? [{ text: vote.value, colour: ballotColour(vote.ballot) }] : [];
+    return text ? { text, cargo, colour: ballotColour(ballot), hollow: REPLIES.includes(type) } : undefined;
   },
 };
+
+/** @param {Json} message @param {string} ballot @param {State["accepted"]} vote the one that it carries */
+function wordsFor({ type, accepted, promised }, ballot, vote) {
+  if (type === "prepare") return `Prepare ${ballot}`;
+  if (type === "refuse") return isCount(promised) ? `No: I promised ${promised}` : `No to ${ballot}`;
+  if (type === "promise" && accepted === null) return `Promise ${ballot}, no vote`;
+  if (!vote) return undefined;
+  if (type === "promise") return `Promise ${ballot}, voted in ${vote.ballot}`;
+  if (type === "accept") return `Accept in ${ballot}`;
+  return type === "accepted" ? `Accepted in ${ballot}` : undefined;
+}
 
 /** @param {Json} proposal @param {number} nodes @returns {State["proposal"]} */
 function readProposal(proposal, nodes) {
   const [promised, accepted] = [nodesIn(proposal?.promises, nodes), nodesIn(proposal?.votes, nodes)];
-  if (!isVote(proposal) || !promised || !accepted) return null;
+  const wish = voteIn(proposal);
+  if (!wish || !promised || !accepted) return null;
   return {
-    ballot: String(proposal.ballot),
-    wish: valueText(proposal.value),
+    ballot: wish.ballot,
+    wish: wish.value,
     phase: proposal.asks ? 2 : 1,
     promised,
     accepted,
   };
 }
 
+/** A node without the variable `proposal` shows its last prepare, and the value of its clients if they want only one. @param {Cluster} cluster @returns {Cluster} */
+function withProposals(cluster) {
+  const { moment } = cluster;
+  /** @param {number} id */
+  const proposalOf = (id) => {
+    const start = startOf(moment, id);
+    const all = messagesOf(moment);
+    const prepares = all.filter(
+      ({ from, body, sent_by }) => from.node === id && body?.type === "prepare" && sent_by >= start,
+    );
+    const ballot = ballotIn(prepares.sort((a, b) => a.id - b.id).at(-1)?.body.ballot);
+    const requests = all.filter(
+      (it) => it.to.node === id && hasArrived(it) && it.body?.propose !== undefined,
+    );
+    const wishes = [...new Set(requests.map(({ body }) => valueText(body.propose)))];
+    return ballot === null ? null : { ballot, wish: wishes.length === 1 ? wishes[0] : undefined };
+  };
+  const states = new Map(cluster.states);
+  for (const [id, state] of states)
+    if (!state.proposal && moment.nodes[id].status !== "crashed")
+      states.set(id, { ...state, proposal: proposalOf(id) });
+  return { ...cluster, states };
+}
+
 /** A node's vote for its own proposal is in no message, so this history may miss that a value is chosen. */
 class SeenHistory extends History {
+  /** @param {string} ballot */
+  name(ballot) {
+    return `ballot ${ballot}`;
+  }
+
   /** @param {string} value */
   colourOfLearnt(value) {
     return this.chosen.length === 0 ? "soft" : super.colourOfLearnt(value);
@@ -103,7 +146,7 @@ function asPaxos({ moment, states }) {
   const needed = Math.floor(acceptors / 2) + 1;
   const detail = (/** @type {number} */ id) => {
     const { proposal, ...state } = states.get(id) ?? {};
-    const proposer = proposal && !states.get(id)?.decided && { ...proposal, needed };
+    const proposer = proposal?.phase && !states.get(id)?.decided && { ...proposal, needed };
     return {
       ...moment.detail(id),
       view: { ...state, proposer, wish: proposal?.wish, acceptors, quorums: [needed, needed] },
@@ -123,16 +166,19 @@ function factsOf({ moment, states }) {
   ]);
   const sent = messagesOf(moment).flatMap(({ from, to, body }) => {
     const name = names.get(body?.type);
-    if (!name || from.node == null || to.node == null || !isCount(body.ballot)) return [];
-    if (name !== "promised" && body.value === undefined) return [];
-    return event(name, from.node, { ballot: String(body.ballot), value: valueText(body.value) });
+    if (!name || from.node == null || to.node == null) return [];
+    return event(
+      name,
+      from.node,
+      name === "promised" ? { ballot: ballotIn(body.ballot) } : (voteIn(body) ?? {}),
+    );
   });
   const kept = [...states].flatMap(([id, { promised, accepted, proposal }]) => [
     event("promised", id, { ballot: promised }),
     event("accepted", id, accepted ?? {}),
     event("prepared", id, proposal ?? {}),
   ]);
-  const ballotOf = (/** @type {TraceEvent} */ { name, fact }) => Number(Object(fact[name]).ballot ?? 0);
+  const ballotOf = (/** @type {TraceEvent} */ { name, fact }) => orderOf(Object(fact[name]).ballot ?? "0");
   return [...sent, ...kept].sort((a, b) => ballotOf(a) - ballotOf(b));
 }
 

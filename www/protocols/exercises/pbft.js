@@ -3,9 +3,11 @@
 import { shortened } from "../../lib/format.js";
 import { isRecord } from "../../lib/unchecked.js";
 import { colourOf } from "../../run/picture/drawing.js";
+import { centreOf } from "../../run/picture/geometry.js";
 import { Commands, toJson } from "../custom/commands.js";
 import { drawLines } from "../pbft/picture-cluster.js";
 import { drawCertificate, drawLog, drawReplica } from "../pbft/pieces.js";
+import { quoted } from "../sequence/words.js";
 import { drawNodes } from "./cards.js";
 import { hasArrived, messagesOf, startOf } from "./traffic.js";
 import { isCount, valueText } from "./values.js";
@@ -16,6 +18,8 @@ import { isCount, valueText } from "./values.js";
  * @typedef {object} State
  * @property {number} view
  * @property {boolean} changing
+ * @property {boolean} [isPrimary] what a class believes
+ * @property {string} [text] what the executed requests have written; a class shows only this
  * @property {Record<string, Json>} proposals by number
  * @property {number} executed
  * @property {string[]} committed the name of the request with each number
@@ -48,6 +52,8 @@ const verified = new WeakMap();
 
 /** Whether the node that a message names has signed it. @param {Json} body */
 function isGenuine(body) {
+  // A class signs in its own way, so its driver marks the forgeries.
+  if (body.call) return isCount(body.from) && body.lie !== "forged";
   const { from, signature, ...signed } = body;
   if (!verified.has(body))
     verified.set(body, isCount(from) && signature === Commands.prototype.sign(keyOf(signed), from));
@@ -58,7 +64,11 @@ function isGenuine(body) {
 export const pbft = {
   title: "Votes",
   names: [/\bhandle_pre_prepare\b/],
-  read({ view, changing, proposals, committed, executed }) {
+  read({ view, changing, proposals, committed, executed, is_primary, text }) {
+    if (isCount(view) && committed === undefined && typeof text === "string") {
+      const isPrimary = typeof is_primary === "boolean" ? is_primary : undefined;
+      return { view, changing: false, isPrimary, text, proposals: {}, executed: 0, committed: [] };
+    }
     if (!isCount(view) || !isRecord(proposals) || !isRecord(committed) || !isCount(executed)) return null;
     if (executed > Object.keys(committed).length) return null;
     const names = Array.from({ length: executed + 1 }, (_, number) => nameOf(committed[number]));
@@ -68,8 +78,8 @@ export const pbft = {
     const { moment, states } = cluster;
     const all = moment.nodes.map(({ id }) => states.get(id));
     const nodes = moment.nodes.map((node, id) => {
-      const { view = -1, changing = false } = all[id] ?? {};
-      const role = changing ? "changing view" : view % all.length === id ? "primary" : "backup";
+      const { view = -1, changing = false, isPrimary = view % all.length === id } = all[id] ?? {};
+      const role = changing ? "changing view" : isPrimary ? "primary" : "backup";
       return { ...node, role, glance: { view } };
     });
     const logs = {
@@ -85,7 +95,12 @@ export const pbft = {
           [`${phase} no. ${votes[0]?.body.number ?? 1}`, phase],
           (room) => drawCertificate(drawing, certificateOf(moment, votes, phase, id, state), room),
         ]);
-        drawLines(drawing, lines, (room) => drawLog(drawing, logs, id, room), body);
+        drawLines(
+          drawing,
+          lines,
+          (room) => (state.text ? drawText(drawing, state.text, room) : drawLog(drawing, logs, id, room)),
+          body,
+        );
       }),
     );
   },
@@ -106,6 +121,16 @@ export const pbft = {
     };
   },
 };
+
+/** @param {Drawing} drawing @param {string} text @param {Box} room */
+function drawText(drawing, text, room) {
+  const at = { x: room.x + 4, y: centreOf(room).y };
+  drawing.text(
+    [24, 12, 6].map((most) => quoted(text, most)),
+    at,
+    { size: 16, bold: true, room: room.width - 4 },
+  );
+}
 
 /** The messages about one number: that of a marked message, or else that of the last one to arrive. @param {Moment} moment */
 function votesOf(moment) {
@@ -136,13 +161,17 @@ function certificateOf(moment, votes, phase, id, { view, proposals }) {
     it.from.node === id
       ? it.sent_by >= start
       : it.to.node === id && hasArrived(it) && Number(it.event) > start;
+  // The primary of a class need not send a prepare after its proposal.
+  const isVote = (/** @type {Json} */ { type, call, from, view }) =>
+    type === phase ||
+    (call && phase === "prepare" && type === "pre_prepare" && from === view % moment.nodes.length);
   const bodies = votes
-    .filter((it) => it.body.type === phase && isKnown(it) && isGenuine(it.body))
+    .filter((it) => isVote(it.body) && isKnown(it) && isGenuine(it.body))
     .map(({ body }) => body);
   /** @type {Map<string, Json[]>} */
   const groups = new Map();
   for (const body of bodies) {
-    const key = keyOf([body.view, body.request]);
+    const key = keyOf([body.view, body.digest ?? body.request]);
     groups.set(key, [...(groups.get(key) ?? []), body]);
   }
   const votersOf = (/** @type {Json[]} */ group) => [...new Set(group.map(({ from }) => from))];

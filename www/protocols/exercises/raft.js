@@ -73,6 +73,8 @@ export const raft = {
           : [];
       return { text: `Vote for me in term ${term}`, cargo };
     }
+    // The driver of a class may not know what a reply says.
+    if (granted === null || ok === null) return { text: `Reply in term ${term}` };
     if (type === "vote_reply") return { text: `Vote in term ${term}: ${granted ? "yes" : "no"}` };
     if (type === "append_reply" && !ok) return { text: `Refused in term ${term}` };
     if (type === "append_reply" && isCount(match)) return { text: `Stored ${match}` };

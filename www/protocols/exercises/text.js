@@ -3,10 +3,10 @@
 import { counted } from "../../lib/format.js";
 import { drawCard } from "../../run/picture/cards.js";
 import { addKey, authorColour } from "../sequence/replicas.js";
-import { drawTexts } from "../sequence/texts.js";
+import { UNKNOWN_AUTHOR, drawTexts } from "../sequence/texts.js";
 import { quoted } from "../sequence/words.js";
 import { drawNodes } from "./cards.js";
-import { isCount, isListOf } from "./values.js";
+import { isCount, isListOf, nodeIn } from "./values.js";
 
 /** @typedef {import("./types").Json} Json */
 /** @typedef {import("../sequence/document.js").Letter[]} State */
@@ -29,7 +29,9 @@ export const text = {
   names: [/\bbetween\(/, /\berase\(/],
   read({ letters }, nodes) {
     if (!isListOf(letters, isLetter)) return null;
-    const authors = letters.map(({ position }) => authorOf(position, nodes));
+    const authors = letters.map(({ site, position }) =>
+      site ? nodeIn(site, nodes) : authorOf(position, nodes),
+    );
     const hasAuthors = !authors.includes(-1);
     // A deletion that came before its letter has no text.
     return letters
@@ -37,7 +39,7 @@ export const text = {
         id: null,
         text: letter,
         deleted,
-        node: hasAuthors ? authors[k] : -1,
+        node: hasAuthors ? authors[k] : UNKNOWN_AUTHOR,
       }))
       .filter((one) => one.text !== "");
   },

@@ -2,9 +2,11 @@
 
 import { capital } from "../../lib/format.js";
 import { isRecord } from "../../lib/unchecked.js";
+import { CLASSES, classIn } from "../custom/classes.js";
 import { programsOf } from "../custom/options.js";
 import { messageLabel } from "../default/contents.js";
 import { defaultView } from "../default/view.js";
+import { AS_HANDLERS } from "./classes.js";
 import { clocks } from "./clocks.js";
 import { isConstant } from "./constants.js";
 import { locks } from "./locks.js";
@@ -22,15 +24,20 @@ const EXERCISES = { locks, pbft, paxos, raft, clocks, text };
 /** A larger cluster gets the default cards. */
 const NODES_MAX = 9;
 
-/** @type {{ code?: string, picture?: ExercisePicture }} */
+/** @type {{ code?: string, picture?: ExercisePicture, asHandlers?: (fields: Json) => Json }} */
 let last = {};
 
-/** The picture of the exercise that a run's code belongs to, if any. @param {ProtocolOptions} options */
-function pictureOf(options) {
+/** The picture of the exercise that a run's code belongs to, if any, and what converts the fields of its class. @param {ProtocolOptions} options */
+function exerciseOf(options) {
   const [{ code = "" }] = programsOf({ options });
+  if (code === last.code) return last;
+  const driver = CLASSES[classIn(code) ?? ""];
   const fits = (/** @type {ExercisePicture} */ { names }) => names.every((name) => name.test(code));
-  if (code !== last.code) last = { code, picture: Object.values(EXERCISES).find(fits) };
-  return last.picture;
+  return (last = {
+    code,
+    picture: EXERCISES[driver] ?? Object.values(EXERCISES).find(fits),
+    asHandlers: AS_HANDLERS[driver],
+  });
 }
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
@@ -46,7 +53,7 @@ export function exercisesView(info) {
   /** @param {ExercisePicture} picture @returns {Picture} */
   const offered = (picture) => ({
     title: picture.title,
-    when: (options) => pictureOf(options) === picture,
+    when: (options) => exerciseOf(options).picture === picture,
     draw(drawing, moment) {
       const states = statesOf(picture, moment);
       if (!states) return cluster.draw(drawing, moment);
@@ -62,20 +69,24 @@ export function exercisesView(info) {
   return { ...view, label, pictures: { ...Object.fromEntries(pictures), cluster } };
 }
 
-/** @param {Moment} moment */
-const testNodesOf = ({ scenario }) => [...new Set(programsOf(scenario).flatMap(({ node }) => node ?? []))];
+/** The nodes with code of the exercise, and those that the driver of a class has turned into liars. @param {Moment} moment */
+function testNodesOf({ scenario, nodes, detail }) {
+  const parts = programsOf(scenario).map(({ node }) => node);
+  return nodes.flatMap(({ id }) => (parts.includes(id) || detail(id).view?.role === "liar" ? id : []));
+}
 
 /** Reads the learner's nodes. Returns null if the variables of a running node have another shape. @param {ExercisePicture} picture @param {Moment} moment */
-export function statesOf({ read }, moment) {
+function statesOf({ read }, moment) {
   const { nodes } = moment;
   if (nodes.length > NODES_MAX) return null;
   const testNodes = testNodesOf(moment);
+  const { asHandlers } = exerciseOf(moment.options);
   const states = new Map();
   for (const { id, status } of nodes.filter((node) => !testNodes.includes(node.id))) {
     const { memory, saved } = moment.detail(id).view ?? {};
     const variables = status === "crashed" ? saved : memory;
     if (!isRecord(variables) || Object.keys(variables).length === 0) continue;
-    const state = read(variables, nodes.length);
+    const state = read(asHandlers ? asHandlers(variables) : variables, nodes.length);
     if (state) states.set(id, state);
     else if (status !== "crashed") return null;
   }
@@ -84,7 +95,7 @@ export function statesOf({ read }, moment) {
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */
 function ownLabel(message, moment) {
-  const picture = pictureOf(moment.options);
+  const { picture } = exerciseOf(moment.options);
   const { from, to } = message;
   /** @type {Json} */
   const body = message.body;

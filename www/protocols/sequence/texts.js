@@ -15,6 +15,8 @@ const LINE = 1.35;
 /** The width of an average letter, in units of the font size. */
 const AVERAGE = 0.5;
 const WAITING_HEIGHT = 24;
+/** The author of a letter that any node may have typed. */
+export const UNKNOWN_AUTHOR = -2;
 const DOTS = { id: null, text: "…", node: -1, deleted: false };
 
 /** @type {Picture<SequenceView>} */
@@ -160,7 +162,8 @@ function drawPieces(drawing, pieces, body, size) {
     const { text, node, deleted, line } = piece;
     const [x, width] = [body.x + piece.x * size, piece.width * size];
     const y = top + (line + 0.5) * size * LINE;
-    const colour = deleted || node < 0 ? "faint" : authorColour(node);
+    const colour =
+      deleted || node === DOTS.node ? "faint" : node === UNKNOWN_AUTHOR ? "ink" : authorColour(node);
     const tint = { x, y: y - size * 0.6, width, height: size * 1.2 };
     if (!deleted && node >= 0) drawing.rect(tint, { fill: colour, opacity: 0.1, radius: 0 });
     drawing.text(text.trim(), { x, y }, { size, bold: true, colour });

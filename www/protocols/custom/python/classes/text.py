@@ -89,7 +89,8 @@ class TextDriver(ReplicaDriver):
 
     def variables(self):
         """The stage draws `letters`. If the characters have another form, those come from the text."""
-        letters, text = list(map(_letter, self._characters())), self._text()
+        letters = [{**_letter(each), "site": getattr(getattr(each, "id", None), "site_id", None)} for each in self._characters()]
+        text = self._text()
         if [each["letter"] for each in letters if not each["deleted"]] != list(text):
             letters = [{"letter": letter, "position": None, "deleted": False} for letter in text]
         others = {name: value for name, value in super().variables().items() if name != "characters"}
