@@ -73,10 +73,10 @@ export const clocks = {
 
 /** The values that a request writes, or that it makes a test node send. @param {Json} op @returns {unknown[]} */
 function valuesIn({ put, send }) {
+  /** @type {unknown} */
+  const store = send?.store;
   if (Array.isArray(put)) return [put[1]];
-  return isStore(send?.store)
-    ? Object.values(send.store).flatMap((versions) => versions.map(({ value }) => value))
-    : [];
+  return isStore(store) ? Object.values(store).flatMap((versions) => versions.map(({ value }) => value)) : [];
 }
 
 /** The key of the latest request or write, or the two clocks that a client asks about. @param {import("./types").Cluster<State>} cluster @returns {{ key: string, compared?: Clock[] }} */
