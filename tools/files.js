@@ -1,7 +1,12 @@
 // Lists and reads files for the build.
 import { readFileSync, readdirSync, statSync } from "node:fs";
+import { homedir } from "node:os";
 import { join, sep } from "node:path";
 import { Failure } from "./run.js";
+
+/** The folder of installed tools, which all checkouts share. */
+export const cache =
+  process.env.SYNOD_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "synod");
 
 /** The paths of all files below a folder, sorted, and with `/` as in an address. @param {string} folder */
 export const filesBelow = (folder) =>

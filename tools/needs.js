@@ -3,13 +3,12 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
+import { cache } from "./files.js";
 import { Failure, Steps, ask, say } from "./run.js";
 
 /** @typedef {import("./run.js").Step} Step */
 
-/** The folder of installed tools, which all checkouts share. */
-export const cache =
-  process.env.SYNOD_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "synod");
+export { cache };
 /** Cargo's output. */
 export const target = process.env.CARGO_TARGET_DIR ?? "target";
 

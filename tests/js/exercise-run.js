@@ -2,10 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { compiledLibrary } from "../../tools/python-library.js";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { exerciseFor, readExercise } from "../../www/features/exercises/format.js";
 import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
 import { loadPython } from "../../www/protocols/custom/python.js";
+import { launchInstalled } from "../../www/protocols/custom/python-interpreter.js";
 import { initSync, run as runScenario, setProgram } from "../../www/wasm/nodes.js";
 
 /** @typedef {import("../../www/features/exercises/format.js").Exercise} Exercise */
@@ -46,7 +48,7 @@ export function runTraced(scenario) {
 
 /** Makes Python run too. */
 export async function startPython() {
-  LANGUAGES.python ??= await loadPython();
+  LANGUAGES.python ??= await loadPython((options) => launchInstalled({ ...options, stdLibURL: compiledLibrary() }));
 }
 
 /** @param {string} id */

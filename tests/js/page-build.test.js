@@ -32,7 +32,7 @@ test("the styles have no nesting, which the oldest supported browsers lack", () 
 });
 
 test("the notices hold the licence texts of the page's packages, the workers' packages and the crates", () => {
-  const parts = read("dist/NOTICES.txt").split(/^=+\n/m);
+  const parts = read("dist/NOTICES.txt").split(/^={80}\n/m);
   const noticeOf = (/** @type {string} */ name) => parts.find((part) => part.startsWith(`${name} `)) ?? "";
   for (const name of ["lit-html", "@codemirror/view", "d3-dsv"])
     assert.ok(noticeOf(name).includes(read(`node_modules/${name}/LICENSE`).trim()), name);

@@ -28,7 +28,7 @@ class Entry:
 
 first, second = Entry(1), Entry(1)
 first.acks.append(4)
-answer = [asdict(first), second.acks, first == second, Role.LEADER.name, {Role.LEADER: "led"}[Role.LEADER], len(uuid.uuid4().hex)]
+answer = [asdict(first), second.acks, first == second, Role.LEADER.name, {Role.LEADER: "led"}[Role.LEADER], len(uuid.uuid4())]
 `);
   assert.deepEqual(answer, [{ term: 1, command: null, acks: [4] }, [], false, "LEADER", "led", 32]);
 });
@@ -117,6 +117,32 @@ import time, ubinascii, uuid
 from collections import deque
 answer = [time.ticks_diff(time.ticks_add(time.ticks_ms(), 5), 1), ubinascii.hexlify(b"a").decode(), deque([1]), uuid.UUID(int=0)]`;
   assert.deepEqual(answerOf(code), [4, "61", [1], "00000000-0000-0000-0000-000000000000"]);
+});
+
+test("uuid4 gives the string that stored solutions expect, and also a UUID", () => {
+  const code = `
+import copy, json, uuid
+made = uuid.uuid4()
+received = json.loads(json.dumps({made: [made]}))
+as_text = [len(made), len("id-" + made[:8]), received[made] == [made], str(made) in {made}, f"{made}" == made, int(made, 16) > 0]
+parsed = uuid.UUID(str(made))
+as_uuid = [made.hex == made, made.version, isinstance(made, uuid.UUID), parsed in {made}, made == parsed, copy.deepcopy(made).int == parsed.int]
+answer = [as_text, as_uuid]`;
+  assert.deepEqual(answerOf(code), [
+    [32, 11, true, true, true, true],
+    [true, 4, true, true, true, true],
+  ]);
+});
+
+test("a deque works as a list, and random takes what stored solutions give it", () => {
+  const code = `
+import copy, random
+from collections import deque
+queue = deque([3, 1, 2])
+queue.sort()
+answer = [queue.pop(0), queue[:1], queue == [2, 3], queue != [], queue + [4], [1] + queue, repr(copy.deepcopy(queue)),
+          150 <= random.randint(150, 150 * 1.5) <= 225, sorted(random.sample({1, 2}, 2))]`;
+  assert.deepEqual(answerOf(code), [1, [2], true, true, [2, 3, 4], [1, 2, 3], "deque([2, 3])", true, [1, 2]]);
 });
 
 test("endless loops are stopped on their line, even if the code catches the error", () => {

@@ -5,6 +5,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { compiledLibrary } from "../python-library.js";
 
 /** The checkout, or the installed package. */
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -44,7 +45,7 @@ export class Subprocess {
   constructor(role, hasPython = false) {
     this.hasPython = hasPython;
     this.#silent_ms = role === "examiner" ? START_MS : SILENT_MS;
-    const python = hasPython ? [pythonFolder()] : [];
+    const python = hasPython ? pythonPaths() : [];
     const script = join(ROOT, "tools/grade/worker.js");
     this.#child = spawn(process.execPath, [...nodeFlags(role, python), script, role, ...python], {
       cwd: ROOT,
@@ -131,10 +132,11 @@ export class Subprocess {
   }
 }
 
-/** A checkout has Pyodide's npm package. The installed package has only the page's copy. */
-function pythonFolder() {
+/** Pyodide's folder, and its standard library. A checkout has the npm package, and the installed package has the page's copy. */
+function pythonPaths() {
   const installed = join(ROOT, "node_modules/pyodide");
-  return existsSync(installed) ? realpathSync(installed) : join(ROOT, "dist/python");
+  if (!existsSync(installed)) return [join(ROOT, "dist/python")];
+  return [realpathSync(installed), compiledLibrary()];
 }
 
 /** The process can read only Synod's own code. It can write no file and start no program. @param {string} role @param {string[]} python */

@@ -12,7 +12,7 @@ const HEARTBEAT_MS = 200;
 /** The learner's code could otherwise reach these through the global object. */
 const BLOCKED_GLOBALS = ["process", "fetch", "WebSocket", "EventSource", "BroadcastChannel"];
 
-const [role, pythonFolder] = process.argv.slice(2);
+const [role, pythonFolder, pythonLibrary] = process.argv.slice(2);
 const own = process;
 const chunk = Buffer.alloc(2 ** 16);
 
@@ -28,7 +28,7 @@ const act =
   role === "examiner"
     ? (await import("../../www/features/exercises/examiner.js")).examine
     : (await import("../../www/features/exercises/recorder.js")).record;
-if (pythonFolder) await startPython(pythonFolder);
+if (pythonFolder) await startPython(pythonFolder, pythonLibrary);
 for (const name of BLOCKED_GLOBALS) Reflect.deleteProperty(globalThis, name);
 writeLine("{}");
 
@@ -42,14 +42,14 @@ for (;;) {
   }
 }
 
-/** @param {string} folder Pyodide's npm package, or the page's copy of its files */
-async function startPython(folder) {
+/** @param {string} folder Pyodide's npm package, or the page's copy of its files @param {string} [library] if it is elsewhere */
+async function startPython(folder, library = join(folder, "python_stdlib.zip")) {
   const { loadPython } = await import("../../www/protocols/custom/python.js");
   const { launchInNode } = await import("../../www/protocols/custom/python-interpreter.js");
   const pyodide = await import(pathToFileURL(join(folder, "pyodide.mjs")).href);
   const index = join(folder, "index.json");
   const lock = existsSync(index) && JSON.stringify(JSON.parse(readFileSync(index, "utf8")).lock);
-  const files = { indexURL: folder, ...(lock && { lockFileContents: lock }) };
+  const files = { indexURL: folder, stdLibURL: library, ...(lock && { lockFileContents: lock }) };
   LANGUAGES.python = await loadPython((options) => launchInNode(pyodide, { ...options, ...files }));
 }
 

@@ -3,9 +3,13 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { readJson } from "../files.js";
+import { compiledLibrary } from "../python-library.js";
 
 export const PYODIDE = "node_modules/pyodide";
 const FILES = ["pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "python_stdlib.zip"];
+
+/** @param {string} name */
+const pathOf = (name) => (name.endsWith(".zip") ? compiledLibrary() : join(PYODIDE, name));
 
 /** Returns a function that reads each file, by its address. @returns {[string, () => string | Buffer][]} */
 export function pythonFiles() {
@@ -13,14 +17,14 @@ export function pythonFiles() {
     ["python/index.json", index],
     ...FILES.map(
       (name) =>
-        /** @type {[string, () => Buffer]} */ ([`python/${name}`, () => readFileSync(join(PYODIDE, name))]),
+        /** @type {[string, () => Buffer]} */ ([`python/${name}`, () => readFileSync(pathOf(name))]),
     ),
   ];
 }
 
 /** The sizes let the page show progress. The list of packages is empty, because nodes can install none. */
 function index() {
-  const sizes = Object.fromEntries(FILES.map((name) => [name, statSync(join(PYODIDE, name)).size]));
+  const sizes = Object.fromEntries(FILES.map((name) => [name, statSync(pathOf(name)).size]));
   const { info } = readJson(join(PYODIDE, "pyodide-lock.json"));
   return JSON.stringify({ sizes, lock: { info, packages: {} } });
 }

@@ -39,7 +39,7 @@ pub enum Language {
     /// JavaScript.
     #[default]
     Javascript,
-    /// Python, in the dialect of MicroPython.
+    /// Python 3, as CPython runs it.
     Python,
 }
 

@@ -6,7 +6,7 @@ import importlib
 import random
 from types import ModuleType
 
-from . import api, loop, simulated
+from . import api, loop, simulated, stored
 from .running import current
 
 # Other modules lead to JavaScript, to files or to state that all nodes would share.
@@ -24,7 +24,7 @@ _IN_PART = {
         process_time_ns sleep strftime struct_time time time_ns""",
     "uuid": "NAMESPACE_DNS NAMESPACE_OID NAMESPACE_URL UUID uuid3 uuid4 uuid5",
 }
-# Stored solutions can use this name, and the functions `time.ticks_…`.
+# Stored solutions can use this name.
 _ALIASES = {"ubinascii": "binascii"}
 _IMMUTABLE_TYPE = 1 << 8
 # The C function PyType_Freeze, which takes the address of a class. `node.install` sets it.
@@ -50,7 +50,7 @@ def _contents(name):
     found = vars(importlib.import_module(name))
     names = _IN_PART[name].split() if name in _IN_PART else [key for key in found if key[0] != "_"]
     contents = {key: found[key] for key in names if not isinstance(found[key], ModuleType)}
-    contents.update(_REPLACED.get(name, {}))
+    contents.update(_REPLACED.get(name, {}) | stored.additions_to(name))
     if "__all__" in found:
         contents["__all__"] = tuple(key for key in found["__all__"] if key in contents)
     for value in contents.values():
@@ -64,11 +64,6 @@ _REPLACED = {
     "random": {"Random": simulated.SeededRandom},
     # All nodes share the limit, so it stays.
     "sys": {"setrecursionlimit": lambda limit: None},
-    "time": {
-        "ticks_ms": lambda: int(api.time()),
-        "ticks_add": lambda a, b: a + b,
-        "ticks_diff": lambda a, b: a - b,
-    },
 }
 _RANDOM_METHODS = [name for name in random.__all__ if hasattr(random.Random, name)]
 

@@ -9,7 +9,7 @@ import sys
 import warnings
 from types import CoroutineType, ModuleType
 
-from . import api, classes, loop, modules, objects, running, simulated, variables, watch
+from . import api, classes, loop, modules, objects, running, simulated, stored, variables, watch
 from .errors import describe
 
 # The number of new objects after which cycles are collected.
@@ -144,6 +144,7 @@ def install(freeze_at):
     sys.unraisablehook = lambda unraisable: None
     warnings.simplefilter("ignore")
     modules.freeze(objects.PlainObject)
+    modules.freeze(stored.TextUUID)
     simulated.install()
     watch.install()
     gc.disable()

@@ -7,6 +7,7 @@ import time
 
 from . import api
 from .running import NodeError, current
+from .stored import LenientRandom
 
 
 def _seconds():
@@ -57,7 +58,7 @@ class SeededRandom(random.Random):
         super().seed(_urandom(8) if a is None else a, version)
 
 
-class NodeRandom(random.Random):
+class NodeRandom(LenientRandom):
     """The generator behind the functions of `random`. It draws from the simulation until the code gives a seed."""
 
     is_seeded = False

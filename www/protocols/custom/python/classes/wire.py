@@ -2,17 +2,18 @@
 
 import enum
 import math
-from collections import Counter, OrderedDict, defaultdict, deque
+from collections import Counter, OrderedDict, defaultdict
 
 from ..running import NodeError
 from ..variables import is_own
+from ..stored import TextUUID, deque
 
 # JavaScript reads the JSON, and would round larger numbers.
 _INTEGER_MAX = 2**53
 _COLLECTIONS = {kind.__name__: kind for kind in (tuple, set, frozenset, deque)}
 _MAPPINGS = {kind.__name__: kind for kind in (dict, Counter, OrderedDict)}
 _FACTORIES = {kind.__name__: kind for kind in (list, set, dict, deque, int, float, str, bool)}
-_TEXTS = {"int": int, "float": float, "bytes": bytes.fromhex}
+_TEXTS = {"uuid4": TextUUID, "int": int, "float": float, "bytes": bytes.fromhex}
 
 
 class NotData(NodeError):
@@ -46,6 +47,8 @@ def encode(value):
         return {"$": kind.__name__, "items": _pairs(value)}
     if kind is defaultdict and value.default_factory in _FACTORIES.values():
         return {"$": "defaultdict", "default": value.default_factory.__name__, "items": _pairs(value)}
+    if kind is TextUUID:
+        return {"$": "uuid4", "text": str(value)}
     if kind.__name__ == "UUID":
         return {"$": "UUID", "text": str(value)}
     raise NotData(f"a {kind.__name__} cannot be copied to another node; use numbers, strings, containers and dataclasses")
