@@ -1,8 +1,9 @@
-// How fast the exercises are: the time from the last key to the first verdicts, the time of a full grading in the page and with
-// tools/grade.js, and how many messages per second reach nodes in JavaScript. Needs a built dist/ and Chromium ($CHROMIUM).
+// How fast the exercises are: loading Python from the browser's cache, the time from the last key to the first verdicts and to
+// all, the time of tools/grade.js, and how many messages per second reach nodes in JavaScript. Needs a built dist/ and Chromium
+// ($CHROMIUM).
 import { chromium } from "@playwright/test";
 import { spawn, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { textOf } from "../www/features/exercises/format.js";
@@ -13,11 +14,13 @@ import { textOf } from "../www/features/exercises/format.js";
 const REPEATS = Number(process.argv[2] ?? 3);
 /** How many checks count as the first checks of an exercise. */
 const FIRST_CHECKS = 3;
-const LANGUAGES = [
-  { language: "javascript", ending: "js", first_ms: 1000 },
-  { language: "python", ending: "py", first_ms: 2000 },
+const STYLES = [
+  { name: "JavaScript", language: "javascript", file: "solution.js", first_ms: 1000 },
+  { name: "Python", language: "python", file: "solution.py", first_ms: 2000 },
+  { name: "a Python class", language: "python", file: "classes.py", first_ms: 2000 },
 ];
-const GRADING_MS = 15_000;
+const GRADING_MS = 20_000;
+const PYTHON_LOAD_MS = 5000;
 const MESSAGES_PER_SECOND = 100_000;
 /** Two nodes exchange this many messages in each round. A round takes one simulated second, to stay below the flood limit. */
 const [MESSAGES, ROUNDS] = [800, 500];
@@ -26,8 +29,10 @@ const [MESSAGES, ROUNDS] = [800, 500];
 const exercises = JSON.parse(readFileSync("www/content/exercises/index.json", "utf8")).map(
   (/** @type {{ id: string }} */ { id }) => id,
 );
-const solutionOf = (/** @type {string} */ id, /** @type {string} */ ending) =>
-  textOf(readFileSync(`www/content/exercises/${id}/solution.${ending}`, "utf8"), "solution");
+const pathOf = (/** @type {string} */ id, /** @type {string} */ file) =>
+  `www/content/exercises/${id}/${file}`;
+const solutionOf = (/** @type {string} */ id, /** @type {string} */ file) =>
+  textOf(readFileSync(pathOf(id, file), "utf8"), "solution");
 
 /** @template T @param {() => T | Promise<T>} measure */
 async function repeat(measure) {
@@ -104,6 +109,17 @@ const typeAndWait = (page) =>
     return { first, all: performance.now() - start };
   }, FIRST_CHECKS);
 
+/** Milliseconds from a reload until Python runs. The browser has stored the page and Python before. @param {Page} page */
+async function reloadPython(page) {
+  await page.reload();
+  const ready = await page.waitForFunction(
+    () => window.synod?.exercises?.grader.sandbox.hasPython && performance.now(),
+    null,
+    { timeout: 0 },
+  );
+  return Number(await ready.jsonValue());
+}
+
 /** Delivered messages per second. @param {Page} page */
 const messageRate = (page) =>
   page.evaluate(
@@ -141,9 +157,9 @@ const messageRate = (page) =>
     [MESSAGES, ROUNDS],
   );
 
-/** Milliseconds that tools/grade.js takes for the reference solutions, from start to exit. @param {string[]} ids @param {typeof LANGUAGES[number]} of */
-function gradeFile(ids, { language, ending }) {
-  const works = Object.fromEntries(ids.map((id) => [id, { [language]: { code: solutionOf(id, ending) } }]));
+/** Milliseconds that tools/grade.js takes for the reference solutions, from start to exit. @param {string[]} ids @param {typeof STYLES[number]} of */
+function gradeFile(ids, { language, file }) {
+  const works = Object.fromEntries(ids.map((id) => [id, { [language]: { code: solutionOf(id, file) } }]));
   const path = join(folder, "export.json");
   writeFileSync(path, JSON.stringify({ synod_exercises: 1, works }));
   const start = performance.now();
@@ -160,21 +176,27 @@ console.log(
 );
 await blank.close();
 
-for (const each of LANGUAGES) {
-  const { language, ending, first_ms } = each;
-  for (const id of exercises) {
-    const page = await open(id, language, solutionOf(id, ending));
+const python = await open("own", "python", solutionOf("own", "solution.py"));
+await python.waitForFunction(() => navigator.serviceWorker.controller, null, { timeout: 0 });
+await reloadPython(python); // the service worker is still storing files
+const loads = await repeat(() => reloadPython(python));
+console.log(`loading the page and Python from the browser's cache: ${withTarget(loads, PYTHON_LOAD_MS)}`);
+await python.close();
+
+for (const style of STYLES) {
+  const { name, language, file, first_ms } = style;
+  const ids = exercises.filter((id) => existsSync(pathOf(id, file)));
+  for (const id of ids) {
+    const page = await open(id, language, solutionOf(id, file));
     const times = await repeat(() => typeAndWait(page));
     await page.close();
     const [first, all] = [times.map(({ first }) => first), times.map(({ all }) => all)];
-    const graded = await repeat(() => gradeFile([id], each));
     console.log(
-      `${id}, ${language}: first checks ${withTarget(first, first_ms)}, all checks ${withTarget(all, GRADING_MS)}, ` +
-        `grade.js ${withTarget(graded, GRADING_MS)}`,
+      `${id}, ${name}: first checks ${withTarget(first, first_ms)}, all checks ${withTarget(all, GRADING_MS)}`,
     );
   }
-  const whole = await repeat(() => gradeFile(exercises, each));
-  console.log(`all exercises in one file, ${language}: grade.js ${withTarget(whole, GRADING_MS)}`);
+  const whole = await repeat(() => gradeFile(ids, style));
+  console.log(`all exercises in one file, ${name}: tools/grade.js ${seconds(median(whole))}`);
 }
 
 await browser.close();

@@ -5,7 +5,7 @@ import { Steps, say } from "./run.js";
 
 /** @typedef {[what: string, command: string, args: string[], env?: Record<string, string>]} Check */
 
-const LIBRARIES = ["synod", "synod-check", "synod-macros", "synod-types"].flatMap((name) => [
+const LIBRARIES = ["synod", "synod-check", "synod-macros", "synod-python", "synod-types"].flatMap((name) => [
   "--package",
   name,
 ]);

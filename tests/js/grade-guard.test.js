@@ -49,6 +49,12 @@ test("a wrong answer stays wrong, whatever the code does to its process", async 
   );
 });
 
+test("code that blocks without computing is stopped", async () => {
+  const code = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
+  const [[{ failure }]] = await grade(asking("right"), "javascript", code);
+  assert.match(failure.text, /without finishing, and was stopped/);
+});
+
 test("Python that leaves its interpreter reads no solution, writes no file, and gains nothing by exiting", async () => {
   const [secret, written] = [join(folder, "secret.txt"), join(folder, "written.txt")];
   writeFileSync(secret, "secret");

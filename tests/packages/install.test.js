@@ -1,7 +1,15 @@
 // Each package is built from what is committed here, installed into an empty folder, and does its main job there.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { after, test } from "node:test";
@@ -53,7 +61,7 @@ const inEmptyFolder = (work) => async () => {
   await work(folder);
 };
 
-/** Starts a server, and checks that it serves the page. @param {string} command @param {string[]} args @param {string} cwd */
+/** Starts a server, and checks that it serves the page with Python. @param {string} command @param {string[]} args @param {string} cwd */
 async function serves(command, args, cwd, PATH = process.env.PATH) {
   // In a group of its own: npx starts the server as another process.
   const server = spawn(command, args, { cwd, env: { ...env, PATH, PORT: "0" }, detached: true });
@@ -67,6 +75,10 @@ async function serves(command, args, cwd, PATH = process.env.PATH) {
     assert.match(await page.text(), /<html/);
     const wasm = await fetch(new URL("pkg/check_bg.wasm", address));
     assert.equal(wasm.headers.get("content-type"), "application/wasm");
+    const { sizes } = await (await fetch(new URL("python/index.json", address))).json();
+    assert.ok(sizes["pyodide.asm.wasm"] > 0);
+    for (const [name, size] of Object.entries(sizes))
+      assert.equal((await (await fetch(new URL(`python/${name}`, address))).blob()).size, size, name);
   } finally {
     if (server.pid && server.exitCode === null) process.kill(-server.pid);
   }
@@ -190,6 +202,14 @@ test(
 );
 
 test(
+  "Python's crate has its notices",
+  inEmptyFolder((folder) => {
+    const notices = join(unpacked(`synod-python-${version}.crate`, folder), "NOTICES.txt");
+    assert.match(readFileSync(notices, "utf8"), /PYTHON SOFTWARE FOUNDATION LICENSE/);
+  }),
+);
+
+test(
   "the released program is whole",
   inEmptyFolder(async (folder) => {
     await isWhole(join(unpacked(`-${await hostTarget()}.tar.gz`, folder), "synod"), folder);
@@ -291,6 +311,17 @@ console.log(judged.linearizable, report.verdict, new TextReplica("1").text());
 `;
 const TSC = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--types", "", "use.ts"];
 
+/** Checks that the installed package grades both languages. */
+function grades(folder) {
+  mkdirSync(join(folder, "class/ann"), { recursive: true });
+  writeFileSync(join(folder, "class/ann/own.js"), "function on_request(client) { reply(client, 1); }");
+  writeFileSync(join(folder, "class/ann/own.py"), "def on_request(client, op):\n    reply(client, 1)");
+  assert.match(
+    run("npx", ["synod", "grade", "class"], folder),
+    /javascript +1 of 1 +passes\n.*python +1 of 1 +passes\n$/,
+  );
+}
+
 for (const from of ["a file", "git"]) {
   test(
     `npm installs synod from ${from}`,
@@ -314,6 +345,7 @@ for (const from of ["a file", "git"]) {
       writeFileSync(join(folder, "use.ts"), TYPED);
       run(join(root, "node_modules", ".bin", "tsc"), TSC, folder);
       await serves("npx", ["synod"], folder);
+      grades(folder);
       assert.equal(await bundled(folder), USED);
     }),
   );

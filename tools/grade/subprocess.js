@@ -6,6 +6,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compiledLibrary } from "../python-library.js";
+import { Watchdog } from "./watchdog.js";
 
 /** The checkout, or the installed package. */
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -31,14 +32,13 @@ for (const [signal, number] of Object.entries({ SIGHUP: 1, SIGINT: 2, SIGTERM: 1
 export class Subprocess {
   /** @type {{ done: (result: unknown) => void, failed: (error: Error) => void } | null} */
   #task = null;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
   /** The part of an answer that has arrived. */
   #text = "";
   #stderr = "";
   #isReady = false;
   #child;
   #channel;
+  #watchdog;
   #silent_ms;
 
   /** @param {"examiner" | "recorder"} role @param {boolean} [hasPython] */
@@ -54,6 +54,7 @@ export class Subprocess {
       stdio: ["ignore", "ignore", "pipe", "pipe"],
     });
     running.add(this);
+    this.#watchdog = new Watchdog(this.#child.pid, () => this.stop(ENDLESS));
     this.#channel = /** @type {import("node:net").Socket} */ (this.#child.stdio[3]);
     this.#channel.setEncoding("utf8").on("data", (text) => this.#hear(String(text)));
     this.#channel.on("error", () => {}); // the event "close" follows
@@ -79,7 +80,7 @@ export class Subprocess {
   /** @param {string} [why] */
   stop(why = ENDED) {
     if (!running.delete(this)) return;
-    clearTimeout(this.#timer);
+    this.#watchdog.stop();
     this.#child.kill("SIGKILL");
     this.#channel.destroy();
     this.#task?.failed(
@@ -94,13 +95,7 @@ export class Subprocess {
   }
 
   #watch() {
-    clearTimeout(this.#timer);
-    const timer = setTimeout(
-      // If the grader itself was delayed, a heartbeat may be waiting.
-      () => setImmediate(() => this.#timer === timer && this.#task && this.stop(ENDLESS)),
-      this.#isReady ? this.#silent_ms : START_MS,
-    );
-    this.#timer = timer;
+    this.#watchdog.start(this.#isReady ? this.#silent_ms : START_MS);
   }
 
   /** @param {string} text */
@@ -121,7 +116,7 @@ export class Subprocess {
     const task = this.#task;
     this.#task = null;
     this.#isReady = true;
-    clearTimeout(this.#timer);
+    this.#watchdog.stop();
     try {
       const { result, error } = JSON.parse(line);
       if (error !== undefined) throw new Error(String(error));

@@ -9,12 +9,26 @@ import { initSync, run, setProgram } from "../../www/wasm/nodes.js";
 const CHANNEL = 3;
 const NEWLINE = 10;
 const HEARTBEAT_MS = 200;
+const CLOCK_STEP_MS = 1;
 /** The learner's code could otherwise reach these through the global object. */
 const BLOCKED_GLOBALS = ["process", "fetch", "WebSocket", "EventSource", "BroadcastChannel"];
 
 const [role, pythonFolder, pythonLibrary] = process.argv.slice(2);
 const own = process;
 const chunk = Buffer.alloc(2 ** 16);
+
+// The limits on the learner's code read this clock. It leaves out the time in which the process waits for a core.
+const clock = { now_ms: Date.now(), real_ms: 0, cpu_ms: 0 };
+Date.now = () => {
+  const real_ms = performance.now();
+  // Reading the CPU time is slow, so the clock advances in steps.
+  if (real_ms - clock.real_ms < CLOCK_STEP_MS) return clock.now_ms;
+  const { user, system } = own.cpuUsage();
+  const cpu_ms = (user + system) / 1000;
+  clock.now_ms += Math.min(real_ms - clock.real_ms, cpu_ms - clock.cpu_ms);
+  Object.assign(clock, { real_ms, cpu_ms });
+  return clock.now_ms;
+};
 
 let beatAt = 0;
 const program = new Program({
