@@ -36,6 +36,8 @@ export const AS_HANDLERS = {
     role,
     term,
     locks: withValues(locks, (lock) => ({ ...lock, owner: lock === null ? null : lock.holder })),
-    queues: withValues(lock_queues, (queue) => withItems(queue, (one) => ({ owner: one?.client_id ?? one }))),
+    queues: withValues(lock_queues, (queue) =>
+      withItems(queue, (one) => ({ owner: one?.client_id ?? [one].flat()[0] })),
+    ),
   }),
 };

@@ -2,9 +2,11 @@
 
 import { clocksCluster, clocksCompare, clocksStore } from "./clocks.js";
 import { locksCluster, locksCycles, locksLeases, locksRequests } from "./locks.js";
+import { locksClassCluster, locksClassCycles, locksClassLeases, locksClassRequests } from "./locks-class.js";
 import { paxosAcceptor, paxosCluster, paxosProposer } from "./paxos.js";
 import { paxosClassAcceptor, paxosClassCluster, paxosClassProposer } from "./paxos-class.js";
 import { pbftCluster, pbftViews, pbftVotes } from "./pbft.js";
+import { PBFT_CLASS_GENERATORS } from "./pbft-class.js";
 import { raftCluster, raftFollower, raftLeader, raftVoter } from "./raft.js";
 import { documentCluster, documentEdits, documentGaps, storeCluster, storeHistories } from "./replicas.js";
 import {
@@ -37,6 +39,7 @@ export const GENERATORS = {
   "pbft-votes": pbftVotes,
   "pbft-views": pbftViews,
   "pbft-cluster": pbftCluster,
+  ...PBFT_CLASS_GENERATORS,
   "clocks-compare": clocksCompare,
   "clocks-store": clocksStore,
   "clocks-cluster": clocksCluster,
@@ -51,6 +54,10 @@ export const GENERATORS = {
   "locks-cycles": locksCycles,
   "locks-leases": locksLeases,
   "locks-cluster": locksCluster,
+  "locks-class-requests": locksClassRequests,
+  "locks-class-cycles": locksClassCycles,
+  "locks-class-leases": locksClassLeases,
+  "locks-class-cluster": locksClassCluster,
 };
 
 /** @param {string} name @param {number} seed */

@@ -5,11 +5,13 @@ import { watchClocksClass } from "./clocks-class.js";
 import { watchClocks } from "./clocks.js";
 import { lineOf } from "./line.js";
 import { watchLocks } from "./locks.js";
+import { watchLocksClass } from "./locks-class.js";
 import { BrokenRule } from "./monitor.js";
 import { wrongOutput } from "./output.js";
 import { watchPaxos } from "./paxos.js";
 import { watchPaxosClass } from "./paxos-class.js";
 import { watchPbft } from "./pbft.js";
+import { watchPbftClass } from "./pbft-class.js";
 import { watchRaft } from "./raft.js";
 import { watchRaftClass } from "./raft-class.js";
 import { stepsOf } from "./steps.js";
@@ -32,11 +34,13 @@ export const MONITORS = {
   raft: watchRaft,
   "raft-class": watchRaftClass,
   pbft: watchPbft,
+  "pbft-class": watchPbftClass,
   clocks: watchClocks,
   "clocks-class": watchClocksClass,
   text: watchText,
   "text-class": watchTextClass,
   locks: watchLocks,
+  "locks-class": watchLocksClass,
 };
 
 /**
@@ -50,9 +54,10 @@ export function findBrokenRule({ rules, responds = false }, scenario, states, co
   if (!rules) return null;
   if (!states) throw new Error("Rules need the states of the run.");
   const take = MONITORS[rules]({ nodes: Number(scenario.nodes), responds });
-  for (const step of stepsOf(states, scenario)) {
-    const broken = judgeStep(take, step);
+  for (const last of stepsOf(states, scenario)) {
+    const broken = judgeStep(take, last);
     if (!broken) continue;
+    const step = broken.clue.step ?? last;
     const clue = { ...broken.clue, within: broken.clue.within ?? `handle_${step.message.type}` };
     const line = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
     const [rule, action] = [broken.message, describe(broken, step, line)];

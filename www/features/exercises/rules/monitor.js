@@ -12,6 +12,7 @@ import { toJson } from "../../../protocols/custom/commands.js";
 /**
  * Where the learner should look. It has no influence on the verdict.
  * @typedef {object} Clue
+ * @property {Step} [step] an earlier step that broke the rule, if only the current one shows that
  * @property {number} [command] the index of the command that breaks the rule
  * @property {string} [within] the starter's function that is responsible for the rule; by default, the message's handler
  * @property {RegExp} [pattern] prefers a line that ran and matches this

@@ -1,0 +1,314 @@
+// Ways to finish the sheet's `PBFTNode`, and changes to our own solution.
+
+import { changed } from "./class-variants.js";
+import { starterOf, withBodies, withLine, withMethods } from "./sheet.js";
+
+/** The open parts as a careful learner writes them, who trusts the given code. */
+export function completed() {
+  const code = withBodies(starterOf("PBFTNode"), {
+    handle_prepare: `
+      slot = message.view, message.sequence
+      if message.view != self.view or not self._verify_signature(message):
+          return
+      self.prepare_log[slot].add(message.node_id)
+      if slot in self.pre_prepare_log and len(self.prepare_log[slot]) > 2 * self.f and slot not in self.prepared:
+          self.prepared.add(slot)
+          digest = self.pre_prepare_log[slot].digest
+          self._broadcast(Message(MessageType.COMMIT, *slot, digest, self.node_id, self._sign(digest)))`,
+    handle_commit: `
+      slot = message.view, message.sequence
+      if self._verify_signature(message):
+          self.commit_log[slot].add(message.node_id)
+          if len(self.commit_log[slot]) > 2 * self.f:
+              self.committed.add(slot)`,
+    _initiate_view_change: `
+      self.view += 1
+      self.is_primary = False
+      self._broadcast(Message(MessageType.VIEW_CHANGE, self.view, 0, "", self.node_id, self._sign("")))`,
+  });
+  return withMethods(
+    code,
+    "_initiate_view_change",
+    `
+    def handle_view_change(self, message):
+        if self._verify_signature(message):
+            askers = vars(self).setdefault("askers", defaultdict(set))[message.view]
+            askers.add(message.node_id)
+            if message.view == self.view and len(askers) > 2 * self.f:
+                self.is_primary = self.nodes[self.view % len(self.nodes)] == self.node_id`,
+  );
+}
+
+/** Both given bugs are mended. The view change has messages of its own class, and proofs of bare signatures. */
+export function mended() {
+  const signature = (fields) => `signature=self._sign((${fields}, digest))`;
+  let code = starterOf("PBFTNode");
+  code = withLine(code, "request", /_sign\(/, signature("MessageType.PRE_PREPARE, self.view, self.sequence"));
+  code = withLine(code, "_send_prepare", /_sign\(/, signature("MessageType.PREPARE, view, sequence"));
+  code = withLine(code, "_send_prepare", /\.add\(/, "pass");
+  code = withLine(
+    code,
+    "handle_pre_prepare",
+    /^\s+expected_primary =/,
+    "if self.waits or message.view != self.view:\n    return\n$&",
+  );
+  code = withLine(
+    code,
+    "__init__",
+    /self\.committed/,
+    "$&\nself.waits, self.proofs, self.asks, self.votes = False, {}, {}, {}",
+  );
+  code = withBodies(code, {
+    handle_prepare: `
+      vote = view, number, digest = message.view, message.sequence, message.digest
+      if not self._verify_signature(message):
+          return
+      self.votes.setdefault(vote, {})[message.node_id] = message.signature
+      proposal = self.pre_prepare_log.get((view, number))
+      if view == self.view and proposal and proposal.digest == digest and vote not in self.prepared:
+          if len(self.votes[vote]) > 2 * self.f:
+              self.prepared.add(vote)
+              self.proofs[number] = (view, digest, dict(self.votes[vote]))
+              self._broadcast(Message(MessageType.COMMIT, *vote, self.node_id, self._sign(MessageType.COMMIT, *vote)))`,
+    handle_commit: `
+      vote = message.view, message.sequence, message.digest
+      if self._verify_signature(message):
+          self.commit_log[vote].add(message.node_id)
+          if len(self.commit_log[vote]) > 2 * self.f:
+              self.committed.add(vote)`,
+    _initiate_view_change: `
+      self.view, self.waits, self.is_primary = self.view + 1, True, False
+      self._announce("view-change", dict(self.proofs))`,
+  });
+  code = withMethods(
+    code,
+    "_initiate_view_change",
+    `
+    def _announce(self, kind, content):
+        message = Notice(kind, self.view, self.node_id, content)
+        message.signature = self._sign(message)
+        self._broadcast(message)
+
+    def handle_view_change(self, message):
+        if self._verify_signature(message) and message.view >= self.view:
+            asks = self.asks.setdefault(message.view, {})
+            asks.setdefault(message.node_id, message)
+            leads = self.nodes[self.view % len(self.nodes)] == self.node_id
+            if leads and self.waits and message.view == self.view and len(asks) > 2 * self.f:
+                self._announce("new-view", list(asks.values()))
+
+    def handle_new_view(self, message):
+        view, primary = message.view, self.nodes[message.view % len(self.nodes)]
+        asks = {it.node_id: it for it in message.content if it.type == "view-change" and it.view == view and self._verify_signature(it)}
+        if (view, True) <= (self.view, not self.waits) or message.node_id != primary:
+            return
+        if len(asks) <= 2 * self.f or not self._verify_signature(message):
+            return
+        best = {}
+        for ask in asks.values():
+            for number, (old, digest, signatures) in ask.content.items():
+                valid = [it for it in signatures if self._verify(it, (MessageType.PREPARE, old, number, digest), signatures[it])]
+                if len(valid) > 2 * self.f:
+                    best[number] = max(best.get(number, (-1, "")), (old, digest))
+        self.view, self.waits, self.is_primary = view, False, primary == self.node_id
+        self.sequence = max(best, default=0)
+        for number in range(1, self.sequence + 1):
+            digest = best.get(number, (0, "nothing"))[1]
+            self.pre_prepare_log[view, number] = Message(MessageType.PRE_PREPARE, view, number, digest, primary, "")
+            self._send_prepare(view, number, digest)`,
+  );
+  return `${code}
+@dataclass
+class Notice:
+    type: str
+    view: int
+    node_id: str
+    content: object
+    signature: str = ""
+`;
+}
+
+const PREPARES = "self.prepare_log[view, sequence, digest]";
+const COMMITS = "self.commit_log[message.view, message.sequence, message.digest]";
+
+/** Changes to our solution that do harm, each with a check that fails and the rule that it names. */
+export const WRONG = {
+  "executes on f + 1 commits": [
+    "One order",
+    /matching commits from 2f \+ 1/,
+    ["if len(votes) >= self.quorum:", "if len(votes) > self.f:"],
+  ],
+  "counts the primary twice": [
+    "A lying primary",
+    /2f \+ 1 different nodes have accepted/,
+    ["len(votes) < self.quorum", "len(votes) < 2 * self.f"],
+  ],
+  "counts commits, not nodes": [
+    "Any votes",
+    /matching commits from 2f \+ 1/,
+    [`${COMMITS}\n        votes[message.node_id]`, `${COMMITS}\n        votes[len(votes)]`],
+  ],
+  "mixes the digests of commits": [
+    "Commits for another request",
+    /same digest/,
+    [COMMITS, "self.commit_log[message.view, message.sequence]"],
+  ],
+  "mixes the views of prepares": [
+    "Any liar",
+    /2f \+ 1 different nodes have accepted/,
+    [PREPARES, "self.prepare_log[sequence, digest]"],
+  ],
+  "trusts any commit": [
+    "Forged votes",
+    /has signed it/,
+    [
+      `if not self._verify_signature(message):\n            return\n        votes = ${COMMITS}`,
+      `votes = ${COMMITS}`,
+    ],
+  ],
+  "drops early prepares": [
+    "Any votes",
+    /in any order/,
+    [
+      `votes = ${PREPARES}`,
+      `if sequence not in self.proposals:\n            return\n        votes = ${PREPARES}`,
+    ],
+  ],
+  "executes out of order": [
+    "Any votes",
+    /in the order of the numbers/,
+    ["while self.executed + 1 in self.committed:", "if len(votes) == self.quorum:"],
+    [
+      "self._execute(self.executed, self.committed[self.executed])",
+      "self._execute(message.sequence, message.digest)",
+    ],
+  ],
+  "prepares a second proposal": [
+    "A lying primary",
+    /only one request for a number/,
+    ["if message.sequence not in self.proposals:", "if True:"],
+  ],
+  "commits in a view that it has left": [
+    "Any liar",
+    /has left a view/,
+    ["if self.changing or view != self.view or len(votes)", "if len(votes)"],
+    [
+      "self._say(MessageType.COMMIT, sequence, digest)",
+      "now, self.view = self.view, view\n            self._say(MessageType.COMMIT, sequence, digest)\n            self.view = now",
+    ],
+  ],
+  "follows one liar": [
+    "A liar wants a new view",
+    /more than f of them/,
+    ["len(asks) > self.f", "len(asks) >= self.f"],
+  ],
+  "prepares before the view begins": [
+    "A lying new primary",
+    /keeps its number|begins only after/,
+    ["if self.changing or message.view != self.view:", "if message.view != self.view:"],
+    ["if self.changing or view != self.view or", "if view != self.view or"],
+    ["self.view, self.changing = view, True", "self.view, self.changing, self.proposals = view, True, {}"],
+  ],
+  "carries nothing over": [
+    "Prepared requests",
+    /keeps its number/,
+    ["kept = self._what_stays(asks)", "kept = {}"],
+  ],
+  "takes the first proof": ["Two proofs", /keeps its number/, ["in sorted(proven)}", "in reversed(proven)}"]],
+  "takes the last proof": ["Two proofs", /keeps its number/, ["in sorted(proven)}", "in proven}"]],
+  "only counts the votes of a proof": [
+    "False proofs",
+    /valid proof/,
+    ["if self._is_quorum(votes, MessageType.PREPARE, *claim):", "if len(votes) >= self.quorum:"],
+  ],
+  "accepts a proof with one signer": [
+    "False proofs",
+    /valid proof/,
+    [
+      "self._is_quorum(votes, MessageType.PREPARE, *claim)",
+      "len(votes) >= self.quorum and all(map(self._verify_signature, votes))",
+    ],
+  ],
+  "trusts the view changes in a new view": [
+    "A lying new primary",
+    /keeps its number|begins only after/,
+    [`not self._is_quorum(asks, MessageType.VIEW_CHANGE, view, 0, "")`, "len(asks) < self.quorum"],
+  ],
+  "begins a view twice": [
+    "A lying new primary",
+    /only one request for a number/,
+    ["if self._has_begun(view) or", "if view < self.view or"],
+  ],
+  "does not sign its proofs": [
+    "A lying new primary",
+    /keeps its number/,
+    ["self._sign(message)", "self._sign((kind, self.view, sequence, digest))"],
+  ],
+};
+
+const OWN_HMAC = `
+    def _mac(self, node_id, message):
+        mac = hmac.HMAC(f"key of {node_id}".encode(), hashes.SHA256())
+        mac.update(repr((message.type, message.view, message.sequence, message.digest, message.proof)).encode())
+        return mac
+
+    def _sign(self, message):
+        return self._mac(self.node_id, message).finalize()
+
+    def _verify_signature(self, message):
+        try:
+            self._mac(message.node_id, message).verify(message.signature)
+            return True
+        except InvalidSignature:
+            return False
+
+    def _compute_digest(self, operation):
+        digest = hashes.Hash(hashes.SHA256())
+        digest.update(json.dumps(operation, sort_keys=True).encode())
+        return digest.finalize().hex()
+
+    def _primary(self, view):`;
+
+const OWN_BROADCAST = `
+    def _broadcast(self, message):
+        for node in self.nodes:
+            if node != self.node_id or message.type != MessageType.PRE_PREPARE:
+                call_peer(node, "receive", message)
+
+    def receive(self, message):
+        getattr(self, "handle_" + message.type.name.lower())(message)
+
+    def _primary(self, view):`;
+
+/** Correct designs of other shapes. */
+export const OTHER_SHAPES = {
+  "its own HMAC": (code) =>
+    changed(
+      code,
+      ["\n    def _primary(self, view):", OWN_HMAC],
+      [
+        "from enum import Enum",
+        "from enum import Enum\nfrom cryptography.exceptions import InvalidSignature\nfrom cryptography.hazmat.primitives import hashes, hmac",
+      ],
+    ),
+  "its own broadcast": (code) => changed(code, ["\n    def _primary(self, view):", OWN_BROADCAST]),
+  "async handlers, and a check of f": (code) =>
+    changed(code.replaceAll("def handle_", "async def handle_"), [
+      "self.view = 0",
+      "assert len(nodes) == 3 * f + 1\n        self.view = 0",
+    ]),
+  "executes only what it has prepared, and leaves a view at a conflict": (code) =>
+    changed(
+      code,
+      [
+        "if len(votes) >= self.quorum:",
+        "if len(votes) >= self.quorum and message.sequence in self.prepared:",
+      ],
+      [
+        "            self._accept(message.sequence, message.digest)",
+        "            self._accept(message.sequence, message.digest)\n        elif self.proposals[message.sequence] != message.digest:\n            self._initiate_view_change()",
+      ],
+    ),
+  "commits on a quorum without the proposal": (code) =>
+    changed(code, ["        if self.proposals.get(sequence) != digest:\n            return\n", ""]),
+};

@@ -1,0 +1,35 @@
+// Shared by the tests of `PBFTNode` and `DistributedLockManager`.
+
+import assert from "node:assert/strict";
+import { runCheck } from "../../www/features/exercises/checks.js";
+import { textOf } from "../../www/features/exercises/format.js";
+import { exerciseOf, run, startPython } from "./exercise-run.js";
+import { replaced } from "./sheet.js";
+
+/** The options of a test that only `./build.sh test long` runs. */
+export const LONG = { skip: !process.env.SYNOD_LONG && "a long test" };
+
+/** Loads the exercise for a class, and returns ways to judge code by it. */
+export async function classExercise(id) {
+  await startPython();
+  const exercise = (await exerciseOf(id)).classes;
+  const checkOf = (name) => exercise.checks.find((check) => check.name === name);
+  const verdictOf = (code, name, seeds) => runCheck(run, exercise, checkOf(name), "python", code, seeds);
+  return {
+    exercise,
+    checkOf,
+    verdictOf,
+    solution: textOf(exercise.source.python, "solution"),
+    starter: textOf(exercise.source.python, "starter"),
+    failureOf: (code, name) => verdictOf(code, name).failure ?? assert.fail(`“${name}” passes`),
+    /** Outside the long tests, a generated check runs only its first two seeds. */
+    failuresOf: (code) =>
+      exercise.checks.flatMap(({ name, seeds }) => {
+        const { failure, scenario } = verdictOf(code, name, LONG.skip && seeds ? [1, 2] : undefined);
+        return failure ? [`${name}, seed ${scenario.seed}: ${failure.text}`] : [];
+      }),
+  };
+}
+
+/** Applies pairs of an old text and a new one. */
+export const changed = (code, ...pairs) => replaced(code, ...pairs.flat());

@@ -1,0 +1,172 @@
+// Generates runs for `PBFTNode`. All nodes run the learner's class, and a request with "lie" makes a node a liar.
+
+import { faultyOf } from "../rules/pbft-signatures.js";
+import { PHASES } from "../rules/pbft-class-votes.js";
+import { range } from "./script.js";
+
+/** @typedef {import("./script.js").Script} Script */
+/** @typedef {import("../rules/steps.js").Json} Json */
+
+/** With this constant latency, a request at the primary at 10 ms is proposed at 16, prepared at 21 and committed at 26. */
+const LATENCY_MS = 5;
+
+/** @param {Script} script @param {number} at_ms @param {Json} entry */
+const at = (script, at_ms, entry) => script.entries.push({ at_ms, ...entry });
+
+/** @param {Script} script @param {number} nodes @param {number[]} readers @param {number} read_ms @param {Scenario["network"]} [network] */
+function scenarioWith(script, nodes, readers, read_ms, network = { latency_ms: [LATENCY_MS, LATENCY_MS] }) {
+  for (const node of readers) at(script, read_ms, { node, op: "read" });
+  script.entries.sort((a, b) => Number(a.at_ms) - Number(b.at_ms));
+  return { ...script.reliable(nodes), network, until_ms: read_ms + 10 };
+}
+
+/** From this time, only some nodes receive messages. @param {Script} script @param {number} at_ms @param {number} nodes @param {number[]} receivers */
+function deafen(script, at_ms, nodes, receivers) {
+  for (const to of range(nodes).filter((it) => !receivers.includes(it)))
+    for (const from of range(nodes))
+      if (from !== to) at(script, at_ms, { do: "cut", from, to, one_way: true });
+}
+
+/** A lie about the three phases. @param {Script} script @param {number[]} honest @param {number[]} views */
+function voteLie(script, honest, views) {
+  const to = script.shuffled(honest).slice(script.below(honest.length));
+  const vote = {
+    lie: "vote",
+    write: script.pick([..."abx"]),
+    view: script.pick(views),
+    number: 1 + script.below(2),
+    to,
+  };
+  const change = script.pick([
+    { into: "commit" },
+    { into: "prepare" },
+    { number: vote.number },
+    { write: vote.write },
+  ]);
+  return script.pick([
+    { ...vote, types: PHASES },
+    { ...vote, types: ["prepare", "commit", "prepare", "commit"] },
+    { ...vote, types: [script.pick(PHASES)], as: honest },
+    { lie: "copy", type: script.pick(PHASES), ...change, to },
+  ]);
+}
+
+/** Liars vote for other requests, repeat themselves and forge votes, while messages overtake each other. @param {Script} script */
+function pbftClassVotes(script) {
+  const nodes = script.inTurn([4, 4, 4, 4, 7]);
+  const liars = script.shuffled(range(nodes)).slice(0, script.chance(20) ? 0 : faultyOf(nodes));
+  const honest = range(nodes).filter((it) => !liars.includes(it));
+  for (const node of liars) at(script, 1, { node, op: { lie: "silence" } });
+  for (const write of "ab") at(script, 10 + script.below(10), { node: script.pick(honest), op: { write } });
+  for (const node of liars)
+    for (let count = 0; count < 10; count++)
+      at(script, 5 + script.below(80), { node, op: voteLie(script, honest, [0]) });
+  return scenarioWith(script, nodes, honest, 290, { latency_ms: [1, 40], duplicate: 0.1, reorder: 0.5 });
+}
+
+/** The primary fails while requests are in different phases. With seven nodes, the next primary fails too. @param {Script} script */
+function pbftClassFailover(script) {
+  const nodes = script.inTurn([4, 4, 4, 4, 4, 7]);
+  const others = range(nodes).slice(faultyOf(nodes));
+  // Only the other nodes know this request, so the next primary would give it the first number.
+  at(script, 1, { do: "isolate", node: 0 });
+  at(script, 2, { node: script.pick(others), op: { write: "z" } });
+  at(script, 9, { do: "heal" });
+  for (const [index, write] of [..."abc"].entries()) {
+    const start_ms = 10 + 30 * index;
+    at(script, start_ms, { node: 0, op: { write } });
+    const receivers = script.shuffled(others).slice(0, script.below(3));
+    // The network fails before the prepares arrive, before the commits arrive, or not at all.
+    deafen(script, start_ms + script.pick([8, 13, 13, 18]), nodes, receivers);
+    at(script, start_ms + 25, { do: "heal" });
+  }
+  for (const node of range(faultyOf(nodes))) at(script, 110, { do: "crash", node });
+  return scenarioWith(script, nodes, others, 1500);
+}
+
+/** One request is prepared in view 0, and another is executed with the same number in view 1. @param {Script} script */
+function pbftClassTwoViews(script) {
+  at(script, 1, { do: "isolate", node: 0 });
+  at(script, 2, { node: 1, op: { write: "b" } });
+  at(script, 9, { do: "heal" });
+  at(script, 10, { node: 0, op: { write: "a" } });
+  const holder = script.inTurn([0, 0, 3]);
+  deafen(script, 18, 4, [holder]);
+  at(script, 23, { do: "partition", groups: [[holder]] });
+  for (const node of range(4)) at(script, 50, { do: "timeout", node, timer: "election" });
+  deafen(script, 68, 4, [1]);
+  at(script, 80, { do: "crash", node: 1 });
+  at(script, 80, { do: "heal" });
+  // The next primary hears of the older proof first or last.
+  const holder_ms = script.inTurn([93, 102, 102]);
+  for (const node of [0, 2, 3])
+    at(script, node === holder ? holder_ms : 100, { do: "timeout", node, timer: "election" });
+  return scenarioWith(script, 4, [0, 2, 3], 300);
+}
+
+/** A liar asks for the next view with a false proof, after a request has been executed at one node. @param {Script} script */
+function pbftClassProofs(script) {
+  const proof = script.inTurn(["forged", "short", "repeated", "borrowed"]);
+  at(script, 1, { node: 3, op: { lie: "silence" } });
+  at(script, 10, { node: 0, op: { write: "a" } });
+  if (proof === "borrowed" || script.seed > 4) deafen(script, 23, 4, [2, 3]);
+  else deafen(script, 13, 4, []);
+  at(script, 30, { node: 2, op: { write: "b" } });
+  at(script, 40, { do: "heal" });
+  at(script, 50, { node: 3, op: { lie: "ask", view: 1, write: "x", proof } });
+  return scenarioWith(script, 4, [0, 1, 2], 1500);
+}
+
+/** The primary of view 1 lies about the view changes, and proposes another request for a number that is taken. @param {Script} script */
+function pbftClassNewView(script) {
+  const changes = script.inTurn(["none", "true", "forged", "few", "emptied", "ignored", "early", "repeated"]);
+  const tell = (/** @type {number} */ at_ms, /** @type {Json} */ op) => at(script, at_ms, { node: 1, op });
+  const propose = { lie: "vote", types: PHASES, view: 1, write: "x" };
+  tell(1, { lie: "silence" });
+  at(script, 10, { node: 0, op: { write: "a" } });
+  deafen(script, 23, 4, [1, 2]);
+  at(script, 30, { node: 2, op: { write: "b" } });
+  at(script, 40, { do: "heal" });
+  if (changes !== "early")
+    for (const node of [0, 2, 3]) at(script, 50, { do: "timeout", node, timer: "election" });
+  const lead = { lie: "lead", view: 1, changes: changes === "early" ? "forged" : changes };
+  if (changes !== "none") tell(70, lead);
+  if (changes === "repeated") {
+    tell(80, { ...propose, number: 2, write: "y" });
+    tell(90, lead);
+  }
+  tell(100, { ...propose, number: changes === "repeated" ? 2 : 1 });
+  return scenarioWith(script, 4, [0, 2, 3], 200);
+}
+
+/** Timeouts come at any time, while one node tells all kinds of lies and messages overtake each other. @param {Script} script */
+function pbftClassCluster(script) {
+  const liar = script.inTurn([0, 1, 3, 2]);
+  const honest = range(4).filter((it) => it !== liar);
+  const tell = (/** @type {Json} */ op) => at(script, 5 + script.below(200), { node: liar, op });
+  at(script, 1, { node: liar, op: { lie: "silence" } });
+  for (const write of "ab") at(script, 5 + script.below(30), { node: script.pick(honest), op: { write } });
+  const timeout_ms = 30 + script.below(50);
+  for (const node of honest)
+    at(script, timeout_ms + script.below(30), { do: "timeout", node, timer: "election" });
+  for (let count = 0; count < 8; count++) tell(voteLie(script, honest, [0, 1, 1, 2]));
+  const view = script.pick([1, 1, 2]);
+  tell({ lie: "ask", view, write: "y", proof: script.pick(["forged", "short", "repeated", "borrowed"]) });
+  tell(
+    script.pick([
+      { lie: "ask", view, as: honest },
+      { lie: "copy", type: "view_change", view: 2 },
+    ]),
+  );
+  tell({ lie: "lead", view: 1, changes: script.pick(["true", "forged", "emptied"]) });
+  return scenarioWith(script, 4, honest, 400, { latency_ms: [1, 30], duplicate: 0.1, reorder: 0.5 });
+}
+
+export const PBFT_CLASS_GENERATORS = {
+  "pbft-class-votes": pbftClassVotes,
+  "pbft-class-failover": pbftClassFailover,
+  "pbft-class-two-views": pbftClassTwoViews,
+  "pbft-class-proofs": pbftClassProofs,
+  "pbft-class-new-view": pbftClassNewView,
+  "pbft-class-cluster": pbftClassCluster,
+};

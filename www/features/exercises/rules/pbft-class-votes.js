@@ -1,0 +1,67 @@
+// The votes of `PBFTNode`, and the words for its rules.
+
+import { formatValue } from "../judge.js";
+import { entryOf } from "./monitor.js";
+
+/** @typedef {import("./steps.js").Json} Json */
+
+export const PHASES = ["pre_prepare", "prepare", "commit"];
+
+export const RULES = {
+  genuine: "A message counts only if the node that it names has signed it.",
+  signature: "A signature covers all that a message says, so that it fits no other message.",
+  digest: "Votes count together only if they are for the same request, with the same digest.",
+  primary: "Only the primary of a view proposes requests in it.",
+  proposal: "A node prepares only what the primary of that view has proposed.",
+  oneRequest: "A node prepares only one request for a number in a view.",
+  prepared: "A node sends a commit only after 2f + 1 different nodes have accepted the request in that view.",
+  committed: "A node executes a request only after matching commits from 2f + 1 different nodes in one view.",
+  order: "A node executes each number once, in the order of the numbers.",
+  nextView: "A node whose request times out asks for a later view.",
+  join: "A node follows others out of its view only if more than f of them ask for that.",
+  oldView: "A node that has left a view sends no more commits in it.",
+  begin: "A view begins only after 2f + 1 nodes have asked for it.",
+  proof: "A new view takes over a request only with a valid proof that it was prepared.",
+  kept: "A request that some node may have executed keeps its number in all later views.",
+  propose: "The primary proposes each request.",
+  prepare: "A node prepares the primary's first proposal for a number.",
+  commit: "A node sends a commit once it has the proposal and 2f + 1 matching prepares, in any order.",
+  execute: "A node executes the next request once it has 2f + 1 matching commits, in any order.",
+};
+
+/** @param {Json} request */
+export const formatRequest = (request) => (request ? formatValue(request.op) : "an empty request");
+/** @param {Json} vote */
+export const formatVote = ({ view, number, request }) =>
+  `${formatRequest(request)} as number ${number} in view ${view}`;
+/** @param {Json} message */
+export const wordFor = ({ type }) => type.replace("pre_", "pre-").replaceAll("_", " ");
+/** @param {Json} vote */
+export const slotOf = ({ view, number }) => `${view} ${number}`;
+
+/** The nodes that have sent each vote. */
+export class Votes {
+  /** @type {Map<string, { vote: Json, voters: Set<number> }>} */
+  groups = new Map();
+
+  /** @param {Json} vote */
+  add(vote) {
+    const key = `${vote.type} ${slotOf(vote)} ${vote.digest}`;
+    entryOf(this.groups, key, () => ({ vote, voters: new Set() })).voters.add(vote.from);
+  }
+
+  /** @param {string} type @param {Json} vote any message with the view, the number and the digest @returns {Set<number>} */
+  voters(type, vote) {
+    return this.groups.get(`${type} ${slotOf(vote)} ${vote.digest}`)?.voters ?? new Set();
+  }
+
+  /** @param {string} type @param {Json} vote */
+  count(type, vote) {
+    return this.voters(type, vote).size;
+  }
+
+  /** One message for each view, number and digest. @param {string} type */
+  all(type) {
+    return [...this.groups.values()].map(({ vote }) => vote).filter((it) => it.type === type);
+  }
+}
