@@ -77,6 +77,19 @@ for (const [id, [name, title, part, expected]] of Object.entries(ENDS)) {
   });
 }
 
+/** For each class: a check, and what node 0 shows at its end. */
+const CLASS_ENDS = {
+  paxos: ["One proposer", /promised \| ballot 3 \| accepted \| green/],
+  raft: ["Replication", /Leader · term 1 \| Committed up to entry 2/],
+  clocks: ["Concurrent writes", /key cart \| \{item: milk\} .*clock \| 1 \| 0 \| 0/],
+  text: ["Typing", /12 letters \| .*a12345678bc$/],
+};
+
+for (const [id, [name, expected]] of Object.entries(CLASS_ENDS))
+  test(`${id}: a class has the same picture`, async () => {
+    assert.match(shown(await checkAt(id, name, { style: "class" }), "node 0"), expected);
+  });
+
 /** Copies of a value in which one part is odd. Of a list, only the first item varies. */
 function* oddCopies(value) {
   yield* [null, -1.5, 1e300, "", "<b>".repeat(99), [null], { constructor: [] }];

@@ -1,6 +1,6 @@
 // Places the cards of an exercise's nodes, and draws those of test nodes.
 
-import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
+import { NAMED, drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
 import { groupsOf } from "../../run/picture/cuts.js";
 import { boxAround, centreOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout, ringLayout } from "../../run/picture/layout.js";
@@ -72,6 +72,7 @@ export function drawStateless(drawing, { moment, testNodes, label }, id, box) {
   const node = moment.nodes[id];
   if (!testNodes.includes(id)) return drawCard(drawing, node, box, {});
   drawCard(drawing, node, box, { role: ["Test node", "Test"] }, (body) => {
+    if (box.width < NAMED) return;
     const sent = messagesOf(moment).filter(({ from, to }) => from.node === id && to.node != null);
     const count = Math.max(1, Math.floor(body.height / LINE));
     const texts = sent
