@@ -22,6 +22,8 @@ async function codeOf(id, change) {
 
 /** A mistake for the hunt of each exercise to find. @type {Record<string, [from: string, to: string]>} */
 const MISTAKES = {
+  echo: ["from: sender", "from: me"],
+  broadcast: [" || it.value !== value", ""],
   paxos: ["save({ promised, accepted })", "save({ promised, accepted: null })"],
   raft: ["save({ term, voted_for, entries })", "save({ term, voted_for, entries: [] })"],
   clocks: ["save(store);", ""],

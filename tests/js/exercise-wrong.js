@@ -5,6 +5,27 @@
 
 /** @type {Record<string, Wrong[]>} */
 export const WRONG = {
+  echo: [
+    { change: ["from: me", "from: 0"], fails: ["Echo"] },
+    { change: ["reply(client, { echo: value, from: me })", "if (value) reply(client, { echo: value, from: me })"], fails: ["Echo"] },
+    { change: ["from: sender", "from: me"], fails: ["There and back", "Many at once", "A node is down"] },
+    { change: ['if (type === "ping") send', "if (sender !== me || type === 'ping') send"], fails: ["There and back"] },
+    { change: ['send(node, { type: "ping", client, value });', "reply(client, { echo: value, from: node });"], fails: ["A node is down"] },
+    {
+      change: ['send(node, { type: "ping", client, value }); } function on_message(sender, message) { const { type, client, value } = message;', 'last = client; send(node, { type: "ping", value }); }\nlet last;\nfunction on_message(sender, { type, value }) { const client = last;'],
+      fails: ["Many at once"],
+    },
+  ],
+  broadcast: [
+    { change: ["if (!values.includes(value)) values.push(value);", ""], fails: ["Everybody hears", "Only once", "A lost message", "A long partition", "Random loss"] },
+    { change: ["if (!values.includes(value)) values.push(value);", "values.push(value);"], fails: ["Only once"] },
+    { change: ["if (!values.includes(value)) values.push(value); send", "values.push(value); send"], fails: ["Only once", "Random loss"] },
+    { change: ["it.node !== sender || ", ""], fails: ["A lost message", "A long partition", "Random loss"] },
+    { change: [" || it.value !== value", ""], fails: ["Random loss"] },
+    { change: ["of unconfirmed)", "of unconfirmed.splice(0))"], fails: ["A lost message", "A long partition", "Random loss"] },
+    { change: ["of unconfirmed)", "of time() < 2000 ? unconfirmed : [])"], fails: ["A long partition"] },
+    { change: ["for (const node of others) {", "unconfirmed = [];\nfor (const node of others) {"], fails: ["A long partition", "Random loss"] },
+  ],
   paxos: [
     {
       change: [
@@ -236,7 +257,7 @@ export const WRONG = {
       fails: ["Repeated votes", "Stress test"],
     },
     {
-      change: [" || number in proposals) return", ") return"],
+      change: [" || number in proposals", ""],
       fails: ["One request per number", "Stress test"],
     },
     {
@@ -285,6 +306,8 @@ export const WRONG = {
 
 /** The reference solution with that mistake. @param {string} solution @param {Wrong} wrong */
 export function withMistake(solution, { change: [from, to] }) {
-  if (!solution.includes(from)) throw new Error(`the solution has no “${from}”`);
-  return solution.replace(from, () => to);
+  // The formatter may have broken the text into lines.
+  const pattern = new RegExp(from.replaceAll(/[^\w\s]/g, "\\$&").replaceAll(/\s+/g, "\\s+"));
+  if (!pattern.test(solution)) throw new Error(`the solution has no “${from}”`);
+  return solution.replace(pattern, () => to);
 }

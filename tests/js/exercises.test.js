@@ -90,7 +90,7 @@ test("a digest does not pass as a signature", () => {
 
 /** What a check without its rules says of the Paxos solution with a change. @param {string} name @param {[string, string][]} changes */
 function complaint(name, ...changes) {
-  const paxos = all[0];
+  const paxos = all.find(({ id }) => id === "paxos");
   const named = paxos.checks.find((each) => each.name === name);
   assert.ok(named);
   const check = { ...named, expect: { ...named.expect, rules: undefined } };
@@ -210,16 +210,6 @@ test("marking the lines that ran does not change a run", () => {
 
 test("a variable can have the name of a call", () => {
   assert.equal(complaint("Promise", ["function remember", "let time = 0;\nfunction remember"]), "");
-});
-
-test("a starter says in which parts remember() is still to be called", () => {
-  const calls = (/** @type {string} */ code) => code.match(/^\s+remember\(\)/gm)?.length ?? 0;
-  for (const { id, source } of exercises)
-    for (const text of Object.values(source)) {
-      const starter = textOf(text, "starter");
-      if (calls(starter) < calls(textOf(text, "solution")))
-        assert.match(starter, /Call remember\(\) in Part/, id);
-    }
 });
 
 for (const exercise of exercises) {

@@ -41,6 +41,7 @@ import { parseExercise } from "./validate.js";
  * @property {boolean} [linearizable]
  * @property {boolean} [answered] every request is answered
  * @property {number} [busy] the minimum number of answered requests
+ * @property {number} [messages] the maximum number of messages, those of clients included
  * @property {number} [longest] the maximum length of an answer
  * @property {boolean} [prefixes] of any two answers, one must be a prefix of the other
  * @property {"locks" | "cost"} [figures] which performance figures to report when the check passes
@@ -77,10 +78,12 @@ import { parseExercise } from "./validate.js";
  * A hunt with the exercise's own requests.
  * @typedef {object} RequestHunt
  * @property {number} nodes
- * @property {"no_errors" | "convergence" | "prefixes" | "reference"} property
+ * @property {"no_errors" | "convergence" | "prefixes" | "reference" | "answers"} property
  * @property {string} demands the property in words
  * @property {Extract<ScriptEntry, { do: "request" }>["op"][]} requests
  * @property {RequestHunt["requests"][number]} [read] the final request to each node, for `convergence`
+ * @property {unknown[]} [answers] the right answer to each of the requests, for `answers`
+ * @property {boolean} [crashes] whether nodes crash; true by default
  * @property {boolean} [restarts] whether crashed nodes restart; true by default
  * @property {number} until_ms
  */

@@ -65,7 +65,7 @@ function drawSolution({ source }, { work, language, guide: { part } }) {
   const [starter, solution] = [textOf(source[language], "starter"), textOf(source[language], "solution")];
   if (!part || part.isTarget) return solutionView(work.code, solution);
   return solutionView(
-    codeOfPart(work.code, starter, part.number),
-    codeOfPart(solution, starter, part.number),
+    codeOfPart(work.code, starter, part),
+    codeOfPart(solution, starter, part),
   );
 }

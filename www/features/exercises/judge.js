@@ -63,6 +63,11 @@ export function failureOf(expect, report) {
       describeDisagreement(report) ?? `${capital(report.blame ?? "")}.`,
       history[report.blamed ?? -1],
     );
+  if (report.counts.sent > (expect.messages ?? Infinity))
+    return failureAt(
+      `${report.counts.sent} messages were sent. Expected: at most ${expect.messages}. Do the nodes answer each other without end?`,
+      null,
+    );
   const answered = history.filter(isAnswered);
   const fork = expect.prefixes && findFork(answered);
   if (fork)

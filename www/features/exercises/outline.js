@@ -94,13 +94,13 @@ function joined(functions, lines) {
   return folds;
 }
 
-/** Returns only the functions in which the learner writes a part. @param {string} code @param {string} starter @param {number} part */
-export function codeOfPart(code, starter, part) {
-  const names = namesOfPart(starter, part);
+/** Returns only the functions of a part. @param {string} code @param {string} starter @param {{ number: number, shows?: string[] }} part */
+export function codeOfPart(code, starter, { number, shows = [] }) {
+  const names = namesOfPart(starter, number);
   if (names.length === 0) return code;
   const lines = code.split("\n");
   return functionsIn(code)
-    .filter(({ name }) => names.includes(name))
+    .filter(({ name }) => names.includes(name) || shows.includes(name))
     .map(({ first, last }) => lines.slice(first - 1, last).join("\n"))
     .join("\n\n");
 }

@@ -21,7 +21,7 @@ export function randomIntegers(seed) {
  * @param {ReturnType<typeof randomIntegers>} below
  * @returns {CodeScenario} without the code
  */
-export function randomRun({ nodes, requests, restarts = true, until_ms }, below) {
+export function randomRun({ nodes, requests, crashes = true, restarts = true, until_ms }, below) {
   const timeAfter = (/** @type {number} */ from) => from + below(ACTIVE.to - from);
   /** @type {ScriptEntry[]} */
   const script = Array.from({ length: 1 + below(MAX_REQUESTS) }, () => ({
@@ -35,7 +35,7 @@ export function randomRun({ nodes, requests, restarts = true, until_ms }, below)
     const at_ms = timeAfter(ACTIVE.from);
     const side = all.filter(() => below(2) === 0);
     const groups = [side, all.filter((node) => !side.includes(node))];
-    if (below(2) === 0) {
+    if (below(2) === 0 && crashes) {
       const node = below(nodes);
       script.push({ at_ms, do: "crash", node });
       if (restarts) script.push({ at_ms: timeAfter(at_ms), do: "restart", node });

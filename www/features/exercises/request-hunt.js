@@ -27,6 +27,11 @@ export function huntWithRequests(run, hunt, { exercise, language, code, seed }, 
       const requests = script.filter((entry) => entry.do === "request");
       return { same: [[...requests.keys()].slice(-hunt.nodes)] };
     },
+    answers: ({ script }) => ({
+      results: script
+        .filter((entry) => entry.do === "request")
+        .map(({ op }) => ({ one_of: [hunt.answers?.[hunt.requests.indexOf(op)], null] })),
+    }),
     reference: (scenario) => ({
       results: run({ ...scenario, options: reference }).history.map(({ result }) => result),
     }),

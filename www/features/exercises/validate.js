@@ -40,6 +40,7 @@ const EXPECTATIONS = {
   prefixes: FLAG,
   busy: COUNT,
   longest: COUNT,
+  messages: COUNT,
   figures: oneOf("locks"),
   same: listOf(LIST),
 };
@@ -113,11 +114,15 @@ function validateTarget(target) {
 
 /** @param {import("./format.js").RequestHunt} hunt */
 function validateRequestHunt(hunt) {
-  const property = oneOf("no_errors", "convergence", "prefixes", "reference");
+  const property = oneOf("no_errors", "convergence", "prefixes", "reference", "answers");
   const required = { nodes: COUNT, property, demands: TEXT, requests: LIST, until_ms: COUNT };
+  const faults = { crashes: FLAG, restarts: FLAG };
   if (hunt.property === "convergence")
-    validateFields("“hunt”", hunt, { ...required, read: ["a request", () => true] });
-  else validateFields("“hunt”", hunt, required, { restarts: FLAG });
+    validateFields("“hunt”", hunt, { ...required, read: ["a request", () => true] }, { crashes: FLAG });
+  else if (hunt.property === "answers") validateFields("“hunt”", hunt, { ...required, answers: LIST }, faults);
+  else validateFields("“hunt”", hunt, required, faults);
+  if (hunt.answers && hunt.answers.length !== hunt.requests.length)
+    throw new Error("“hunt” needs one answer for each request");
   if (hunt.requests.length === 0) throw new Error("“hunt” has no requests");
   const shortest = ACTIVE.to + READ_MS;
   if (hunt.until_ms < shortest) throw new Error(`in “hunt”, “until_ms” must be at least ${shortest}`);

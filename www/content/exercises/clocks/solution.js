@@ -1,18 +1,20 @@
-// A store in which every node accepts writes at any time. Vector clocks detect concurrent writes.
+// A store in which every node accepts writes at any time. Vector clocks detect
+// concurrent writes.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
-// A clock counts the writes of each node: { n0: 2, n1: 1 }. A missing counter is 0.
+// A clock counts the writes of each node: { n0: 2, n1: 1 }.
+// A missing counter is 0.
 
 const name = "n" + me;
 
-/** The versions of each key that no other version replaces: { key: [{ value, clock }] } */
+/** The newest versions of each key: { key: [{ value, clock }] } */
 let store = {};
 
 function on_start(saved) {
   // ---- solution
   if (saved) store = saved;
   // ---- starter
-  // // Part 6: restore the state from `saved` after a crash. `saved` is null at the first start.
+  // // Part 4: the node starts. `saved` is null at the first start.
   // ---- end
   set_timer("sync", 100);
 }
@@ -21,12 +23,11 @@ function remember() {
   // ---- solution
   save(store);
   // ---- starter
-  // // Part 6: call save(…) with the state that must survive a crash.
-  // // Call remember() in Part 5 too.
+  // // Part 4: what must survive a crash?
   // ---- end
 }
 
-/** How clock `a` relates to clock `b`: "before", "after", "equal" or "concurrent". */
+/** How `a` relates to `b`: "before", "after", "equal" or "concurrent". */
 function compare(a, b) {
   // ---- solution
   let less = false;
@@ -38,7 +39,7 @@ function compare(a, b) {
   if (less && more) return "concurrent";
   return less ? "before" : more ? "after" : "equal";
   // ---- starter
-  // // Part 1: compare the counters of every node that is in either clock.
+  // // Part 1: return one of the four words.
   // return "equal";
   // ---- end
 }
@@ -47,10 +48,11 @@ function compare(a, b) {
 function merge(a, b) {
   // ---- solution
   const merged = { ...a };
-  for (const node of Object.keys(b)) merged[node] = Math.max(merged[node] ?? 0, b[node]);
+  for (const node of Object.keys(b))
+    merged[node] = Math.max(merged[node] ?? 0, b[node]);
   return merged;
   // ---- starter
-  // // Part 2: take the greater counter for each node.
+  // // Part 5: return that clock.
   // return a;
   // ---- end
 }
@@ -65,8 +67,7 @@ function newest(versions) {
     }),
   );
   // ---- starter
-  // // Part 3: drop each version whose clock is before another version's clock.
-  // // Of versions with equal clocks, keep one.
+  // // Part 2: return those versions.
   // return versions;
   // ---- end
 }
@@ -76,10 +77,12 @@ function put(key, value, context) {
   const versions = store[key] ?? [];
   // ---- solution
   const counts = versions.map((version) => version.clock[name] ?? 0);
-  const clock = { ...context, [name]: Math.max(context[name] ?? 0, ...counts) + 1 };
+  const clock = {
+    ...context,
+    [name]: Math.max(context[name] ?? 0, ...counts) + 1,
+  };
   // ---- starter
-  // // Part 4: the new clock is `context` with a new counter for this node, `name`.
-  // // That counter must be greater than this node's counters in `context` and in `versions`.
+  // // Part 2: which `clock` does this write get? This node's counter is `name`.
   // const clock = { ...context };
   // ---- end
   store[key] = newest([...versions, { value, clock }]);
@@ -90,10 +93,11 @@ function put(key, value, context) {
 /** Merges another node's store into this one. */
 function take(other) {
   // ---- solution
-  for (const key of Object.keys(other)) store[key] = newest([...(store[key] ?? []), ...other[key]]);
+  for (const key of Object.keys(other))
+    store[key] = newest([...(store[key] ?? []), ...other[key]]);
   remember();
   // ---- starter
-  // // Part 5: for each key, keep the newest versions from both stores.
+  // // Part 3: `other` has the same form as `store`.
   // ---- end
 }
 
@@ -106,7 +110,8 @@ function on_message(sender, message) {
 function on_timer() {
   // Sync with a random node, to recover from lost messages and crashes.
   const others = nodes.filter((node) => node !== me);
-  if (others.length > 0) send(others[Math.floor(random() * others.length)], { type: "sync", store });
+  if (others.length > 0)
+    send(others[Math.floor(random() * others.length)], { type: "sync", store });
   set_timer("sync", 100);
 }
 
@@ -115,7 +120,7 @@ function resolve(values) {
   // ---- solution
   return [...new Set(values.flat())].sort();
   // ---- starter
-  // // Part 7: return one sorted list with the items of all lists, without duplicates.
+  // // Part 5: return the combined list.
   // return values[0];
   // ---- end
 }
@@ -127,7 +132,10 @@ function on_request(client, op) {
     return reply(client, "ok");
   }
   const versions = store[op.get ?? op.resolve] ?? [];
-  const context = versions.reduce((clock, version) => merge(clock, version.clock), {});
+  const context = versions.reduce(
+    (clock, version) => merge(clock, version.clock),
+    {},
+  );
   const values = versions.map((version) => version.value);
   if (op.resolve) {
     put(op.resolve, resolve(values), context);

@@ -1,11 +1,13 @@
-# A store in which every node accepts writes at any time. Vector clocks detect concurrent writes.
+# A store in which every node accepts writes at any time. Vector clocks detect
+# concurrent writes.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
-# A clock counts the writes of each node: {"n0": 2, "n1": 1}. A missing counter is 0.
+# A clock counts the writes of each node: {"n0": 2, "n1": 1}.
+# A missing counter is 0.
 
 name = "n%d" % me
 
-# The versions of each key that no other version replaces: {key: [{"value": …, "clock": …}]}
+# The newest versions of each key: {key: [{"value": …, "clock": …}]}
 store = {}
 
 
@@ -15,7 +17,7 @@ def on_start(saved):
     if saved:
         store = saved
     # ---- starter
-    # # Part 6: restore the state from `saved` after a crash. `saved` is None at the first start.
+    # # Part 4: the node starts. `saved` is None at the first start.
     # ---- end
     set_timer("sync", 100)
 
@@ -24,14 +26,13 @@ def remember():
     # ---- solution
     save(store)
     # ---- starter
-    # # Part 6: call save(…) with the state that must survive a crash.
-    # # Call remember() in Part 5 too.
+    # # Part 4: what must survive a crash?
     # pass
     # ---- end
 
 
 def compare(a, b):
-    """How clock `a` relates to clock `b`: "before", "after", "equal" or "concurrent"."""
+    """How `a` relates to `b`: "before", "after", "equal" or "concurrent"."""
     # ---- solution
     everybody = set(a) | set(b)
     less = any(a.get(node, 0) < b.get(node, 0) for node in everybody)
@@ -40,7 +41,7 @@ def compare(a, b):
         return "concurrent"
     return "before" if less else "after" if more else "equal"
     # ---- starter
-    # # Part 1: compare the counters of every node that is in either clock.
+    # # Part 1: return one of the four words.
     # return "equal"
     # ---- end
 
@@ -50,7 +51,7 @@ def merge(a, b):
     # ---- solution
     return {node: max(a.get(node, 0), b.get(node, 0)) for node in set(a) | set(b)}
     # ---- starter
-    # # Part 2: take the greater counter for each node.
+    # # Part 5: return that clock.
     # return a
     # ---- end
 
@@ -66,8 +67,7 @@ def newest(versions):
             kept.append(one)
     return kept
     # ---- starter
-    # # Part 3: drop each version whose clock is before another version's clock.
-    # # Of versions with equal clocks, keep one.
+    # # Part 2: return those versions.
     # return versions
     # ---- end
 
@@ -80,8 +80,7 @@ def put(key, value, context):
     clock = dict(context)
     clock[name] = max([context.get(name, 0)] + counts) + 1
     # ---- starter
-    # # Part 4: the new clock is `context` with a new counter for this node, `name`.
-    # # That counter must be greater than this node's counters in `context` and in `versions`.
+    # # Part 2: which `clock` does this write get? This node's counter is `name`.
     # clock = dict(context)
     # ---- end
     store[key] = newest(versions + [{"value": value, "clock": clock}])
@@ -96,7 +95,7 @@ def take(other):
         store[key] = newest(store.get(key, []) + other[key])
     remember()
     # ---- starter
-    # # Part 5: for each key, keep the newest versions from both stores.
+    # # Part 3: `other` has the same form as `store`.
     # pass
     # ---- end
 
@@ -113,7 +112,8 @@ def on_timer(timer):
     # Sync with a random node, to recover from lost messages and crashes.
     others = [node for node in nodes if node != me]
     if others:
-        send(others[int(random() * len(others))], {"type": "sync", "store": store})
+        other = others[int(random() * len(others))]
+        send(other, {"type": "sync", "store": store})
     set_timer("sync", 100)
 
 
@@ -122,7 +122,7 @@ def resolve(values):
     # ---- solution
     return sorted({item for value in values for item in value})
     # ---- starter
-    # # Part 7: return one sorted list with the items of all lists, without duplicates.
+    # # Part 5: return the combined list.
     # return values[0]
     # ---- end
 

@@ -1,19 +1,25 @@
-// A lock manager on a replicated log. All nodes execute the same requests in the same order, so they know the same locks.
-// The log is Raft's: its code is given. It calls execute(op, client) for each entry, on every node.
+// A lock manager on a replicated log. All nodes execute the same requests in
+// the same order, so they know the same locks. The log is Raft's, and its code
+// is hidden. It calls execute(op, client) for each entry, on every node.
 //
-// Requests: { acquire: lock, by: owner }, { release: lock, by: owner, token }, { write: [resource, value], token },
-// { alive: owner }, { held: lock }. Time comes through the log too: { tick: milliseconds }.
+// The requests:
+//   { acquire: lock, by: owner }
+//   { release: lock, by: owner, token: … }
+//   { write: [resource, value], token: … }
+//   { alive: owner }
+//   { held: lock }
+// Time comes through the log too: { tick: milliseconds }
 
-const lease = 1000; // an owner that is silent for this many milliseconds has lost its locks
+const lease = 1000; // the longest silence of an owner, in milliseconds
 
 let locks = {}; // { lock: { owner, token, count } }
-let queues = {}; // who waits for a lock, in order: { lock: [{ owner, client }] }
+let queues = {}; // who waits, in order: { lock: [{ owner, client }] }
 let heard = {}; // when each owner last sent a request
 let clock = 0; // the time of the last tick
 let grants = 0; // how many grants there were
 let newest = {}; // the greatest token that each resource has seen
 
-/** Returns the result of a request. If that is LATER, the client waits for answer(client, result). */
+/** Returns a result. With LATER, the client waits for answer(). */
 function execute(op, client) {
   if (op.tick !== undefined) return tick(op.tick);
   if (op.by) heard[op.by] = clock;
@@ -25,7 +31,12 @@ function execute(op, client) {
   return "ok";
 }
 
-/** Gives a free lock to an owner, with a token that is greater than all earlier ones. */
+/** Returns the result of a request that can bypass the log, or else null. */
+function answer_at_once(op) {
+  return null;
+}
+
+/** Gives a free lock to an owner, with a token above all earlier ones. */
 function grant(lock, owner) {
   grants += 1;
   locks[lock] = { owner, token: grants, count: 1 };
@@ -41,8 +52,8 @@ function acquire(lock, owner, client) {
     return { granted: held.token };
   }
   // ---- starter
-  // // Part 1: if the lock is free, return grant(lock, owner).
-  // // If `owner` already holds it, increase its `count` and return the same token: { granted: … }
+  // // Part 1: if `owner` need not wait, return its grant here:
+  // //   { granted: token }
   // ---- end
   if (is_deadlock(owner, lock)) return { refused: "deadlock" };
   queues[lock] ??= [];
@@ -53,13 +64,13 @@ function acquire(lock, owner, client) {
 function release(lock, owner, token) {
   // ---- solution
   const held = locks[lock];
-  if (!held || held.owner !== owner || held.token !== token) return { refused: "not yours" };
+  if (!held || held.owner !== owner || held.token !== token)
+    return { refused: "not yours" };
   held.count -= 1;
   if (held.count === 0) pass_on(lock);
   return "released";
   // ---- starter
-  // // Part 2: unless `owner` holds the lock with this token, return { refused: "not yours" }.
-  // // Otherwise, decrease its `count` and return "released". When `count` reaches 0, call pass_on(lock).
+  // // Part 2: return "released" or { refused: "not yours" }.
   // ---- end
 }
 
@@ -70,12 +81,11 @@ function pass_on(lock) {
   const next = queues[lock]?.shift();
   if (next) answer(next.client, grant(lock, next.owner));
   // ---- starter
-  // // Part 3: grant the lock to the owner that has waited longest.
-  // // Send the result to its client with answer(client, result).
+  // // Part 3: a waiting client gets its grant through answer(client, result).
   // ---- end
 }
 
-/** Whether `owner` would wait forever if it waited for `lock`: does its holder wait, directly or through others, for `owner`? */
+/** Whether `owner` would wait forever if it waited for `lock`. */
 function is_deadlock(owner, lock) {
   // ---- solution
   const seen = new Set();
@@ -90,7 +100,7 @@ function is_deadlock(owner, lock) {
   }
   return false;
   // ---- starter
-  // // Part 4: follow who waits for whom. A cycle can have more than two owners.
+  // // Part 4: would this wait ever end?
   // return false;
   // ---- end
 }
@@ -99,24 +109,25 @@ function tick(now) {
   clock = now;
   // ---- solution
   for (const lock of Object.keys(queues))
-    queues[lock] = queues[lock].filter(({ owner }) => clock - heard[owner] <= lease);
-  for (const lock of Object.keys(locks)) if (clock - heard[locks[lock].owner] > lease) pass_on(lock);
+    queues[lock] = queues[lock].filter(
+      ({ owner }) => clock - heard[owner] <= lease,
+    );
+  for (const lock of Object.keys(locks))
+    if (clock - heard[locks[lock].owner] > lease) pass_on(lock);
   // ---- starter
-  // // Part 5: find the owners that have been silent for longer than `lease`.
-  // // Remove them from the queues, and pass on their locks.
+  // // Part 5: time has passed. Who has been silent for too long?
   // ---- end
   return LATER;
 }
 
-/** A resource that a lock guards. An owner with an old token may not know that its lock is gone. */
+/** Writes to a resource that a lock guards. */
 function write(resource, token) {
   // ---- solution
   if (token < (newest[resource] ?? 0)) return { refused: "old token" };
   newest[resource] = token;
   return "written";
   // ---- starter
-  // // Part 6: if the resource has seen a greater token, return { refused: "old token" }.
-  // // Keep track of the tokens in `newest`.
+  // // Part 6: return "written" or { refused: "old token" }.
   // return "written";
   // ---- end
 }

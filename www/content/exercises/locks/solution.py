@@ -1,14 +1,19 @@
-# A lock manager on a replicated log. All nodes execute the same requests in the same order, so they know the same locks.
-# The log is Raft's: its code is given. It calls execute(op, client) for each entry, on every node.
+# A lock manager on a replicated log. All nodes execute the same requests in
+# the same order, so they know the same locks. The log is Raft's, and its code
+# is hidden. It calls execute(op, client) for each entry, on every node.
 #
-# Requests: {"acquire": lock, "by": owner}, {"release": lock, "by": owner, "token": …},
-# {"write": [resource, value], "token": …}, {"alive": owner}, {"held": lock}. Time comes through the log too:
-# {"tick": milliseconds}.
+# The requests:
+#   {"acquire": lock, "by": owner}
+#   {"release": lock, "by": owner, "token": …}
+#   {"write": [resource, value], "token": …}
+#   {"alive": owner}
+#   {"held": lock}
+# Time comes through the log too: {"tick": milliseconds}
 
-lease = 1000  # an owner that is silent for this many milliseconds has lost its locks
+lease = 1000  # the longest silence of an owner, in milliseconds
 
 locks = {}  # {lock: {"owner": …, "token": …, "count": …}}
-queues = {}  # who waits for a lock, in order: {lock: [{"owner": …, "client": …}]}
+queues = {}  # who waits, in order: {lock: [{"owner": …, "client": …}]}
 heard = {}  # when each owner last sent a request
 clock = 0  # the time of the last tick
 grants = 0  # how many grants there were
@@ -16,7 +21,7 @@ newest = {}  # the greatest token that each resource has seen
 
 
 def execute(op, client):
-    """Returns the result of a request. If that is LATER, the client waits for answer(client, result)."""
+    """Returns a result. With LATER, the client waits for answer()."""
     if "tick" in op:
         return tick(op["tick"])
     for field in ("by", "alive"):
@@ -33,8 +38,13 @@ def execute(op, client):
     return "ok"
 
 
+def answer_at_once(op):
+    """Returns the result of a request that can bypass the log, or else None."""
+    return None
+
+
 def grant(lock, owner):
-    """Gives a free lock to an owner, with a token that is greater than all earlier ones."""
+    """Gives a free lock to an owner, with a token above all earlier ones."""
     global grants
     grants += 1
     locks[lock] = {"owner": owner, "token": grants, "count": 1}
@@ -50,8 +60,8 @@ def acquire(lock, owner, client):
         held["count"] += 1
         return {"granted": held["token"]}
     # ---- starter
-    # # Part 1: if the lock is free, return grant(lock, owner).
-    # # If `owner` already holds it, increase its `count` and return the same token: {"granted": …}
+    # # Part 1: if `owner` need not wait, return its grant here:
+    # #   {"granted": token}
     # ---- end
     if is_deadlock(owner, lock):
         return {"refused": "deadlock"}
@@ -69,8 +79,7 @@ def release(lock, owner, token):
         pass_on(lock)
     return "released"
     # ---- starter
-    # # Part 2: unless `owner` holds the lock with this token, return {"refused": "not yours"}.
-    # # Otherwise, decrease its `count` and return "released". When `count` reaches 0, call pass_on(lock).
+    # # Part 2: return "released" or {"refused": "not yours"}.
     # pass
     # ---- end
 
@@ -83,13 +92,12 @@ def pass_on(lock):
         first = queues[lock].pop(0)
         answer(first["client"], grant(lock, first["owner"]))
     # ---- starter
-    # # Part 3: grant the lock to the owner that has waited longest.
-    # # Send the result to its client with answer(client, result).
+    # # Part 3: a waiting client gets its grant through answer(client, result).
     # ---- end
 
 
 def is_deadlock(owner, lock):
-    """Whether `owner` would wait forever for `lock`: does its holder wait, directly or through others, for `owner`?"""
+    """Whether `owner` would wait forever if it waited for `lock`."""
     # ---- solution
     seen = set()
     ways = [lock]
@@ -105,7 +113,7 @@ def is_deadlock(owner, lock):
                 ways.append(other)
     return False
     # ---- starter
-    # # Part 4: follow who waits for whom. A cycle can have more than two owners.
+    # # Part 4: would this wait ever end?
     # return False
     # ---- end
 
@@ -120,21 +128,19 @@ def tick(now):
         if clock - heard[locks[lock]["owner"]] > lease:
             pass_on(lock)
     # ---- starter
-    # # Part 5: find the owners that have been silent for longer than `lease`.
-    # # Remove them from the queues, and pass on their locks.
+    # # Part 5: time has passed. Who has been silent for too long?
     # ---- end
     return LATER
 
 
 def write(resource, token):
-    """A resource that a lock guards. An owner with an old token may not know that its lock is gone."""
+    """Writes to a resource that a lock guards."""
     # ---- solution
     if token < newest.get(resource, 0):
         return {"refused": "old token"}
     newest[resource] = token
     return "written"
     # ---- starter
-    # # Part 6: if the resource has seen a greater token, return {"refused": "old token"}.
-    # # Keep track of the tokens in `newest`.
+    # # Part 6: return "written" or {"refused": "old token"}.
     # return "written"
     # ---- end

@@ -9,7 +9,8 @@ let accepted = null; // the last value that it accepted: { ballot, value }
 
 // As a proposer: this node's current proposal.
 let highest = 0; // the highest ballot that it has seen
-let proposal = null; // { ballot, value, promises: { node: accepted }, asks, votes: { node: true } }
+// { ballot, value, promises: { node: accepted }, asks, votes: { node: true } }
+let proposal = null;
 
 let chosen = null; // { value }, once this node knows it
 let waiting = []; // clients that wait for the value
@@ -19,8 +20,7 @@ function on_start(saved) {
   if (saved) ({ promised, accepted } = saved);
   highest = promised;
   // ---- starter
-  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
-  // // Restore `highest` too: a proposer must not use a ballot again.
+  // // Part 5: the node starts. `saved` is null at the first start.
   // ---- end
 }
 
@@ -28,8 +28,7 @@ function remember() {
   // ---- solution
   save({ promised, accepted });
   // ---- starter
-  // // Part 5: call save(…) with the state that must survive a crash.
-  // // Call remember() in Parts 1 and 2, before the node answers.
+  // // Part 5: what must survive a crash?
   // ---- end
 }
 
@@ -43,13 +42,19 @@ function next_ballot() {
   // ---- solution
   return (Math.floor(highest / nodes.length) + 1) * nodes.length + me;
   // ---- starter
-  // // Part 4: return a ballot above `highest` that no other node can ever use.
+  // // Part 4: return the ballot for this node's next attempt.
   // return highest + 1;
   // ---- end
 }
 
 function propose(value) {
-  proposal = { ballot: next_ballot(), value, promises: {}, asks: false, votes: {} };
+  proposal = {
+    ballot: next_ballot(),
+    value,
+    promises: {},
+    asks: false,
+    votes: {},
+  };
   log("proposes", value, "in ballot", proposal.ballot);
   broadcast({ type: "prepare", ballot: proposal.ballot });
   set_timer("retry", 60 + 60 * random());
@@ -70,15 +75,15 @@ function on_message(sender, message) {
 
 function handle_prepare(sender, { ballot }) {
   // ---- solution
-  if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });
+  if (ballot < promised)
+    return send(sender, { type: "refuse", ballot, promised });
   promised = ballot;
   remember();
   send(sender, { type: "promise", ballot, accepted });
   // ---- starter
-  // // Part 1: if `ballot` is lower than `promised`, refuse it:
-  // //   send(sender, { type: "refuse", ballot, promised })
-  // // Otherwise, update `promised` and send
+  // // Part 1: a proposer asks for a promise. Send it one of
   // //   { type: "promise", ballot, accepted }
+  // //   { type: "refuse", ballot, promised }
   // ---- end
 }
 
@@ -90,28 +95,32 @@ function handle_promise(sender, { ballot, accepted }) {
   proposal.asks = true; // send only one value per ballot
   // ---- solution
   let last = null;
-  for (const each of promises) if (each && (!last || each.ballot > last.ballot)) last = each;
-  broadcast({ type: "accept", ballot, value: last ? last.value : proposal.value });
+  for (const each of promises)
+    if (each && (!last || each.ballot > last.ballot)) last = each;
+  broadcast({
+    type: "accept",
+    ballot,
+    value: last ? last.value : proposal.value,
+  });
   // ---- starter
-  // // Part 3: a majority has promised. Broadcast
+  // // Part 3: a majority has promised. `promises` lists what each of them has
+  // // accepted: { ballot, value } or null. Broadcast
   // //   { type: "accept", ballot, value: … }
-  // // Which value? An earlier ballot may have chosen one already.
-  // // `promises` lists what each node has accepted. An item is null if that node has accepted nothing.
   // ---- end
 }
 
 function handle_accept(sender, { ballot, value }) {
   // ---- solution
-  if (ballot < promised) return send(sender, { type: "refuse", ballot, promised });
+  if (ballot < promised)
+    return send(sender, { type: "refuse", ballot, promised });
   promised = ballot;
   accepted = { ballot, value };
   remember();
   send(sender, { type: "accepted", ballot, value });
   // ---- starter
-  // // Part 2: if `ballot` is lower than `promised`, send
-  // //   { type: "refuse", ballot, promised }
-  // // Otherwise, update `accepted` and `promised`, and send
+  // // Part 2: a proposer asks to accept a value. Send it one of
   // //   { type: "accepted", ballot, value }
+  // //   { type: "refuse", ballot, promised }
   // ---- end
 }
 

@@ -9,7 +9,7 @@ accepted = None  # the last value that it accepted: {"ballot": …, "value": …
 
 # As a proposer: this node's current proposal.
 highest = 0  # the highest ballot that it has seen
-proposal = None  # {"ballot": …, "value": …, "promises": {node: accepted}, "asks": …, "votes": {node, …}}
+proposal = None  # see propose()
 
 chosen = None  # {"value": …}, once this node knows it
 waiting = []  # clients that wait for the value
@@ -23,8 +23,7 @@ def on_start(saved):
         accepted = saved["accepted"]
         highest = promised
     # ---- starter
-    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
-    # # Restore `highest` too: a proposer must not use a ballot again.
+    # # Part 5: the node starts. `saved` is None at the first start.
     # pass
     # ---- end
 
@@ -33,8 +32,7 @@ def remember():
     # ---- solution
     save({"promised": promised, "accepted": accepted})
     # ---- starter
-    # # Part 5: call save(…) with the state that must survive a crash.
-    # # Call remember() in Parts 1 and 2, before the node answers.
+    # # Part 5: what must survive a crash?
     # pass
     # ---- end
 
@@ -52,7 +50,7 @@ def next_ballot():
     # ---- solution
     return (highest // len(nodes) + 1) * len(nodes) + me
     # ---- starter
-    # # Part 4: return a ballot above `highest` that no other node can ever use.
+    # # Part 4: return the ballot for this node's next attempt.
     # return highest + 1
     # ---- end
 
@@ -60,7 +58,13 @@ def next_ballot():
 def propose(value):
     global proposal
     ballot = next_ballot()
-    proposal = {"ballot": ballot, "value": value, "promises": {}, "asks": False, "votes": set()}
+    proposal = {
+        "ballot": ballot,
+        "value": value,
+        "promises": {},  # {node: what it has accepted}
+        "asks": False,
+        "votes": set(),
+    }
     log("proposes", value, "in ballot", ballot)
     broadcast({"type": "prepare", "ballot": ballot})
     set_timer("retry", 60 + 60 * random())
@@ -73,7 +77,8 @@ def on_timer(name):
 
 def on_message(sender, message):
     global highest
-    highest = max(highest, message.get("ballot", 0), message.get("promised", 0))
+    for field in ("ballot", "promised"):
+        highest = max(highest, message.get(field, 0))
     kind = message["type"]
     if kind == "prepare":
         handle_prepare(sender, message["ballot"])
@@ -96,10 +101,9 @@ def handle_prepare(sender, ballot):
     remember()
     send(sender, {"type": "promise", "ballot": ballot, "accepted": accepted})
     # ---- starter
-    # # Part 1: if `ballot` is lower than `promised`, refuse it:
-    # #   send(sender, {"type": "refuse", "ballot": ballot, "promised": promised})
-    # # Otherwise, update `promised` and send
+    # # Part 1: a proposer asks for a promise. Send it one of
     # #   {"type": "promise", "ballot": ballot, "accepted": accepted}
+    # #   {"type": "refuse", "ballot": ballot, "promised": promised}
     # ---- end
 
 
@@ -119,10 +123,9 @@ def handle_promise(sender, ballot, accepted):
     value = last["value"] if last else proposal["value"]
     broadcast({"type": "accept", "ballot": ballot, "value": value})
     # ---- starter
-    # # Part 3: a majority has promised. Broadcast
+    # # Part 3: a majority has promised. `promises` lists what each of them has
+    # # accepted: {"ballot": …, "value": …} or None. Broadcast
     # #   {"type": "accept", "ballot": ballot, "value": …}
-    # # Which value? An earlier ballot may have chosen one already.
-    # # `promises` lists what each node has accepted. An item is None if that node has accepted nothing.
     # ---- end
 
 
@@ -136,10 +139,9 @@ def handle_accept(sender, ballot, value):
     remember()
     send(sender, {"type": "accepted", "ballot": ballot, "value": value})
     # ---- starter
-    # # Part 2: if `ballot` is lower than `promised`, send
-    # #   {"type": "refuse", "ballot": ballot, "promised": promised}
-    # # Otherwise, update `accepted` and `promised`, and send
+    # # Part 2: a proposer asks to accept a value. Send it one of
     # #   {"type": "accepted", "ballot": ballot, "value": value}
+    # #   {"type": "refuse", "ballot": ballot, "promised": promised}
     # ---- end
 
 

@@ -1,8 +1,9 @@
-// PBFT: the nodes execute requests in one order, though one in four of them may lie.
+// PBFT: the nodes execute requests in one order, though one in four may lie.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
-// Given: sign(value) makes a signature of this node. verify(node, value, signature) returns whether that node has signed the
-// value. digest(value) is a short text that is the same for equal values.
+// sign(value) makes a signature of this node.
+// verify(node, value, signature) returns whether that node signed the value.
+// digest(value) is a short text that is the same for equal values.
 
 const faulty = Math.floor((nodes.length - 1) / 3); // how many nodes may lie
 const quorum = 2 * faulty + 1;
@@ -10,12 +11,12 @@ const quorum = 2 * faulty + 1;
 let view = 0; // the view's number determines the primary
 let changing = false; // whether this node waits for a new view to begin
 let last = 0; // the last number that the primary has given to a request
-let proposals = {}; // what the primary of this view proposes: { number: request }
-let prepares = {}; // the signatures of each vote: { digest: { node: signature } }
+let proposals = {}; // what this view's primary proposes: { number: request }
+let prepares = {}; // each vote's signatures: { digest: { node: signature } }
 let commits = {};
-let prepared = {}; // what was prepared here: { number: { view, request, proof } }
+let prepared = {}; // { number: { view, request, proof: { node: signature } } }
 let committed = {}; // { number: request }
-let changes = {}; // messages that ask for a later view: { view: { node: message } }
+let changes = {}; // who asks for a later view: { view: { node: message } }
 
 let text = ""; // what the requests have written
 let executed = 0;
@@ -35,8 +36,7 @@ function is_genuine(message) {
   const { from, signature, ...body } = message;
   return verify(from, body, signature);
   // ---- starter
-  // // Part 1: a faulty node can put any node into `from`. Verify the signature.
-  // // It covers all fields except `from` and `signature`.
+  // // Part 2: say() shows how an honest node signs a message.
   // return true;
   // ---- end
 }
@@ -48,7 +48,8 @@ function on_request(client, op) {
 }
 
 function on_message(sender, message) {
-  if (message.type === "request") return handle_request(message.client, message.op);
+  if (message.type === "request")
+    return handle_request(message.client, message.op);
   if (!is_genuine(message)) return;
   if (message.type === "pre_prepare") handle_pre_prepare(message);
   if (message.type === "prepare") handle_prepare(message);
@@ -66,15 +67,25 @@ function handle_request(client, op) {
 
 function propose(client) {
   last += 1;
-  say({ type: "pre_prepare", view, number: last, request: { client, op: pending[client] } });
+  say({
+    type: "pre_prepare",
+    view,
+    number: last,
+    request: { client, op: pending[client] },
+  });
 }
 
 function handle_pre_prepare({ from, view: its_view, number, request }) {
   // ---- solution
-  if (changing || its_view !== view || from !== primary(view) || number in proposals) return;
+  if (
+    changing ||
+    its_view !== view ||
+    from !== primary(view) ||
+    number in proposals
+  )
+    return;
   // ---- starter
-  // // Part 2: ignore the message unless it is for this view and from its primary.
-  // // Also ignore it while the view is `changing`, or if its number already has a proposal.
+  // // Part 1: return here if this node must not prepare the proposal.
   // ---- end
   proposals[number] = request;
   say({ type: "prepare", view, number, request });
@@ -84,14 +95,21 @@ function handle_prepare({ from, signature, view: its_view, number, request }) {
   // ---- solution
   const key = digest([its_view, number, request]);
   prepares[key] = { ...prepares[key], [from]: signature };
-  if (its_view !== view || !(number in proposals) || digest(proposals[number]) !== digest(request)) return;
-  if (Object.keys(prepares[key]).length < quorum || prepared[number]?.view === view) return;
+  if (
+    its_view !== view ||
+    !(number in proposals) ||
+    digest(proposals[number]) !== digest(request)
+  )
+    return;
+  if (
+    Object.keys(prepares[key]).length < quorum ||
+    prepared[number]?.view === view
+  )
+    return;
   prepared[number] = { view, request, proof: prepares[key] };
   say({ type: "commit", view, number, request });
   // ---- starter
-  // // Part 3: collect in `prepares` the signatures for each view, number and request.
-  // // Wait until a quorum matches the primary's proposal in this view.
-  // // Then store it in `prepared`, with the signatures as `proof`, and call once
+  // // Part 3: a node has voted to prepare. When it is time, fill `prepared` and
   // //   say({ type: "commit", view, number, request })
   // ---- end
 }
@@ -103,8 +121,7 @@ function handle_commit({ from, signature, view: its_view, number, request }) {
   if (Object.keys(commits[key]).length < quorum) return;
   committed[number] = request;
   // ---- starter
-  // // Part 4: collect in `commits` the nodes that name the same view, number and request.
-  // // Once they are a quorum, put the request into `committed`.
+  // // Part 3: a node has voted to commit. When it is time, fill `committed`.
   // ---- end
   execute_committed();
 }
@@ -126,7 +143,7 @@ function on_timer() {
   // ---- solution
   ask_for_view(view + 1);
   // ---- starter
-  // // Part 5: a request has timed out. Ask for the next view.
+  // // Part 4: a request has waited too long.
   // ---- end
 }
 
@@ -134,7 +151,10 @@ function ask_for_view(next) {
   view = next;
   changing = true;
   log("asks for view", view);
-  const proofs = Object.entries(prepared).map(([number, of]) => ({ number: Number(number), ...of }));
+  const proofs = Object.entries(prepared).map(([number, of]) => ({
+    number: Number(number),
+    ...of,
+  }));
   say({ type: "view_change", view, prepared: proofs });
   set_timer("progress", 300 + 100 * (view % 8));
 }
@@ -143,7 +163,7 @@ function handle_view_change(message) {
   if (message.view < view || (message.view === view && !changing)) return;
   changes[message.view] = { ...changes[message.view], [message.from]: message };
   const wanted = Object.values(changes[message.view]);
-  // More than `faulty` nodes ask for this view, so at least one of them is honest.
+  // If more than `faulty` nodes ask for this view, one of them is honest.
   if (message.view > view && wanted.length > faulty) ask_for_view(message.view);
   if (primary(message.view) === me && wanted.length === quorum)
     say({ type: "new_view", view: message.view, changes: wanted });
@@ -151,10 +171,17 @@ function handle_view_change(message) {
 
 function handle_new_view(message) {
   const askers = new Set(
-    message.changes.filter((one) => one.view === message.view && is_genuine(one)).map((one) => one.from),
+    message.changes
+      .filter((one) => one.view === message.view && is_genuine(one))
+      .map((one) => one.from),
   );
-  if (message.view < view || message.from !== primary(message.view) || askers.size < quorum) return;
-  // A view begins only once. A second copy of the message must not erase the proposals.
+  if (
+    message.view < view ||
+    message.from !== primary(message.view) ||
+    askers.size < quorum
+  )
+    return;
+  // A second copy of the message must not begin the view again.
   if (message.view === view && !changing) return;
   view = message.view;
   changing = false;
@@ -168,26 +195,32 @@ function handle_new_view(message) {
   }
   const known = Object.values(proposals).map((request) => request?.client);
   if (primary(view) === me)
-    for (const client of Object.keys(pending)) if (!known.includes(client)) propose(client);
+    for (const client of Object.keys(pending))
+      if (!known.includes(client)) propose(client);
 }
 
-/** The requests that keep their numbers in a new view: { number: { view, request } } */
+/** What keeps its number in a new view: { number: { view, request } } */
 function what_stays(changes) {
   const kept = {};
   // ---- solution
   for (const change of changes)
     for (const one of change.prepared) {
-      const body = { type: "prepare", view: one.view, number: one.number, request: one.request };
-      const signers = Object.keys(one.proof).filter((node) => verify(Number(node), body, one.proof[node]));
+      const body = {
+        type: "prepare",
+        view: one.view,
+        number: one.number,
+        request: one.request,
+      };
+      const signers = Object.keys(one.proof).filter((node) =>
+        verify(Number(node), body, one.proof[node]),
+      );
       if (signers.length < quorum) continue;
-      if (!(one.number in kept) || kept[one.number].view < one.view) kept[one.number] = one;
+      if (!(one.number in kept) || kept[one.number].view < one.view)
+        kept[one.number] = one;
     }
   // ---- starter
-  // // Part 6: some node may have executed a prepared request, so it must keep its number.
-  // // Each item of `changes` has a list `prepared` of
-  // //   { number: …, view: …, request: …, proof: … }
-  // // Keep the entries whose proof has valid signatures from a quorum.
-  // // If two have the same number, keep the one from the later view.
+  // // Part 5: fill `kept`. Each item of `changes` has a list `prepared` of
+  // //   { number, view, request, proof: { node: signature } }
   // ---- end
   return kept;
 }

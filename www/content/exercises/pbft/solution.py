@@ -1,8 +1,9 @@
-# PBFT: the nodes execute requests in one order, though one in four of them may lie.
+# PBFT: the nodes execute requests in one order, though one in four may lie.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
-# Given: sign(value) makes a signature of this node. verify(node, value, signature) returns whether that node has signed the
-# value. digest(value) is a short text that is the same for equal values.
+# sign(value) makes a signature of this node.
+# verify(node, value, signature) returns whether that node signed the value.
+# digest(value) is a short text that is the same for equal values.
 
 faulty = (len(nodes) - 1) // 3  # how many nodes may lie
 quorum = 2 * faulty + 1
@@ -13,7 +14,7 @@ last = 0  # the last number that the primary has given to a request
 proposals = {}  # what the primary of this view proposes: {number: request}
 prepares = {}  # the signatures of each vote: {digest: {node: signature}}
 commits = {}
-prepared = {}  # what was prepared here: {number: {"view": …, "request": …, "proof": …}}
+prepared = {}  # {number: {"view": …, "request": …, "proof": {node: signature}}}
 committed = {}  # {number: request}
 changes = {}  # messages that ask for a later view: {view: {node: message}}
 
@@ -36,14 +37,17 @@ def say(body):
     broadcast(message)
 
 
+def vote(kind, number, request):
+    say({"type": kind, "view": view, "number": number, "request": request})
+
+
 def is_genuine(message):
     """Whether a message is from the node that it names."""
     # ---- solution
     body = {name: message[name] for name in message if name not in ("from", "signature")}
     return verify(message["from"], body, message["signature"])
     # ---- starter
-    # # Part 1: a faulty node can put any node into `from`. Verify the signature.
-    # # It covers all fields except `from` and `signature`.
+    # # Part 2: say() shows how an honest node signs a message.
     # return True
     # ---- end
 
@@ -87,7 +91,7 @@ def handle_request(client, op):
 def propose(client):
     global last
     last += 1
-    say({"type": "pre_prepare", "view": view, "number": last, "request": {"client": client, "op": pending[client]}})
+    vote("pre_prepare", last, {"client": client, "op": pending[client]})
 
 
 def handle_pre_prepare(message):
@@ -96,11 +100,10 @@ def handle_pre_prepare(message):
     if changing or message["view"] != view or message["from"] != primary(view) or number in proposals:
         return
     # ---- starter
-    # # Part 2: ignore the message unless it is for this view and from its primary.
-    # # Also ignore it while the view is `changing`, or if its number already has a proposal.
+    # # Part 1: return here if this node must not prepare the proposal.
     # ---- end
     proposals[number] = message["request"]
-    say({"type": "prepare", "view": view, "number": number, "request": message["request"]})
+    vote("prepare", number, message["request"])
 
 
 def handle_prepare(message):
@@ -117,10 +120,8 @@ def handle_prepare(message):
     prepared[number] = {"view": view, "request": request, "proof": dict(votes)}
     say({"type": "commit", "view": view, "number": number, "request": request})
     # ---- starter
-    # # Part 3: collect in `prepares` the signatures for each view, number and request.
-    # # Wait until a quorum matches the primary's proposal in this view.
-    # # Then store it in `prepared`, with the signatures as `proof`, and call once
-    # #   say({"type": "commit", "view": view, "number": number, "request": request})
+    # # Part 3: a node has voted to prepare. When it is time, fill `prepared` and
+    # #   say({"type": "commit", "view": …, "number": …, "request": …})
     # ---- end
 
 
@@ -133,8 +134,7 @@ def handle_commit(message):
         return
     committed[message["number"]] = message["request"]
     # ---- starter
-    # # Part 4: collect in `commits` the nodes that name the same view, number and request.
-    # # Once they are a quorum, put the request into `committed`.
+    # # Part 3: a node has voted to commit. When it is time, fill `committed`.
     # ---- end
     execute_committed()
 
@@ -160,7 +160,7 @@ def on_timer(name):
     # ---- solution
     ask_for_view(view + 1)
     # ---- starter
-    # # Part 5: a request has timed out. Ask for the next view.
+    # # Part 4: a request has waited too long.
     # pass
     # ---- end
 
@@ -183,19 +183,24 @@ def handle_view_change(message):
         return
     wanted = changes.setdefault(wanted_view, {})
     wanted[message["from"]] = message
-    # More than `faulty` nodes ask for this view, so at least one of them is honest.
+    # If more than `faulty` nodes ask for this view, one of them is honest.
     if wanted_view > view and len(wanted) > faulty:
         ask_for_view(wanted_view)
     if primary(wanted_view) == me and len(wanted) == quorum:
-        say({"type": "new_view", "view": wanted_view, "changes": [wanted[node] for node in sorted(wanted)]})
+        messages = [wanted[node] for node in sorted(wanted)]
+        say({"type": "new_view", "view": wanted_view, "changes": messages})
 
 
 def handle_new_view(message):
     global view, changing, proposals, last
-    askers = {one["from"] for one in message["changes"] if one["view"] == message["view"] and is_genuine(one)}
-    if message["view"] < view or message["from"] != primary(message["view"]) or len(askers) < quorum:
+    askers = {
+        one["from"] for one in message["changes"]
+        if one["view"] == message["view"] and is_genuine(one)
+    }
+    is_from_primary = message["from"] == primary(message["view"])
+    if message["view"] < view or not is_from_primary or len(askers) < quorum:
         return
-    # A view begins only once. A second copy of the message must not erase the proposals.
+    # A second copy of the message must not begin the view again.
     if message["view"] == view and not changing:
         return
     view = message["view"]
@@ -206,7 +211,7 @@ def handle_new_view(message):
     last = max([0] + list(kept))
     for number in range(1, last + 1):
         proposals[number] = kept[number]["request"] if number in kept else None
-        say({"type": "prepare", "view": view, "number": number, "request": proposals[number]})
+        vote("prepare", number, proposals[number])
     known = [request["client"] for request in proposals.values() if request]
     if primary(view) == me:
         for client in list(order):
@@ -215,7 +220,7 @@ def handle_new_view(message):
 
 
 def what_stays(changes):
-    """The requests that keep their numbers in a new view: {number: {"view": …, "request": …}}"""
+    """What keeps its number in a new view: {number: {"request": …}}"""
     kept = {}
     # ---- solution
     for change in changes:
@@ -228,10 +233,7 @@ def what_stays(changes):
             if number not in kept or kept[number]["view"] < one["view"]:
                 kept[number] = one
     # ---- starter
-    # # Part 6: some node may have executed a prepared request, so it must keep its number.
-    # # Each item of `changes` has a list `prepared` of
-    # #   {"number": …, "view": …, "request": …, "proof": …}
-    # # Keep the entries whose proof has valid signatures from a quorum.
-    # # If two have the same number, keep the one from the later view.
+    # # Part 5: fill `kept`. Each item of `changes` has a list `prepared` of
+    # #   {"number": …, "view": …, "request": …, "proof": {node: signature}}
     # ---- end
     return kept

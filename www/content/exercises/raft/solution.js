@@ -1,4 +1,5 @@
-// Raft: a leader puts client requests into a log, and all nodes apply the log in the same order.
+// Raft: a leader puts client requests into a log, and all nodes apply the log
+// in the same order.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 
 const majority = Math.floor(nodes.length / 2) + 1;
@@ -12,7 +13,7 @@ let role = "follower"; // or "candidate" or "leader"
 let leader = null;
 let votes = {}; // a candidate's votes: { node: true }
 let next_index = {}; // the index of the next entry to send to each node
-let match_index = {}; // the last index at which each node's log is known to match
+let match_index = {}; // how far each node's log is known to match
 
 let commit = 0; // how many entries are committed
 let applied = 0; // how many of them are applied
@@ -21,7 +22,7 @@ function on_start(saved) {
   // ---- solution
   if (saved) ({ term, voted_for, entries } = saved);
   // ---- starter
-  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
+  // // Part 5: the node starts. `saved` is null at the first start.
   // ---- end
   wait();
 }
@@ -30,8 +31,7 @@ function remember() {
   // ---- solution
   save({ term, voted_for, entries });
   // ---- starter
-  // // Part 5: call save(…) with the state that must survive a crash.
-  // // Call remember() in Parts 1 and 2, before the node answers.
+  // // Part 5: what must survive a crash?
   // ---- end
 }
 
@@ -53,7 +53,12 @@ function campaign() {
   remember();
   wait();
   log("asks for votes in term", term);
-  broadcast({ type: "vote", term, last_index: entries.length, last_term: term_at(entries.length) });
+  broadcast({
+    type: "vote",
+    term,
+    last_index: entries.length,
+    last_term: term_at(entries.length),
+  });
 }
 
 function on_message(sender, message) {
@@ -79,8 +84,18 @@ function handle_vote(sender, message) {
   // ---- solution
   const own = term_at(entries.length);
   const has_all =
-    message.last_term > own || (message.last_term === own && message.last_index >= entries.length);
-  const granted = message.term === term && has_all && (voted_for === null || voted_for === sender);
+    message.last_term > own ||
+    (message.last_term === own && message.last_index >= entries.length);
+  // ---- starter
+  // // Part 3: is the candidate's log good enough? Its end is in `message`:
+  // // `last_term` and `last_index`.
+  // const has_all = true;
+  // ---- end
+  // ---- solution
+  const granted =
+    message.term === term &&
+    has_all &&
+    (voted_for === null || voted_for === sender);
   if (granted) {
     voted_for = sender;
     remember();
@@ -88,11 +103,8 @@ function handle_vote(sender, message) {
   }
   send(sender, { type: "vote_reply", term, granted });
   // ---- starter
-  // // Part 1: answer the candidate's request, which has `term`, `last_term` and `last_index`. Send
+  // // Part 1: a candidate asks for a vote in the `term` of `message`. Send it
   // //   { type: "vote_reply", term, granted: … }
-  // // Vote only in the current term, and for only one candidate.
-  // // Refuse a log that is older than yours: compare `last_term` first, then `last_index`.
-  // // After granting a vote, call wait() to reset the election timeout.
   // ---- end
 }
 
@@ -118,7 +130,8 @@ function lead() {
   // ---- library
   // if (time() >= next_tick) {
   //   next_tick = time() + 100;
-  //   entries.push({ term, client: `tick ${entries.length}`, op: { tick: time() } });
+  //   const client = `tick ${entries.length}`;
+  //   entries.push({ term, client, op: { tick: time() } });
   //   remember();
   // }
   // ---- end
@@ -139,7 +152,8 @@ function send_entries(node) {
 }
 
 function handle_append(sender, message) {
-  if (message.term < term) return send(sender, { type: "append_reply", term, ok: false, match: 0 });
+  if (message.term < term)
+    return send(sender, { type: "append_reply", term, ok: false, match: 0 });
   role = "follower";
   leader = sender;
   wait();
@@ -150,7 +164,8 @@ function handle_append(sender, message) {
   let index = prev_index;
   for (const entry of message.entries) {
     index += 1;
-    if (index <= entries.length && term_at(index) !== entry.term) entries.length = index - 1;
+    if (index <= entries.length && term_at(index) !== entry.term)
+      entries.length = index - 1;
     if (index > entries.length) entries.push(entry);
   }
   remember();
@@ -158,11 +173,10 @@ function handle_append(sender, message) {
   apply_committed();
   send(sender, { type: "append_reply", term, ok: true, match: index });
   // ---- starter
-  // // Part 2: refuse unless your log has an entry at `prev_index` with `prev_term`. Index 0 always matches.
-  // // Add the message's `entries`. If one of yours has a different term, delete it and all later ones. Send
+  // // Part 2: `message` has the `entries` that follow the leader's entry at
+  // // `prev_index`, that entry's `prev_term`, and the leader's `commit`. Send
   // //   { type: "append_reply", term, ok: …, match: … }
-  // // `match` is `prev_index` plus the number of entries in the message, or 0 in a refusal.
-  // // Raise `commit` to the leader's, but not beyond `match`. Then call apply_committed().
+  // // `match` is the index at which the message ends, or 0 in a refusal.
   // ---- end
 }
 
@@ -176,21 +190,25 @@ function handle_append_reply(sender, message) {
   match_index[sender] = Math.max(match_index[sender], message.match);
   next_index[sender] = match_index[sender] + 1;
   // ---- starter
-  // // Part 3: if the reply is `ok`, update `match_index` and `next_index` for the sender.
-  // // If not, lower its `next_index` by one, but not below 1, and send the entries again.
+  // // Part 4: a follower has answered, with `ok` and `match`.
   // ---- end
   advance();
 }
 
 function advance() {
   // ---- solution
-  for (let index = entries.length; index > commit && term_at(index) === term; index--) {
-    const holders = nodes.filter((node) => node === me || match_index[node] >= index);
+  for (
+    let index = entries.length;
+    index > commit && term_at(index) === term;
+    index--
+  ) {
+    const holders = nodes.filter(
+      (node) => node === me || match_index[node] >= index,
+    );
     if (holders.length >= majority) commit = index;
   }
   // ---- starter
-  // // Part 4: raise `commit` to the last entry of the current term that a majority has.
-  // // The leader counts too, although `match_index` does not track its log.
+  // // Part 4: how far can the leader raise `commit`?
   // ---- end
   apply_committed();
 }
@@ -199,6 +217,10 @@ function on_request(client, op) {
   if (role !== "leader") return reply(client, { ask: leader });
   if (client in results) return answer(client, results[client]);
   if (entries.some((entry) => entry.client === client)) return;
+  // ---- library
+  // const result = typeof answer_at_once === "function" && answer_at_once(op);
+  // if (result) return reply(client, result);
+  // ---- end
   entries.push({ term, client, op });
   remember();
   lead();
@@ -206,7 +228,7 @@ function on_request(client, op) {
 }
 
 const LATER = "later"; // what execute returns if the answer is not known yet
-let results = {}; // the result of each request, so that a retry is not applied twice
+let results = {}; // by request, so that a retry is not applied twice
 
 function apply_committed() {
   while (applied < commit) {

@@ -1,4 +1,5 @@
-# Raft: a leader puts client requests into a log, and all nodes apply the log in the same order.
+# Raft: a leader puts client requests into a log, and all nodes apply the log
+# in the same order.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 
 majority = len(nodes) // 2 + 1
@@ -6,13 +7,13 @@ majority = len(nodes) // 2 + 1
 # The state that must survive a crash.
 term = 0  # each term has at most one leader
 voted_for = None  # the candidate that this node voted for in this term
-entries = []  # the log: {"term": …, "client": …, "op": …}. Entry 1 is entries[0].
+entries = []  # {"term": …, "client": …, "op": …}. Entry 1 is entries[0].
 
 role = "follower"  # or "candidate" or "leader"
 leader = None
 votes = set()  # the nodes that vote for this candidate
 next_index = {}  # the index of the next entry to send to each node
-match_index = {}  # the last index at which each node's log is known to match
+match_index = {}  # how far each node's log is known to match
 
 commit = 0  # how many entries are committed
 applied = 0  # how many of them are applied
@@ -26,7 +27,7 @@ def on_start(saved):
         voted_for = saved["voted_for"]
         entries = saved["entries"]
     # ---- starter
-    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
+    # # Part 5: the node starts. `saved` is None at the first start.
     # ---- end
     wait()
 
@@ -35,8 +36,7 @@ def remember():
     # ---- solution
     save({"term": term, "voted_for": voted_for, "entries": entries})
     # ---- starter
-    # # Part 5: call save(…) with the state that must survive a crash.
-    # # Call remember() in Parts 1 and 2, before the node answers.
+    # # Part 5: what must survive a crash?
     # pass
     # ---- end
 
@@ -62,8 +62,12 @@ def campaign():
     remember()
     wait()
     log("asks for votes in term", term)
-    last = len(entries)
-    broadcast({"type": "vote", "term": term, "last_index": last, "last_term": term_at(last)})
+    broadcast({
+        "type": "vote",
+        "term": term,
+        "last_index": len(entries),
+        "last_term": term_at(len(entries)),
+    })
 
 
 def on_message(sender, message):
@@ -96,6 +100,12 @@ def handle_vote(sender, message):
     # ---- solution
     own = (term_at(len(entries)), len(entries))
     has_all = (message["last_term"], message["last_index"]) >= own
+    # ---- starter
+    # # Part 3: is the candidate's log good enough? Its end is in `message`:
+    # # `last_term` and `last_index`.
+    # has_all = True
+    # ---- end
+    # ---- solution
     granted = message["term"] == term and has_all and voted_for in (None, sender)
     if granted:
         voted_for = sender
@@ -103,11 +113,8 @@ def handle_vote(sender, message):
         wait()
     send(sender, {"type": "vote_reply", "term": term, "granted": granted})
     # ---- starter
-    # # Part 1: answer the candidate's request, which has `term`, `last_term` and `last_index`. Send
+    # # Part 1: a candidate asks for a vote in the `term` of `message`. Send it
     # #   {"type": "vote_reply", "term": term, "granted": …}
-    # # Vote only in the current term, and for only one candidate.
-    # # Refuse a log that is older than yours: compare `last_term` first, then `last_index`.
-    # # After granting a vote, call wait() to reset the election timeout.
     # ---- end
 
 
@@ -125,7 +132,8 @@ def handle_vote_reply(sender, message):
         next_index[node] = len(entries) + 1
         match_index[node] = 0
     # Committing this empty entry also commits the entries of older terms.
-    entries.append({"term": term, "client": "start of term %d" % term, "op": None})
+    client = f"start of term {term}"
+    entries.append({"term": term, "client": client, "op": None})
     remember()
     set_timer("election", None)
     lead()
@@ -180,11 +188,10 @@ def handle_append(sender, message):
     apply_committed()
     send(sender, {"type": "append_reply", "term": term, "ok": True, "match": index})
     # ---- starter
-    # # Part 2: refuse unless your log has an entry at `prev_index` with `prev_term`. Index 0 always matches.
-    # # Add the message's `entries`. If one of yours has a different term, delete it and all later ones. Send
+    # # Part 2: `message` has the `entries` that follow the leader's entry at
+    # # `prev_index`, that entry's `prev_term`, and the leader's `commit`. Send
     # #   {"type": "append_reply", "term": term, "ok": …, "match": …}
-    # # `match` is `prev_index` plus the number of entries in the message, or 0 in a refusal.
-    # # Raise `commit` to the leader's, but not beyond `match`. Then call apply_committed().
+    # # `match` is the index at which the message ends, or 0 in a refusal.
     # ---- end
 
 
@@ -198,8 +205,7 @@ def handle_append_reply(sender, message):
     match_index[sender] = max(match_index[sender], message["match"])
     next_index[sender] = match_index[sender] + 1
     # ---- starter
-    # # Part 3: if the reply is `ok`, update `match_index` and `next_index` for the sender.
-    # # If not, lower its `next_index` by one, but not below 1, and send the entries again.
+    # # Part 4: a follower has answered, with `ok` and `match`.
     # ---- end
     advance()
 
@@ -212,8 +218,7 @@ def advance():
         if term_at(index) == term and len(holders) >= majority:
             commit = index
     # ---- starter
-    # # Part 4: raise `commit` to the last entry of the current term that a majority has.
-    # # The leader counts too, although `match_index` does not track its log.
+    # # Part 4: how far can the leader raise `commit`?
     # ---- end
     apply_committed()
 
@@ -225,6 +230,10 @@ def on_request(client, op):
         return answer(client, results[client])
     if any(entry["client"] == client for entry in entries):
         return
+    # ---- library
+    # if "answer_at_once" in __builtins__ and (result := answer_at_once(op)):
+    #     return reply(client, result)
+    # ---- end
     entries.append({"term": term, "client": client, "op": op})
     remember()
     lead()
@@ -232,7 +241,7 @@ def on_request(client, op):
 
 
 LATER = "later"  # what execute returns if the answer is not known yet
-results = {}  # the result of each request, so that a retry is not applied twice
+results = {}  # by request, so that a retry is not applied twice
 
 
 def apply_committed():

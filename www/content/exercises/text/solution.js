@@ -1,8 +1,9 @@
-// A text that several people edit at once, each on their own node, without a server.
+// A text that several people edit at once, each on their own node.
 // This node is number `me`. `nodes` lists the numbers of all nodes.
 //
-// Every letter has a position that never changes: a list of steps, and each step is [place, node, count]. The text is the
-// letters in the order of their positions.
+// Every letter has a position that never changes: a list of steps, and each
+// step is [place, node, count]. The text is the letters in the order of their
+// positions.
 
 /** All letters in order, deleted ones too: { position, letter, deleted } */
 let letters = [];
@@ -12,7 +13,7 @@ function on_start(saved) {
   // ---- solution
   if (saved) ({ letters, count } = saved);
   // ---- starter
-  // // Part 5: restore the state from `saved` after a crash. `saved` is null at the first start.
+  // // Part 4: the node starts. `saved` is null at the first start.
   // ---- end
   set_timer("sync", 100);
 }
@@ -21,37 +22,40 @@ function remember() {
   // ---- solution
   save({ letters, count });
   // ---- starter
-  // // Part 5: call save(…) with the state that must survive a crash.
+  // // Part 4: what must survive a crash?
   // ---- end
 }
 
-/** Less than 0 if position `a` comes before position `b`, more than 0 if after, 0 if they are the same. */
+/** Below 0 if position `a` comes before `b`, above 0 if after, else 0. */
 function compare(a, b) {
   for (let at = 0; at < Math.min(a.length, b.length); at++)
-    for (let part = 0; part < 3; part++) if (a[at][part] !== b[at][part]) return a[at][part] - b[at][part];
+    for (let part = 0; part < 3; part++)
+      if (a[at][part] !== b[at][part]) return a[at][part] - b[at][part];
   return a.length - b.length;
 }
 
-/** A new position after `left` and before `right`. Either may be null: the text's start and end. */
+/** A new position between two others. Either is null at the text's edge. */
 function between(left, right) {
   count += 1;
   // ---- solution
   const start = left ?? [];
-  const goes_on = right !== null && start.every((step, at) => compare([step], [right[at]]) === 0);
+  const goes_on =
+    right !== null &&
+    start.every((step, at) => compare([step], [right[at]]) === 0);
   const place = goes_on ? right[start.length][0] / 2 : 1;
   return [...start, [place, me, count]];
   // ---- starter
-  // // Part 1: return all steps of `left`, followed by one new step [place, me, count].
-  // // Choose `place` so that the result comes before `right`. It can be any number.
-  // // The shared prefix keeps the letters of one word together.
+  // // Part 1: return that position. A step's `place` can be any number.
   // return [[1, me, count]];
   // ---- end
 }
 
-/** Adds a letter that was typed on any node. It may arrive more than once. */
+/** Adds a letter that was typed on any node. It may arrive twice. */
 function add(one) {
   // ---- solution
-  const known = letters.find((other) => compare(other.position, one.position) === 0);
+  const known = letters.find(
+    (other) => compare(other.position, one.position) === 0,
+  );
   if (known) {
     known.deleted = known.deleted || one.deleted;
     return;
@@ -59,7 +63,7 @@ function add(one) {
   letters.push({ ...one });
   letters.sort((a, b) => compare(a.position, b.position));
   // ---- starter
-  // // Part 2: keep `letters` sorted by position, without duplicates. A deleted letter stays deleted.
+  // // Part 1: `one` has the same form as the items of `letters`.
   // letters.push(one);
   // ---- end
 }
@@ -67,10 +71,12 @@ function add(one) {
 /** Deletes a letter on this node. */
 function remove(position) {
   // ---- solution
-  const known = letters.find((other) => compare(other.position, position) === 0);
+  const known = letters.find(
+    (other) => compare(other.position, position) === 0,
+  );
   add({ position, letter: known ? known.letter : "", deleted: true });
   // ---- starter
-  // // Part 3: mark the letter at this position as deleted. The deletion may arrive before the letter.
+  // // Part 2: the letter at `position` must disappear for good.
   // ---- end
 }
 
@@ -79,7 +85,7 @@ function merge(others) {
   // ---- solution
   for (const one of others) add(one);
   // ---- starter
-  // // Part 4: add the other node's letters and deletions to this node's.
+  // // Part 3: `others` has the same form as `letters`.
   // ---- end
 }
 
@@ -90,9 +96,15 @@ function type(at, text) {
   for (const letter of text) {
     const shown = visible();
     const left = at > 0 ? shown[at - 1].position : null;
-    // Deleted letters count too: the new one goes directly after its left neighbour.
-    const next = letters.find((one) => left === null || compare(one.position, left) > 0);
-    const one = { position: between(left, next ? next.position : null), letter, deleted: false };
+    // The new letter goes before any deleted letters that follow `left`.
+    const next = letters.find(
+      (one) => left === null || compare(one.position, left) > 0,
+    );
+    const one = {
+      position: between(left, next ? next.position : null),
+      letter,
+      deleted: false,
+    };
     add(one);
     broadcast({ type: "edit", add: one });
     at += 1;
@@ -128,6 +140,10 @@ function on_message(sender, message) {
 
 function on_timer() {
   const others = nodes.filter((node) => node !== me);
-  if (others.length > 0) send(others[Math.floor(random() * others.length)], { type: "sync", letters });
+  if (others.length > 0)
+    send(others[Math.floor(random() * others.length)], {
+      type: "sync",
+      letters,
+    });
   set_timer("sync", 100);
 }

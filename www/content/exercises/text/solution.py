@@ -1,10 +1,12 @@
-# A text that several people edit at once, each on their own node, without a server.
+# A text that several people edit at once, each on their own node.
 # This node is number `me`. `nodes` lists the numbers of all nodes.
 #
-# Every letter has a position that never changes: a list of steps, and each step is [place, node, count]. The text is the
-# letters in the order of their positions. Python compares such lists as it compares words.
+# Every letter has a position that never changes: a list of steps, and each
+# step is [place, node, count]. The text is the letters in the order of their
+# positions. Python compares such lists as it compares words.
 
-letters = []  # all letters in order, deleted ones too: {"position": …, "letter": …, "deleted": …}
+# All letters in order: {"position": …, "letter": …, "deleted": …}
+letters = []
 count = 0  # how many letters were typed at this node
 
 
@@ -15,7 +17,7 @@ def on_start(saved):
         letters = saved["letters"]
         count = saved["count"]
     # ---- starter
-    # # Part 5: restore the state from `saved` after a crash. `saved` is None at the first start.
+    # # Part 4: the node starts. `saved` is None at the first start.
     # ---- end
     set_timer("sync", 100)
 
@@ -24,13 +26,13 @@ def remember():
     # ---- solution
     save({"letters": letters, "count": count})
     # ---- starter
-    # # Part 5: call save(…) with the state that must survive a crash.
+    # # Part 4: what must survive a crash?
     # pass
     # ---- end
 
 
 def between(left, right):
-    """A new position after `left` and before `right`. Either may be None: the text's start and end."""
+    """A new position between two others. Either is None at the text's edge."""
     global count
     count += 1
     # ---- solution
@@ -40,9 +42,7 @@ def between(left, right):
         place = right[len(start)][0] / 2
     return start + [[place, me, count]]
     # ---- starter
-    # # Part 1: return all steps of `left`, followed by one new step [place, me, count].
-    # # Choose `place` so that the result comes before `right`. It can be any number.
-    # # The shared prefix keeps the letters of one word together.
+    # # Part 1: return that position. A step's `place` can be any number.
     # return [[1, me, count]]
     # ---- end
 
@@ -54,7 +54,7 @@ def find(position):
 
 
 def add(one):
-    """Adds a letter that was typed on any node. It may arrive more than once."""
+    """Adds a letter that was typed on any node. It may arrive twice."""
     # ---- solution
     known = find(one["position"])
     if known:
@@ -63,7 +63,7 @@ def add(one):
         letters.append(dict(one))
         letters.sort(key=lambda other: other["position"])
     # ---- starter
-    # # Part 2: keep `letters` sorted by position, without duplicates. A deleted letter stays deleted.
+    # # Part 1: `one` has the same form as the items of `letters`.
     # letters.append(one)
     # ---- end
 
@@ -73,7 +73,7 @@ def remove(position):
     # ---- solution
     add({"position": position, "letter": "", "deleted": True})
     # ---- starter
-    # # Part 3: mark the letter at this position as deleted. The deletion may arrive before the letter.
+    # # Part 2: the letter at `position` must disappear for good.
     # pass
     # ---- end
 
@@ -84,7 +84,7 @@ def merge(others):
     for one in others:
         add(one)
     # ---- starter
-    # # Part 4: add the other node's letters and deletions to this node's.
+    # # Part 3: `others` has the same form as `letters`.
     # pass
     # ---- end
 
@@ -97,9 +97,11 @@ def type_text(at, text):
     at = min(at, len(visible()))
     for letter in text:
         left = visible()[at - 1]["position"] if at > 0 else None
-        # Deleted letters count too: the new one goes directly after its left neighbour.
-        behind = [one["position"] for one in letters if left is None or one["position"] > left]
-        one = {"position": between(left, behind[0] if behind else None), "letter": letter, "deleted": False}
+        # The new letter goes before any deleted letters that follow `left`.
+        positions = [one["position"] for one in letters]
+        behind = [it for it in positions if left is None or it > left]
+        position = between(left, behind[0] if behind else None)
+        one = {"position": position, "letter": letter, "deleted": False}
         add(one)
         broadcast({"type": "edit", "add": one})
         at += 1
@@ -143,5 +145,6 @@ def on_message(sender, message):
 def on_timer(name):
     others = [node for node in nodes if node != me]
     if others:
-        send(others[int(random() * len(others))], {"type": "sync", "letters": letters})
+        other = others[int(random() * len(others))]
+        send(other, {"type": "sync", "letters": letters})
     set_timer("sync", 100)

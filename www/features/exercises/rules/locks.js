@@ -12,7 +12,7 @@ import { RaftLog } from "./raft-log.js";
 /** @typedef {import("./lock-table.js").Outcome} Outcome */
 /** A state that fits the answers so far, with the outcomes of the current step. @typedef {{ table: LockTable, outcomes: Outcome[] }} Candidate */
 
-/** @type {Record<Outcome["cause"] | "same", string>} */
+/** @type {Record<Outcome["cause"] | "same" | "bypass", string>} */
 const RULES = {
   acquire:
     "A free lock is granted with a new token. Its holder gets the same token again, and all others wait.",
@@ -23,6 +23,7 @@ const RULES = {
   write: "A resource refuses a token exactly if it has seen a greater one.",
   execute: "A lock has one holder, until that owner releases it or its lease ends.",
   same: "The answer to a request depends only on the log, so it is the same on every node.",
+  bypass: "A request bypasses the log only if it changes nothing, and no later entry can change its answer.",
 };
 
 const AT_LEASE = [false, true].flatMap((dropsWaiterAtLease) =>
@@ -55,6 +56,10 @@ class LockWatcher {
     /** @type {Map<string, Json>} */
     const answers = new Map();
     for (const { client, result } of step.replies.filter(isResult)) {
+      if (step.kind === "request" && !this.requests.has(client)) {
+        this.checkBypass(step.op, result);
+        continue;
+      }
       if (!this.results.has(client)) answers.set(client, result);
       const first = entryOf(this.results, client, () => result);
       if (isEqual(first, result)) continue;
@@ -62,6 +67,14 @@ class LockWatcher {
       throw new BrokenRule(RULES.same, action, { within: "execute" });
     }
     if (entries.length > 0) this.judge(entries, answers);
+  }
+
+  /** Only a token that is too old stays so forever. @param {Json} op @param {Json} result */
+  checkBypass(op, result) {
+    const isOld = (/** @type {Json} */ earlier) => earlier.write?.[0] === op.write[0] && earlier.token > op.token;
+    if (op.write && result?.refused && [...this.requests.values()].some(isOld)) return;
+    const action = `answered ${formatValue(op)} with ${formatValue(result)} at once`;
+    throw new BrokenRule(RULES.bypass, action, { within: "answer_at_once" });
   }
 
   /** Updates the log of the step's node. @param {Step} step */
