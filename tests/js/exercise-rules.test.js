@@ -73,7 +73,7 @@ const OTHER_SHAPES = {
       "if (Object.keys(commits[key]).length < quorum) return;",
       "if (Object.keys(commits[key]).length < quorum || !prepared[number]) return;",
     ],
-    ["if (its_view !== view || !(number", "if (changing || its_view !== view || !(number"],
+    ["its_view !== view || !(number", "changing || its_view !== view || !(number"],
     ["kept[one.number].view < one.view", "kept[one.number].view <= one.view"],
   ],
   clocks: [

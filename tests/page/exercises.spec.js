@@ -7,6 +7,7 @@ import { run } from "../../www/wasm/nodes.js";
 import { startPython } from "../js/exercise-run.js";
 import { barriersIn } from "./barriers.js";
 import { openPanels } from "./runs.js";
+import { check, choosePart, content, expectGreen, open, showCheck, type } from "./workbench.js";
 
 const source = readFileSync("www/content/exercises/paxos/solution.js", "utf8");
 const solution = textOf(source, "solution");
@@ -14,44 +15,17 @@ const pythonSolution = textOf(readFileSync("www/content/exercises/paxos/solution
 
 /** @typedef {import("@playwright/test").Page} Page */
 
-/** Opens the first exercise. @param {Page} page @param {"javascript" | "python"} language */
-async function open(page, language = "javascript") {
-  await page.addInitScript(
-    (it) => origin !== "null" && localStorage.setItem("synod-exercises-language", it), // not in the sandbox
-    language,
-  );
-  await page.goto("/#/exercises?lesson=paxos");
-  await expect(page.locator(".exercise-editor .cm-content")).toContainText("on_start");
-  // Python takes seconds to start, and much longer on a busy machine.
-  if (language === "python")
-    await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
-      timeout: 60_000,
-    });
-}
-
-/** Types a text in place of all that is there. @param {Page} page @param {string} code */
-async function type(page, code) {
-  await page.locator(".exercise-editor .cm-content").click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.insertText(code);
-}
-
-const status = (/** @type {Page} */ page) => page.locator(".exercise-task [role=status]");
-const check = (/** @type {Page} */ page, /** @type {string} */ name) =>
-  page.locator(".exercise-checks li").filter({ has: page.getByRole("heading", { name, exact: true }) });
-
 /** Types each missing part, key by key, over its placeholder in the starter. @param {Page} page */
 async function typeMissingParts(page) {
   const { keyboard } = page;
-  const parts = source.matchAll(/^ *\/\/ ---- solution\n.*?---- end$/gms);
-  for (const [part] of parts) {
+  for (const [part] of source.matchAll(/^ *\/\/ ---- solution\n.*?---- end$/gms)) {
     const placeholder = textOf(part, "starter");
-    const link = page.getByRole("button", { name: /Part \d/.exec(placeholder)?.[0] });
-    for (const line of placeholder.split("\n")) {
-      if (line.includes("//")) await link.click(); // goes to the comment's last line
-      await keyboard.press("ControlOrMeta+Shift+K"); // deletes a line
-    }
-    for (const key of ["Home", "ArrowLeft", "Enter"]) await keyboard.press(key); // opens one above the closing brace
+    await choosePart(page, /Part (\d)/.exec(placeholder)[1]);
+    await page.locator(".cm-line", { hasText: placeholder.split("\n")[0].trim() }).click();
+    // Opens a line above the placeholder, deletes the placeholder, and goes back up.
+    for (const key of ["ArrowUp", "End", "Enter", "ArrowDown"]) await keyboard.press(key);
+    for (const _ of placeholder.split("\n")) await keyboard.press("ControlOrMeta+Shift+K");
+    for (const key of ["ArrowUp", "End"]) await keyboard.press(key);
     await keyboard.type(textOf(part, "solution").replace(/^ +/gm, ""));
   }
 }
@@ -59,16 +33,16 @@ async function typeMissingParts(page) {
 const paste = (/** @type {Page} */ page) => type(page, textOf(source, "solution"));
 
 for (const [way, solve] of Object.entries({ typing: typeMissingParts, pasting: paste }))
-  test(`the first exercise is solved by ${way}, and the work is still there after a reload`, async ({
+  test(`Paxos is solved by ${way}, and the work is still there after a reload`, async ({
     page,
   }) => {
     await open(page);
     await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
     await solve(page);
-    await expect(status(page)).toHaveText("All checks pass.");
+    await expectGreen(page);
     await page.reload();
-    await expect(page.locator(".exercise-editor .cm-content")).toContainText("Paxos");
-    await expect(status(page)).toHaveText("All checks pass.");
+    await expect(content(page)).toContainText("Paxos");
+    await expectGreen(page);
   });
 
 test("the first visit shows the learner's nodes, paused, beside a readable task", async ({ page }) => {
@@ -96,7 +70,7 @@ test("the first visit shows the learner's nodes, paused, beside a readable task"
 test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
   await open(page);
   await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
-  const failing = check(page, "Stress test");
+  const failing = await showCheck(page, "Stress test");
   await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   const stage = page.frameLocator(".exercise-stage iframe");
@@ -127,7 +101,7 @@ test("an endless loop is stopped with its line, and the code is safe", async ({ 
   );
   await expect(check(page, "Promise")).toContainText("was stopped");
   await type(page, solution);
-  await expect(status(page)).toHaveText("All checks pass.");
+  await expectGreen(page);
 });
 
 test("code reaches no network, storage, channel or page", async ({ page }) => {
@@ -185,7 +159,7 @@ test("code that takes over its worker cannot make a check pass", async ({ page }
   expect(await page.evaluate(() => window.synod.exercises.work.passed)).toEqual([]);
 });
 
-test("a learner solves the first exercise in Python, and is shown the line of an error", async ({ page }) => {
+test("a learner solves Paxos in Python, and is shown the line of an error", async ({ page }) => {
   await open(page, "python");
   await type(page, pythonSolution.replace("promised = ballot", "promised = ballots"));
   await expect(check(page, "Promise")).toContainText("name 'ballots' is not defined");
@@ -196,7 +170,7 @@ test("a learner solves the first exercise in Python, and is shown the line of an
   await type(page, "def on_start(saved):\n    import js\n");
   await expect(check(page, "Promise")).toContainText("no module named 'js'");
   await type(page, pythonSolution);
-  await expect(status(page)).toHaveText("All checks pass.");
+  await expectGreen(page);
 });
 
 for (const [language, code] of Object.entries({ javascript: solution, python: pythonSolution }))
@@ -299,7 +273,7 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await type(page, solution);
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText("No failure in");
-  await page.locator(".exercise-editor .cm-content").press("Enter");
+  await content(page).press("Enter");
   await expect(hunt.getByRole("button", { name: "Hunt", exact: true })).toBeVisible();
 });
 
@@ -316,31 +290,34 @@ for (const [name, [code, message]] of Object.entries(BAD))
       () => origin !== "null" && localStorage.setItem("synod-exercises-language", "javascript"),
     );
     await page.goto("/#/exercises?lesson=own");
-    await expect(page.locator(".exercise-editor .cm-content")).toContainText("on_start");
+    await expect(content(page)).toContainText("on_start");
     await type(page, `function on_request(client) { ${code} }\nfunction on_message() { send(me, 1); }`);
     await expect(page.locator(".exercise-checks li")).toContainText(message);
   });
 
 test("hints come one by one, then the solution; work is exported, reset and imported", async ({ page }) => {
   await open(page);
-  await type(page, "// mine\n");
+  await type(page, "function handle_prepare() {\n  // mine\n}\n");
   const help = page.locator(".exercise-help");
-  for (const number of [1, 2, 3]) await help.getByRole("button", { name: `Hint ${number} of 3` }).click();
-  await expect(help.locator("p")).toHaveCount(3);
-  await help.getByRole("button", { name: "Give up and show the solution" }).click();
+  for (const number of [1, 2]) await page.getByRole("button", { name: `Hint ${number} of 2` }).click();
+  await expect(help.locator("p")).toHaveCount(2);
+  await page.getByRole("button", { name: "Show the solution" }).click();
   const lines = (await help.locator("pre").innerText()).split("\n").map((line) => line.trim());
   expect(lines).toContain("- // mine");
   expect(lines).toContain("+ function handle_prepare(sender, { ballot }) {");
+  expect(lines.join(), "only this part is given away").not.toContain("handle_accept");
+  await choosePart(page, 2);
+  await expect(help).toHaveText("");
 
   const saved = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const path = await (await saved).path();
   page.on("dialog", (dialog) => void dialog.accept());
   await page.getByRole("button", { name: "Start over" }).click();
-  await expect(page.locator(".exercise-editor .cm-content")).not.toContainText("mine");
-  await expect(help.getByRole("button", { name: "Hint 1 of 3" })).toBeVisible();
+  await expect(content(page)).not.toContainText("mine");
+  await expect(page.getByRole("button", { name: "Hint 1 of 2" })).toBeVisible();
   await page.locator(".exercise-bar input[type=file]").setInputFiles(path);
-  await expect(page.locator(".exercise-editor .cm-content")).toContainText("// mine");
+  await expect(content(page)).toContainText("// mine");
 });
 
 test("an import counts what it took in, and names the rest", async ({ page }) => {

@@ -60,7 +60,7 @@ test("with persistent storage the exercises do not warn", async ({ page }) => {
 test("a browser that has no persistent storage warns too", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "storage"));
   await page.goto("./#/exercises");
-  await expect(page.locator("#exercises .cm-content")).toContainText("Paxos");
+  await expect(page.locator("#exercises .cm-content")).toContainText("Echo");
   await page.locator("#exercises .cm-content").pressSequentially("# a");
   await expect(warning(page)).toBeVisible();
 });

@@ -68,7 +68,7 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
   await page.evaluate(() => (location.hash = "#/hunt?protocol=raft&mutant=half_quorum"));
   await page.locator("#hunt-start").click();
   await expect(page.locator("#hunt-play")).toBeVisible({ timeout: WORK_MS });
-  await page.evaluate(() => (location.hash = "#/exercises"));
+  await page.evaluate(() => (location.hash = "#/exercises?lesson=paxos"));
   const promise = page.locator(".exercise-checks li").first();
   await expect(promise).toContainText("There was no answer to");
   await promise.getByRole("button", { name: "Watch it fail" }).click();

@@ -142,7 +142,7 @@ const PAGES = {
     ).toBeNull();
   },
   async exercises() {
-    await go("#/exercises");
+    await go("#/exercises?lesson=paxos");
     await browser.shows(".exercise-checks li", /There was no answer to/);
     await browser.click(".exercise-checks li button[aria-pressed]");
     await browser.until(() => !!window.synod.exercises.panel.watched && !!window.synod.exercises.panel.run);
@@ -151,7 +151,7 @@ const PAGES = {
       const { view } = window.synod.exercises.editor;
       view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: code } });
     }, solution);
-    await browser.until(() => !!document.querySelector(".exercise-checks li:first-child .mark.good"));
+    await browser.until(() => !!document.querySelector(".exercise-steps .done"));
   },
 };
 

@@ -5,6 +5,7 @@ import { expect, test } from "@playwright/test";
 import { textOf } from "../../www/features/exercises/format.js";
 import { packRun } from "../../www/run/links/share.js";
 import { chooseLesson } from "./runs.js";
+import { check, choosePart, content, expectGreen, graded, open as openIn, showCheck, type } from "./workbench.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -14,31 +15,11 @@ const wrong = solution.replace('last["value"] if last else ', "");
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-const content = (/** @type {Page} */ page) => page.locator(".exercise-editor .cm-content");
-const status = (/** @type {Page} */ page) => page.locator(".exercise-task [role=status]");
-const check = (/** @type {Page} */ page, /** @type {string} */ name) =>
-  page.locator(".exercise-checks li").filter({ has: page.getByRole("heading", { name, exact: true }) });
-
-/** @param {Page} page */
-async function open(page) {
-  await page.goto("/#/exercises?lesson=paxos");
-  await expect(content(page)).toContainText("on_start");
-  // Python takes seconds to start, and much longer on a busy machine.
-  await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
-    timeout: 60_000,
-  });
-}
-
-/** Types a text in place of all that is there. @param {Page} page @param {string} code */
-async function type(page, code) {
-  await content(page).click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.insertText(code);
-}
+const open = (/** @type {Page} */ page) => openIn(page, "python");
 
 /** Plays a check that fails, and gives the page of its run. @param {Page} page @param {string} name */
 async function watch(page, name) {
-  await check(page, name).getByRole("button", { name: "Watch it fail" }).click();
+  await (await showCheck(page, name)).getByRole("button", { name: "Watch it fail" }).click();
   const frame = await (await page.locator(".exercise-stage iframe").elementHandle())?.contentFrame();
   if (!frame) throw new Error("there is no stage");
   await frame.waitForFunction((it) => window.synod?.simulation?.scenario().title?.endsWith(it), `: ${name}`);
@@ -52,7 +33,7 @@ test("lines are marked only while a node acts that runs the learner's code, and 
   await open(page);
   await type(page, solution.replace("promised = ballot\n", "promised = 0\n"));
   await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  await graded(page);
   const frame = await watch(page, "Promise");
   await frame.evaluate(() => {
     window.synod.player.pause();
@@ -79,8 +60,7 @@ test("lines are marked only while a node acts that runs the learner's code, and 
 test("a failing run stops at the broken rule and its line, and Next plays the harm", async ({ page }) => {
   await open(page);
   await type(page, wrong);
-  await expect(check(page, "Stress test").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  await graded(page);
   const frame = await watch(page, "Stress test");
   await expect(frame.locator("#headline")).toContainText("Broken rule: A proposer takes the accepted value");
   await expect(frame.locator("#watch")).toContainText(/^Node \d asked to accept .*None.* See line \d+\.$/);
@@ -99,13 +79,12 @@ test("a failing run stops at the broken rule and its line, and Next plays the ha
 test("once the code is mended, the stage says that its run is of the code before", async ({ page }) => {
   await open(page);
   await type(page, wrong);
-  await expect(check(page, "Earlier values first").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  await graded(page);
   const frame = await watch(page, "Stress test");
   const caption = page.locator(".exercise-stage > p:not([hidden])");
   await expect(frame.locator("#headline")).toContainText("Broken rule");
   await type(page, solution);
-  await expect(status(page)).toHaveText("All checks pass.");
+  await expectGreen(page);
   await expect(caption).toContainText("You have changed your code since this run.");
   await expect(page.locator(".cm-line.wrong")).toHaveCount(0);
   await caption.getByRole("button", { name: "Play it with the new code" }).click();
@@ -121,7 +100,7 @@ test("a check that is watched right after an edit shows its failure, and names t
     (insert) => {
       const { editor } = window.synod.exercises;
       editor.view.dispatch({ changes: { from: 0, to: editor.code.length, insert } });
-      document.querySelector(".exercise-checks li button")?.dispatchEvent(new Event("click"));
+      document.querySelector(".exercise-checks li button[aria-pressed]")?.dispatchEvent(new Event("click"));
     },
     solution.replace("promised = ballot\n", "promised = 0\n"),
   );
@@ -134,8 +113,7 @@ test("a check that is watched right after an edit shows its failure, and names t
 test("words about a failure leave the choice of pictures free", async ({ page }) => {
   await open(page);
   await type(page, wrong);
-  await expect(check(page, "Earlier values first").getByRole("img")).toHaveAccessibleName("fails");
-  await expect(check(page, "Stress test")).not.toHaveClass(/pending/);
+  await graded(page);
   const frame = await watch(page, "Stress test");
   await frame.evaluate(() => {
     const { player } = window.synod;
@@ -154,10 +132,11 @@ test("Undo does not bring in the code of another exercise, and a part's link lea
   page,
 }) => {
   await open(page);
-  await page.getByRole("button", { name: "Part 1" }).click();
+  await choosePart(page, 1);
+  await content(page).focus();
   await page.keyboard.type("\nx = 1");
   const code = () => page.evaluate(() => window.synod.exercises.editor.code);
-  expect(await code()).toContain('"accepted": accepted}\n    x = 1\n');
+  expect(await code()).toContain('"promised": promised}\n    x = 1\n');
   await page.locator("#exercise-menu").click();
   await page.getByRole("menuitem", { name: "Your own" }).click();
   await expect(content(page)).toContainText("Your own protocol");
@@ -202,7 +181,7 @@ test("a line that is too long goes on to the right of its beginning", async ({ p
 test("checks that have not ended are not counted as failed", async ({ page }) => {
   await open(page);
   await type(page, solution);
-  await expect(status(page)).toHaveText("All checks pass.");
+  await expectGreen(page);
   await page.addInitScript(() => {
     /** @type {string[]} */
     const said = [];
@@ -212,7 +191,7 @@ test("checks that have not ended are not counted as failed", async ({ page }) =>
     }).observe(document, { subtree: true, childList: true, characterData: true });
   });
   await page.reload();
-  await expect(status(page)).toHaveText("All checks pass.");
+  await expectGreen(page);
   const said = await page.evaluate(() => /** @type {any} */ (window).said.join("\n"));
   expect(said).toContain("The checks are running.");
   expect(said).not.toContain("Next:");

@@ -99,6 +99,10 @@ function indentDecorations({ state, visibleRanges }) {
   return /** @type {import("@codemirror/view").DecorationSet} */ (lines.finish());
 }
 
+/** Whether an edit leaves nothing of the earlier code. @param {import("@codemirror/view").ViewUpdate} update */
+const replacesAll = ({ changes, startState: { doc, selection } }) =>
+  selection.main.to - selection.main.from === doc.length || changes.touchesRange(1, doc.length - 1) === "cover";
+
 /** Accepts the selected completion, or else the first one. @param {EditorView} view */
 const completeWord = (view) =>
   acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
@@ -148,9 +152,8 @@ export class CodeEditor {
         "aria-label": "The code of a node. Escape, then Tab, leaves it.",
         tabindex: "0", // lets keyboard users reach the scrolling area
       }),
-      EditorView.updateListener.of(({ docChanged, changes, startState }) => {
-        const isReplaced = changes.touchesRange(1, startState.doc.length - 1) === "cover";
-        if (docChanged) onChange(this.code, isReplaced || startState.doc.length === 0);
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged) onChange(this.code, replacesAll(update));
       }),
     ];
     this.view = new EditorView({ parent: host, extensions: this.extensions });

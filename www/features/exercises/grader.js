@@ -93,9 +93,10 @@ export class Grader {
    * Runs a check. Newer code waits only for the run in progress.
    * @param {number} turn
    * @param {Exercise} exercise @param {Check} check @param {Language} language @param {string} code
+   * @param {number} [seed] the first one to run
    * @returns {Promise<Verdict | null>}
    */
-  async check(turn, exercise, check, language, code) {
+  async check(turn, exercise, check, language, code, seed) {
     /** @type {import("./relay.js").Sides} */
     const sides = {
       examine: (given) => this.examiner.ask("examine", given),
@@ -106,7 +107,7 @@ export class Grader {
       },
     };
     try {
-      return await relayCheck(sides, { exercise, check, language, code });
+      return await relayCheck(sides, { exercise, check, language, code }, seed);
     } catch (error) {
       if (error instanceof Outdated) return null;
       const { message } = /** @type {Error} */ (error);

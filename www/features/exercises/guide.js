@@ -57,7 +57,7 @@ export class Guide {
   /** @param {Part} part */
   moveTo(part) {
     // An open solution would give away the next part.
-    if (part !== this.part) this.page.work.shown = false;
+    if (part !== this.part && this.page.work.shown) this.page.help({ shown: false });
     this.part = part;
     this.follows = false;
     this.show();
@@ -77,6 +77,14 @@ export class Guide {
     editor?.fold(outline && !this.showsAll ? outline.folds : []);
     if (outline) editor?.reveal(outline.top, outline.cursor);
     this.isShown = true;
+  }
+
+  /** The checks to list: the part's, with the failing ones first, or else all. The target lists only failing ones. */
+  get checks() {
+    const { part, page } = this;
+    if (!part) return page.exercise?.checks ?? [];
+    const failing = part.checks.filter(({ name }) => page.grader.verdictOf(name)?.failure);
+    return part.isTarget ? failing : [...new Set([...failing, ...part.checks])];
   }
 
   /** Whether a part's checks pass. A check that is running again counts with its last verdict. @param {Part} part */

@@ -1,11 +1,9 @@
 // Measures code that passes all checks, and the reference solution in the same runs. It draws both beside the target.
 
 import { html, nothing } from "../../lib/dom.js";
-import { errorWords } from "../../lib/notices.js";
 import { seedsOf } from "./checks.js";
 import { beats, checkOfTarget, meanCost } from "./cost.js";
 import { textOf } from "./format.js";
-import { inLanguage } from "./values.js";
 
 /** @typedef {import("./cost.js").Cost} Cost */
 
@@ -16,8 +14,6 @@ const ROWS = [
 ];
 
 export class Meter {
-  /** Increases when the code changes, so that an outdated measurement can stop. */
-  turn = 0;
   /** The cost of the current code. @type {Cost | null} */
   own = null;
   /** The costs of the reference solutions, by their code. @type {Map<string, Cost>} */
@@ -42,35 +38,32 @@ export class Meter {
 
   clear() {
     Object.assign(this, { own: null, errorText: "" });
-    return ++this.turn;
   }
 
   async measure() {
     const { page, referenceCode } = this;
-    const turn = this.clear();
-    try {
-      const own = await this.costOf(page.work.code, turn);
-      const reference = this.references.get(referenceCode) ?? (await this.costOf(referenceCode, turn));
-      if (turn !== this.turn || !reference) return;
-      this.references.set(referenceCode, reference);
-      this.own = own;
-    } catch (error) {
-      if (turn !== this.turn) return;
-      this.errorText = `The measured run fails. ${errorWords(error)}`;
-    }
+    const { turn } = page.grader;
+    const own = await this.costOf(page.work.code, turn);
+    const reference = own && (this.references.get(referenceCode) ?? (await this.costOf(referenceCode, turn)));
+    if (reference) this.references.set(referenceCode, reference);
+    if (turn !== page.grader.turn) return;
+    this.own = own;
     page.draw();
   }
 
-  /** Runs one seed at a time, so that the checks of newer code need not wait. @param {string} code @param {number} turn */
+  /** Returns null if a run fails, or if the learner edits the code meanwhile. @param {string} code @param {number} turn */
   async costOf(code, turn) {
     const { exercise, language, grader } = this.page;
     if (!exercise?.target) return null;
     const check = checkOfTarget(exercise.target);
     const costs = [];
     for (const seed of seedsOf(check)) {
-      if (turn !== this.turn) return null;
-      const verdict = await grader.sandbox.ask("check", { exercise, check, language, code, seeds: [seed] });
-      if (!verdict.cost) throw new Error(inLanguage(verdict, language).failure?.text);
+      const verdict = await grader.check(turn, exercise, { ...check, seeds: seed }, language, code, seed);
+      if (turn !== grader.turn || !verdict) return null;
+      if (!verdict.cost) {
+        this.errorText = `The measured run fails. ${verdict.failure?.text}`;
+        return null;
+      }
       costs.push(verdict.cost);
     }
     return meanCost(costs);

@@ -187,17 +187,10 @@ export class ExercisesPage {
     if (grader.verdicts.length > 0) void this.panel.preview();
   }
 
-  /** The checks of the current part, or all checks. The target lists only those that fail. */
-  get shownChecks() {
-    const { part } = this.guide;
-    const checks = (part ?? this.exercise)?.checks ?? [];
-    return part?.isTarget ? checks.filter(({ name }) => this.grader.verdictOf(name)?.failure) : checks;
-  }
-
   /** Marks the line of the first failure among the checks that the page shows. */
   markFailure() {
     const { grader } = this;
-    const finished = this.shownChecks.filter(({ name }) => !grader.isPending(name));
+    const finished = this.guide.checks.filter(({ name }) => !grader.isPending(name));
     this.editor?.mark(finished.map(({ name }) => grader.verdictOf(name)?.failure).find((it) => it?.line));
   }
 
@@ -323,7 +316,7 @@ export class ExercisesPage {
       watch: () => void panel.show("Hunt", async () => hunter.verdict ?? {}),
     };
     return html`${target && (isGreen || guide.part?.isTarget) ? meter.draw(target, isGreen, watchCost) : nothing}
-    ${drawChecks({ ...exercise, checks: this.shownChecks }, grader, panel.watched, {
+    ${drawChecks({ ...exercise, checks: this.guide.checks }, grader, panel.watched, {
       watch: (name) => void panel.watch(name),
       goTo: (line) => this.editor?.goTo(line),
     })}

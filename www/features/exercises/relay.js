@@ -11,10 +11,10 @@ import { inLanguage } from "./values.js";
  * @property {(question: import("./recorder.js").Question) => Promise<unknown>} record
  */
 
-/** @param {Sides} sides @param {Attempt} attempt @returns {Promise<Verdict>} */
-export async function relayCheck({ examine, record }, attempt) {
+/** @param {Sides} sides @param {Attempt} attempt @param {number} [seed] the first one to run @returns {Promise<Verdict>} */
+export async function relayCheck({ examine, record }, attempt, seed = 1) {
   /** @type {Evidence} */
-  let evidence = { seed: 1, records: [] };
+  let evidence = { seed, records: [] };
   for (;;) {
     const finding = await examine({ ...attempt, ...evidence });
     if ("verdict" in finding) return inLanguage(finding.verdict, attempt.language);

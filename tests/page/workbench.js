@@ -1,0 +1,60 @@
+// Helpers for tests of the exercises' page.
+
+import { expect } from "@playwright/test";
+
+export const content = (page) => page.locator(".exercise-editor .cm-content");
+export const status = (page) => page.locator(".exercise-task [role=status]");
+export const heading = (page) => page.locator(".exercise-task h1");
+/** A check of the current part. */
+export const check = (page, name) =>
+  page.locator(".exercise-checks li").filter({ has: page.getByRole("heading", { name, exact: true }) });
+
+/** Opens an exercise, and waits until its language runs. */
+export async function open(page, language = "javascript", lesson = "paxos") {
+  await page.addInitScript(
+    (it) => origin !== "null" && localStorage.setItem("synod-exercises-language", it), // not in the sandbox
+    language,
+  );
+  await page.goto(`/#/exercises?lesson=${lesson}`);
+  await expect(content(page)).toContainText(/\w/, { timeout: 30_000 });
+  // Python takes seconds to start, and much longer on a busy machine.
+  if (language === "python")
+    await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
+      timeout: 60_000,
+    });
+}
+
+/** Pastes a text in place of all that is there. */
+export async function type(page, code) {
+  await content(page).focus();
+  await page.keyboard.press("ControlOrMeta+a");
+  await (code ? page.keyboard.insertText(code) : page.keyboard.press("Delete"));
+}
+
+/** Waits until all checks have run. */
+export const graded = (page) =>
+  page.waitForFunction(() => window.synod?.exercises?.grader.state === "done", null, { timeout: 90_000 });
+
+export async function expectGreen(page) {
+  await graded(page);
+  await expect(status(page)).toHaveText("All checks pass.");
+}
+
+export const choosePart = (page, number) =>
+  page
+    .getByRole("navigation", { name: "Parts" })
+    .getByRole("button", { name: `Part ${number}:` })
+    .click();
+
+/** Moves to the part of a check, and waits for the check's verdict. */
+export async function showCheck(page, name) {
+  const number = await page.evaluate(
+    (name) => window.synod.exercises.exercise.checks.find((it) => it.name === name).part,
+    name,
+  );
+  await choosePart(page, number);
+  await page.waitForFunction((name) => !window.synod.exercises.grader.isPending(name), name, {
+    timeout: 90_000,
+  });
+  return check(page, name);
+}
