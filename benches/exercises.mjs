@@ -124,7 +124,7 @@ async function reloadPython(page) {
 const messageRate = (page) =>
   page.evaluate(
     async ([messages, rounds]) => {
-      const { grader } = window.synod.exercises;
+      const { sandbox } = window.synod.exercises.grader;
       // Each node answers with the number of messages that it has received.
       const code = `
         let received = 0;
@@ -150,7 +150,7 @@ const messageRate = (page) =>
       const exercise = { parts: {}, library: { javascript: "" } };
       const check = { name: "Speed", scenario, expect: { results: [0, each, each] } };
       const start = performance.now();
-      const { failure } = await grader.check(grader.turn, exercise, check, "javascript", code);
+      const { failure } = await sandbox.ask("check", { exercise, check, language: "javascript", code });
       if (failure) throw new Error(failure.text);
       return (1000 * messages * rounds) / (performance.now() - start);
     },
