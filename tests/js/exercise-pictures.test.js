@@ -77,17 +77,19 @@ for (const [id, [name, title, part, expected]] of Object.entries(ENDS)) {
   });
 }
 
-/** For each class: a check, and what node 0 shows at its end. */
+/** For each class: a check, and what node 0 or another part shows at its end. */
 const CLASS_ENDS = {
   paxos: ["One proposer", /promised \| ballot 3 \| accepted \| green/],
   raft: ["Replication", /Leader · term 1 \| Committed up to entry 2/],
   clocks: ["Concurrent writes", /key cart \| \{item: milk\} .*clock \| 1 \| 0 \| 0/],
   text: ["Typing", /12 letters \| .*a12345678bc$/],
+  pbft: ["One order", /Primary · view 0 .*c: 3 of 3 \| executed \| “abc”/],
+  locks: ["One holder", /^Lock door \| held$/, "lock door"],
 };
 
-for (const [id, [name, expected]] of Object.entries(CLASS_ENDS))
+for (const [id, [name, expected, part = "node 0"]] of Object.entries(CLASS_ENDS))
   test(`${id}: a class has the same picture`, async () => {
-    assert.match(shown(await checkAt(id, name, { style: "class" }), "node 0"), expected);
+    assert.match(shown(await checkAt(id, name, { style: "class" }), part), expected);
   });
 
 /** Copies of a value in which one part is odd. Of a list, only the first item varies. */
@@ -139,7 +141,7 @@ test("a lock manager that lets owners wait for each other shows the cycle", asyn
   const edit = (code) => code.replace(/if \(is_deadlock\(.*/, "");
   const director = await failing("locks", "Deadlock", edit);
   director.stops.goTo(director.stops.all[0]);
-  assert.match(allTexts(painted(director, SIZE)), /1st in the queue.*Deadlock/);
+  assert.match(allTexts(painted(director, SIZE)), /1st in the queue.*Deadlock.*✕ \w+ asks for/);
   assert.doesNotMatch(allTexts(painted(await checkAt("locks", "Deadlock"), SIZE)), /Deadlock/);
 });
 

@@ -28,7 +28,7 @@ async function workOn(id, name, edit, style) {
   const handlers = await exerciseOf(id);
   const exercise = style === "class" ? handlers.classes : handlers;
   const language = style === "class" ? "python" : style;
-  const check = exercise.checks.find((each) => each.name === name) ?? exercise.checks[name];
+  const check = exercise.checks.find((each) => each.name === name);
   return [exercise, check, language, edit(textOf(exercise.source[language], "solution"))];
 }
 

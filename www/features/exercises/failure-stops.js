@@ -1,5 +1,7 @@
 // Turns a failure into the stops of its run on the stage: first the broken rule, and then the harm that follows.
 
+import { capital } from "../../lib/format.js";
+import { formatValue } from "./judge.js";
 import { isEqual } from "./rules/monitor.js";
 
 /** @typedef {import("../../run/story/stops.js").Stop} Stop */
@@ -51,12 +53,23 @@ function ruleStop(player, rule, { node, action, input, output }, at_ms) {
     .map(({ id }) => simulation.message(id))
     .filter((it) => output && it.sent_by === event.id && isMessage(it, "to", output.to, output.value));
   const sent = copies.find(({ why }) => why === null) ?? copies[0];
+  const cause = (sent ? null : quotedRequest(player, node, action)) ?? event.message;
   const messages = [
     ...(sent ? [{ id: sent.id, wrong: true }] : []),
-    ...(event.message === null ? [] : [{ id: event.message, wrong: !sent }]),
+    ...(cause === null ? [] : [{ id: cause, wrong: !sent }]),
   ];
   const headline = `Broken rule: ${rule.replace(/\.$/, "")}`;
   return { place: placeOf(player), headline, why: action, mark: { wrong: [`node ${node}`], messages } };
+}
+
+/** The ID of the latest request to a node that a sentence quotes. The node may have received it many steps ago. @param {Player} player @param {number} node @param {string} sentence */
+function quotedRequest({ simulation, position }, node, sentence) {
+  const isQuoted = (/** @type {TraceEvent} */ { name, node: receiver, message }) =>
+    name === "Request" &&
+    receiver === node &&
+    message !== null &&
+    sentence.includes(formatValue(simulation.message(message).body));
+  return simulation.trace(0, position).findLast(isQuoted)?.message;
 }
 
 /**
@@ -87,10 +100,7 @@ function symptomStop(player, headline, why, at_ms) {
     wrong: [failed ? `node ${event.node}` : `client ${event.client}`],
     messages: id === null ? [] : [{ id, wrong: !failed }],
   };
-  return {
-    place: placeOf(player),
-    headline: failed ? `The code of node ${event.node} fails` : headline,
-    why,
-    mark,
-  };
+  if (!failed) return { place: placeOf(player), headline, why, mark };
+  const error = capital(why.replace(/^The code of node \d+ has failed: /, ""));
+  return { place: placeOf(player), headline: `The code of node ${event.node} fails`, why: error, mark };
 }

@@ -60,6 +60,10 @@ export const clocks = {
       });
     });
   },
+  request({ put, context, compare }) {
+    if (!Array.isArray(put)) return compare ? "Compare two clocks" : undefined;
+    return `Put ${put.slice(0, 2).map(valueText).join(" = ")}${context ? `, context ${valueText(context)}` : ""}`;
+  },
   label({ type, store }) {
     if (type === "context") return { text: "A client's context", colour: "soft" };
     if (!isStore(store) || !["write", "sync", "sync_reply"].includes(type)) return undefined;

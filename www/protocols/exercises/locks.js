@@ -79,8 +79,15 @@ export const locks = {
     const state = states.get(speaker ?? -1);
     if (!state) return;
     const caption = { size: 13, colour: "soft", align: /** @type {const} */ ("end") };
-    drawing.text(`Locks at node ${speaker}`, { x: area.x + area.width, y: top - 4 }, caption);
     drawLocks(drawing, moment, state, { ...area, y: top + 6, height: area.y + area.height - top - 6 });
+    const shown = state.locks.filter(({ name }) => drawing.parts.has(`lock ${name}`)).length;
+    const what = shown < state.locks.length ? `${shown} of ${state.locks.length}` : "Locks";
+    drawing.text(`${what} at node ${speaker}`, { x: area.x + area.width, y: top - 4 }, caption);
+  },
+  request({ acquire, release, by, token }) {
+    if (!by || !(acquire || release)) return undefined;
+    const words = `${valueText(by)} ${acquire ? "asks for" : "releases"} ${valueText(acquire ?? release)}`;
+    return token === undefined ? words : `${words}, token ${valueText(token)}`;
   },
   // The learner writes no message between nodes.
   label: (body, message) => ({ text: "Raft", ...raft.label(body, message), colour: "soft", routine: true }),

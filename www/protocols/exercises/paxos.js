@@ -1,6 +1,7 @@
 // The learner's Paxos nodes in the picture of quorums.
 
 import { shortened } from "../../lib/format.js";
+import { drawOutline } from "../../run/picture/marks.js";
 import { drawAcceptor } from "../paxos/acceptor.js";
 import { History } from "../paxos/history.js";
 import { ballotColour, orderOf } from "../paxos/names.js";
@@ -63,6 +64,10 @@ export const paxos = {
     drawRoles(drawing, moment, history, bandsOf(history), (id, box) =>
       cluster.states.has(id) ? drawOwn(id, box) : drawStateless(drawing, cluster, id, box),
     );
+    for (const name of moment.mark.wrong ?? []) {
+      const card = name.startsWith("node") && drawing.parts.get(name.replace("node", "proposer"));
+      if (card) drawOutline(drawing, card, "bad");
+    }
     const { endsOf } = drawing;
     drawing.endsOf = (from, to, _, id) => endsOf(from, to, REPLIES.includes(moment.message(id).kind), id);
   },

@@ -118,6 +118,7 @@ export const pbft = {
       text: `${forged}${phase} no. ${number}${view > 0 ? `, view ${view}` : ""}`,
       colour,
       cargo: [{ text: letter, colour }],
+      routine: type !== "pre_prepare" && !forged,
     };
   },
 };

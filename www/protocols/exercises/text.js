@@ -6,7 +6,7 @@ import { addKey, authorColour } from "../sequence/replicas.js";
 import { UNKNOWN_AUTHOR, drawTexts } from "../sequence/texts.js";
 import { quoted } from "../sequence/words.js";
 import { drawNodes } from "./cards.js";
-import { isCount, isListOf, nodeIn } from "./values.js";
+import { isCount, isListOf, nodeIn, valueText } from "./values.js";
 
 /** @typedef {import("./types").Json} Json */
 /** @typedef {import("../sequence/document.js").Letter[]} State */
@@ -64,6 +64,8 @@ export const text = {
       ),
     );
   },
+  request: ({ type }) =>
+    typeof type?.[1] === "string" ? `Type ${quoted(type[1], 12)} at ${valueText(type[0])}` : undefined,
   label({ type, add, remove, letters }, { from }) {
     const colour = authorColour(from.node ?? -1);
     if (type === "edit" && isLetter(add))

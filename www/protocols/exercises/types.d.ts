@@ -22,6 +22,8 @@ export interface ExercisePicture<State = any> {
   /** Reads a node's variables, or what a crashed node has saved. Returns null if they have another shape. */
   read(variables: Json, nodes: number): State | null;
   draw(drawing: Drawing, cluster: Cluster<State>): void;
+  /** The words for a client's request. Returns nothing for the default words. */
+  request?(op: Json): string | undefined;
   /** Labels a message between nodes. Returns nothing if it has another shape. */
   label(body: Json, message: MessageDetail): MessageLabel | undefined;
 }

@@ -103,7 +103,8 @@ function ownLabel(message, moment) {
   if (from.node != null && to.node != null) return isRecord(body) ? picture.label(body, message) : undefined;
   // A client only drives a test node.
   const routine = testNodesOf(moment).includes(from.node ?? to.node ?? -1) || body?.ask !== undefined;
-  const request = capital(message.text.replace(/^\w+ c\d+#\d+ /, ""));
+  const request =
+    (isRecord(body) && picture.request?.(body)) || capital(message.text.replace(/^\w+ c\d+#\d+ /, ""));
   return { text: from.node == null ? request : `Answer: ${valueText(body)}`, colour: "soft", routine };
 }
 

@@ -54,7 +54,7 @@ function roleOf({ edges, victim }, client) {
 /** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {Box} below the room down to the picture's edge @param {CardOf} cardOf */
 export function drawGraph(drawing, scene, graph, below, cardOf) {
   const area = { ...below, y: below.y + 4, height: below.height - FOOT - 12 };
-  const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow);
+  const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow && area.width < 2 * area.height);
   for (const [name, seat] of seats) drawVertex(drawing, scene, graph, name, seat, cardOf);
   const drawn = graph.edges.flatMap((edge) => {
     const curve = curveOf(drawing, graph, edge);

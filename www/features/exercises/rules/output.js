@@ -4,24 +4,25 @@ import { formatValue } from "../judge.js";
 
 /** @typedef {{ to: number | string | null, value: unknown }} Output `to` is a node, a request's ID, or null for all nodes */
 
-/** The beginning of an action that describes silence. */
-const SILENCE = /^(did not|sent no) /;
+/** The beginning of an action that consists in no message. */
+const WITHOUT_OUTPUT = /^(did not|sent no|executed) /;
 
 /**
- * If the monitor names no command, this returns the output that the action quotes most of.
+ * If the monitor names no command, this returns the output that the action quotes most of, if any.
  * @param {import("./steps.js").Step} step
  * @param {import("./monitor.js").BrokenRule} broken
  * @returns {Output | undefined}
  */
 export function wrongOutput({ sent, replies }, { action, clue }) {
-  if (SILENCE.test(action)) return undefined;
+  if (WITHOUT_OUTPUT.test(action)) return undefined;
   const outputs = [
     ...replies.map(({ client, result, command }) => ({ to: client, value: result, command })),
     ...sent.map(({ to, message, command }) => ({ to, value: message, command })),
   ];
+  const quoted = (/** @type {Output} */ { value }) => quotedLength(value, action);
   return (
     outputs.find(({ command }) => command === clue.command) ??
-    outputs.sort((a, b) => quotedLength(b.value, action) - quotedLength(a.value, action))[0]
+    outputs.filter((it) => quoted(it) > 0).sort((a, b) => quoted(b) - quoted(a))[0]
   );
 }
 
