@@ -86,7 +86,7 @@ test("exercises run without a network, in both languages and out of reach of the
   const paxos = { javascript: code("solution.js"), python: code("solution.py") };
   await page.evaluate((works) => localStorage.setItem("synod.exercises", works), JSON.stringify({ paxos }));
   await page.goto("about:blank");
-  await page.goto("./#/exercises");
+  await page.goto("./#/exercises?lesson=paxos");
   for (const language of ["javascript", "python"]) {
     await page.getByLabel("Language").selectOption(language);
     await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.", PYTHON_START);
