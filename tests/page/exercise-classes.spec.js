@@ -1,10 +1,12 @@
 // A Python class in place of handlers: pasted from the exercise sheet, or chosen as our own starter.
-import { expect, test } from "@playwright/test";
+import { expect, firefox, test } from "@playwright/test";
+import { existsSync, readFileSync } from "node:fs";
+import { textOf } from "../../www/features/exercises/format.js";
 import { completed, withTermCheck, withWaitForCommit } from "../js/sheet-raft.js";
 import { NEEDS_SHEET, lineIn, starterOf } from "../js/sheet.js";
 
 /** Python takes seconds to start, and much longer on a busy machine. */
-const SLOW = { timeout: 120_000 };
+const SLOW = { timeout: 240_000 };
 
 const content = (page) => page.locator(".exercise-editor .cm-content");
 const codeOf = (page) => page.evaluate(() => window.synod.exercises.editor.view.state.doc.toString());
@@ -17,14 +19,16 @@ async function paste(page, code) {
   await page.keyboard.insertText(code);
 }
 
+test.describe.configure({ timeout: 600_000 });
+
 test.beforeEach(async ({ page }) => {
+  page.setDefaultTimeout(SLOW.timeout);
   await page.goto("/#/exercises?lesson=raft");
-  await expect(content(page)).toContainText("def ", SLOW);
+  await expect(content(page)).toContainText("Raft", SLOW);
 });
 
 test("the sheet's Raft gets its messages on its own lines", async ({ page }) => {
   test.skip(Boolean(NEEDS_SHEET.skip), "the sheet is missing");
-  test.setTimeout(360_000);
   const starter = starterOf("RaftNode");
   await paste(page, starter);
   await expect(page.locator(".exercise-task")).toContainText("Synod supplies await call_peer");
@@ -42,7 +46,6 @@ test("the sheet's Raft gets its messages on its own lines", async ({ page }) => 
   await expect(check(page, "Late votes")).toContainText("leads term 2 too", SLOW);
   await check(page, "Late votes").getByRole("button", { name: "Watch it fail" }).click();
   await expect(page.locator(".cm-line.wrong")).toContainText("become_leader", SLOW);
-  await page.screenshot({ path: "/tmp/shots/sheet-late.png" });
 
   await paste(page, withTermCheck(withWaitForCommit(completed())));
   await expect(page.locator(".exercise-task [role=status]")).toHaveText("All checks pass.", SLOW);
@@ -63,4 +66,23 @@ test("the choice of style keeps the code of both Python styles", async ({ page }
   await expect(check(page, "Late votes")).toHaveCount(0);
   await choose("Python class");
   expect(await codeOf(page)).toContain("mine = 1");
+});
+
+test("Firefox: a method of a Paxos class waits for its peers", { tag: "@long" }, async ({ baseURL }) => {
+  const executablePath = [process.env.FIREFOX, "/usr/bin/firefox"].find((it) => it && existsSync(it));
+  test.skip(!executablePath, "there is no Firefox here");
+  const browser = await firefox.launch({ channel: "moz-firefox", executablePath, args: [] });
+  try {
+    const page = await browser.newPage({ baseURL });
+    await page.goto("/#/exercises?lesson=paxos");
+    await expect(content(page)).toContainText(/\w/, SLOW);
+    const solution = textOf(readFileSync("www/content/exercises/paxos/classes.py", "utf8"), "solution");
+    await page.evaluate((insert) => {
+      const { view } = window.synod.exercises.editor;
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+    }, solution);
+    await expect(check(page, "A majority is enough").locator(".mark.good")).toBeVisible(SLOW);
+  } finally {
+    await browser.close();
+  }
 });

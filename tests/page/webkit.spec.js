@@ -250,3 +250,14 @@ test("WebKit: in the presentation view a click goes to the event under the point
   await browser.press(await browser.evaluate(inWindow, "#spacetime [role=application]", event.x, event.y));
   await patiently.poll(() => browser.evaluate(() => window.synod.player.now)).toBe(event.at_ms);
 });
+
+test("WebKit: a method of a Paxos class waits for its peers", { tag: "@long" }, async () => {
+  await browser.open(`${places.site}#/exercises?lesson=paxos`);
+  await browser.until(() => !!window.synod.exercises?.exercise);
+  const solution = textOf(readFileSync("www/content/exercises/paxos/classes.py", "utf8"), "solution");
+  await browser.evaluate((insert) => {
+    const { view } = window.synod.exercises.editor;
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+  }, solution);
+  await browser.until(() => !!window.synod.exercises.grader.verdictOf("A majority is enough")?.passed);
+});
