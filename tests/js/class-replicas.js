@@ -4,9 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { textOf } from "../../www/features/exercises/format.js";
+import { hunt } from "../../www/features/exercises/hunt.js";
 import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { exerciseOf, run, startPython } from "./exercise-run.js";
-import { sampleOf } from "./sample.js";
+import * as simulator from "../../www/wasm/nodes.js";
+import { exerciseOf, program, run, startPython } from "./exercise-run.js";
+import { ONE_IN, sampleOf } from "./sample.js";
 import { lineIn, withBodies } from "./sheet.js";
 
 /** The exercise for a class, with ways to judge code by it. */
@@ -27,12 +29,16 @@ export async function benchOf(id) {
     solution: textOf(exercise.source.python, "solution"),
     starter: textOf(exercise.source.python, "starter"),
     firstFailure,
+    huntIn: (code, limit) => hunt(simulator, program, { exercise, language: "python", code, seed: 1 }, (runs) => runs < limit),
     assertPasses: (code) => assert.equal(firstFailure(code, true)?.text, undefined),
     /** Asserts a check's failure, in the whole run and in the small one that the stage plays. */
     assertFinds(code, name, text, line) {
       const verdict = verdictOf(code, checkOf(name));
       assert.ok(verdict.failure, `“${name}” passes`);
-      for (const { failure } of [verdict, shrinkFailure(run, exercise, checkOf(name), verdict, () => true)]) {
+      // Shrinking takes many runs, so only the long tests let it finish.
+      let runs = 0;
+      const small = shrinkFailure(run, exercise, checkOf(name), verdict, () => ONE_IN === 1 || runs++ < 4);
+      for (const { failure } of [verdict, small]) {
         assert.match(failure.text, text);
         assert.equal(failure.line, line, failure.text);
       }
@@ -51,14 +57,12 @@ export const methodAt = (code, line) =>
   ].at(-1)[1];
 
 /** Tests our own solution, its starter, and its variants. */
-export function testOwnClass(
-  { solution, starter, firstFailure, assertPasses },
-  firstPart,
-  { WRONG, CORRECT },
-) {
+export function testOwnClass({ solution, starter, firstFailure, assertPasses, huntIn }, firstPart, { WRONG, CORRECT }) {
   const variant = ({ code = "", bodies }) => `${code}\n${withBodies(solution, bodies)}`;
 
   test("our solution passes", () => assertPasses(solution));
+
+  test("a hunt finds nothing in our solution", () => assert.equal(huntIn(solution, ONE_IN === 1 ? 12 : 1).verdict, null));
 
   test("our starter has an empty method, and lines that fit the editor", () => {
     const { text, line } = firstFailure(starter);

@@ -4,6 +4,7 @@
 const ADVICE = [
   [/^NameError: name '(null|true|false)'/, "Python writes None, True and False"],
   [/'dict' object has no attribute/, 'To read a field of a dict, write message["field"]'],
+  [/unhashable type/, "A key must never change. Use a tuple for a list, and frozen=True for a dataclass"],
   [/^UnboundLocalError/, "To assign to a variable of the node, declare it with “global” in this function"],
   [/^RecursionError/, "Does a function call itself without end, or a value contain itself?"],
   [/^MemoryError/, "The code used too much memory, and was stopped"],

@@ -89,9 +89,11 @@ class KeyCheck {
       if (!sources.every(laterThan)) continue;
       const later = /** @type {Access} */ (laterThan(sources[0]));
       const action = `returns ${formatValue(this.view.value)} for ${this.key}, though ${originOf(later)} has replaced ${formatValue(sources[0].value)}`;
-      const isClockWrong = later.clock && sources.some((it) => it.clock && !isWithin(it.clock, later.clock));
-      const isTied = sources.some((it) => isWithin(later.clock, it.clock));
-      throw new BrokenRule(RULES.replaced, action, isClockWrong || isTied ? clockClue(later) : this.clue);
+      const { clock } = later;
+      const rival = clock && sources.find((it) => it.clock && (!isWithin(it.clock, clock) || isWithin(clock, it.clock)));
+      if (!rival) throw new BrokenRule(RULES.replaced, action, this.clue);
+      const reason = `That write has the clock ${formatValue(clock)}, which is not after ${formatValue(rival.clock)}`;
+      throw new BrokenRule(RULES.replaced, `${action}. ${reason}`, clockClue(later));
     }
   }
 
@@ -117,7 +119,7 @@ class KeyCheck {
     const action =
       `has ${formatValue(value)} for ${this.key} with the clock ${formatValue(clock)}. ` +
       `Node ${first.node} has stored ${formatValue(first.value)} with the same clock, so neither can replace the other`;
-    // A write comes first to blame only if no resolver has made either version.
+    // If a resolver has made either version, the mistake is most likely there.
     const makers = [value, first.value].map((one) => this.known.findLast((it) => isEqual(it.value, one)));
     const maker = makers.find((it) => it && !it.isWrite) ?? makers[0];
     throw new BrokenRule(RULES.clock, action, maker ? clockClue(maker) : this.clue);

@@ -19,4 +19,4 @@ def describe(error):
         return str(error), error.line or line
     # This adds Python's suggestions for misspelt names.
     summary = traceback.TracebackException.from_exception(error, limit=0, lookup_lines=False)
-    return " ".join("".join(summary.format_exception_only()).split()).removeprefix("node."), line
+    return " ".join("".join(summary.format_exception_only()).split()).removeprefix("node.").replace("use 'node.", "use '"), line
