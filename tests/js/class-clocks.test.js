@@ -58,7 +58,12 @@ test("a resolved version needs a new clock", NEEDS_SHEET, () => {
 test("a resolver that raises its counter must not let the next write take the same one", NEEDS_SHEET, () => {
   const raised = "merged_clock.increment(self.node_id)\n$&";
   const code = withLine(withClockForEachKey(completed()), "_default_resolver", /return/, raised);
-  assertFinds(code, "Ending a conflict", /replaces all versions .* which is not after/, lineIn(code, "put", /clock=/));
+  assertFinds(
+    code,
+    "Ending a conflict",
+    /replaces all versions .* which is not after/,
+    lineIn(code, "put", /clock=/),
+  );
 });
 
 test("the sheet's store passes once both bugs are mended", NEEDS_SHEET, () => {

@@ -29,7 +29,13 @@ export async function benchOf(id) {
     solution: textOf(exercise.source.python, "solution"),
     starter: textOf(exercise.source.python, "starter"),
     firstFailure,
-    huntIn: (code, limit) => hunt(simulator, program, { exercise, language: "python", code, seed: 1 }, (runs) => runs < limit),
+    huntIn: (code, limit) =>
+      hunt(
+        { ...simulator, run },
+        program,
+        { exercise, language: "python", code, seed: 1 },
+        (runs) => runs < limit,
+      ),
     assertPasses: (code) => assert.equal(firstFailure(code, true)?.text, undefined),
     /** Asserts a check's failure, in the whole run and in the small one that the stage plays. */
     assertFinds(code, name, text, line) {
@@ -57,12 +63,17 @@ export const methodAt = (code, line) =>
   ].at(-1)[1];
 
 /** Tests our own solution, its starter, and its variants. */
-export function testOwnClass({ solution, starter, firstFailure, assertPasses, huntIn }, firstPart, { WRONG, CORRECT }) {
+export function testOwnClass(
+  { solution, starter, firstFailure, assertPasses, huntIn },
+  firstPart,
+  { WRONG, CORRECT },
+) {
   const variant = ({ code = "", bodies }) => `${code}\n${withBodies(solution, bodies)}`;
 
   test("our solution passes", () => assertPasses(solution));
 
-  test("a hunt finds nothing in our solution", () => assert.equal(huntIn(solution, ONE_IN === 1 ? 12 : 1).verdict, null));
+  test("a hunt finds nothing in our solution", () =>
+    assert.equal(huntIn(solution, ONE_IN === 1 ? 12 : 1).verdict, null));
 
   test("our starter has an empty method, and lines that fit the editor", () => {
     const { text, line } = firstFailure(starter);

@@ -30,8 +30,8 @@ export const WRONG = {
     bodies: between("self.counter", "0"),
   },
   "has no site in a position": {
-    rule: /id of its own/,
-    method: "insert",
+    rule: /fits between any two neighbours/,
+    method: "_generate_position_between",
     bodies: between("self.site_id", "0"),
   },
   "ignores a right neighbour that is two steps deeper": {

@@ -75,7 +75,12 @@ test("nothing fits between equal positions, also if they are random", NEEDS_SHEE
 
 test("merge raises", NEEDS_SHEET, () => {
   const line = lineIn(completed(), "merge", /^ {12}\w+\[/);
-  assertFinds(completed(), "Offline edits", /use 'CharacterID' .* Broken rule: A node can merge .* frozen/, line);
+  assertFinds(
+    completed(),
+    "Offline edits",
+    /use 'CharacterID' .* Broken rule: A node can merge .* frozen/,
+    line,
+  );
 });
 
 test("once duplicates are dropped, a new letter must not take a deleted letter's id", NEEDS_SHEET, () => {

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 @dataclass(frozen=True, order=True)
 class CharacterID:
     position: tuple  # never changes; Python orders tuples as it orders words
+    site_id: str  # where the character was typed
 
 
 @dataclass
@@ -39,7 +40,7 @@ class CRDTDocument:
         right = shown[index].id.position if index < len(shown) else None
         self.counter += 1
         position = self._generate_position_between(left, right)
-        typed = Character(CharacterID(position), char)
+        typed = Character(CharacterID(position, self.site_id), char)
         self._insert_character(typed)
         return {"type": "insert", "character": typed}
 

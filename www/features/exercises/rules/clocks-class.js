@@ -90,7 +90,8 @@ class KeyCheck {
       const later = /** @type {Access} */ (laterThan(sources[0]));
       const action = `returns ${formatValue(this.view.value)} for ${this.key}, though ${originOf(later)} has replaced ${formatValue(sources[0].value)}`;
       const { clock } = later;
-      const rival = clock && sources.find((it) => it.clock && (!isWithin(it.clock, clock) || isWithin(clock, it.clock)));
+      const rival =
+        clock && sources.find((it) => it.clock && (!isWithin(it.clock, clock) || isWithin(clock, it.clock)));
       if (!rival) throw new BrokenRule(RULES.replaced, action, this.clue);
       const reason = `That write has the clock ${formatValue(clock)}, which is not after ${formatValue(rival.clock)}`;
       throw new BrokenRule(RULES.replaced, `${action}. ${reason}`, clockClue(later));

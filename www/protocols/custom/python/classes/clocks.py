@@ -117,7 +117,7 @@ class ClocksDriver(ReplicaDriver):
         return {node: count for node, count in sorted(counters.items()) if count != 0}
 
     def durable(self):
-        return {**super().durable(), "written": dict(self.written), "contexts": dict(self.contexts)}
+        return {**super().durable(), "contexts": dict(self.contexts)}
 
     def restore(self, saved):
         super().restore(saved)

@@ -28,6 +28,8 @@ class ReplicaDriver(Driver):
         # The compiled code, in which packing.py finds lambdas, and the object as it packs it.
         self.code = self.packed = None
         self.has_changed = True
+        # The summary after the latest change. It is saved, so that the stage can draw a crashed node.
+        self.drawn = {}
         # The rule that an error in the running method breaks.
         self.rule = None
 
@@ -42,7 +44,7 @@ class ReplicaDriver(Driver):
         raise NotImplementedError
 
     def summary(self):
-        """The fields of a copy's message that the stage reads."""
+        """The readable fields of a copy, in a message or on the disk."""
         raise NotImplementedError
 
     def shown(self):
@@ -113,10 +115,11 @@ class ReplicaDriver(Driver):
     def observe(self):
         if self.has_changed:
             self.note("shown", **self.shown())
+            self.drawn = self.summary()
         self.has_changed = False
 
     def durable(self):
-        return {"serial": self.serial, "answers": dict(self.answers), "copy": self.object_text()}
+        return {"serial": self.serial, "answers": dict(self.answers), "copy": self.object_text(), **self.drawn}
 
     def restore(self, saved):
         self.serial, self.answers = saved["serial"], dict(saved["answers"])

@@ -82,7 +82,7 @@ class TextDriver(ReplicaDriver):
         self.change("merge", other, rule=_MERGE_RULE)
 
     def summary(self):
-        return {"letters": list(self._text())}
+        return {"letters": [{"letter": letter, "deleted": False} for letter in self._text()]}
 
     def shown(self):
         return {"text": self._text()}
@@ -92,7 +92,7 @@ class TextDriver(ReplicaDriver):
         letters = [{**_letter(each), "site": getattr(getattr(each, "id", None), "site_id", None)} for each in self._characters()]
         text = self._text()
         if [each["letter"] for each in letters if not each["deleted"]] != list(text):
-            letters = [{"letter": letter, "position": None, "deleted": False} for letter in text]
+            letters = self.summary()["letters"]
         others = {name: value for name, value in super().variables().items() if name != "characters"}
         return {"text": text, **others, "letters": letters}
 
