@@ -4,10 +4,10 @@ wire.py writes values as readable JSON. A replica needs more: two of its fields 
 its parents, and a field may hold a method or a `defaultdict` with a lambda.
 """
 
-import base64
+import _pickle as pickle  # `pickle` would also compile a second implementation, which delays the first verdict
+import binascii
 import io
 import itertools
-import pickle
 import threading
 from types import CellType, FunctionType
 
@@ -53,8 +53,8 @@ def pack(value):
     except (pickle.PicklingError, TypeError, ValueError) as error:
         reason = str(error).replace("pickle", "copy")
         raise NotData(f"Synod copies this {type(value).__name__} to other nodes, so it can hold only data: {reason}") from None
-    return base64.b64encode(data.getvalue()).decode()
+    return binascii.b2a_base64(data.getvalue(), newline=False).decode()
 
 
 def unpack(text):
-    return pickle.loads(base64.b64decode(text))
+    return pickle.loads(binascii.a2b_base64(text))
