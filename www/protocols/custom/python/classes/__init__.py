@@ -1,4 +1,4 @@
-"""Runs code that defines a class in place of handlers. ../../classes.js lists the classes, and names each one's driver."""
+"""Runs code that defines a class in place of handlers. ../../classes.js names the driver of each class."""
 
 import importlib
 

@@ -1,4 +1,4 @@
-"""The base of all drivers. A driver makes one object of the learner's class, and turns a node's inputs into calls of it."""
+"""The base of all drivers. A driver makes one object of the learner's class, and passes it the node's inputs."""
 
 import json
 import re
@@ -16,7 +16,12 @@ from .replay import Blocking
 _WITHHELD = ("send", "broadcast", "set_timer", "save", "reply")
 _CALL_PEER = 'call_peer(peer, "method", …)'
 # `gather(…, return_exceptions=True)` would hide these errors, so they fail the node at once.
-_MISTAKES = (ArithmeticError, AssertionError, AttributeError, LookupError, NameError, TypeError, RecursionError, wire.NotData)
+_MISTAKES = (
+    ArithmeticError, AssertionError, AttributeError, LookupError, NameError, TypeError, RecursionError, wire.NotData,
+)
+# The learner has guessed the name of a way to the other nodes.
+_GUESSED = re.compile(r"has no attribute '\w*(rpc|simulate|network|transport|cluster|nodes|call_peer)")
+_ADVICE = f"To reach another node, use {_CALL_PEER}"
 
 
 class Driver:
@@ -141,10 +146,11 @@ class Driver:
         return getattr(self.object, name)
 
     def method(self, name):
-        found = getattr(self.target_of(name), name, None) if type(name) is str else None
+        if type(name) is not str:
+            fail(f"name the method with a string: {_CALL_PEER}")
+        found = getattr(self.target_of(name), name, None)
         if not callable(found):
-            text = f"{self.CLASS} has no method {name!r}" if type(name) is str else f"name the method with a string: {_CALL_PEER}"
-            fail(text, own_line() or self.line_of(self.CLASS))
+            fail(f"{self.CLASS} has no method {name!r}", own_line() or self.line_of(self.CLASS))
         self._called = name
         return found
 
@@ -250,10 +256,10 @@ class Driver:
         """Adds advice to an error. An error outside the learner's code gets the line of the method that was called."""
         missing = re.match(r"NameError: name '(\w+)'", text)
         if missing and self._source and missing[1] in self._source.skipped:
-            text = f"“{missing[1]}” belongs to the demonstration, which Synod skips. To reach another node, use {_CALL_PEER}"
-        elif (missing and missing[1] in _WITHHELD) or re.search(r"has no attribute '\w*(rpc|simulate|network|transport|cluster|nodes|call_peer)", text):
-            text = f"{text.removesuffix('.')}{'' if text[-1] == '?' else '.'} To reach another node, use {_CALL_PEER}"
-        elif "'NoneType' object" in text and self._source and "call_peer" in self._source.undefined and not self.ONE_WAY:
+            text = f"“{missing[1]}” belongs to the demonstration, which Synod skips. {_ADVICE}"
+        elif (missing and missing[1] in _WITHHELD) or _GUESSED.search(text):
+            text = f"{text.removesuffix('.')}{'' if text[-1] == '?' else '.'} {_ADVICE}"
+        elif "'NoneType' object" in text and "call_peer" in self._supplied and not self.ONE_WAY:
             text += ". call_peer returns None if no reply comes in time, or if the method returns nothing"
         return text, line or self.line_of(self._called)
 

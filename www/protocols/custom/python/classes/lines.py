@@ -1,4 +1,4 @@
-"""Remembers which lines of the learner's code ran last, so that a broken rule can name one. Only a traced node does that."""
+"""Remembers which lines of a traced node's code ran last, so that a broken rule can name one."""
 
 import sys
 

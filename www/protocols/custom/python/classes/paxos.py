@@ -11,8 +11,8 @@ from .driver import Driver
 _PAUSE = 0.05
 # After this many failed attempts, the client has to ask another node.
 _ATTEMPTS_MAX = 8
-# The type of a request's message, and that of a reply that agrees.
-_TYPES = {"handle_prepare": ("prepare", "promise"), "handle_accept": ("accept", "accepted")}
+# The type of the message that calls each method.
+_TYPES = {"handle_prepare": "prepare", "handle_accept": "accept"}
 
 
 def _ballot(number):
@@ -32,7 +32,7 @@ def _request(method, args):
 
 
 def _call(method, args):
-    return {"type": _TYPES[method][0], **_request(method, args)}
+    return {"type": _TYPES[method], **_request(method, args)}
 
 
 def _agrees(method, result):
@@ -102,8 +102,9 @@ class PaxosDriver(Driver):
         request = _request(method, args)
         if not _agrees(method, result):
             return {"type": "refuse", "ballot": request["ballot"]}
-        report = {"accepted": _proposal(result["accepted"]) if result["accepted"] else None} if method == "handle_prepare" else {}
-        return {"type": _TYPES[method][1], **request, **report}
+        if method == "handle_accept":
+            return {"type": "accepted", **request}
+        return {"type": "promise", **request, "accepted": _proposal(result["accepted"]) if result["accepted"] else None}
 
     def durable(self):
         """All fields survive a restart, except those that are no data."""
@@ -145,7 +146,7 @@ class PaxosDriver(Driver):
 
     def _finish(self, client, value, result):
         """The client learns the chosen value. If nobody knows it yet, the node proposes again after a pause."""
-        if type(result) is tuple or (type(result) is not bool and result is not None and [result] != self.chosen and result != value):
+        if type(result) is not bool and result not in (None, value, *self.chosen):
             fail(f"propose must return True or False, not {result!r}", self.line_of("propose"))
         is_own = result is True or (type(result) is not bool and result == value)
         self.note("proposed", value=value, result=is_own)

@@ -21,7 +21,9 @@ class Peers:
         driver = self.driver
         to = driver.number_of(peer)
         driver.method(method)
-        call = {"method": method, "args": wire.encode(list(args)), **({"keywords": wire.encode(keywords)} if keywords else {})}
+        call = {"method": method, "args": wire.encode(list(args))}
+        if keywords:
+            call["keywords"] = wire.encode(keywords)
         if driver.ONE_WAY:
             return driver.send(to, {**driver.describe_call(method, args), "call": call})
         if not driver.blocking:

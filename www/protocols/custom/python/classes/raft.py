@@ -12,7 +12,9 @@ _PRESET_MS = 20
 
 class RaftDriver(Driver):
     CLASS = "RaftNode"
-    EXERCISES = ("request_vote", "send_append_entries", "handle_request_vote", "handle_append_entries", "replicate_command")
+    EXERCISES = (
+        "request_vote", "send_append_entries", "handle_request_vote", "handle_append_entries", "replicate_command",
+    )
     DURABLE = ("current_term", "voted_for", "log")
     WATCHED = (*DURABLE, "state", "commit_index", "match_index")
 
@@ -42,7 +44,8 @@ class RaftDriver(Driver):
         state, term, vote, commit = fields
         role = self.role = str(getattr(state, "name", state)).lower()
         if role not in _ROLES or type(term) is not int or type(commit) is not int:
-            fail(f"self.state must be a NodeState, and self.current_term and self.commit_index whole numbers; they are {state!r}, {term!r} and {commit!r}", self.line_of("__init__"))
+            wanted = "self.state must be a NodeState, and self.current_term and self.commit_index whole numbers"
+            fail(f"{wanted}; they are {state!r}, {term!r} and {commit!r}", self.line_of("__init__"))
         log = {} if entries == self.entries else {"log": [[term, _id_of(command)] for term, command in entries]}
         self.is_unsaved |= bool(log) or fields[1:3] != self.fields[1:3]
         self.fields, self.entries = fields, entries
@@ -50,10 +53,11 @@ class RaftDriver(Driver):
 
     def _entries(self):
         """The term and the command of each entry. An entry of term 0 only stands for the start of the log."""
+        log = self.field("log")
         try:
-            entries = [(it["term"], it["command"]) if type(it) is dict else (it.term, it.command) for it in self.field("log")]
+            entries = [(it["term"], it["command"]) if type(it) is dict else (it.term, it.command) for it in log]
         except (AttributeError, KeyError, TypeError):
-            fail(f"self.log must be a list of LogEntry objects, but it is {self.object.log!r}", self.line_of(self._called))
+            fail(f"self.log must be a list of LogEntry objects, but it is {log!r}", self.line_of(self._called))
         return entries[1:] if entries and entries[0][0] == 0 else entries
 
     def _number(self, name):
@@ -139,7 +143,8 @@ class RaftDriver(Driver):
             self.observe()
             if is_committed:
                 self.note("success", client=client, op=op)
-            self.reply(client, self._result(client, op) if is_committed else {"ask": None}, self.lines.ran.get("replicate_command"))
+            result = self._result(client, op) if is_committed else {"ask": None}
+            self.reply(client, result, self.lines.ran.get("replicate_command"))
 
         self.run("replicate_command", {"client": client, "op": op}, then=finish)
 

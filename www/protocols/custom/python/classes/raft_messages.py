@@ -1,4 +1,4 @@
-"""Gives the calls between Raft nodes the fields that the stage shows. The learner chooses the keys, so this guesses them."""
+"""Gives the calls between Raft nodes the fields that the stage shows. It has to guess the learner's keys."""
 
 import re
 
@@ -23,7 +23,7 @@ def _find(value, pattern, kind):
 
 
 def call(method, args, role, term, entries):
-    """Returns the fields, and whether the request itself names their term. `role`, `term` and `entries` are the caller's."""
+    """Returns the fields, and whether the request itself names their term. The last three values are the caller's."""
     request = next(filter(_fields, args), None)
     named = _find(request, _TERM, int)
     words = " ".join([method, *(each for each in args if type(each) is str)]).lower()
@@ -47,7 +47,8 @@ def _describe(words, request, role, term, entries):
 def reply(request, result, term):
     """`granted` and `ok` are None if the result does not show them."""
     if request["type"] == "vote" and "term" in request:
-        return {"type": "vote_reply", "term": term, "granted": result if type(result) is bool else _find(result, _GRANTED, bool)}
+        granted = result if type(result) is bool else _find(result, _GRANTED, bool)
+        return {"type": "vote_reply", "term": term, "granted": granted}
     if request["type"] != "append" or "term" not in request:
         return None
     ok = _find(result, _SUCCESS, bool)

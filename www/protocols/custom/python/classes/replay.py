@@ -1,8 +1,9 @@
 """Lets a plain method wait, without threads and without help from the browser.
 
 A call that has to wait ends the method with an exception. When the result is there, the method runs again from its
-start, and its earlier calls return their recorded results. Between two calls it sees the fields, the time and the random
-numbers that it saw the first time, and issues no commands. So it behaves like a thread that pauses only in those calls.
+start, and its earlier calls return their recorded results. Between two calls it sees the fields, the time and the
+random numbers that it saw the first time, and issues no commands. So it behaves like a thread that pauses only in
+those calls.
 """
 
 import enum

@@ -51,7 +51,7 @@ def encode(value):
         return {"$": "uuid4", "text": str(value)}
     if kind.__name__ == "UUID":
         return {"$": "UUID", "text": str(value)}
-    raise NotData(f"a {kind.__name__} cannot be copied to another node; use numbers, strings, containers and dataclasses")
+    raise NotData(f"a {kind.__name__} cannot be copied to a peer; use numbers, strings, containers and dataclasses")
 
 
 def _pairs(mapping):
