@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
 import { compiledLibrary } from "../../tools/python-library.js";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { exerciseFor, readExercise } from "../../www/features/exercises/format.js";
@@ -48,7 +49,11 @@ export function runTraced(scenario) {
 
 /** Makes Python run too. */
 export async function startPython() {
-  LANGUAGES.python ??= await loadPython((options) => launchInstalled({ ...options, stdLibURL: compiledLibrary() }));
+  // Pyodide finds its files through a stack trace, which Playwright's source maps change.
+  const indexURL = resolve("node_modules/pyodide");
+  LANGUAGES.python ??= await loadPython((options) =>
+    launchInstalled({ ...options, indexURL, stdLibURL: compiledLibrary() }),
+  );
 }
 
 /** @param {string} id */

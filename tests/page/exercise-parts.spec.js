@@ -50,9 +50,12 @@ test("a newcomer solves the first warm-up part by part, and beats its target", a
   expect(await barriersIn(page)).toEqual([]);
 });
 
-test("pasted code opens the first part that fails, and a slip while typing does not leave it", async ({ page }) => {
+test("pasted code opens the first part that fails, and a slip while typing does not leave it", async ({
+  page,
+}) => {
   await open(page);
   await type(page, paxos.replace("last ? last.value : proposal.value", "proposal.value"));
+  await graded(page);
   await expect(heading(page)).toHaveText("Part 3: Pick a safe value");
   await expect(line(page, "function handle_promise")).toBeInViewport();
   await expect(line(page, "function handle_prepare")).toHaveCount(0);
@@ -78,6 +81,7 @@ test("the learner moves between parts, and unfolds the given code", async ({ pag
 
 test("a line of 80 columns fits beside the stage, and the first check is in view", async ({ page }) => {
   await open(page);
+  await graded(page);
   await expect(check(page, "Promise").getByRole("button", { name: "Watch it fail" })).toBeInViewport();
   await type(page, `// ${"x ".repeat(38)}x\n`.repeat(120));
   const { height } = await line(page, "x x").last().boundingBox();

@@ -7,7 +7,7 @@ import { run } from "../../www/wasm/nodes.js";
 import { startPython } from "../js/exercise-run.js";
 import { barriersIn } from "./barriers.js";
 import { openPanels } from "./runs.js";
-import { check, choosePart, content, expectGreen, open, showCheck, type } from "./workbench.js";
+import { PLAYED, check, choosePart, content, expectGreen, open, showCheck, type } from "./workbench.js";
 
 const source = readFileSync("www/content/exercises/paxos/solution.js", "utf8");
 const solution = textOf(source, "solution");
@@ -26,16 +26,19 @@ async function typeMissingParts(page) {
     for (const key of ["ArrowUp", "End", "Enter", "ArrowDown"]) await keyboard.press(key);
     for (const _ of placeholder.split("\n")) await keyboard.press("ControlOrMeta+Shift+K");
     for (const key of ["ArrowUp", "End"]) await keyboard.press(key);
-    await keyboard.type(textOf(part, "solution").replace(/^ +/gm, ""));
+    // Each statement goes on one line, because Enter would move a closing bracket away.
+    await keyboard.type(
+      textOf(part, "solution")
+        .replace(/^ +/gm, "")
+        .replace(/(?<!;)\n/g, " "),
+    );
   }
 }
 
 const paste = (/** @type {Page} */ page) => type(page, textOf(source, "solution"));
 
 for (const [way, solve] of Object.entries({ typing: typeMissingParts, pasting: paste }))
-  test(`Paxos is solved by ${way}, and the work is still there after a reload`, async ({
-    page,
-  }) => {
+  test(`Paxos is solved by ${way}, and the work is still there after a reload`, async ({ page }) => {
     await open(page);
     await expect(check(page, "Promise").getByRole("img")).toHaveAccessibleName("fails");
     await solve(page);
@@ -51,7 +54,7 @@ test("the first visit shows the learner's nodes, paused, beside a readable task"
   await page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-panels", "inspect tables"));
   await open(page);
   const frame = page.frameLocator(".exercise-stage iframe");
-  await expect(page.locator(".exercise-stage")).toContainText("These nodes run your code.");
+  await expect(page.locator(".exercise-stage")).toContainText("These nodes run your code.", PLAYED);
   await expect(frame.locator("#stage [data-node]")).toHaveCount(3);
   await expect(frame.locator("#stage")).toContainText("promised");
   for (const part of ["#stage", "#transport"]) await expect(frame.locator(part)).toBeInViewport({ ratio: 1 });
@@ -74,7 +77,7 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   const stage = page.frameLocator(".exercise-stage iframe");
-  await expect(stage.locator("#headline")).toContainText("Broken rule");
+  await expect(stage.locator("#headline")).toContainText("Broken rule", PLAYED);
   await expect(stage.locator("#stage")).toBeVisible();
   await expect(page.locator(".exercise-editor .cm-line.ran").first()).toBeVisible();
   await page.getByRole("button", { name: "Share" }).click();
@@ -269,7 +272,10 @@ test("a hunt finds a run that fails, and stops when somebody types", async ({ pa
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText(/Run \d+ failed:/, { timeout: 60_000 });
   await hunt.getByRole("button", { name: "Watch it fail" }).click();
-  await expect(page.frameLocator(".exercise-stage iframe").locator("#headline")).toContainText("Broken rule");
+  await expect(page.frameLocator(".exercise-stage iframe").locator("#headline")).toContainText(
+    "Broken rule",
+    PLAYED,
+  );
   await type(page, solution);
   await hunt.getByRole("button", { name: "Hunt" }).click();
   await expect(hunt).toContainText("No failure in");
@@ -286,11 +292,7 @@ const BAD = {
 };
 for (const [name, [code, message]] of Object.entries(BAD))
   test(`code that ${name} is stopped`, async ({ page }) => {
-    await page.addInitScript(
-      () => origin !== "null" && localStorage.setItem("synod-exercises-language", "javascript"),
-    );
-    await page.goto("/#/exercises?lesson=own");
-    await expect(content(page)).toContainText("on_start");
+    await open(page, "javascript", "own");
     await type(page, `function on_request(client) { ${code} }\nfunction on_message() { send(me, 1); }`);
     await expect(page.locator(".exercise-checks li")).toContainText(message);
   });
@@ -303,7 +305,7 @@ test("hints come one by one, then the solution; work is exported, reset and impo
   await expect(help.locator("p")).toHaveCount(2);
   await page.getByRole("button", { name: "Show the solution" }).click();
   const lines = (await help.locator("pre").innerText()).split("\n").map((line) => line.trim());
-  expect(lines).toContain("- // mine");
+  expect(lines).toContain("-   // mine");
   expect(lines).toContain("+ function handle_prepare(sender, { ballot }) {");
   expect(lines.join(), "only this part is given away").not.toContain("handle_accept");
   await choosePart(page, 2);

@@ -2,6 +2,12 @@
 
 import { expect } from "@playwright/test";
 
+/** Only the time limit of the test applies. */
+const UNTIL_TEST_ENDS = { timeout: 0 };
+
+/** The stage loads a page of its own, and then plays for up to 15 seconds. */
+export const PLAYED = { timeout: 60_000 };
+
 export const content = (page) => page.locator(".exercise-editor .cm-content");
 export const status = (page) => page.locator(".exercise-task [role=status]");
 export const heading = (page) => page.locator(".exercise-task h1");
@@ -19,9 +25,7 @@ export async function open(page, language = "javascript", lesson = "paxos") {
   await expect(content(page)).toContainText(/\w/, { timeout: 30_000 });
   // Python takes seconds to start, and much longer on a busy machine.
   if (language === "python")
-    await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, {
-      timeout: 60_000,
-    });
+    await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, UNTIL_TEST_ENDS);
 }
 
 /** Pastes a text in place of all that is there. */
@@ -33,7 +37,7 @@ export async function type(page, code) {
 
 /** Waits until all checks have run. */
 export const graded = (page) =>
-  page.waitForFunction(() => window.synod?.exercises?.grader.state === "done", null, { timeout: 90_000 });
+  page.waitForFunction(() => window.synod?.exercises?.grader.state === "done", null, UNTIL_TEST_ENDS);
 
 export async function expectGreen(page) {
   await graded(page);
@@ -53,8 +57,6 @@ export async function showCheck(page, name) {
     name,
   );
   await choosePart(page, number);
-  await page.waitForFunction((name) => !window.synod.exercises.grader.isPending(name), name, {
-    timeout: 90_000,
-  });
+  await page.waitForFunction((name) => !window.synod.exercises.grader.isPending(name), name, UNTIL_TEST_ENDS);
   return check(page, name);
 }

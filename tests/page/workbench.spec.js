@@ -5,7 +5,17 @@ import { expect, test } from "@playwright/test";
 import { textOf } from "../../www/features/exercises/format.js";
 import { packRun } from "../../www/run/links/share.js";
 import { chooseLesson } from "./runs.js";
-import { check, choosePart, content, expectGreen, graded, open as openIn, showCheck, type } from "./workbench.js";
+import {
+  PLAYED,
+  check,
+  choosePart,
+  content,
+  expectGreen,
+  graded,
+  open as openIn,
+  showCheck,
+  type,
+} from "./workbench.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -62,7 +72,10 @@ test("a failing run stops at the broken rule and its line, and Next plays the ha
   await type(page, wrong);
   await graded(page);
   const frame = await watch(page, "Stress test");
-  await expect(frame.locator("#headline")).toContainText("Broken rule: A proposer takes the accepted value");
+  await expect(frame.locator("#headline")).toContainText(
+    "Broken rule: A proposer takes the accepted value",
+    PLAYED,
+  );
   await expect(frame.locator("#watch")).toContainText(/^Node \d asked to accept .*None.* See line \d+\.$/);
   await expect(frame.getByRole("button", { name: /^✕ Accept in/ })).toBeVisible();
   await expect(frame.getByRole("button", { name: "Play", exact: true })).toBeVisible();
@@ -73,7 +86,7 @@ test("a failing run stops at the broken rule and its line, and Next plays the ha
   await expect(frame.locator("#watch")).toContainText(/^Client \d received/);
   await expect(line).toHaveCount(0);
   await page.getByRole("button", { name: "Open as a full page" }).click();
-  await expect(page.locator("#stage")).toContainText("Both chosen");
+  await expect(page.locator("#stage")).toContainText("Both chosen", PLAYED);
 });
 
 test("once the code is mended, the stage says that its run is of the code before", async ({ page }) => {
@@ -82,7 +95,7 @@ test("once the code is mended, the stage says that its run is of the code before
   await graded(page);
   const frame = await watch(page, "Stress test");
   const caption = page.locator(".exercise-stage > p:not([hidden])");
-  await expect(frame.locator("#headline")).toContainText("Broken rule");
+  await expect(frame.locator("#headline")).toContainText("Broken rule", PLAYED);
   await type(page, solution);
   await expectGreen(page);
   await expect(caption).toContainText("You have changed your code since this run.");
@@ -106,7 +119,7 @@ test("a check that is watched right after an edit shows its failure, and names t
   );
   const caption = page.locator(".exercise-stage > p:not([hidden])");
   const headline = page.frameLocator(".exercise-stage iframe").locator("#headline");
-  await expect(headline).toContainText("An acceptor never goes back on a promise");
+  await expect(headline).toContainText("An acceptor never goes back on a promise", PLAYED);
   await expect(caption).toContainText("Node 1 is a test node");
 });
 

@@ -101,7 +101,8 @@ function indentDecorations({ state, visibleRanges }) {
 
 /** Whether an edit leaves nothing of the earlier code. @param {import("@codemirror/view").ViewUpdate} update */
 const replacesAll = ({ changes, startState: { doc, selection } }) =>
-  selection.main.to - selection.main.from === doc.length || changes.touchesRange(1, doc.length - 1) === "cover";
+  selection.main.to - selection.main.from === doc.length ||
+  changes.touchesRange(1, doc.length - 1) === "cover";
 
 /** Accepts the selected completion, or else the first one. @param {EditorView} view */
 const completeWord = (view) =>
@@ -182,7 +183,6 @@ export class CodeEditor {
     const { from, to } = state.doc.line(lineExists ? line : 1);
     const diagnostic = { from, to, severity: /** @type {const} */ ("error"), message: failure?.text ?? "" };
     this.view.dispatch(setDiagnostics(state, lineExists ? [diagnostic] : []));
-    if (lineExists) this.view.dispatch({ effects: unfolding(state, from, to) });
   }
 
   /** Folds these lines, and no others. @param {import("./outline.js").Lines[]} folds */
@@ -195,13 +195,15 @@ export class CodeEditor {
     const { view } = this;
     const { doc } = view.state;
     view.dispatch({ selection: { anchor: doc.line(cursor).to } });
-    const scroll = () => {
-      if (view.state.doc !== doc) return;
-      view.scrollDOM.scrollTop =
-        view.lineBlockAt(doc.line(top).from).top - LINES_ABOVE * view.defaultLineHeight;
+    const { selection } = view.state;
+    // CodeMirror knows the height of a wrapped line only after it has drawn it, so scroll in several frames.
+    const scroll = (/** @type {number} */ frames) => {
+      if (view.state.doc !== doc || !view.state.selection.eq(selection)) return;
+      const above = LINES_ABOVE * view.defaultLineHeight;
+      view.scrollDOM.scrollTop = view.lineBlockAt(doc.line(top).from).top - above;
+      if (frames > 0) requestAnimationFrame(() => scroll(frames - 1));
     };
-    scroll();
-    view.requestMeasure({ read: () => {}, write: scroll });
+    scroll(3);
   }
 
   /**
@@ -212,7 +214,14 @@ export class CodeEditor {
   markRan(lines, wrong) {
     const { view } = this;
     const all = [...lines.filter((line) => line !== wrong), ...(wrong ? [wrong] : [])];
-    const existing = all.filter((line) => line >= 1 && line <= view.state.doc.lines);
+    const { doc } = view.state;
+    const valid = all.filter((line) => line >= 1 && line <= doc.lines);
+    if (wrong && valid.includes(wrong))
+      view.dispatch({ effects: unfolding(view.state, doc.line(wrong).from, doc.line(wrong).to) });
+    // A fold stands for the lines in it.
+    const existing = [
+      ...new Set(valid.map((line) => doc.lineAt(view.lineBlockAt(doc.line(line).from).from).number)),
+    ];
     view.dispatch({ effects: setRan.of({ lines: existing, wrong }) });
     if (existing.length === 0 || view.hasFocus) return;
     this.bringIntoView(existing);

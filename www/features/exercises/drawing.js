@@ -98,9 +98,10 @@ export const drawRunActions = ({ share, enlarge }) =>
  * @param {{ start: () => void, stop: () => void, watch: () => void }} act
  */
 export function drawHunt(hunt, { isBusy, state, runs, verdict, trouble }, { start, stop, watch }) {
+  const crashes = "crashes" in hunt && !hunt.crashes ? "" : "crashes, ";
   const tried = counted(runs, "run");
   const status = {
-    idle: "The hunt tries random crashes, partitions and lost messages for up to 20 seconds.",
+    idle: `The hunt tries random ${crashes}partitions and lost messages for up to 20 seconds.`,
     hunting: runs === 0 ? "Starting the hunt…" : `No failure in ${tried} so far.`,
     shrinking: `Run ${runs} failed. Shrinking it…`,
     over: trouble || (verdict ? `Run ${runs} failed: ${verdict.failure?.text}` : `No failure in ${tried}.`),

@@ -37,11 +37,14 @@ export const firstOpenPart = (parts, passed) =>
 
 /**
  * Sorts checks so that the first verdicts come soon: single runs before many runs, and in each group the part's own first.
+ * Among those, the shortest runs come first.
  * @param {Check[]} checks
  * @param {number} [part] the part that the learner works on
  */
 export function inRunningOrder(checks, part) {
   const rankOf = (/** @type {Check} */ check) =>
     ((check.seeds ?? 1) > 1 ? 2 : 0) + (check.part === part ? 0 : 1);
-  return [...checks].sort((a, b) => rankOf(a) - rankOf(b));
+  const lengthOf = (/** @type {Check} */ { seeds = 1, scenario }) =>
+    seeds * scenario.nodes * scenario.until_ms;
+  return [...checks].sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(a) - lengthOf(b));
 }
