@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { test } from "node:test";
+import { scenarioOf } from "../../www/features/exercises/format.js";
 import { shrinkFailure } from "../../www/features/exercises/shrink.js";
 import { OTHER_SHAPES, WRONG, completed, mended } from "./class-pbft-variants.js";
 import { LONG, changed, classExercise } from "./class-variants.js";
@@ -47,6 +48,12 @@ test("our solution passes, and our starter has empty methods", () => {
   const { text, line } = failureOf(starter, "Only the primary");
   assert.match(text, /this method is still empty/);
   assert.equal(line, lineIn(starter, "handle_pre_prepare"));
+});
+
+test("a copied vote names its request for the stage", () => {
+  const { states } = run(scenarioOf(exercise, checkOf("A copied signature"), "python", solution));
+  const forged = states.filter(({ input }) => input?.text?.includes('"forged"'));
+  assert.deepEqual([...new Set(forged.map(({ input }) => JSON.parse(input.text).request?.op.write))], ["a"]);
 });
 
 test("a signature that the supplied check cannot know gets advice", () => {

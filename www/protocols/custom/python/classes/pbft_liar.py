@@ -88,6 +88,8 @@ class Liar:
             self.requests[message["op"]["write"]] = {"client": message["client"], "op": message["op"]}
         elif "lie" not in message:
             self.heard.append(message)
+            if message["request"]:
+                self.driver.requests.setdefault(message["digest"], message["request"])
 
     def tell(self, op):
         lies = {"silence": lambda op: [], "vote": self._vote, "copy": self._copy, "ask": self._ask, "lead": self._lead}
