@@ -23,9 +23,9 @@ const solvedUpTo = (source, last) =>
 
 test("the warm-ups come first, and each line of a starter fits 80 columns", () => {
   assert.deepEqual([list[0].id, list[1].id], ["echo", "broadcast"]);
-  const lines = all.flatMap(({ source }) =>
-    Object.values(source).flatMap((it) => textOf(it, "starter").split("\n")),
-  );
+  const lines = all
+    .flatMap((it) => [it, ...(it.classes ? [it.classes] : [])])
+    .flatMap(({ source }) => Object.values(source).flatMap((it) => textOf(it, "starter").split("\n")));
   assert.deepEqual(
     lines.filter((line) => line.length > 80),
     [],

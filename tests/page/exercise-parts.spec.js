@@ -4,7 +4,17 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { textOf } from "../../www/features/exercises/format.js";
 import { barriersIn } from "./barriers.js";
-import { check, choosePart, content, expectGreen, graded, heading, open, status, type } from "./workbench.js";
+import {
+  check,
+  choosePart,
+  expectGreen,
+  focusEditor,
+  graded,
+  heading,
+  open,
+  status,
+  type,
+} from "./workbench.js";
 
 const read = (path) => readFileSync(`www/content/exercises/${path}`, "utf8");
 const echo = textOf(read("echo/solution.js"), "solution");
@@ -22,7 +32,7 @@ test("a newcomer solves the first warm-up part by part, and beats its target", a
   await expect(page.locator(".exercise-brief dt")).toHaveText(["Why", "What"]);
   await expect(page.locator(".exercise-checks li h3")).toHaveText(["Echo"]);
   await expect(line(page, "function relay")).toHaveCount(0);
-  await content(page).focus();
+  await focusEditor(page);
   await page.keyboard.insertText("\nreply(client, { echo: value, from: me });");
   await graded(page);
   await expect(heading(page), "the part stays while the learner types").toHaveText(/^Part 1/);
@@ -97,7 +107,7 @@ test("the learner reads and types while Python loads", async ({ page }) => {
   await page.goto("/#/exercises?lesson=echo");
   await expect(status(page)).toContainText("Loading Python", { timeout: 30_000 });
   await expect(page.locator(".exercise-brief")).toBeVisible();
-  await content(page).focus();
+  await focusEditor(page);
   await page.keyboard.type('\nreply(client, {"echo": value, "from": me})');
   await expect(status(page)).toContainText("Loading Python");
   release();

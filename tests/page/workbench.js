@@ -28,6 +28,16 @@ export async function open(page, language = "javascript", lesson = "paxos") {
     await page.waitForFunction(() => window.synod.exercises.grader.sandbox.hasPython, null, UNTIL_TEST_ENDS);
 }
 
+/** Focuses the editor, and waits until the browser's caret is at the editor's cursor. */
+export async function focusEditor(page) {
+  await content(page).focus();
+  await page.waitForFunction(() => {
+    const { view } = window.synod.exercises.editor;
+    const { focusNode, focusOffset } = getSelection();
+    return view.posAtDOM(focusNode, focusOffset) === view.state.selection.main.head;
+  });
+}
+
 /** Pastes a text in place of all that is there. */
 export async function type(page, code) {
   await content(page).focus();

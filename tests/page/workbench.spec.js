@@ -11,6 +11,7 @@ import {
   choosePart,
   content,
   expectGreen,
+  focusEditor,
   graded,
   open as openIn,
   showCheck,
@@ -146,7 +147,7 @@ test("Undo does not bring in the code of another exercise, and a part's link lea
 }) => {
   await open(page);
   await choosePart(page, 1);
-  await content(page).focus();
+  await focusEditor(page);
   await page.keyboard.type("\nx = 1");
   const code = () => page.evaluate(() => window.synod.exercises.editor.code);
   expect(await code()).toContain('"promised": promised}\n    x = 1\n');

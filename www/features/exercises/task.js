@@ -88,7 +88,9 @@ export function drawTask(exercise, page) {
     return html`${heading} ${drawPartLinks(page)}
       <details open>
         <summary>How it works</summary>
-        ${paragraphs(exercise.text)}
+        <div class="exercise-text" role="region" aria-label="How it works" tabindex="0">
+          ${paragraphs(exercise.text)}
+        </div>
       </details>`;
   return html`<details>
       <summary>${exercise.goal} <u>How it works</u></summary>

@@ -1,5 +1,5 @@
-# Paxos as a class. Synod makes one PaxosNode for each node, and calls propose for each client.
-# call_peer(peer, "method", …) calls a method of any node, and waits for its result.
+# Paxos as a class. Each node is a PaxosNode, and each client calls propose.
+# call_peer(peer, "method", …) calls any node, and waits for the result.
 # It returns None if no reply comes within 70 ms. All fields survive a restart.
 
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ class PaxosNode:
         self.accepted_proposal = None
 
     def handle_prepare(self, proposal_number):
-        """Returns {"promised": True or False, "accepted": a Proposal or None}."""
+        """Returns {"promised": a bool, "accepted": a Proposal or None}."""
         # ---- solution
         if proposal_number < self.promised_proposal:
             return {"promised": False, "accepted": None}
@@ -78,7 +78,7 @@ class PaxosNode:
         # ---- end
 
     def propose(self, value):
-        """Returns whether `value` is chosen. Synod tries again if no value is."""
+        """Returns whether `value` is chosen. Synod retries if no value is."""
         number = self.proposal_number = self.next_number()
         promises = self._send_prepare(number)
         if len(promises) < self.majority:

@@ -196,7 +196,7 @@ class RaftNode:
         # ---- end
 
     async def replicate_command(self, command):
-        """Returns whether the command is committed. After False, the client retries."""
+        """Returns whether it is committed. After False, the client retries."""
         # ---- solution
         term, index = self.current_term, len(self.log) + 1
         self.log.append(LogEntry(term, index, command))
