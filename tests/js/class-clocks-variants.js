@@ -112,7 +112,7 @@ export const CORRECT = {
       __init__: `
         self.node_id, self.store = node_id, defaultdict(list)
         self.conflict_resolver = self._default_resolver
-        self.counts = itertools.count(1)
+        self.counts, self.ids = itertools.count(1), deque([uuid.uuid4()])
         self.lock, self.logger = threading.Lock(), logging.getLogger("store")`,
       _new_version: `
         counters = dict(context.clock) if context else {}

@@ -74,7 +74,13 @@ class KeyCheck {
       throw new BrokenRule(RULES.resolved, `${answer}, without ${originOf(lost)}`, {
         within: "_default_resolver",
       });
+    const twin = this.writes.find((it) => it !== lost && isEqual(it.value, lost.value));
     const eraser = this.known.find((it) => !it.mayReplace.has(lost) && isWithin(lost.clock, it.clock));
+    if (!eraser && twin) {
+      // The loss shows only now, because the equal value has hidden it.
+      const action = `${answer}, and has lost ${originOf(lost)}. Node ${twin.node} wrote an equal value, but that was another version`;
+      throw new BrokenRule(RULES.kept, action, { within: NEWEST });
+    }
     if (!eraser) throw new BrokenRule(RULES.kept, `${answer}, and has lost ${originOf(lost)}`, this.clue);
     const action =
       `has erased ${originOf(lost)} for ${this.key}. The version ${originOf(eraser)} was made without reading it, ` +

@@ -13,6 +13,7 @@ from types import CellType, FunctionType
 
 from .. import modules, watch
 from ..running import OWN_FILE, current
+from ..stored import TextUUID
 from .wire import NotData
 
 _LOCKS = {type(make()): make for make in (threading.Lock, threading.RLock)}
@@ -39,6 +40,8 @@ class _Packer(pickle.Pickler):
             return _function, (_codes().index(value.__code__), value.__defaults__, captured)
         if kind is itertools.count:
             return kind, tuple(map(int, repr(value).removeprefix("count(").removesuffix(")").split(",")))
+        if kind is TextUUID:
+            return kind, (str(value),)
         if kind in _LOCKS:
             return _LOCKS[kind], ()
         if kind.__module__ == "logging" and hasattr(value, "getChild"):
