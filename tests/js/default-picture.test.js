@@ -25,7 +25,7 @@ test("cards show roles and labelled fields, and messages what they carry", async
   assert.deepEqual(cardOf(asking, 0), ["Node 0", "Coordinator", "Decision", "none"]);
   assert.ok(asking.messages.some(({ label }) => label === "Vote request places 2, from node 0 to node 1"));
   const voted = painted(await at("commit", "all-agree", 35), SIZES.laptop);
-  assert.deepEqual(cardOf(voted, 1), ["Node 1", "In doubt", "Free places", "7", "Places set aside", "2"]);
+  assert.deepEqual(cardOf(voted, 1), ["Node 1", "In doubt", "Free places", "7", "Places reserved", "2"]);
 });
 
 test("a counter shows its value and each node's changes", async () => {

@@ -55,7 +55,7 @@ test("the headline is the latest fact that matters, and the roles stand below", 
   assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip 1 of client 0");
   assert.equal(
     view.headline({ ...momentOf(info, seen("all-agree", 38).sim), inFlight: () => ["Yes"] }).watch,
-    "Node 3 has set the places aside. Nodes 1, 2 and 3 are in doubt. Node 0 is the coordinator.",
+    "Node 3 has reserved the places. Nodes 1, 2 and 3 are in doubt. Node 0 is the coordinator.",
   );
   const blocked = seen("coordinator-crashes", 500);
   assert.match(blocked.headline, /^Node \d is in doubt about trip 1 of client 0/);

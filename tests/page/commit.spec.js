@@ -16,7 +16,7 @@ test("the table shows what each node has on disk, and the headline what is decid
   await expect(page.locator("table.state thead")).toContainText("on disk");
   await expect(rowOf(page, 1)).toContainText("c0#1 2");
   await expect(page.locator("#watch")).toContainText(
-    "has set the places aside. Nodes 1, 2 and 3 are in doubt",
+    "has reserved the places. Nodes 1, 2 and 3 are in doubt",
   );
   await seek(page, 60);
   await expect(rowOf(page, 1)).toContainText("c0#1 commit");

@@ -40,7 +40,7 @@ pub struct TwoPhaseCommit {
 pub struct Disk {
     /// As participant: how many places are for sale.
     pub free: Option<u64>,
-    /// As participant: the trips that the node is in doubt about, with the places set aside for
+    /// As participant: the trips that the node is in doubt about, with the places reserved for
     /// them.
     pub prepared: BTreeMap<CallId, u64>,
     /// The decisions. A node never deletes them.
@@ -61,7 +61,7 @@ pub enum Request {
 pub enum Message {
     /// In phase 1, the coordinator asks the participants to vote.
     VoteRequest { trip: CallId, places: u64 },
-    /// The participant has set the places aside.
+    /// The participant has reserved the places.
     #[describe(reply)]
     Yes(CallId),
     /// The participant has too few places.
@@ -199,7 +199,7 @@ impl Decision {
 }
 
 impl TwoPhaseCommit {
-    /// Phase 1: a participant votes. A Yes binds it even if it crashes, so it sets the places aside on disk first (7.4).
+    /// Phase 1: a participant votes. A Yes binds it even if it crashes, so it reserves the places on disk first (7.4).
     fn vote(&mut self, node: &mut Node<Self>, trip: CallId, places: u64) {
         let free = node.disk.free.unwrap_or_default();
         if node.disk.prepared.contains_key(&trip) || node.disk.decided.contains_key(&trip) {
@@ -236,7 +236,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Phase 2: a participant learns the decision. The places that it has set aside are sold, or free.
+    /// Phase 2: a participant learns the decision. The places that it has reserved are sold, or free.
     fn learn(&mut self, node: &mut Node<Self>, trip: CallId, decision: Decision) {
         if node.disk.decided.contains_key(&trip) {
             return node.ignore("it knows the decision already");

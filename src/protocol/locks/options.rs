@@ -74,7 +74,7 @@ pub enum Mutant {
     /// A client that was paused past its lease overwrites what the next holder wrote.
     ///
     /// Kleppmann, *How to do distributed locking*, 2016.
-    #[describe("the resource does not check tokens", source = "Kleppmann 2016")]
+    #[describe("the storage does not check tokens", source = "Kleppmann 2016")]
     NoFencingCheck,
     /// A client trusts its lease for longer than the service does.
     ///
