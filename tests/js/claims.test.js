@@ -333,7 +333,7 @@ holdClaims("paxos", [
     },
   },
   {
-    says: /It has (\d+) of the (\d+) (promises|votes) it needs/,
+    says: /It has received (\d+) of the (\d+) (promises|votes) it needs/,
     holds: (moment, have, needed, what) => {
       const { proposer, quorums } = named(moment).view;
       const [first, second] = [proposer.promised, proposer.accepted];

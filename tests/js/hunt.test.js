@@ -17,6 +17,7 @@ import { watchOf } from "../../www/run/counterexamples.js";
 import { differences } from "../../www/features/hunt/differences.js";
 import {
   FAULTS,
+  FIRST_HUNTS,
   STRATEGIES,
   breachHeadline,
   breachName,
@@ -25,6 +26,8 @@ import {
   healedWords,
   invalidNumberWords,
 } from "../../www/features/hunt/words.js";
+import { kindsWithout } from "../../www/features/hunt/allowed-faults.js";
+import { Hunt, initSync } from "../../www/pkg/hunt.js";
 import { viewFor } from "./modules.js";
 
 const fate = (/** @type {number} */ event, /** @type {number} */ violated) => ({
@@ -282,4 +285,19 @@ test("what came too late is not reported as what never came", () => {
   assert.equal(healedWords("history", 5000), "");
   assert.equal(breachHeadline("Raft", "storm"), "Raft: nodes flood each other with messages");
   assert.equal(breachHeadline("Raft", { invariant: "log matching" }), "Raft: two logs do not match");
+});
+
+test("the hunt that the page opens with finds a violation within a few thousand runs", () => {
+  const RUNS_MAX = 10_000;
+  initSync({ module: readFileSync("www/pkg/hunt_bg.wasm") });
+  const [[protocol, mutant]] = FIRST_HUNTS;
+  const hunt = new Hunt({
+    protocol,
+    mutant,
+    strategy: "mixed",
+    budget: { faults: 16, ...kindsWithout() },
+    seed: 0,
+  });
+  let runs = 0;
+  assert.ok(hunt.run(() => ++runs < RUNS_MAX));
 });

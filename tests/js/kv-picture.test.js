@@ -113,3 +113,15 @@ test("both pictures are whole at any moment, and at any size of the cluster", as
   }
   assert.deepEqual(faults.slice(0, 20), []);
 });
+
+test("both pictures show what a client has read", async () => {
+  const director = await guided(lessons.find(({ name }) => name === "quorums-overlap"));
+  director.goTo(director.steps.findIndex(({ name }) => name === "Client gets Rome"));
+  const replicas = painted(director, SIZES.presented);
+  assert.deepEqual(
+    replicas.messages.map(({ label }) => label),
+    ["Result Rome, from node 4 to client 1"],
+  );
+  for (const { texts } of [replicas, painted(director, SIZES.presented, "vectors")])
+    assert.match(texts.map(({ text }) => text).join(" "), /Client 1 read Rome/);
+});

@@ -16,6 +16,7 @@ export const SIZES = {
   laptop: { width: 1232, height: 460 },
   presented: { width: 800, height: 320 },
   half: { width: 620, height: 400 },
+  compared: { width: 400, height: 330 },
   phone: { width: 366, height: 420 },
 };
 

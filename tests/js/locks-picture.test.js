@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sceneOf } from "../../www/protocols/locks/scene.js";
 import { graphOf } from "../../www/protocols/locks/wait-graph.js";
-import { centreOf } from "../../www/run/picture/geometry.js";
+import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { SIZES, guided, lessonsOf, painted } from "./lessons.js";
 
@@ -14,7 +14,8 @@ const SHOWN = [
     [
       "Writes 11 with old token 1",
       "Rejected: too old",
-      "Value 20 · accepts token 2 or newer",
+      "Value 20 · token 2",
+      "accepts token 2 or newer",
       "Lease expired",
     ],
   ],
@@ -53,3 +54,22 @@ for (const [scenario, step, wanted] of SHOWN)
       [],
     );
   });
+
+test("a presented client's short bar has a label, and the storage's bar ends now", async () => {
+  const director = await guided(lessonsOf("locks").find(({ name }) => name === "sleeper"));
+  director.goTo(2);
+  for (const height of [SIZES.presented.height, 370]) {
+    const { parts, texts, markup } = painted(director, { ...SIZES.presented, height });
+    const inBar = texts.filter(({ box }) => contains(parts.get("trust 1"), centreOf(box)));
+    assert.deepEqual(
+      inBar.map(({ text }) => text),
+      ["Token 1"],
+    );
+    const now = centreOf(texts.find(({ text }) => text === "now").box).x;
+    const filled = [
+      ...markup.cards.matchAll(/<rect x="([\d.]+)" y="([\d.]+)" width="([\d.]+)"[^>]*fill="var\(--t1\)"/g),
+    ];
+    const [, x, , width] = filled.find(([, , y]) => Math.abs(y - parts.get("value 10").y) < 1);
+    assert.ok(Math.abs(Number(x) + Number(width) - now) < 2);
+  }
+});

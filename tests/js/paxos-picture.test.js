@@ -136,3 +136,21 @@ test("the end of each counterexample is drawn without overlaps", async () => {
   }
   assert.deepEqual(faults.slice(0, 20), []);
 });
+
+test("a proposer waits for replies while the band already counts the promises", async () => {
+  const director = await guided(named("shared-acceptor"));
+  director.goTo(3);
+  const drawing = painted(director, SIZES.presented);
+  shows(drawing, "3 of 5 promised ballot 2: a quorum");
+  shows(drawing, "waits for 2 more replies");
+  assert.match(drawing.spoken, /promised ballot 2: a quorum\. The group holds nodes 2, 3 and 4\./);
+});
+
+test("a presented comparison has each label between the proposers and the acceptors", async () => {
+  const director = await guided(named("shared-acceptor"));
+  director.goTo(4);
+  const { messages, parts } = painted(director, SIZES.compared);
+  const [above, below] = [parts.get("proposer 4"), parts.get("node 2")];
+  assert.equal(messages.length, 2);
+  for (const { box } of messages) assert.ok(box.y > above.y + above.height && box.y + box.height < below.y);
+});

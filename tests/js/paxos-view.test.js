@@ -26,7 +26,7 @@ test("the page says what a proposer must propose, and why", () => {
   assert.equal(before.headline, "Node 4 prepares ballot 2");
   assert.match(
     before.watch,
-    /^It has 1 of the 3 promises it needs\. If no acceptor reports a value, it is free/,
+    /^It has received 1 of the 3 promises it needs\. If no acceptor reports a value, it is free/,
   );
   const after = headlineOf("second-adopts", 128);
   assert.equal(after.headline, "Node 4 must propose A in ballot 2");

@@ -97,8 +97,24 @@ test("a replica that leaves its view alone does not hide the work of the others"
   }
 });
 
-test("every message in flight can be clicked", async () => {
+test("the story of a view change begins with the request", async () => {
+  const director = await atStep("kept-through-a-view-change", "The request");
+  assert.equal(director.index, 0);
+  assert.deepEqual(textsIn(painted(director, SIZES.laptop), "request"), ["Request", "B"]);
+});
+
+test("at a step, a message in flight is no bare dot", async () => {
+  const { markup, texts } = painted(
+    await atStep("kept-through-a-view-change", "B is reported"),
+    SIZES.laptop,
+  );
+  assert.doesNotMatch(markup.messages, /<circle/);
+  assert.ok(!texts.some(({ text }) => text === "held back"));
+});
+
+test("between steps, every message in flight can be clicked", async () => {
   const director = await atStep("two-liars", "Both are prepared");
+  director.player.seek(director.player.now + 0.01);
   const drawn = painted(director, SIZES.laptop).messages.map(({ id }) => id);
   const flying = director.player
     .frame()

@@ -120,3 +120,15 @@ test("each node of a cluster of one or of a hundred can be clicked", async () =>
       }
   }
 });
+
+test("a screen reader gets each quorum once, with its nodes, in both pictures", async () => {
+  const director = await atStep("figure-8", "(c) Majority");
+  for (const picture of ["logs", "cluster"]) {
+    const { spoken } = painted(director, SIZES.laptop, picture);
+    assert.match(
+      spoken,
+      /^3 of 5 store entry 2\. A majority, but .* term\. The group holds nodes 0, 1 and 2\./,
+    );
+    assert.equal(spoken.match(/3 of 5/g).length, 1);
+  }
+});

@@ -35,6 +35,7 @@ function pictureFaults(director, index) {
       const drawing = painted(director, size, picture);
       // A step marks the parts of its own picture. A small picture may leave out a note or a label.
       if (picture !== own || !["laptop", "presented"].includes(where)) drawing.problems = [];
+      if (drawing.messages.some(({ label }) => !label)) drawing.problems.push("a message has no label");
       return faultsOf(drawing).map((fault) => `“${name}”, ${picture}, ${where}: ${fault}`);
     }),
   );
@@ -93,9 +94,13 @@ for (const protocol of PROTOCOLS) {
       for (const ms of [0, 290, 420]) {
         director.player.seek(ms);
         for (const [picture] of picturesOf(director.view, director.player.scenario.options))
-          for (const [where, size] of Object.entries(SIZES))
-            for (const fault of faultsOf(painted(director, size, picture)))
+          for (const [where, size] of Object.entries(SIZES)) {
+            const drawing = painted(director, size, picture);
+            // The smallest picture may leave out a note.
+            if (where === "compared") drawing.problems = [];
+            for (const fault of faultsOf(drawing))
               faults.push(`${nodes} nodes, ${ms} ms, ${picture}, ${where}: ${fault}`);
+          }
       }
       director.player.simulation.free();
     }

@@ -21,6 +21,13 @@ async function compareRule(page) {
   await page.getByRole("menuitem", { name: "With and without the rule" }).click();
 }
 
+test("the Rules menu offers the comparison before a rule is broken", async ({ page }) => {
+  await page.goto("./#/locks?lesson=sleeper");
+  await compareRule(page);
+  await expect(page.locator(".comparison-pair h2")).toHaveText(["With all rules", /^Left out: /]);
+  await expect(count(page)).toHaveText("1 of 7");
+});
+
 test("two branches have one clock, and the picture marks what differs", async ({ page }) => {
   await openLesson(page, "raft", "leader-crash", 900);
   await page.evaluate(() => {

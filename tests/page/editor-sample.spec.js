@@ -156,3 +156,25 @@ test("the sample can be deleted once the second editor is closed", async ({ cont
   await opened(page, "notes");
   await expect(page.locator(".docs a")).toHaveText(["notes"]);
 });
+
+test("the other person's name covers no letter", async ({ context }) => {
+  const page = await visit(context);
+  await expect(page.locator(".caret span")).toHaveCount(1);
+  const { flag, above, own } = await page.evaluate(() => {
+    const name = document.querySelector(".caret span");
+    const line = name.closest(".cm-line");
+    const lettersOf = (element) => {
+      const range = document.createRange();
+      range.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode());
+      return range.getBoundingClientRect().toJSON();
+    };
+    return {
+      flag: name.getBoundingClientRect().toJSON(),
+      above: lettersOf(line.previousElementSibling),
+      own: lettersOf(line),
+    };
+  });
+  // The font leaves 3 px free above its tallest letters.
+  expect(flag.top).toBeGreaterThanOrEqual(above.bottom - 1);
+  expect(flag.bottom).toBeLessThanOrEqual(own.top + 3);
+});

@@ -45,6 +45,50 @@ test("a clicker goes through every step and recap of a playlist, forward and bac
   await expect(page.locator("body")).toHaveClass(/presents/);
 });
 
+test("Page Up retraces what Page Down has shown, from a saved step or time", async ({ page }) => {
+  const run = await packRun({
+    scenario: { protocol: "raft", nodes: 3, until_ms: 400 },
+    position: 0,
+    now_ms: 100,
+  });
+  await collect(page, [
+    "#/locks?lesson=sleeper&step=6",
+    "#/compare?protocol=locks&lesson=sleeper&step=6",
+    `#/raft?run=${run}`,
+    "#/embed?protocol=locks&lesson=sleeper&step=7",
+    "#/locks?lesson=sleeper&at=1200",
+    "#/learn",
+  ]);
+  await present(page);
+  const shown = () =>
+    page.evaluate(() => {
+      const { page: run, compare, embed } = window.synod;
+      const director = {
+        run: run?.director,
+        compare: compare?.pair?.directors[0],
+        embed: embed?.scene.director,
+      }[document.body.dataset.page];
+      if (document.getElementById("lecture").ariaBusy === "true") return null;
+      return [
+        document.querySelector(".lecture-moves span").textContent,
+        director?.index,
+        director?.player.now,
+      ].join();
+    });
+  await expect(moment(page)).toHaveText("Moment 1 of 6");
+  const places = [await shown()];
+  while (!places.at(-1).startsWith("Moment 6")) {
+    await page.keyboard.press("PageDown");
+    await expect.poll(async () => [null, places.at(-1)].includes(await shown())).toBe(false);
+    places.push(await shown());
+  }
+  for (const place of places.toReversed().slice(1)) {
+    await page.keyboard.press("PageUp");
+    await expect.poll(shown).toBe(place);
+  }
+  await expect(page.getByRole("button", { name: "Back", exact: true })).toBeDisabled();
+});
+
 test("a clicker leaves a run without steps at both ends", async ({ page }) => {
   const run = await packRun({
     scenario: { protocol: "raft", nodes: 3, until_ms: 400 },

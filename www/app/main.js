@@ -142,7 +142,11 @@ class Shell {
 
   /** Moments of a playlist are shown in the presentation view. @param {Route} route */
   lecture(route) {
-    const presents = drawLecture(route) && this.shown === "run";
+    const { compare, embed } = window.synod;
+    const walker = { run: this.run?.director, compare: compare?.pair, embed: embed?.scene.director }[
+      this.shown
+    ];
+    const presents = drawLecture(route, walker) && this.shown === "run";
     if (presents !== this.presents) this.run?.state.set({ presents });
     this.presents = presents;
   }

@@ -11,7 +11,8 @@ const PNG_SCALE = 2;
 /** Returns an SVG document in the colours of the current theme. @param {Director} director @param {string} picture */
 export async function slideSvg(director, picture) {
   const story = director.story();
-  const drawing = paint(director.view, picture, momentOf(director.player, story), SLIDE_PICTURE);
+  const moment = momentOf(director.player, { ...story, hasDots: false });
+  const drawing = paint(director.view, picture, moment, SLIDE_PICTURE);
   const style = getComputedStyle(document.documentElement);
   return slideOf(
     drawing,

@@ -39,6 +39,7 @@ const SPEED_MAX = 1;
  * @property {boolean} [calm] whether a narrow picture leaves out the labels of messages, which would cover its cards
  * @property {boolean} [endless] whether playback continues past the scenario's end
  * @property {(realNow: number) => void} [tick] advances playback in place of the director
+ * @property {() => boolean} [isAtStep] whether the page is at a step that this run does not have itself
  * @property {() => void} [followed] called after each frame
  * @property {() => void} [drawn] called after the picture was drawn
  * @property {() => unknown} [bar] returns a replacement for the playback controls
@@ -205,7 +206,8 @@ export class Scene {
       notes: { ...mark.notes, ...notes },
       wrong: [...(mark.wrong ?? []), ...wrong],
     };
-    this.stage.draw(director, { mark: { ...mark, ...own }, isStep }, realNow, {
+    const hasDots = !this.story.isStep && !this.callbacks.isAtStep?.();
+    this.stage.draw(director, { mark: { ...mark, ...own }, isStep, hasDots }, realNow, {
       picture: picture || director.picture,
       presents,
     });

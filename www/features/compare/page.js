@@ -61,6 +61,7 @@ export class ComparePage {
     /** @type {Scene} */
     const scene = new Scene(document.createElement("div"), {
       tick: (realNow) => void (side === 0 && this.pair?.tick(realNow)),
+      isAtStep: () => this.pair?.isAtStop === true,
       followed: () => this.follow(side),
       drawn: () => void (this.pair && marks.draw(this.pair.directors)),
       bar: () => this.drawSideSteps(side),

@@ -40,6 +40,8 @@ export class Pair {
     this.isAtStop = false;
     /** The times from which Next has gone to another headline. @type {number[]} */
     this.trail = [];
+    /** Set while a playlist shows this comparison. @type {import("../../run/story/visit.js").Visit | null} */
+    this.visit = null;
   }
 
   /** The left run's player, which sets the time for both runs. */
@@ -59,7 +61,16 @@ export class Pair {
     return this.isGuided ? !this.isRecap : this.clock.now < this.end - SAME_MS;
   }
 
+  /** @returns {import("../../run/story/visit.js").Spot} */
+  get spot() {
+    // A comparison goes by the time alone.
+    const { reached, isAtStop, clock } = this;
+    return { reached, isAtStep: isAtStop, isChanged: false, position: 0, now: clock.now };
+  }
+
   get hasPrevious() {
+    const { visit } = this;
+    if (visit?.isAtStart || visit?.isAtLatest) return !visit.isAtStart;
     return this.isGuided ? this.reached >= Number(this.isAtStop) : this.clock.now > this.start + SAME_MS;
   }
 
@@ -80,6 +91,17 @@ export class Pair {
   goTo(index) {
     this.clock.pause();
     this.show(index);
+  }
+
+  /** @param {import("../../run/story/visit.js").Spot} spot */
+  goToSpot({ reached, isAtStep, now }) {
+    this.clock.pause();
+    if (reached >= 0) this.show(reached);
+    if (!isAtStep) this.seek(now);
+  }
+
+  goToRecap() {
+    if (this.isGuided) this.goTo(this.stops.length);
   }
 
   /** Pauses at a step of one run. @param {number} side @param {number} step */
@@ -129,6 +151,12 @@ export class Pair {
 
   /** Goes to the next stop or headline, or to the previous one. @param {1 | -1} way */
   move(way) {
+    if (this.visit) this.visit.move(way);
+    else this.step(way);
+  }
+
+  /** @param {1 | -1} way */
+  step(way) {
     if (this.isGuided) return this.goTo(way > 0 || this.isAtStop ? this.reached + way : this.reached);
     const { now } = this.clock;
     const trail = way > 0 ? [...this.trail, now] : this.trail.slice(0, -1);

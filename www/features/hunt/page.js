@@ -9,6 +9,7 @@ import { makeWorker } from "../../wasm/start-hunt-worker.js";
 import { WorkerPool, poolSize } from "./workers.js";
 import { findNoReturn } from "../../run/fates.js";
 import { drawForm } from "./form.js";
+import { FIRST_HUNTS } from "./words.js";
 import { headlineOf } from "./headline.js";
 import { Counterexample, drawCounterexample } from "./counterexample.js";
 import { readStored } from "../../run/counterexamples.js";
@@ -32,8 +33,9 @@ function weight({ script, clients }) {
 }
 
 export class HuntPage {
-  protocol = "raft";
-  mutant = "old_term_commit";
+  /** The page opens with the first suggestion, which must be quick to find. */
+  protocol = FIRST_HUNTS[0][0];
+  mutant = FIRST_HUNTS[0][1];
   /** The protocol's options; empty until its module is loaded. @type {Pick<View, "options">} */
   view = { options: [] };
   /** Counts the loads of protocols, so that an outdated one is ignored. */

@@ -85,7 +85,6 @@ export function healedWords(breach, timeout_ms) {
  * @type {[protocol: string, mutant: string, words: string, without?: string][]}
  */
 export const FIRST_HUNTS = [
-  ["raft", "old_term_commit", "Figure 8 of the Raft paper: a majority has an entry, and it is still lost."],
   ["paxos", "lowest_accepted", "A proposer adopts the value of the lowest ballot instead of the highest."],
   ["pbft", "drops_prepared", "A view change forgets a prepared request. No replica has to lie.", "liars"],
   ["raft", "reused_read_token", "A leader answers a read before it has confirmed that it still leads."],
@@ -95,6 +94,11 @@ export const FIRST_HUNTS = [
     "Two clients think that they hold the same lock, and the storage accepts both.",
   ],
   ["sequence", "tombstones_dropped", "Two people edit one text, and the copies never agree again."],
+  [
+    "raft",
+    "old_term_commit",
+    "Figure 8 of the Raft paper: a majority has an entry, and it is still lost. This hunt can take minutes.",
+  ],
   ["raft", "", "No rule is broken, so a violation would be a bug."],
 ];
 

@@ -6,7 +6,7 @@ import { icon } from "../../lib/icons.js";
 import { keyName } from "../../lib/keys.js";
 import { nameOfItem, packPlaylist, present, presented } from "../../run/links/playlist.js";
 import { isAt, parseRoute, routeHash } from "../../run/links/route.js";
-import { TITLES } from "../../run/titles.js";
+import { Visit } from "../../run/story/visit.js";
 
 /** The keys of a clicker, and their directions. @type {Record<string, number>} */
 const CLICKER = { PageDown: 1, PageUp: -1 };
@@ -15,18 +15,29 @@ const SKIPS = { "Shift+ArrowRight": 1, "Shift+ArrowLeft": -1 };
 
 /** Whether a moment was asked for and is not shown yet. */
 let isOpening = false;
+/** Whether Back has asked for that moment. */
+let isReturning = false;
+/** @type {{ key: string, visit: Visit } | null} */
+let current = null;
+/** The spots that each moment has shown. @type {Map<string, Visit["spots"] | undefined>} */
+const visited = new Map();
 
 /**
  * Shows the bar if the route is a moment of the presented playlist, and hides it otherwise. Returns whether it is
  * shown.
  * @param {import("../../run/links/route.js").Route} route
+ * @param {import("../../run/story/visit.js").Walker | null} [walker] of the page that has opened the route
  */
-export function drawLecture(route) {
-  isOpening = false;
+export function drawLecture(route, walker) {
   const now = momentAt(route);
+  endVisit();
+  if (now && walker) current = { key: keyOf(now), visit: new Visit(walker) };
+  if (isReturning) current?.visit.resume(visited.get(current.key));
+  isOpening = isReturning = false;
   const host = byId("lecture");
   document.body.classList.toggle("lecturing", now !== null);
   host.hidden = now === null;
+  host.ariaBusy = "false";
   if (!now) {
     render(nothing, host);
     return false;
@@ -78,38 +89,38 @@ export function drawLecture(route) {
 function momentAt(route) {
   const left = presented();
   if (!left) return null;
-  const current = left.playlist.items[left.at]?.link ?? "";
-  if (isAt(route, current) || isAt(route, endOf(current))) return left;
+  if (isAt(route, left.playlist.items[left.at]?.link ?? "")) return left;
   const isRoute = (/** @type {string} */ link) => {
     const { page, query } = parseRoute(link);
     return page === route.page && query === route.query;
   };
-  const at = left.playlist.items.findIndex(({ link }) => isRoute(link) || isRoute(endOf(link)));
+  const at = left.playlist.items.findIndex(({ link }) => isRoute(link));
   if (at < 0) return null;
   present({ ...left, at });
   return { ...left, at };
 }
 
-/** Returns the link to a moment's recap. A moment without steps keeps its link. @param {string} link */
-function endOf(link) {
-  const { page, query, lesson } = parseRoute(link);
-  const hasSteps =
-    page === "compare" || (lesson !== null && (page === "embed" || Object.hasOwn(TITLES, page)));
-  return hasSteps
-    ? routeHash(page, { ...Object.fromEntries(new URLSearchParams(query)), step: "recap" })
-    : link;
+/** Remembers where the user leaves the current moment. */
+function endVisit() {
+  if (current) visited.set(current.key, current.visit.end());
+  current = null;
 }
 
-/** Goes to a moment of the presented playlist. @param {number} to its index @param {boolean} [atEnd] whether to open its recap */
-export function stepTo(to, atEnd = false) {
+/** Identifies a moment: a link can occur twice, and a playlist can change. @param {import("../../run/links/playlist.js").Presented} now */
+const keyOf = ({ playlist, at }) => `${at} ${playlist.items[at]?.link}`;
+
+/** Goes to a moment of the presented playlist. @param {number} to its index @param {boolean} [returns] whether to go to where the user left it */
+export function stepTo(to, returns = false) {
   const now = presented();
   const item = now?.playlist.items[to];
   if (!now || !item) return;
   present({ ...now, at: to });
-  isOpening = true;
+  endVisit();
+  [isOpening, isReturning] = [true, returns];
+  byId("lecture").ariaBusy = "true";
   // A page reads this while it opens, which is before the bar is drawn.
   document.body.classList.add("lecturing");
-  const link = new URL(atEnd ? endOf(item.link) : item.link, location.href).hash;
+  const link = new URL(item.link, location.href).hash;
   // The address may already be this link, for example if a moment occurs twice. Then the browser sends no event.
   if (location.hash === link) dispatchEvent(new HashChangeEvent("hashchange"));
   else location.hash = link;

@@ -12,7 +12,9 @@ import { cardText } from "./version-cards.js";
 /** @typedef {import("./scene.js").Scene} Scene */
 /** Words, or a value if it has a look. @typedef {{ text: string, colour: Colour, look?: "solid" | "dashed" | "open" }} Piece */
 
-const WIDTH = { max: 340, full: 150, idle: 92, least: 36 };
+const WIDTH = { max: 340, full: 150, idle: 92, least: 36, line: 250 };
+/** A lower row has each request beside its client. */
+const TALL = 50;
 const GAP = 8;
 const VALUES_MAX = 3;
 const SEATS_KEPT = 4;
@@ -82,6 +84,16 @@ function drawPieces(drawing, body, pieces) {
   });
 }
 
+/** Draws a client, and its request beside it. @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Box} slot @param {Piece[]} pieces */
+function drawLine(drawing, { moment }, id, slot, pieces) {
+  const wanted = pieces.reduce((sum, piece) => sum + widthOf(piece, 13), 1);
+  const width = Math.min(wanted, slot.width - WIDTH.idle - GAP);
+  const x = slot.x + (slot.width - WIDTH.idle - GAP - width) / 2;
+  const colour = pieces[0].colour === "bad" ? "bad" : undefined;
+  drawClient(drawing, moment, id, { ...slot, x, width: WIDTH.idle }, { colour });
+  drawPieces(drawing, { ...slot, x: x + WIDTH.idle + GAP, width }, pieces);
+}
+
 /** Orders the clients by the node that the script sends each to first, so that their lines stay short. @param {Moment} moment */
 function seatingOf({ clients, scenario: { script = [] } }) {
   const asked = script.flatMap((entry) => (entry.do === "request" ? entry : []));
@@ -115,7 +127,7 @@ export function drawClients(drawing, scene, row) {
   );
   const least = Math.min(WIDTH.least + GAP, row.width / ids.length);
   const fullMax =
-    row.height < 50 ? 0 : Math.floor((row.width - least * ids.length) / (WIDTH.full - WIDTH.least));
+    row.height < TALL ? 0 : Math.floor((row.width - least * ids.length) / (WIDTH.full - WIDTH.least));
   const full = rankClients(scene, requests).slice(0, fullMax);
   const even = row.width / ids.length;
   const small =
@@ -137,7 +149,10 @@ export function drawClients(drawing, scene, row) {
       boxAround({ x: x + slot / 2, y: row.y + size.height / 2 }, size),
     );
     const colour = pieces[0]?.colour === "bad" ? "bad" : undefined;
-    if (id < moment.clients)
+    const last = requests.get(id);
+    if (row.height < TALL && slot >= WIDTH.line && last)
+      drawLine(drawing, scene, id, { ...row, x, width: slot - GAP }, piecesOf(scene, last));
+    else if (id < moment.clients)
       drawClient(drawing, moment, id, box, { colour }, (body) =>
         drawPieces(drawing, { ...body, y: body.y - 5, height: Math.max(22, body.height + 1) }, pieces),
       );

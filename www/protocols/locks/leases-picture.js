@@ -180,7 +180,7 @@ function drawClientLane(chart, client, lane) {
     const pause = pauses.find(({ from, to }) => from > trust.from && from < trust.to && to >= trust.to);
     const to = pause?.from ?? trust.to;
     const texts = [`Trusts its lease · token ${token}`, `Has token ${token}`, `Token ${token}`];
-    const box = axis.bar({ ...trust, to }, lane, { fill: "panel", stroke: colour, width: 2 }, texts, colour);
+    const box = axis.hollowBar({ ...trust, to }, lane, texts, colour);
     if (box) drawing.part(`trust ${token}`, box);
     const ended = holds.find((hold) => hold.token === token && hold.expired)?.to ?? Infinity;
     const late = axis.bar(

@@ -38,16 +38,26 @@ export function drawStorage(chart) {
     );
 }
 
-/** The present value reaches to the end of the axis, and says which writes the storage accepts. @param {Chart} chart @param {ReturnType<typeof writesOf>[number]} write */
+/** The present value ends now. The words after it say which writes the storage accepts. @param {Chart} chart @param {ReturnType<typeof writesOf>[number]} write */
 function drawValue({ drawing, scene, axis, lanes }, { value, token, isLate, from, to }) {
   const { machine, mutant } = scene.moment.options;
   const isFenced = machine?.fencing !== false && mutant !== "no_fencing_check";
   const rule = isFenced ? `accepts token ${token} or newer` : "accepts any token";
   const texts = [`Value ${value} · ${isLate ? "old " : ""}token ${token}`, `Value ${value}`, String(value)];
-  if (to === Infinity && !isLate) texts.unshift(`Value ${value} · ${rule}`);
-  const times = { from, to: Math.min(to, axis.start + axis.span) };
-  const box = axis.bar(times, lanes.storage, { fill: isLate ? "bad" : colourOf(token) }, texts, "on");
-  if (box) drawing.part(`value ${value}`, box);
+  const colour = isLate ? "bad" : colourOf(token);
+  const box = axis.bar({ from, to }, lanes.storage, { fill: colour }, texts, "on");
+  if (!box) return;
+  drawing.part(`value ${value}`, box);
+  if (to !== Infinity) return;
+  const size = drawing.width > 1000 ? 16 : 14;
+  const isNamed = box.width >= textWidth(texts[1], 13, true) + 6;
+  const rules = isLate ? [] : [rule, ...(isFenced ? [`accepts token ≥ ${token}`] : [])];
+  const words = isNamed ? rules : [...rules.map((each) => `Value ${value} · ${each}`), ...texts.slice(0, 2)];
+  const x = box.x + box.width + 10;
+  const room = lanes.storage.x + lanes.storage.width - x;
+  const style = { size, bold: true, colour, halo: true, room };
+  const text = drawing.text([...words, ""], { x, y: centreOf(box).y }, style);
+  drawing.part(`value ${value}`, text.width > 0 ? { ...box, width: text.x + text.width + 6 - box.x } : box);
 }
 
 /** @param {Chart} chart @param {number} client @param {number} ms @param {Colour} colour @param {number} [gap] between the arrow and the storage */

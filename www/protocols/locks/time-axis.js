@@ -1,5 +1,6 @@
 // A time axis, and the bars that stand on it. A bar's label avoids the arrows that cross the bar.
 
+import { TEXT_MIN, xy } from "../../run/picture/drawing.js";
 import { boxAround, clamp } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { isFree } from "../../run/picture/places.js";
@@ -47,6 +48,26 @@ export class TimeAxis {
     return box;
   }
 
+  /** Draws a hollow bar whose outline is dashed after the present. @param {Times} times @param {Box} lane @param {string[]} texts @param {Colour} colour */
+  hollowBar(times, lane, texts, colour) {
+    const isOver = times.to <= this.now;
+    const style = { stroke: colour, width: 2 };
+    const box = this.bar(
+      times,
+      lane,
+      { ...style, fill: "panel", dash: isOver ? undefined : "5 4" },
+      texts,
+      colour,
+    );
+    const past = box && !isOver ? this.x(this.now) - box.x - 5 : 0;
+    if (box && past > 0)
+      this.drawing.path(
+        `M${xy({ x: this.x(this.now), y: box.y })}h${-past}q-5 0 -5 5v${box.height - 10}q0 5 5 5h${past}`,
+        style,
+      );
+    return box;
+  }
+
   /** Draws a vertical arrow. @param {number} ms @param {number} from @param {number} to @param {Colour} colour */
   arrow(ms, from, to, colour, width = 2.5) {
     const x = this.x(ms);
@@ -79,13 +100,16 @@ export class TimeAxis {
         x = Math.max(x, cover.x + cover.width);
       }
       const size = this.drawing.isNarrow ? 13 : box.height >= 36 ? 16 : 14;
-      const text = texts.find((each) => textWidth(each, size, true) <= best.width - 6);
+      const fitting = (/** @type {number} */ px) =>
+        texts.find((each) => textWidth(each, px, true) <= best.width - 6);
+      const px = fitting(size) ? size : TEXT_MIN;
+      const text = fitting(px);
       if (box.height < 16) return;
       if (text)
         this.drawing.text(
           text,
           { x: best.x + best.width / 2, y },
-          { size, bold: true, colour, align: "middle" },
+          { size: px, bold: true, colour, align: "middle" },
         );
       else if (colour !== "on")
         this.tag(texts.slice(-2), (width) => [{ x: right + 8 + width / 2, y }], colour, size);

@@ -144,10 +144,10 @@ function alone(state, node) {
     return {
       node: node.id,
       headline: `Node ${node.id} prepares ${shortName(ballot)}`,
-      watch: stuck || `It has ${promised.length} of the ${needed} promises it needs. ${bound}`,
+      watch: stuck || `It has received ${promised.length} of the ${needed} promises it needs. ${bound}`,
     };
   }
-  const votes = stuck || `It has ${accepted.length} of the ${needed} votes it needs.`;
+  const votes = stuck || `It has received ${accepted.length} of the ${needed} votes it needs.`;
   // Where a rule is left out, it may propose another value than it must.
   return {
     node: node.id,

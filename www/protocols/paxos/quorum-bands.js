@@ -93,6 +93,7 @@ function drawQuorum(drawing, seats, { part, nodes, colour, texts }, level, side)
       drawing.rect(strip, { fill: colour, radius: 14 });
     }),
   );
+  drawing.quorum(texts[0], nodes);
   drawing.part(part, grown(drawing.take(strip), -4, -3));
   const { area } = drawing;
   const size = drawing.width > 1000 ? 17 : drawing.isNarrow ? 13 : 15;

@@ -1,7 +1,7 @@
 // Single-decree Paxos: proposers above, acceptors in a row, and their quorums as bands.
 
 import { capital, shortened } from "../../lib/format.js";
-import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
+import { drawCard, drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
 import { boxAround, centreOf, columnsOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
@@ -12,6 +12,8 @@ import { ballotColour, shortName } from "./names.js";
 import { STRIP, drawQuorums } from "./quorum-bands.js";
 
 /** @typedef {import("./history.js").History} History */
+
+const SMALL_CLIENT = { width: 32, height: 26 };
 
 /** @type {Picture<PaxosView>} */
 export const quorums = {
@@ -39,16 +41,29 @@ export const quorums = {
       if (from.startsWith("client") || to.startsWith("client")) return [from, to];
       return isReply ? [below(from), to] : [from, below(to)];
     };
-    drawClientsInCorners(drawing, moment);
+    drawClients(drawing, moment);
   },
 };
+
+/** Whether the picture is both narrow and low, as in a presented comparison. @param {Drawing} drawing */
+const isTight = ({ isNarrow, height }) => isNarrow && height < 380;
+
+/** A tight picture has its first clients beside the proposers, which leaves the middle to the messages. @param {Drawing} drawing @param {Moment} moment */
+function drawClients(drawing, moment) {
+  const ids = [...Array(moment.clients).keys()];
+  const { x, y } = drawing.area;
+  for (const id of isTight(drawing) ? ids.splice(0, 2) : [])
+    drawClient(drawing, moment, id, { x, y: y + id * (SMALL_CLIENT.height + 4), ...SMALL_CLIENT });
+  drawClientsInCorners(drawing, moment, ids);
+}
 
 /** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history */
 function seatAcceptors(drawing, moment, { acceptors }) {
   const { area, isNarrow } = drawing;
   const pitch = area.width / acceptors;
   const [wide, slim] = drawing.height > 380 ? [112, 116] : [90, 100];
-  const height = pitch < ROWS_WIDTH_MIN + 16 ? slim + 24 : pitch < 195 ? slim : wide;
+  const height =
+    pitch < ROWS_WIDTH_MIN + 16 ? slim + (isTight(drawing) ? 18 : 24) : pitch < 195 ? slim : wide;
   const row = { ...area, y: area.y + area.height - 2 * STRIP - 4 - height, height };
   const ids = moment.nodes.slice(0, acceptors).map(({ id }) => id);
   const gap = isNarrow ? 2 : drawing.width > 1000 ? 24 : 8;
@@ -94,8 +109,11 @@ function drawProposers(drawing, moment, history, seats) {
   const ids = [...[...seats.keys()].filter((id) => latest.includes(id)), ...others];
   const margin =
     moment.clients === 0 || isNarrow ? 0 : drawing.width > (ids.length > 2 ? 1000 : 700) ? 104 : 44;
-  const height = drawing.height > 380 ? 84 : 64;
-  const row = { ...grown(area, -margin, 0), y: area.y + (isNarrow ? 34 : 0), height };
+  const height = drawing.height > 380 ? 84 : isTight(drawing) ? 58 : 64;
+  const indent = moment.clients > 0 ? SMALL_CLIENT.width + 6 : 0;
+  const row = isTight(drawing)
+    ? { ...area, x: area.x + indent, width: area.width - indent, height }
+    : { ...grown(area, -margin, 0), y: area.y + (isNarrow ? 34 : 0), height };
   const columns = columnsOf(row, Math.max(2, ids.length), ids.length > 12 ? 1 : 8);
   ids.forEach((id, k) => {
     const isRight = ids.length === 1 && centreOf(seats.get(id) ?? row).x > centreOf(row).x + 1;
@@ -148,15 +166,14 @@ function drawProposer(drawing, moment, history, id, box) {
     if (!ballot && !wish && isUp)
       drawing.text(["knows no value yet", ""], { x, y }, { colour: "soft", room: body.width });
     if (!proposer || !isUp) return;
-    const [have, what] =
-      proposer.phase === 1 ? [proposer.promised, "promises"] : [proposer.accepted, "votes"];
+    // The bands count what acceptors have done. The proposer lags behind them until their replies arrive.
+    const missing = proposer.needed - (proposer.phase === 1 ? proposer.promised : proposer.accepted).length;
+    const replies = missing === 1 ? "reply" : "replies";
     const progress = proposer.backs_off
       ? ["overtaken, waits to retry", "waits to retry", "waits"]
-      : [
-          `${have.length} of ${proposer.needed} ${what} received`,
-          `has ${have.length} of ${proposer.needed} ${what}`,
-        ];
+      : [`waits for ${missing} more ${replies}`, `awaits ${missing} ${replies}`];
     const right = body.x + body.width;
-    if (right > x) drawing.text([...progress, ""], { x: right, y }, { align: "end", room: right - x });
+    if (right > x && (missing > 0 || proposer.backs_off))
+      drawing.text([...progress, ""], { x: right, y }, { align: "end", room: right - x });
   });
 }

@@ -35,7 +35,7 @@ export const cluster = {
     drawing.colourOfEpoch = () => "soft";
     for (const [id, box] of ringLayout(drawing, moment, SIZES, { area: room }))
       drawReplica(drawing, moment, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
-    if (round.views.length > 0) drawLegend(drawing, round, legend, false);
+    if (round.views.length > 0) drawLegend(drawing, round, legend);
     else drawing.text(tallyOf(moment), { x: legend.x, y: centreOf(legend).y }, { room: legend.width });
     drawClientsInCorners(drawing, moment);
     if (!moment.mark.focus?.checkpoints) drawQuorums(drawing, round);

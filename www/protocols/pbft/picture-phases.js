@@ -36,8 +36,9 @@ export const phases = {
     );
     const left = width + GUTTER;
     const columns = { x: area.x + left, y: area.y, width: area.width - left, height: height + HEADING };
-    (round.isChange ? drawChange : drawOrdering)(new Sheet(drawing, round, rows, columns));
-    drawLegend(drawing, round, { ...area, y: area.y + area.height - LEGEND, height: LEGEND }, true);
+    const sheet = new Sheet(drawing, round, rows, columns);
+    (round.isChange ? drawChange : drawOrdering)(sheet);
+    drawLegend(drawing, round, { ...area, y: area.y + area.height - LEGEND, height: LEGEND }, sheet);
     drawing.wantsMessages = false;
     drawCuts(drawing, moment);
   },

@@ -3,7 +3,6 @@
 import { drawCard } from "../../run/picture/cards.js";
 import { centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { FLAG } from "../../run/stage/frame.js";
 import { EMPTY } from "./record.js";
 import { certificatesAt, isLie, preparedAt, reportOf, requestOf } from "./round.js";
 
@@ -165,8 +164,8 @@ function verdictOf(round) {
   return [];
 }
 
-/** Draws the line that explains the letters and the lies, and names a conflict. @param {Drawing} drawing @param {Round} round @param {Box} line @param {boolean} hasArrows */
-export function drawLegend(drawing, round, line, hasArrows) {
+/** Draws the line that explains the letters and the lies, and names a conflict. @param {Drawing} drawing @param {Round} round @param {Box} line @param {import("./sheet.js").Sheet} [sheet] if the picture has arrows */
+export function drawLegend(drawing, round, line, sheet) {
   const { y } = centreOf(line);
   let [left, right] = [line.x, line.x + line.width];
   const verdict = verdictOf(round);
@@ -189,14 +188,14 @@ export function drawLegend(drawing, round, line, hasArrows) {
   const shown = [...new Map(requests.map((each) => [each.letter, each])).values()].slice(0, 4);
   for (const request of shown.sort((a, b) => a.letter.localeCompare(b.letter)))
     add(request.op, (centre) => drawLetter(drawing, request, centre, "solid", 20));
-  if (hasArrows && said.some((each) => isLie(round, each)))
+  if (sheet && said.some((each) => isLie(round, each)))
     add("a lie", ({ x }) =>
       drawing.line({ x: x - 10, y }, { x: x + 12, y }, { stroke: "bad", width: 2, dash: "5 3" }),
     );
-  if (hasArrows && said.some(({ flight }) => flight && flight.flags & FLAG.held))
+  if (sheet?.showsHeld)
     add("held back", (centre) => drawing.circle(centre, 4.5, { fill: "panel", stroke: "soft" }));
   if (
-    hasArrows &&
+    sheet &&
     round.isChange &&
     views.some((_, id) => !reportOf(round, id) && preparedAt(round, id).length > 0)
   )

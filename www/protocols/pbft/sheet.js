@@ -59,6 +59,8 @@ export class Sheet {
     this.columns = new Map();
     /** The messages in flight that are drawn. @type {Set<number>} */
     this.drawn = new Set();
+    /** Whether one of them is held back. */
+    this.showsHeld = false;
   }
 
   /** Draws the columns with their headings, and a line for each row. @param {Column[]} columns */
@@ -132,17 +134,19 @@ export class Sheet {
       if (arrows.get(key)?.fate !== "arrived") arrows.set(key, said);
     }
     const named = this.round.moment.mark.focus?.phase;
+    const { hasDots } = this.round.moment;
     const isCrowded = this.rows.size > 7;
     for (const said of arrows.values()) {
       if (!this.columns.has(said.phase) || !this.rows.has(said.from) || !this.rows.has(said.to)) continue;
       const isOffTopic = this.round.moment.isStep && named && named !== said.phase;
       const isPale = isOffTopic && (said.flight || !isLie(this.round, said));
+      if (said.flight && !hasDots && (isOffTopic || isMinor(said))) continue;
       if (isMinor(said)) this.drawArrow(said, "minor", 1);
       else if (said.claims.length > 0 && !(isPale && said.flight))
         this.drawArrow(said, "strong", isCrowded ? 1.5 : 2.5);
       else this.drawArrow(said, isPale ? "pale" : "strong", isPale || isCrowded ? 1.2 : 2);
     }
-    this.drawOtherFlights();
+    if (hasDots) this.drawOtherFlights();
   }
 
   /** @param {Said} said @param {keyof typeof OPACITY} weight @param {number} width */
@@ -177,10 +181,15 @@ export class Sheet {
     const start = said.claims.length > 0 ? 0.45 : 0.2;
     const at = between(from, to, (start + (0.9 - start) * this.shareOf(flight)) * reach);
     line(between(from, to, reach), { opacity: Math.min(opacity, 0.18) });
-    line(at);
-    drawing.on("messages", () =>
-      drawing.circle(at, 4.5, { fill: flight.flags & FLAG.held ? "panel" : stroke, stroke, opacity }),
-    );
+    // The column names the arrow, and the legend explains the ring of a held message.
+    const isHeld = (flight.flags & FLAG.held) !== 0;
+    const hasDot = isHeld || round.moment.hasDots;
+    this.showsHeld ||= isHeld;
+    line(at, { arrow: !hasDot });
+    if (hasDot)
+      drawing.on("messages", () =>
+        drawing.circle(at, 4.5, { fill: isHeld ? "panel" : stroke, stroke, opacity }),
+      );
     if (weight === "strong" && (said.phase === "pre-prepare" || said.claims.length > 0))
       this.drawCargo(said, at);
     const letter = requestOf(round, said)?.letter ?? "";
@@ -231,9 +240,7 @@ export class Sheet {
       if (this.drawn.has(flight.id) || !rows.has(flight.from) || !rows.has(flight.to)) continue;
       const [from, to] = [flight.from, flight.to].map((id) => ({ x: area.x - 5, y: this.yOf(id) }));
       const at = between(from, to, 0.1 + 0.8 * this.shareOf(flight));
-      drawing.on("messages", () =>
-        drawing.circle(at, 3, { fill: "mark", opacity: this.round.moment.isStep ? 0.3 : 0.8 }),
-      );
+      drawing.on("messages", () => drawing.circle(at, 3, { fill: "mark", opacity: 0.8 }));
       this.offer(flight.id, at, "");
     }
   }

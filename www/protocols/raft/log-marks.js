@@ -98,6 +98,7 @@ export function drawQuorums(drawing, { rows, lane }, quorums) {
       return row ? [{ id, stripe: row.stripe, y: centreOf(row.stripe).y }] : [];
     });
     if (members.length === 0) return;
+    drawing.quorum(label, nodes);
     const x = lane.x + 14 + (among ? k * pitch : 0);
     const radius = Math.min(11, members[0].stripe.height / 2);
     const [top, bottom] = [Math.min, Math.max].map((pick) => pick(...members.map(({ y }) => y)));
@@ -136,10 +137,12 @@ export function drawQuorums(drawing, { rows, lane }, quorums) {
 /** Writes a quorum's label beside its ticks, as large as it fits. Returns false if there is no room. @param {Drawing} drawing @param {string} label @param {Point} at @param {number} room @param {Colour} colour */
 function drawLabel(drawing, label, { x, y }, room, colour) {
   const [head, rest = ""] = label.split("\n");
-  const size = (room >= 360 ? [22, 16] : [16, 14, 13]).find((each) => textWidth(head, each, true) <= room);
+  const size = (room >= 360 && !drawing.isNarrow ? [22, 16] : [16, 14, 13]).find(
+    (each) => textWidth(head, each, true) <= room,
+  );
   if (!size) return false;
   const small = Math.max(13, size * 0.78);
-  const lines = rest ? wrapText(rest, Math.min(room, 280), small) : [];
+  const lines = rest ? wrapText(rest, drawing.isNarrow ? room : Math.min(room, 280), small) : [];
   const top = Math.min(y - lines.length * small * 0.7, drawing.height - 40 - lines.length * small * 1.35);
   drawing.text(head, { x, y: top }, { size, bold: true, colour, halo: true });
   lines.forEach((line, k) =>

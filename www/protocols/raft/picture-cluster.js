@@ -70,7 +70,9 @@ function drawQuorum(drawing, { nodes, colour, label }, pad) {
     for (const [k, card] of cards.entries())
       for (const other of cards.slice(0, k))
         drawing.linePoints.push(...pointsAlong(straight(centreOf(card), centreOf(other)), 24));
-  if (isPair) drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
+  if (!isPair) return;
+  drawing.quorum(label, nodes);
+  drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
 }
 
 /** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area */

@@ -21,8 +21,8 @@ function drawHelp({ commands, view, info }) {
       <h2>The picture</h2>
       <p>
         Each card is a node. A leader is filled and has a crown. A band holds the nodes of a quorum. A filled
-        message is a request, and a hollow one is a response. Small dots are messages that this step is not
-        about. Red means lost, crashed or violated.
+        message is a request, and a hollow one is a response. A step shows only the messages that it is about.
+        Between steps, all other messages are small dots. Red means lost, crashed or violated.
       </p>
     </section>
     <section>

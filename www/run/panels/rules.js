@@ -2,8 +2,11 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { compareAddress } from "../links/address.js";
+import { routeHash } from "../links/route.js";
 
 /** @typedef {import("../story/rules.js").Rule} Rule */
+
+const COMPARE = "With and without the rule";
 
 /** Whether a rule is in force in the run that is shown. @param {RunPage} run @param {Rule} rule @param {number} k */
 const isInForce = ({ current }, { missing = false }, k) => missing === (current.turned === k);
@@ -44,6 +47,22 @@ export function ruleItems(run) {
     label: `${isInForce(run, rule, k) ? "Leave out" : "Put back"}: ${rule.rule}`,
     run: () => run.openLesson(lesson?.name ?? "", turned === k ? -1 : k),
   }));
-  const compare = { label: "With and without the rule", run: () => void compareRule(run) };
-  return run.withAndWithoutRule ? [...items, compare] : items;
+  return [...items, ...comparisonItems(run)];
+}
+
+/** Offers a comparison for the rule that the run is about, and one for each other rule. @param {RunPage} run */
+function comparisonItems(run) {
+  const { lesson, rule: turned } = run.director;
+  const rules = lesson?.rules ?? [];
+  const own = run.withAndWithoutRule ? [{ label: COMPARE, run: () => void compareRule(run) }] : [];
+  const covered = own.length === 0 ? -1 : turned >= 0 ? turned : rules.findIndex(({ missing }) => missing);
+  const others = rules.map(({ rule }, k) => ({
+    label: own.length + rules.length === 1 ? COMPARE : `With and without: ${rule}`,
+    run() {
+      run.player.pause();
+      const fields = { protocol: run.info.name, lesson: lesson?.name ?? "", rule: String(k + 1) };
+      location.hash = routeHash("compare", fields);
+    },
+  }));
+  return [...own, ...others.filter((_, k) => k !== covered)];
 }

@@ -55,6 +55,7 @@ export function drawBand(
   );
   if (name) drawing.part(name, strip ? boundsOf([bounds, strip]) : bounds);
   if (!label) return;
+  drawing.quorum(label, nodes);
   if (!strip || textWidth(label, LABEL_SIZE, true) > strip.width - 24 || label.includes("\n"))
     return drawing.note(label, strip ?? grown(topmost(cards), reach), { colour });
   const at = {

@@ -1,6 +1,7 @@
 // A drawing collects SVG markup in layers, and remembers where its texts and named parts are. It needs no browser.
 
 import { toneOf } from "../../lib/color.js";
+import { listed } from "../../lib/format.js";
 import { iconMarkup } from "../../lib/icons.js";
 import { escaped, formatNumber as n } from "../../lib/svg-pen.js";
 import { between, boxAround, centreOf, distance, grown, straight } from "./geometry.js";
@@ -79,6 +80,8 @@ export class Drawing {
     this.colourOfEpoch = colourOf;
     /** @type {Note[]} */
     this.notes = [];
+    /** The drawn quorums, for a screen reader. @type {{ label: string, nodes: number[] }[]} */
+    this.quorums = [];
     /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */
     this.key = [];
     /** The walls of a partition. @type {Curve[]} */
@@ -96,6 +99,19 @@ export class Drawing {
   /** Whether the picture is higher than it is wide, or as narrow as a phone. */
   get isNarrow() {
     return this.width < 520 || this.width < this.height;
+  }
+
+  /** The quorums and the notes, as sentences for a screen reader. */
+  get spoken() {
+    const quorums = this.quorums.map(({ label, nodes }) => {
+      const members = `${nodes.length === 1 ? "node" : "nodes"} ${listed(nodes.toSorted((a, b) => a - b).map(String))}`;
+      return nodes.length > 0 ? `${label}\nThe group holds ${members}` : label;
+    });
+    const notes = this.notes
+      .map(({ text }) => text)
+      .filter((text) => !this.quorums.some(({ label }) => label === text));
+    const lines = [...quorums, ...notes].flatMap((text) => text.split("\n"));
+    return lines.map((line) => line.replace(/\.?$/, ".")).join(" ");
   }
 
   /** Draws on another layer than "cards". @template T @param {Layer} layer @param {() => T} draw */
@@ -129,6 +145,11 @@ export class Drawing {
   /** @param {string} text lines are separated by "\n" @param {Box} near @param {Omit<Note, "text" | "near">} [how] */
   note(text, near, how) {
     this.notes.push({ text, near, ...how });
+  }
+
+  /** Names a quorum for a screen reader. @param {string} label lines are separated by "\n" @param {number[]} nodes */
+  quorum(label, nodes) {
+    this.quorums.push({ label, nodes });
   }
 
   /** @param {Box} box @param {Style} style */

@@ -1,4 +1,4 @@
-// Draws messages. Those that the moment is about get a line and a label, and all others are dots.
+// Draws messages. Those that the moment is about get a line and a label, and all others are dots or left out.
 
 import { FLAG } from "../stage/frame.js";
 import { xy } from "./drawing.js";
@@ -27,11 +27,12 @@ const CARGO_MAX = 4;
 const DOT = 4;
 /** A dot can be hit within this square. */
 const DOT_TARGET = { width: 24, height: 24 };
+const CROSS = { width: 12, height: 12 };
 /** A lost message gets this far, unless a wall stops it earlier. */
 const LOST_AT = 0.8;
 
 /**
- * Draws the dots and the lines of messages. Returns a function that draws the labels, after notes have taken their places.
+ * Draws the dots of messages. Returns a function that draws the lines and labels, after notes have taken their places.
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {View} view
@@ -45,15 +46,54 @@ export function drawMessages(drawing, moment, view, entrance) {
       ? [{ ...chosen, curve: chosen.isLost ? startOf(curve, lossOn(drawing, curve)) : curve }]
       : [];
   });
-  drawDots(drawing, moment, new Set(routed.map(({ id }) => id)));
-  for (const { curve, label, isLost } of routed) {
-    const style = isLost ? { stroke: "bad", dash: "5 4" } : { stroke: label.colour, arrow: true };
-    drawing.on("lines", () => drawing.curve(curve, { ...style, width: 2, opacity: 0.8 }));
-    if (isLost) drawing.take(drawing.on("messages", () => drawing.cross(curve[2])));
+  if (moment.hasDots) drawDots(drawing, moment, new Set(routed.map(({ id }) => id)));
+  for (const { curve, isLost } of routed) {
+    if (isLost) drawing.take(boxAround(curve[2], CROSS));
     if (moment.isStill) drawing.linePoints.push(...pointsAlong(curve));
   }
   return () =>
-    drawing.on("messages", () => routed.forEach((each) => drawLabel(drawing, each, moment, entrance)));
+    drawing.on("messages", () => {
+      const labelled = routed.filter((each) => drawLabel(drawing, each, moment, entrance));
+      // One label is enough for all copies of a broadcast.
+      const names = new Set(labelled.map(nameOf));
+      for (const message of routed) {
+        const isNamed = names.has(nameOf(message));
+        if (moment.isStep && !isNamed) drawing.problems.push(`no room for the message “${nameOf(message)}”`);
+        if (isNamed || moment.hasDots) drawLine(drawing, message);
+        if ((isNamed || moment.hasDots) && !labelled.includes(message))
+          drawUnlabelled(drawing, message, moment);
+      }
+    });
+}
+
+/** The words on a message's label. @param {Routed} message */
+const nameOf = ({ label, isLost, isHeld }) => `${isLost ? "Lost: " : isHeld ? "Held: " : ""}${label.text}`;
+
+/** @param {Routed} message */
+const spokenOf = (message) => {
+  const { words, cells } = measure(message);
+  return `${[words, ...cells.map(({ text }) => text)].join(" ")}, from ${message.from} to ${message.to}`;
+};
+
+/** @param {Routed} message */
+const lookOf = ({ label, isLost }) => ({
+  colour: isLost ? "bad" : (label.colour ?? "soft"),
+  isHollow: isLost || label.hollow,
+});
+
+/** @param {Drawing} drawing @param {Routed} message */
+function drawLine(drawing, { curve, label, isLost }) {
+  const style = isLost ? { stroke: "bad", dash: "5 4" } : { stroke: label.colour, arrow: true };
+  drawing.on("lines", () => drawing.curve(curve, { ...style, width: 2, opacity: 0.8 }));
+  if (isLost) drawing.cross(curve[2]);
+}
+
+/** Lets the user click a message whose label has no room. @param {Drawing} drawing @param {Routed} message @param {Moment} moment */
+function drawUnlabelled(drawing, message, { hasDots }) {
+  const at = pointOn(message.curve, 0.5);
+  const { colour, isHollow } = lookOf(message);
+  if (hasDots) drawing.circle(at, DOT + 1, { fill: isHollow ? "panel" : colour, stroke: colour });
+  drawing.messages.push({ id: message.id, box: boxAround(at, DOT_TARGET), label: spokenOf(message) });
 }
 
 /** How far along its route a lost message gets. @param {Drawing} drawing @param {Curve} curve */
@@ -66,7 +106,7 @@ function lossOn({ walls }, curve) {
 }
 
 /** One path draws all dots of a look, because a large cluster has thousands. @param {Drawing} drawing @param {Moment} moment @param {Set<number>} labelled */
-function drawDots(drawing, { flights, now, isStep }, labelled) {
+function drawDots(drawing, { flights, now }, labelled) {
   /** @type {Map<string, string>} */
   const paths = new Map();
   for (const { id, from, to, sent, due, epoch, flags } of flights) {
@@ -89,12 +129,13 @@ function drawDots(drawing, { flights, now, isStep }, labelled) {
   for (const [look, data] of paths) {
     const [kind, colour] = look.split(" ");
     const fill = { filled: colour, hollow: "panel" }[kind];
-    drawing.on("messages", () => drawing.path(data, { fill, stroke: colour, opacity: isStep ? 0.3 : 0.75 }));
+    drawing.on("messages", () => drawing.path(data, { fill, stroke: colour, opacity: 0.75 }));
   }
 }
 
-/** Returns the text, the cells and the size of a label. @param {MessageLabel} label @param {string} prefix */
-function measure({ text, cargo = [] }, prefix) {
+/** Returns the text, the cells and the size of a label. @param {Routed} message */
+function measure(message) {
+  const { cargo = [] } = message.label;
   const kept =
     cargo.length > CARGO_MAX
       ? [...cargo.slice(0, CARGO_MAX - 1), { text: `+${cargo.length - CARGO_MAX + 1}`, colour: "soft" }]
@@ -103,7 +144,7 @@ function measure({ text, cargo = [] }, prefix) {
     ...cell,
     width: clamp(textWidth(cell.text, TEXT_SIZE, true) + 8, 20, 120),
   }));
-  const words = fitText(`${prefix}${text}`, TEXT_WIDTH_MAX, TEXT_SIZE, true);
+  const words = fitText(nameOf(message), TEXT_WIDTH_MAX, TEXT_SIZE, true);
   const width = cells.reduce((sum, cell) => sum + cell.width + 3, textWidth(words, TEXT_SIZE, true) + 22);
   return { words, cells, size: { width, height: HEIGHT } };
 }
@@ -131,23 +172,15 @@ function placeOf(drawing, { curve, share }, size) {
   return findPlace(drawing, [size], boxAround(pointOn(curve, 0.5), { width: 0, height: 0 }), 48);
 }
 
-/** @param {Drawing} drawing @param {Routed} message @param {Moment} moment @param {number} entrance */
-function drawLabel(drawing, message, { isStill, isStep }, entrance) {
-  const { id, curve, label, share, isLost, isHeld, from, to } = message;
-  const { words, cells, size } = measure(label, isLost ? "Lost: " : isHeld ? "Held: " : "");
+/** Returns false if the label has no room. @param {Drawing} drawing @param {Routed} message @param {Moment} moment @param {number} entrance */
+function drawLabel(drawing, message, { isStill }, entrance) {
+  const { id, curve, share } = message;
+  const { words, cells, size } = measure(message);
   const place = isStill
     ? placeOf(drawing, message, size)
     : boxAround(pointOn(curve, 0.08 + 0.84 * share), size);
-  const spoken = `${[words, ...cells.map(({ text }) => text)].join(" ")}, from ${from} to ${to}`;
-  const colour = isLost ? "bad" : (label.colour ?? "soft");
-  const isHollow = isLost || label.hollow;
-  if (!place) {
-    // Another copy of a broadcast may already show the same label.
-    if (isStep && !drawing.texts.some(({ text }) => text === words))
-      drawing.problems.push(`no room for the message “${words}”`);
-    drawing.circle(pointOn(curve, 0.5), DOT + 1, { fill: isHollow ? "panel" : colour, stroke: colour });
-    return void drawing.messages.push({ id, box: boxAround(pointOn(curve, 0.5), DOT_TARGET), label: spoken });
-  }
+  if (!place) return false;
+  const { colour, isHollow } = lookOf(message);
   drawing.take(place);
   const { x, y } = centreOf(place);
   const box = boxAround(
@@ -169,5 +202,6 @@ function drawLabel(drawing, message, { isStill, isStep }, entrance) {
     });
     left += cell.width + 3;
   }
-  drawing.messages.push({ id, box, label: spoken });
+  drawing.messages.push({ id, box, label: spokenOf(message) });
+  return true;
 }

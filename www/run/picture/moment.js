@@ -74,15 +74,15 @@ function factsSoFar(player) {
 
 /**
  * @param {Player} player its frame must have been read
- * @param {{ mark?: Mark, isStep?: boolean }} [story]
+ * @param {{ mark?: Mark, isStep?: boolean, hasDots?: boolean }} [story]
  * @returns {Moment}
  */
-export function momentOf(player, { mark = {}, isStep = false } = {}) {
+export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep } = {}) {
   const { simulation, frameReader: frame, scenario, position, histories } = player;
   const { details, messages } = cacheOf(player);
   const { script = [], options = {} } = scenario;
   return {
-    ...{ now: frame.now, position, histories, scenario, options, mark, isStep },
+    ...{ now: frame.now, position, histories, scenario, options, mark, isStep, hasDots },
     nodes: frame.everyNode(),
     detail: (id) => cached(details, id, (node) => simulation.node(node)),
     clients: frame.clients,

@@ -25,7 +25,7 @@ export interface MessageLabel {
   colour?: Colour;
   /** The things that the message carries, drawn as small cells after the text. */
   cargo?: { text: string; colour: Colour }[];
-  /** Routine traffic is a small dot, unless a step names it. */
+  /** Routine traffic gets a label only if a step names it. */
   routine?: boolean;
   /** By default, a reply is hollow and a request is filled. */
   hollow?: boolean;
@@ -50,7 +50,7 @@ export interface Mark {
   wrong?: string[];
   /** A few words beside a part, by the part's name. */
   notes?: Record<string, string>;
-  /** The messages that get a label. All others are small and pale. */
+  /** The messages that get a label. All others are left out. */
   messages?: MessagePattern[];
   /** Instructions for the protocol's picture, such as `{ "entry": 12 }`. */
   focus?: Record<string, any>;
@@ -89,6 +89,8 @@ export interface Moment<V = any> {
   mark: Mark;
   /** Whether the mark is that of a named step. */
   isStep: boolean;
+  /** Whether messages without a label are drawn, as dots. A step and a slide leave them out. */
+  hasDots: boolean;
   /** Whether time stands still. Labels avoid each other only then, because they would jump during playback. */
   isStill: boolean;
 }

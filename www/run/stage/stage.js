@@ -35,7 +35,7 @@ export class Stage {
     this.svg = svgElement("svg");
     const art = svgElement("g", { "aria-hidden": "true", class: "art" }, this.svg);
     this.layers = LAYERS.map((name) => ({ name, markup: "", element: svgElement("g", {}, art) }));
-    /** The notes of the picture, for a screen reader. */
+    /** The quorums and notes of the picture, for a screen reader. */
     this.description = Object.assign(document.createElement("p"), { className: "hidden" });
     host.replaceChildren(this.svg, this.description);
     this.targets = new Targets(this, svgElement("g", {}, this.svg));
@@ -71,7 +71,7 @@ export class Stage {
 
   /**
    * @param {Director} director its player's frame must have been read
-   * @param {Pick<Story, "mark" | "isStep">} story
+   * @param {Pick<Story, "mark" | "isStep"> & { hasDots?: boolean }} story
    * @param {number} realNow
    * @param {{ picture?: string, node?: number, message?: number, presents?: boolean }} [how] `node` and `message` are selected
    */
@@ -100,6 +100,8 @@ export class Stage {
     if (layout !== this.layout) this.motion.forget();
     this.layout = layout;
     const moment = momentOf(player, story);
+    // The user must see a message that they have selected in a list.
+    if (message >= 0) moment.hasDots = true;
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
     const step = story.isStep && !player.playing ? `${player.histories} ${player.position}` : "";
@@ -109,8 +111,8 @@ export class Stage {
       if (markup !== layer.markup) layer.element.innerHTML = layer.markup = markup;
     }
     this.targets.draw(this.drawing, moment, view, { node, message });
-    const notes = this.drawing.notes.map(({ text }) => `${text.replaceAll("\n", ". ")}.`).join(" ");
-    if (notes !== this.description.textContent) this.description.textContent = notes;
+    const { spoken } = this.drawing;
+    if (spoken !== this.description.textContent) this.description.textContent = spoken;
   }
 
   /** Converts a pointer's position to a point of the drawing. @param {MouseEvent} event @returns {Point} */

@@ -43,6 +43,8 @@ export class Director {
     this.last = -1;
     /** The scenario that the player has loaded for the steps, and its branch. @type {{ scenario: Scenario, branch: number } | null} */
     this.loaded = null;
+    /** Set while a playlist shows this run. @type {import("./visit.js").Visit | null} */
+    this.visit = null;
   }
 
   /**
@@ -51,7 +53,7 @@ export class Director {
    * @param {number} [rule]
    */
   begin(lesson = null, rule = -1) {
-    Object.assign(this, { lesson, rule, steps: [], last: -1, loaded: null });
+    Object.assign(this, { lesson, rule, steps: [], last: -1, loaded: null, visit: null });
     this.narrator = new Narrator(this.player, this.view);
     if (!lesson) return;
     const scenario = scenarioOf(lesson, rule);
@@ -104,9 +106,16 @@ export class Director {
   }
 
   get hasPrevious() {
-    const { player, index, reached } = this;
+    const { player, index, reached, visit } = this;
+    if (visit?.isAtStart || visit?.isAtLatest) return !visit.isAtStart;
     if (!this.isGuided) return player.position > player.frameReader.nodes;
     return index >= 0 ? index > 0 : reached >= 0;
+  }
+
+  /** @returns {import("./visit.js").Spot} */
+  get spot() {
+    const { position, now, touched } = this.player;
+    return { reached: this.reached, isAtStep: this.index >= 0, isChanged: touched, position, now };
   }
 
   /** The picture that the current step asks for, if any. */
@@ -120,6 +129,18 @@ export class Director {
   goTo(index) {
     this.player.pause();
     this.show(index);
+  }
+
+  /** @param {import("./visit.js").Spot} spot */
+  goToSpot(spot) {
+    this.player.pause();
+    // The step also loads its script.
+    if (this.steps.length > 0 && !spot.isChanged) this.show(Math.max(0, spot.reached));
+    if (!spot.isAtStep) seekPlace(this.player, spot);
+  }
+
+  goToRecap() {
+    if (this.isGuided) this.goTo(this.steps.length);
   }
 
   /** @param {number} index */
@@ -139,6 +160,12 @@ export class Director {
 
   /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
   move(way) {
+    if (this.visit) this.visit.move(way);
+    else this.step(way);
+  }
+
+  /** @param {1 | -1} way */
+  step(way) {
     if (!this.isGuided) return this.narrator.toHeadline(way);
     const { index, reached } = this;
     this.goTo(Math.max(0, way > 0 || index >= 0 ? reached + way : reached));
