@@ -260,6 +260,7 @@ function savedBy(state, leader, elected) {
     return {
       headline: `Node ${leader.id} commits entry ${last} of an older term`,
       watch: "It only counted the copies. A later leader may still overwrite this entry.",
+      node: leader.id,
     };
   const older = log.filter(({ index, term }) => index >= first && index < last && term < leader.epoch);
   if (older.length === 0) return null;
