@@ -1,6 +1,6 @@
 // The comparison page: two runs side by side on one clock, each with its own picture, headline and steps.
 
-import { EqualNot, Minimize, RotateCcw } from "lucide";
+import { EqualNot, RotateCcw } from "lucide";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { inMs, speedWords } from "../../lib/format.js";
@@ -22,6 +22,7 @@ import { DifferenceMarks } from "./differences.js";
 import { guidesOf } from "./guides.js";
 import { goToPlace, placeFields, readRuns } from "./link.js";
 import { Pair } from "./pair.js";
+import { leaveButton } from "../../run/panels/leave-button.js";
 
 /** How long the runs continue after their scenarios end, to show the effects of the last events. In virtual milliseconds. */
 const AFTER_MS = 300;
@@ -267,15 +268,7 @@ export class ComparePage {
   /** @param {Pair} pair */
   drawTools(pair) {
     const { state } = this;
-    if (state.now.presents)
-      return html`<button
-        class="quiet"
-        aria-label="Leave the presentation view"
-        title="Leave the presentation view (Esc)"
-        @click=${() => state.set({ presents: false })}
-      >
-        ${icon(Minimize)}
-      </button>`;
+    if (state.now.presents) return leaveButton(() => state.set({ presents: false }));
     const { view, player } = pair.directors[0];
     const pictures = picturesOf(view, player.scenario.options);
     const shown = pictureName(view, player.scenario.options, state.now.view || pair.pictureOf(0));

@@ -62,7 +62,7 @@ export class Scene {
     return own ? areSame(own, entry) : entry.index <= this.view(id).log.last && this.isCommitted(entry);
   }
 
-  /** Whether some leader has committed an entry, whoever knows it. @param {Entry} entry */
+  /** Whether an entry is committed, even if some nodes do not know that yet. @param {Entry} entry */
   isCommitted(entry) {
     const nodes = this.isLarge ? this.leaders.slice(0, 2) : this.nodes;
     this.committed ??= new Set(nodes.flatMap(({ id }) => this.committedIn(id).map(keyOf)));

@@ -1,13 +1,12 @@
 // The bar below the picture: Back, Play and Next, the steps, and the buttons that open everything else.
 
-import { Minimize } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
-import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
 import { backOf, nextOf } from "../page/moves.js";
 import { PANEL_LABELS, panelButton } from "./open-panels.js";
 import { ruleItems } from "./rules.js";
 import { drawSteps, drawTransport } from "./transport.js";
+import { leaveButton } from "./leave-button.js";
 
 /** @type {Panel} */
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
@@ -26,15 +25,7 @@ export function drawNamedSteps(run) {
 /** @type {Panel} */
 export function drawOpeners(run) {
   const { director, shown, state } = run;
-  if (shown.presents)
-    return html`<button
-      class="quiet"
-      aria-label="Leave the presentation view"
-      title="Leave the presentation view (Esc)"
-      @click=${() => state.set({ presents: false })}
-    >
-      ${icon(Minimize)}
-    </button>`;
+  if (shown.presents) return leaveButton(() => state.set({ presents: false }));
   const canReturn = director.steps.length > 0 && !director.isGuided;
   return html`${canReturn ? html`<button @click=${() => run.goToStep(Math.max(0, director.last))}>Back to the steps</button>` : nothing}
   ${panelButton(run, "act", "Act")}
