@@ -89,6 +89,7 @@ function sourcesByAddress() {
   add("scenarios", (path) => `lessons/${path}`);
   add("points", (path) => `points/${path}`);
   add("course", (path) => `learn/${path}`);
+  add("puzzles", (path) => `learn/puzzles/${path}`);
   // The page fetches a counterexample by the name of its mutant.
   add("counterexamples", (path) => `counterexamples/${path.replace("/mutant-", "/").replaceAll("-", "_")}`);
   for (const path of exercisePaths(".")) {

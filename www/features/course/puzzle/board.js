@@ -1,0 +1,71 @@
+// What the picture of a game shows: its moment, its marks and its words. It uses no browser.
+
+import { capital, peerName } from "../../../lib/format.js";
+import { brokenWords } from "../../../run/broken.js";
+import { headlineOf } from "../../../run/page/data.js";
+import { momentOf } from "../../../run/picture/moment.js";
+import { Player } from "../../../run/player.js";
+import { protocolInfo } from "../../../wasm/simulator.js";
+
+/** @typedef {import("./game.js").Game} Game */
+
+const SILENT = { onChange() {}, onJump() {}, onTrouble() {}, onForgotten() {} };
+
+/** Such as "node 3 to node 1". @param {MessageDetail} message */
+export const endsOf = ({ from, to }) => `${peerName(from)} to ${peerName(to)}`;
+
+export class Board {
+  /** @param {View} view */
+  constructor(view) {
+    this.view = view;
+    this.player = new Player(protocolInfo(view.protocol), SILENT);
+    this.headline = "";
+    /** The picture labels only the next message. @type {Pick<Story, "mark" | "isStep">} */
+    this.story = { mark: {}, isStep: true };
+    /** Each message keeps the label that it had when it was next. @type {WeakMap<MessageDetail, MessageLabel>} */
+    this.labels = new WeakMap();
+  }
+
+  close() {
+    this.player.sim?.free();
+  }
+
+  /** @param {Game} game */
+  show(game) {
+    const { player, view } = this;
+    const { sim, next } = game;
+    player.load(sim.scenario(), { at_ms: sim.now_ms, position: sim.position });
+    player.frame();
+    player.judge(0);
+    const { breaks } = game.puzzle.goal;
+    const broken = player.violations.find(({ invariant }) => game.isSolved && invariant === breaks);
+    this.headline = broken ? brokenWords(broken.invariant, broken.text) : headlineOf(player, view).headline;
+    const messages = next
+      ? [{ kind: next.kind, from: peerName(next.from), to: peerName(next.to), text: next.text }]
+      : [];
+    this.story = { mark: { messages, wrong: broken ? this.partsAtFault(broken) : [] }, isStep: true };
+  }
+
+  /** The nodes of a violation, or else the client that got the wrong response. @param {Violation} violation */
+  partsAtFault({ nodes, event }) {
+    const client = this.player.simulation.trace(event, event + 1)[0]?.client;
+    return nodes.length > 0 || client == null ? nodes.map((id) => `node ${id}`) : [`client ${client}`];
+  }
+
+  /** The label of a message, as the picture has it. @param {MessageDetail} message @returns {MessageLabel} */
+  labelOf(message) {
+    const { view, labels } = this;
+    const { kind, from, to, text } = message;
+    const isOfNodes = from.node != null && to.node != null;
+    const plain = isOfNodes ? capital(view.message(kind).label) : text.replace(/^\w+ c\d+#\d+ /, "");
+    const label = labels.get(message) ?? view.label?.(message, momentOf(this.player)) ?? { text: plain };
+    labels.set(message, label);
+    return label;
+  }
+
+  /** A message's label as one text. @param {MessageDetail} message */
+  wordsOf(message) {
+    const { text, cargo = [] } = this.labelOf(message);
+    return [text, ...cargo.map((cell) => `[${cell.text}]`)].join(" ");
+  }
+}

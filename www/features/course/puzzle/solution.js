@@ -1,0 +1,83 @@
+// A solution has two forms. A file lists its moves by the names of messages, so they also fit a run that differs a
+// little. A link lists every choice, in a few letters.
+
+import { without } from "../../../run/story/rules.js";
+import { VERBS } from "./format.js";
+import { Game, played } from "./game.js";
+
+/** @typedef {import("./format.js").Puzzle} Puzzle */
+/** @typedef {import("./format.js").Move} Move */
+/** @typedef {import("./game.js").Choice} Choice */
+
+/** The maximum number of turns in one game. */
+export const TURNS_MAX = 500;
+
+/** @type {Record<Choice["do"], string>} */
+const LETTERS = { next: "n", drop: "d", hold: "h", duplicate: "t", release: "r", crash: "c", restart: "s" };
+
+/** The moves of a game, as a file has them. @param {Game} game @returns {Move[]} */
+export const movesOf = ({ turns }) =>
+  turns.flatMap(({ choice: { do: verb, which }, message, when }) => {
+    if (verb === "next") return [];
+    return [{ [verb]: message?.name ?? which, ...(which === undefined ? {} : when) }];
+  });
+
+/** Returns the choice that makes a move, or null if its moment is not now. @param {Game} game @param {Move} move @param {boolean} isFirst of the remaining moves @returns {Choice | null} */
+function choiceFor(game, move, isFirst) {
+  const verb = VERBS.find((each) => each in move) ?? "drop";
+  const { before, after, [verb]: target } = move;
+  if (verb === "drop" || verb === "hold" || verb === "duplicate")
+    return game.next?.name === target ? { do: verb } : null;
+  const isDue = before ? game.next?.name === before : after ? game.last === after : isFirst;
+  const which = verb === "release" ? game.held.findIndex(({ name }) => name === target) : Number(target);
+  return isDue && which >= 0 ? { do: verb, which } : null;
+}
+
+/**
+ * Plays a game to its end: makes each move when its moment comes, and delivers all other messages.
+ * @param {Puzzle} puzzle
+ * @param {Move[]} moves
+ * @returns {{ choices: Choice[], isSolved: boolean, unused: Move[], names: string[] }} `names`: of the messages that had a turn
+ */
+export function playMoves(puzzle, moves) {
+  const game = new Game(puzzle);
+  const unused = [...moves];
+  while (!game.isOver && game.turns.length < TURNS_MAX) {
+    const choices = unused.map((move, k) => choiceFor(game, move, k === 0));
+    const due = choices.findIndex((choice) => choice && game.allows(choice));
+    if (due >= 0) unused.splice(due, 1);
+    game.choose(choices[due] ?? { do: "next" });
+  }
+  game.close();
+  return { choices: game.choices, isSolved: game.isSolved, unused, names: [...game.names.values()] };
+}
+
+/** The same puzzle with its rule put back. @param {Puzzle} puzzle @returns {Puzzle} */
+export function withRule(puzzle) {
+  const run = without(puzzle.run, { without: { options: { ...puzzle.rule?.options } } });
+  return { ...puzzle, run: { ...puzzle.run, options: run.options } };
+}
+
+/** Such as "n3dn2c1n4": a number counts the turns after "n", and is `which` after the other letters. @param {Choice[]} choices */
+export const packChoices = (choices) =>
+  choices
+    .map((choice) => `${LETTERS[choice.do]}${choice.which ?? ""}`)
+    .join("")
+    .replaceAll(/n+/g, ({ length }) => `n${length}`);
+
+/** Returns the choices in a link. Throws unless they solve the puzzle. @param {Puzzle} puzzle @param {string} packed */
+export function unpackSolution(puzzle, packed) {
+  if (!/^([dht]|[rcs]\d|n\d{1,3}){1,200}$/.test(packed)) throw new Error("Its moves cannot be read.");
+  /** @type {Choice[]} */
+  const choices = [...packed.matchAll(/(\D)(\d*)/g)].flatMap(([, letter, number]) => {
+    const verb = VERBS.find((each) => LETTERS[each] === letter);
+    if (!verb) return Array(Number(number)).fill({ do: "next" });
+    return [number ? { do: verb, which: Number(number) } : { do: verb }];
+  });
+  const game = played(puzzle, choices.slice(0, TURNS_MAX));
+  game.close();
+  if (game.turns.length < choices.length)
+    throw new Error(`Its turn ${game.turns.length + 1} is not possible.`);
+  if (!game.isSolved) throw new Error("Its moves end before the puzzle is solved.");
+  return choices;
+}
