@@ -43,6 +43,7 @@ type Pen = import("./lib/svg-pen.js").Pen;
 type Palette = import("./lib/color.js").Palette;
 type Judgement = import("./types").Judgement;
 type Chapter = import("./features/course/chapter.js").Chapter;
+type Article = import("./features/course/article/types").Article;
 
 // Pictures and steps.
 type Point = import("./run/picture/types").Point;

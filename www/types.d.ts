@@ -45,6 +45,7 @@ export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
   Own<import("./pkg/types").SequenceOptions> & {
     mutant?: string;
     reads?: string;
+    design?: string;
     machine?: Partial<import("./pkg/types").LockOptions>;
   };
 

@@ -15,12 +15,19 @@ async function fetchFont(address) {
   return response.arrayBuffer();
 }
 
-/** Adds the fonts to the page. Until one has arrived, or if it fails, the page uses a font of the system. */
+/**
+ * Adds a font to the page. Until it has arrived, or if it fails, the page uses a font of the system.
+ * @param {string} family
+ * @param {string} address
+ * @param {FontFaceDescriptors} face
+ */
+export const addFont = (family, address, face) =>
+  fetchFont(address)
+    .then((bytes) => document.fonts.add(new FontFace(family, bytes, face)))
+    .catch((error) => console.warn(`Synod could not load the font ${family}:`, error));
+
 export function loadFonts() {
-  for (const { family, weight, address } of FONTS)
-    fetchFont(address)
-      .then((bytes) => document.fonts.add(new FontFace(family, bytes, { weight })))
-      .catch((error) => console.warn(`Synod could not load the font ${family}:`, error));
+  for (const { family, weight, address } of FONTS) void addFont(family, address, { weight });
 }
 
 /** Returns CSS rules that contain the fonts, for a saved SVG file. */

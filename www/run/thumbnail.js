@@ -11,7 +11,7 @@ import { Player } from "./player.js";
 import { Director } from "./story/director.js";
 import { viewOf } from "./views.js";
 
-const SIZE = { width: 704, height: 396 };
+export const SIZE = { width: 704, height: 396 };
 const SILENT = { onChange() {}, onJump() {}, onTrouble() {}, onForgotten() {} };
 
 /** The pictures wait for each other, so that the page stays responsive. */

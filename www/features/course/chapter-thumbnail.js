@@ -1,19 +1,40 @@
 // The small picture of a chapter: the moment at which one of its steps is done.
 
-import { sketch, thumbnail } from "../../run/thumbnail.js";
+import { markupOf as markupOfDrawing } from "../../run/picture/slide.js";
+import { SIZE as THUMBNAIL_SIZE, sketch, thumbnail } from "../../run/thumbnail.js";
 import { seekToPosition } from "../../run/places.js";
-import { loadProtocol } from "../../run/views.js";
+import { loadProtocol, viewOf } from "../../run/views.js";
 import { protocolInfo, simulate } from "../../wasm/simulator.js";
+import { scenarioOf } from "./article/parts.js";
+import { Tour } from "./article/tour.js";
+import { paintFigure } from "./article/verify.js";
 import { pictureOf } from "./chapter.js";
+import { isArticle } from "./chapters.js";
 import { protocolOf, runBefore, walkStep } from "./walk.js";
 
-/** @type {WeakMap<Chapter, unknown>} */
+/** @type {WeakMap<Article | Chapter, unknown>} */
 const known = new WeakMap();
 
-/** @param {Chapter} chapter */
+/** @param {Article | Chapter} chapter */
 export function chapterThumbnail(chapter) {
-  if (!known.has(chapter)) known.set(chapter, thumbnail(markupOf(chapter)));
+  if (!known.has(chapter))
+    known.set(chapter, thumbnail(isArticle(chapter) ? lastStopOf(chapter) : markupOf(chapter)));
   return known.get(chapter);
+}
+
+/** @param {Article} chapter */
+async function lastStopOf(chapter) {
+  const step = chapter.steps.find(({ name, watch }) =>
+    chapter.thumbnail ? name === chapter.thumbnail : watch,
+  );
+  const figure = step?.watch ?? step?.predict;
+  if (!figure) return "";
+  await loadProtocol(scenarioOf(chapter, figure.run).protocol ?? "");
+  const tour = new Tour({ chapter, viewOf }, figure, []);
+  tour.goTo(tour.limit);
+  const markup = markupOfDrawing(paintFigure(tour, THUMBNAIL_SIZE));
+  tour.close();
+  return markup;
 }
 
 /** @param {Chapter} chapter */

@@ -1,4 +1,4 @@
-// Loads the chapters of the course. Each chapter is a JSON file, whose format docs/COURSE.md describes.
+// The format of the front door, www/content/course/door.json: tasks beside a running cluster, one at a time.
 
 /** @typedef {import("./goal.js").Goal} Goal */
 
@@ -64,12 +64,6 @@ async function read(name) {
   if (!response.ok) throw new Error(`The course's file “${name}” cannot be fetched.`);
   return response.json();
 }
-
-/** The names of all chapters, in their order. @returns {Promise<string[]>} */
-export const readOrder = () => read("chapters/index");
-
-/** @param {string} name @returns {Promise<Chapter>} */
-export const readChapter = (name) => read(`chapters/${name}`);
 
 /** Reads the short chapter of the start page. @returns {Promise<Chapter>} */
 export const readDoor = () => read("door");

@@ -2,6 +2,7 @@
 
 import { fieldsOf, isRecord } from "../../lib/unchecked.js";
 import { askForPersistence } from "../../lib/persistence.js";
+import { FILE_VERSION, RESULT_KEYS, resultsFile } from "../../lib/results.js";
 import { recall, remember } from "../../lib/session.js";
 
 /**
@@ -14,8 +15,7 @@ import { recall, remember } from "../../lib/session.js";
  */
 /** @typedef {Record<string, Partial<Record<Language, Work>>>} Works by exercise and language */
 
-const KEY = "synod.exercises";
-const FILE_VERSION = 1;
+const KEY = RESULT_KEYS.works;
 const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
 export class WorkStore {
@@ -56,7 +56,7 @@ export class WorkStore {
   }
 
   toFile() {
-    return `${JSON.stringify({ synod_exercises: FILE_VERSION, works: this.works }, null, 1)}\n`;
+    return resultsFile({ works: this.works });
   }
 
   /** Lists the exercises whose saved code an import would replace with different code. @param {Works} works */

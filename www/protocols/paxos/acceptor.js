@@ -4,7 +4,7 @@ import { drawCard } from "../../run/picture/cards.js";
 import { centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { ballotColour, shortName } from "./names.js";
+import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 
@@ -21,7 +21,11 @@ export function drawAcceptor(drawing, moment, history, id, box) {
   if (box.width < WORDS_WIDTH_MIN) {
     drawCard(drawing, node, box, {});
     const cell = { x: box.x + 2, y: box.y + box.height - 28, width: box.width - 4, height: 24 };
-    if (accepted) drawing.cell(cell, accepted.value, { colour: ballotColour(accepted.ballot) });
+    if (accepted)
+      drawing.part(
+        `vote ${id}`,
+        drawing.cell(cell, accepted.value, { colour: ballotColour(accepted.ballot) }),
+      );
     return;
   }
   const role = decided ? [`Has learnt ${decided}`, `Learnt ${decided}`, "Acceptor"] : "Acceptor";
@@ -36,14 +40,17 @@ export function drawAcceptor(drawing, moment, history, id, box) {
       const { width } = drawing.text(label, at, { size, colour: "soft" });
       return isStacked ? bottom : { ...row, x: row.x + width + 4, width: row.width - width - 4 };
     };
-    drawPromise(drawing, history, promised, labelled("promised", upper), size);
-    drawing.part(`promise ${id}`, grown(upper, 3, -5));
-    const room = labelled("accepted", lower);
+    const promises = hasPromises(moment.options);
+    if (promises) {
+      drawPromise(drawing, history, promised, labelled("promised", upper), size);
+      drawing.part(`promise ${id}`, grown(upper, 3, -5));
+    }
+    const room = labelled("accepted", promises ? lower : { ...upper, height: 2 * upper.height });
     if (accepted) drawing.part(`vote ${id}`, drawVote(drawing, history, accepted, room));
     else drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
   });
   const broken = moment.violations.length > 0 && history.brokenPromises.get(id);
-  if (!broken || history.conflict) return;
+  if (!broken || history.conflict || moment.options.design) return;
   drawOutline(drawing, box, "bad");
   drawing.note(`Breaks its promise of ${history.name(broken)}`, grown(box, 6), {
     colour: "bad",
@@ -78,6 +85,7 @@ function drawVote(drawing, history, { ballot, value }, room) {
   const height = Math.min(32, room.height - 2);
   const width = Math.min(room.width, 96, Math.max(height, textWidth(value, 16, true) + 10));
   const cell = drawing.cell({ x: x - width, y: y - height / 2, width, height }, value, { colour, size: 16 });
+  if (!hasBallots(history.options)) return cell;
   const [round, owner] = history.name(String(ballot)).split(" of ");
   const style = {
     size: 13,

@@ -30,6 +30,7 @@ export const isAtWork = ({ role }) => role === "preparing" || role === "proposin
 /** What becomes of a chosen value in later ballots. @param {StageState} state @param {string} value */
 function later(state, value) {
   if (staysChosen(state)) return `Every later ballot must propose ${value} too.`;
+  if (state.options?.design) return "This design is simpler than Paxos, and may fail.";
   if (state.options?.mutant) return "Here a rule is left out, so a later ballot may choose another value.";
   return state.violation
     ? "A property is already broken, so a later ballot may choose another value."
@@ -84,11 +85,15 @@ function single(state, up) {
       watch: `Here a rule is left out: no quorum of acceptors remembers that it accepted ${value} in one ballot.`,
     };
   }
+  if (state.options?.design && !vote)
+    return { headline: "No value is chosen yet", watch: "This design is simpler than Paxos, and may fail." };
   const active = up.filter(isAtWork);
   const working = latestFirst(active.filter((node) => !node.glance.backs_off));
   // A proposer that comes after the choice shows how Paxos finds the chosen value.
   const isRecovering =
-    working.length === 1 && votes.every(({ ballot }) => Number.parseInt(ballot) < working[0].glance.round);
+    !state.options?.design &&
+    working.length === 1 &&
+    votes.every(({ ballot }) => Number.parseInt(ballot) < working[0].glance.round);
   if (vote && !isRecovering) {
     const voters = state.nodes.filter(({ id }) => vote.nodes.includes(id));
     return {

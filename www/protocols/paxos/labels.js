@@ -3,7 +3,7 @@
 import { capital, shortened } from "../../lib/format.js";
 import { stretch } from "../common/words.js";
 import { historyOf } from "./history.js";
-import { ballotColour, shortName } from "./names.js";
+import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
 export function paxosLabel({ kind, body, from, to, text }, moment) {
@@ -26,15 +26,21 @@ export function paxosLabel({ kind, body, from, to, text }, moment) {
   // In a log, only the copy of a broadcast that travels furthest gets a label.
   const last = moment.nodes.length - 1;
   const routine = !isSingle && to.node !== (Number(from.node) > last / 2 ? 0 : last);
+  const promises = hasPromises(moment.options);
   switch (kind) {
     case "Prepare":
+      if (!promises) return { text: "Any value?" };
       return { text: `Prepare ${shortName(ballot)}`, routine };
     case "Promise":
+      if (!promises) return answerOf(reports[0]);
       return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
     case "Accept":
       if (!isSingle) return { text: `Accept ${slots}`, routine };
       return {
-        text: historyOf(moment).rounds.length > 1 ? `${capital(shortName(ballot))}: accept` : "Accept",
+        text:
+          hasBallots(moment.options) && historyOf(moment).rounds.length > 1
+            ? `${capital(shortName(ballot))}: accept`
+            : "Accept",
         cargo,
       };
     case "Accepted":
@@ -71,6 +77,14 @@ function promiseOf(report, name) {
   const value = shortened(report.value, 8);
   if (report.chosen || !report.ballot) return { text: `Promise: ${value} is chosen`, colour: "good" };
   return { text: `I accepted ${value} in ${name(report.ballot)}`, colour: ballotColour(report.ballot) };
+}
+
+/** The response to a question that asks for no promise. @param {Report | undefined} report @returns {MessageLabel} */
+function answerOf(report) {
+  if (!report) return { text: "Nothing yet" };
+  const value = shortened(report.value, 8);
+  if (report.chosen) return { text: `${value} is chosen`, colour: "good" };
+  return { text: `I accepted ${value}`, colour: ballotColour(report.ballot) };
 }
 
 /** @param {Report[]} reports @returns {MessageLabel} */

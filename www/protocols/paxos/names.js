@@ -19,3 +19,9 @@ export const fullName = (ballot, options) =>
   options?.mutant === "shared_ballots"
     ? shortName(ballot)
     : `${shortName(ballot)} of node ${String(ballot).split(".")[1]}`;
+
+/** Whether the nodes compare ballots. The simplest designs do not, so their pictures name none. @param {ProtocolOptions} options */
+export const hasBallots = ({ design = "" }) => !["first_value", "every_value", "ask_first"].includes(design);
+
+/** @param {ProtocolOptions} options */
+export const hasPromises = (options) => hasBallots(options) && options.design !== "rising_ballots";

@@ -4,7 +4,7 @@ import { shortened } from "../../lib/format.js";
 import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { promisersOf } from "./history.js";
-import { ballotColour } from "./names.js";
+import { ballotColour, hasBallots, hasPromises } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Tally} Tally */
@@ -25,7 +25,8 @@ function quorumsOf(moment, history) {
     const value = shortened(tally.value, 12);
     const verdict = chosen.includes(tally) ? `${value} is chosen` : "too few";
     const count = `${tally.nodes.length} of ${acceptors} accepted ${value}`;
-    const texts = [`${count} in ${history.name(tally.ballot)}: ${verdict}`, `${count}: ${verdict}`];
+    const texts = [`${count}: ${verdict}`];
+    if (hasBallots(history.options)) texts.unshift(`${count} in ${history.name(tally.ballot)}: ${verdict}`);
     texts.push(chosen.includes(tally) ? verdict : `Accepted ${value}`);
     return { part, nodes: tally.nodes, colour: conflict ? "bad" : ballotColour(tally.ballot), texts };
   };
@@ -45,6 +46,11 @@ function quorumsOf(moment, history) {
   if (!latest) return [];
   if (conflict) return [votes(chosen[0], "votes"), votes(conflict, "other votes")];
   const tallies = rounds.flatMap((round) => round.tallies);
+  if (!hasPromises(history.options)) {
+    const first = chosen[0] ?? tallies.at(-1);
+    const rival = tallies.findLast(({ value }) => value !== first?.value);
+    return first ? [votes(first, "votes"), ...(rival ? [votes(rival, "other votes")] : [])] : [];
+  }
   const bound = latest.proposals[0]?.bound?.[0];
   const first = chosen[0] ?? tallies.find(({ ballot }) => ballot === bound) ?? tallies.at(-1);
   if (!first)

@@ -8,7 +8,7 @@ import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { ROWS_WIDTH_MIN, drawAcceptor } from "./acceptor.js";
 import { historyOf } from "./history.js";
-import { ballotColour, shortName } from "./names.js";
+import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
 import { STRIP, drawQuorums } from "./quorum-bands.js";
 
 /** @typedef {import("./history.js").History} History */
@@ -118,9 +118,10 @@ function drawProposer(drawing, moment, history, id, box) {
   const { proposer, wish, decided } = moment.detail(id).view;
   const ballot = history.proposers.get(id)?.ballot;
   const colour = ballotColour(ballot);
-  const proposal = history.byBallot.get(ballot ?? "")?.proposals.find((each) => each.node === id);
+  const proposal = history.byBallot.get(ballot ?? "")?.proposals.findLast((each) => each.node === id);
   const name = ballot && shortName(ballot);
-  const role = name ? [`Proposer · ${name}`, capital(name), "Proposer"] : ["Learner"];
+  const numbered = name ? [`Proposer · ${name}`, capital(name), "Proposer"] : ["Learner"];
+  const role = hasBallots(moment.options) ? numbered : ["Proposer"];
   drawCard(drawing, node, box, { role, colour, active: Boolean(proposer) }, (body) => {
     if (box.width < 110) return;
     let { x } = body;
@@ -149,7 +150,9 @@ function drawProposer(drawing, moment, history, id, box) {
       drawing.text(["knows no value yet", ""], { x, y }, { colour: "soft", room: body.width });
     if (!proposer || !isUp) return;
     const [have, what] =
-      proposer.phase === 1 ? [proposer.promised, "promises"] : [proposer.accepted, "votes"];
+      proposer.phase === 1
+        ? [proposer.promised, hasPromises(moment.options) ? "promises" : "answers"]
+        : [proposer.accepted, "votes"];
     const progress = proposer.backs_off
       ? ["overtaken, waits to retry", "waits to retry", "waits"]
       : [

@@ -24,7 +24,7 @@ export const proposerOf = (state, { id }) =>
 export function staysChosen(state) {
   const { quorums, acceptors } = viewOf(state, 0);
   const mutant = state.options?.mutant;
-  if (state.violation && !mutant) return false;
+  if (state.options?.design || (state.violation && !mutant)) return false;
   // In which order commands are executed does not matter to what is chosen.
   return (!mutant || mutant === "skips_holes") && quorums[0] + quorums[1] > acceptors;
 }

@@ -1,0 +1,131 @@
+// A chapter as one scrolling article. A figure starts when it comes near the window.
+
+import { Check } from "lucide";
+import { html, nothing, render } from "../../../lib/dom.js";
+import { icon } from "../../../lib/icons.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+import { routeHash } from "../../../run/links/route.js";
+import { answersOf } from "../progress.js";
+import { drawEnding } from "./ending.js";
+import { requiredSteps, sectionOf } from "./parts.js";
+import { inline } from "./prose.js";
+import { AttackStep } from "./step-attack.js";
+import { ChoiceStep } from "./step-choice.js";
+import { PredictStep } from "./step-predict.js";
+import { PuzzleStep } from "./step-puzzle.js";
+import { WatchStep } from "./step-watch.js";
+import { ProseStep } from "./step.js";
+
+/** @param {import("./types").Step} step */
+function classOf({ watch, attack, choice, predict, puzzle }) {
+  if (puzzle) return PuzzleStep;
+  if (watch) return WatchStep;
+  if (attack) return AttackStep;
+  if (choice) return ChoiceStep;
+  return predict ? PredictStep : ProseStep;
+}
+
+export class ArticleView {
+  /**
+   * @param {Omit<import("./step.js").StepContext, "answered">} context its protocols must be loaded
+   * @param {{ label: string, href: string }} after where the article leads
+   */
+  constructor(context, after) {
+    this.context = { ...context, answered: () => this.draw() };
+    this.after = after;
+    this.host = Object.assign(document.createElement("main"), { className: "article" });
+    this.steps = context.source.chapter.steps.map((step, index) => new (classOf(step))(this.context, index));
+    /** @type {IntersectionObserver | null} */
+    this.observer = null;
+    // A link to the step that the address already names changes no address.
+    this.host.addEventListener("click", ({ target }) => {
+      const isHere = target instanceof Element && target.closest("a")?.getAttribute("href") === location.hash;
+      if (isHere) this.goTo(new URLSearchParams(location.hash.split("?")[1]).get("step") ?? "");
+    });
+    this.draw();
+  }
+
+  /** Call this when the article is in the page. @param {HTMLElement} scroller */
+  enter(scroller) {
+    this.draw();
+    for (const step of this.steps) step.draw();
+    this.observer?.disconnect();
+    const near = (/** @type {IntersectionObserverEntry[]} */ entries) => {
+      for (const { target, isIntersecting } of entries)
+        if (isIntersecting) this.start(this.steps.find(({ host }) => host === target));
+    };
+    this.observer = new IntersectionObserver(near, { root: scroller, rootMargin: "600px 0px" });
+    for (const { host } of this.steps) this.observer.observe(host);
+  }
+
+  /** @param {import("./step.js").StepView} [step] */
+  start(step) {
+    try {
+      step?.start();
+    } catch (error) {
+      notice(`A figure cannot be shown. ${errorWords(error)}`, { bad: true });
+    }
+  }
+
+  /** Scrolls to a step. @param {string} name */
+  goTo(name) {
+    const index = this.steps.findIndex(({ step }) => step.name === name);
+    if (index < 0) return;
+    // Figures that started later would move the step.
+    for (const near of this.steps.slice(Math.max(0, index - 2), index + 1)) this.start(near);
+    this.steps[index].host.scrollIntoView({ block: "start" });
+    this.steps[index].host.focus({ preventScroll: true });
+  }
+
+  /** Prepares all figures for paper. Returns a function that undoes that. */
+  print() {
+    const undo = this.steps.map((step) => step.print());
+    const { dataset } = document.documentElement;
+    const { theme } = dataset;
+    // Paper is white in either theme.
+    dataset.theme = "light";
+    return () => {
+      dataset.theme = theme;
+      for (const each of undo) each();
+    };
+  }
+
+  drawContents() {
+    const { name, source, addressOf } = this.context;
+    const { chapter } = source;
+    const answers = answersOf(name);
+    const items = chapter.steps.flatMap(({ name: step, title }) => {
+      const own = requiredSteps(chapter).filter((each) => sectionOf(chapter, each) === title);
+      const isDone = own.length > 0 && own.every((each) => answers[each.name]?.done);
+      const mark = isDone
+        ? html`<span class="is-right" role="img" aria-label="answered">${icon(Check)}</span>`
+        : nothing;
+      return title ? [html`<li><a href=${addressOf(step)}>${title}</a> ${mark}</li>`] : [];
+    });
+    return items.length > 1
+      ? html`<nav class="article-contents" aria-label="Contents">
+          <ol>
+            ${items}
+          </ol>
+        </nav>`
+      : nothing;
+  }
+
+  draw() {
+    const { title, about } = this.context.source.chapter;
+    render(
+      html`<header>
+          <p class="article-top">
+            <a href=${routeHash("learn")}>All chapters</a>
+            <button class="link" @click=${() => print()}>Print</button>
+          </p>
+          <h1>${title}</h1>
+          <p class="article-about">${inline(about)}</p>
+          ${this.drawContents()}
+        </header>
+        ${this.steps.map(({ host }) => host)}
+        <footer>${drawEnding(this.context, this.after)}</footer>`,
+      this.host,
+    );
+  }
+}

@@ -1,0 +1,218 @@
+// An attack: the reader makes moves until the run reaches a goal. After each move, the run plays for one turn.
+
+import { actionsOf, entriesOf, resolveNode } from "../../../run/press.js";
+import { Mistake } from "../data/shapes.js";
+import { isReached, placesOf } from "./events.js";
+import { Playback } from "./playback.js";
+
+/** @typedef {import("./types").Move} Move */
+
+/** The default length of a turn, in virtual milliseconds. */
+const TURN_MS = 200;
+/** The pause between two moves of the stored way, in real milliseconds. */
+const SHOW_PAUSE_MS = 1100;
+/** Nodes may answer each other without end. One move delivers at most this many responses. */
+const AT_ONCE_MAX = 200;
+
+export class Attack extends Playback {
+  /**
+   * @param {import("./playback.js").Source} source
+   * @param {import("./types").AttackData} data
+   * @param {import("../data/shapes.js").Path} path the figure's place in the file
+   */
+  constructor(source, data, path) {
+    super(source, data);
+    this.data = data;
+    this.path = path;
+    this.turn_ms = data.turn_ms ?? (data.by_hand ? 0 : TURN_MS);
+    this.start = placesOf(this.player, [{ stop: data.start, path: [...path, "start"] }])[0];
+    /** The run before each move. @type {Player["moment"][]} */
+    this.earlier = [];
+    /** When the current turn ends, in virtual milliseconds, and its first event. */
+    this.turn = { end: 0, from: 0 };
+    /** The remaining moves of the stored way, while it is shown. @type {Move[]} */
+    this.shows = [];
+    /** Whether the stored way has made a move in this attempt. */
+    this.isShown = false;
+    this.isWon = false;
+    this.seek(this.start);
+  }
+
+  get picture() {
+    return this.data.start.picture ?? super.picture;
+  }
+
+  get hasPrevious() {
+    return this.player.position > this.start.position || this.earlier.length > 0;
+  }
+
+  /** The messages that wait for the reader. A crashed node can receive none. */
+  get held() {
+    const nodes = this.player.frame().everyNode();
+    return this.waiting(this.data.by_hand?.choose).filter(
+      ({ to }) => nodes[to.node ?? -1]?.status !== "crashed",
+    );
+  }
+
+  /** @param {string[]} [kinds] */
+  waiting(kinds = []) {
+    const { player } = this;
+    const flights = kinds.length > 0 ? player.frame().everyFlight() : [];
+    return flights
+      .map(({ id }) => player.simulation.message(id))
+      .filter(({ fate, kind }) => fate === "waiting" && kinds.includes(kind))
+      .sort((a, b) => a.id - b.id);
+  }
+
+  /** Makes one of the reader's moves. Without actions, only time passes. @param {Action[]} actions */
+  move(actions) {
+    this.shows = [];
+    this.finishTurn();
+    if (!this.isWon) this.apply(actions);
+  }
+
+  /** Throws if the simulator refuses an action. @param {Action[]} actions */
+  apply(actions) {
+    const { player } = this;
+    const { position: from, now } = player;
+    this.earlier.push(player.moment);
+    try {
+      for (const action of actions) player.apply(action);
+    } catch (error) {
+      this.undo();
+      throw error;
+    }
+    for (let k = 0; k < AT_ONCE_MAX; k++) {
+      const [response] = this.waiting(this.data.by_hand?.at_once);
+      if (!response) break;
+      player.apply({ do: "deliver", message: response.id });
+    }
+    this.from = from;
+    this.turn = { end: now + this.turn_ms, from };
+    player.play();
+    if (this.turn_ms === 0) this.finishTurn();
+  }
+
+  finishTurn() {
+    const { player, turn } = this;
+    if (!player.playing || player.held > 0) return player.pause();
+    player.seek(turn.end);
+    this.from = turn.from;
+    this.rest();
+    if (this.shows.length === 0 || this.isWon) return;
+    player.play();
+    player.hold(SHOW_PAUSE_MS);
+  }
+
+  /** Pauses, and checks the goal. */
+  rest() {
+    this.player.pause();
+    this.isWon = isReached(this.data.goal, this.player, this.start);
+  }
+
+  /** The moment before the last move. */
+  get beforeMove() {
+    const moment = this.earlier.at(-1);
+    return moment ? { position: moment.position, now: moment.now_ms } : this.start;
+  }
+
+  undo() {
+    const place = this.beforeMove;
+    const moment = this.earlier.pop();
+    this.shows = [];
+    if (moment) this.player.load(moment.scenario);
+    this.player.until = Infinity;
+    this.seek(place);
+    this.rest();
+    this.isShown &&= this.hasPrevious;
+  }
+
+  restart() {
+    this.earlier = this.earlier.slice(0, 1);
+    this.undo();
+    this.seek(this.start);
+    this.rest();
+    this.isShown = false;
+  }
+
+  /** Goes over one message. Forwards, it goes at most as far as a turn. @param {1 | -1} way */
+  step(way) {
+    const { player } = this;
+    this.shows = [];
+    const here = this.place;
+    if (way > 0) player.seek(here.now + this.turn_ms);
+    const bound = way > 0 ? this.place : this.beforeMove;
+    this.seek(here);
+    this.stepWithin(way, bound);
+    if (way < 0 && player.position <= bound.position) this.undo();
+    else this.rest();
+  }
+
+  /** The stored way, with one item for each turn. */
+  get way() {
+    return this.data.way.flatMap((move) => Array.from({ length: move.wait ?? 1 }, () => move));
+  }
+
+  /** Plays the stored way from the start. */
+  show() {
+    this.restart();
+    [this.shows, this.isShown] = [this.way, true];
+    this.player.play();
+    this.player.hold(SHOW_PAUSE_MS / 2);
+  }
+
+  /** Returns the actions of a stored move. Throws if the reader could not make it now. @param {Move} move @returns {Action[]} */
+  actionsOf(move) {
+    const { press, node, deliver, drag, wait } = move;
+    const { buttons = [], drags } = this.data;
+    const nodes = this.player.frame().everyNode();
+    if (wait !== undefined && this.turn_ms > 0) return [];
+    if (drag && drags && ["partition", "drop", "mend", "heal"].includes(drag.do)) return [drag];
+    const message = this.held.find(
+      ({ from, to, kind }) =>
+        from.node === deliver?.from && to.node === deliver?.to && kind === deliver?.kind,
+    );
+    if (message) return [{ do: "deliver", message: message.id }];
+    const button = node === undefined && buttons.find(({ label }) => label === press);
+    if (button) return actionsOf(button, nodes);
+    const owner = node !== undefined && resolveNode(node, nodes);
+    const entry = owner && entriesOf(this.data, owner).find(({ label }) => label === press);
+    if (entry) return [entry.action];
+    throw new Mistake(
+      [...this.path, "way", this.data.way.indexOf(move)],
+      "The reader cannot make this move here.",
+    );
+  }
+
+  /** Advances playback. @param {number} realNow */
+  tick(realNow) {
+    const { player, turn } = this;
+    if (!player.playing) return;
+    if (player.held === 0)
+      return void (this.advance(realNow, turn.end - this.turn_ms, turn.end) && this.finishTurn());
+    player.tick(realNow);
+    const move = player.held === 0 && this.shows.shift();
+    if (move) this.apply(this.actionsOf(move));
+  }
+
+  /** @returns {import("./playback.js").Caption} */
+  caption() {
+    const { data, player, isWon } = this;
+    const { focus, ...first } = data.start.mark ?? {};
+    const isNew = !this.hasPrevious;
+    const isMoving = player.playing && player.held === 0;
+    const say = isWon ? data.won : isNew ? data.start.say : isMoving ? "The run goes on…" : this.narrate();
+    const mark = { focus, ...(isNew ? first : {}) };
+    if (!data.by_hand || isMoving) return { say, mark, isStep: isNew };
+    const last = isNew ? undefined : this.events.findLast(({ kind }) => kind === "deliver")?.message;
+    const arrived = last == null ? [] : [{ ...patternOf(player.simulation.message(last)), past: true }];
+    return {
+      say,
+      mark: { ...mark, messages: [...(isWon ? [] : this.held.map(patternOf)), ...arrived] },
+      isStep: true,
+    };
+  }
+}
+
+/** @param {MessageDetail} message */
+const patternOf = ({ kind, from, to }) => ({ kind, from: from.node, to: to.node });

@@ -1,0 +1,155 @@
+// A live figure: caption, picture, the rules beside it, and the controls that its step adds.
+
+import { ExternalLink, StepBack, StepForward } from "lucide";
+import { html, nothing, render } from "../../../lib/dom.js";
+import { drawSoon } from "../../../lib/frames.js";
+import { icon } from "../../../lib/icons.js";
+import { openMenu } from "../../../lib/menu.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+import { momentAddress } from "../../../run/links/address.js";
+import { withFields } from "../../../run/links/route.js";
+import { messageMenu } from "../../../run/page/data.js";
+import { Stage } from "../../../run/stage/stage.js";
+import { inline } from "./prose.js";
+import { drawLitRules } from "./rules.js";
+
+/** @typedef {import("./tour.js").Tour | import("./attack.js").Attack} Shown */
+
+/**
+ * What a step adds to its figure.
+ * @typedef {object} Parts
+ * @property {() => unknown} bar the controls below the picture
+ * @property {(say: string) => unknown} [caption] replaces the plain caption
+ * @property {(drawing: Drawing) => unknown} [overlay] lies on the picture
+ * @property {(node: NodeSummary) => import("../../../lib/menu.js").MenuItem[]} [menu] the entries of a node's menu
+ * @property {(message: MessageDetail) => boolean} [takes] handles a click on a message; returns whether it did
+ * @property {(action: Action) => void} [drag] applies a gesture
+ * @property {() => void} [drawn] called after each frame
+ */
+
+/** A disabled button would lose the focus. @param {unknown} content @param {boolean} isPossible @param {() => void} run @param {{ kind?: string, name?: string }} [how] `name` labels an icon */
+export const control = (content, isPossible, run, { kind, name } = {}) =>
+  html`<button
+    class=${kind ?? nothing}
+    aria-label=${name ?? nothing}
+    title=${name ?? nothing}
+    aria-disabled=${!isPossible}
+    @click=${() => isPossible && run()}
+  >
+    ${content}
+  </button>`;
+
+export class Figure {
+  /** @param {HTMLElement} host @param {Parts} parts */
+  constructor(host, parts) {
+    this.host = host;
+    this.parts = parts;
+    /** @type {Shown | null} */
+    this.shown = null;
+    /** @type {import("./types").Rule[]} */
+    this.rules = [];
+    this.stage = new Stage(Object.assign(document.createElement("div"), { className: "stage" }), {
+      openNode: (id) => this.openNode(id),
+      focusNode: () => {},
+      openMessage: (id, at) => this.openMessage(id, at),
+      openClient: (id, at) =>
+        this.openNote({ ...at, title: `Client ${id}`, text: "A client sends requests to the nodes." }),
+      act: parts.drag,
+      hold: () => this.shown?.player.pause(),
+      redraw: () => this.redraw(),
+    });
+  }
+
+  /** @param {Shown} shown @param {import("./types").Rule[]} rules */
+  show(shown, rules) {
+    this.shown?.close();
+    [this.shown, this.rules] = [shown, rules];
+    shown.onChange = () => this.redraw();
+    shown.onTrouble = (error) => notice(errorWords(error), { bad: true });
+    this.stage.motion.forget();
+    this.drawStill();
+  }
+
+  redraw() {
+    drawSoon(this.draw);
+  }
+
+  /** Draws at once, with all motion finished. */
+  drawStill() {
+    const { motion } = this.stage;
+    const { isReduced } = motion;
+    motion.isReduced = true;
+    this.draw(performance.now());
+    motion.isReduced = isReduced;
+  }
+
+  /** @type {import("../../../lib/frames.js").Draw} */
+  draw = (realNow) => {
+    const { shown, stage, host } = this;
+    if (!shown?.player.sim || shown.player.dead || host.offsetParent === null) return;
+    shown.tick(realNow);
+    const { player, view, picture } = shown;
+    const caption = shown.caption();
+    player.frame();
+    // The stage needs its size before it draws, and the overlay needs the drawing.
+    if (!stage.host.isConnected) render(this.template(shown, caption.say), host);
+    stage.draw(/** @type {Director} */ ({ player, view }), caption, realNow, { picture: picture ?? "" });
+    render(this.template(shown, caption.say), host);
+    this.parts.drawn?.();
+    if (player.playing || stage.isMoving) this.redraw();
+  };
+
+  /** @param {Shown} shown @param {string} say */
+  template(shown, say) {
+    const { parts, stage, rules } = this;
+    return html`<div class="figure-caption" aria-live="polite">
+        ${parts.caption?.(say) ?? html`<p>${inline(say)}</p>`}
+      </div>
+      <div class="figure-picture">
+        ${stage.host} ${(stage.drawing && parts.overlay?.(stage.drawing)) ?? nothing}
+      </div>
+      ${rules.length > 0 ? html`<div class="figure-rules" role="group" aria-label="The rules">${drawLitRules(rules, shown.events)}</div>` : nothing}
+      <div class="figure-bar">${parts.bar()}</div>`;
+  }
+
+  /** Draws the buttons that go over single messages, and the way to the run's own page. @param {boolean} back @param {boolean} [on] */
+  drawTools(back, on) {
+    const step = (/** @type {1 | -1} */ way) => () => this.shown?.step(way);
+    return html`<div class="figure-tools">
+      <span aria-hidden="true">One message</span>
+      ${control(icon(StepBack), back, step(-1), { kind: "quiet", name: "One message back" })}
+      ${on === undefined ? nothing : control(icon(StepForward), on, step(1), { kind: "quiet", name: "One message on" })}
+      ${control(icon(ExternalLink), true, () => void this.openRun(), { kind: "quiet", name: "Open with all tools" })}
+    </div>`;
+  }
+
+  async openRun() {
+    const { shown } = this;
+    if (shown) location.hash = withFields(await momentAddress(shown.player), { view: shown.picture ?? "" });
+  }
+
+  /** @param {number} id */
+  openNode(id) {
+    if (!this.shown) return;
+    const { player, view } = this.shown;
+    const { right: x = 0, top: y = 0 } = this.stage.targets.rectOf(id) ?? {};
+    const node = player.frame().node(id);
+    const text = view.node(node, player.simulation.node(id)).state;
+    this.openNote({ x, y, title: `Node ${id}`, text }, this.parts.menu?.(node));
+  }
+
+  /** @param {number} id @param {Point} at */
+  openMessage(id, at) {
+    const message = this.shown?.player.simulation.message(id);
+    if (!message || this.parts.takes?.(message)) return;
+    const { drag } = this.parts;
+    const drop = { label: "Drop", run: () => drag?.({ do: "drop", message: id }) };
+    const text = this.shown?.labelOf(message) ?? "";
+    this.openNote({ ...at, ...messageMenu(message), text }, drag && message.fate === "flying" ? [drop] : []);
+  }
+
+  /** @param {Point & { title: string, text: string }} note @param {import("../../../lib/menu.js").MenuItem[]} [items] */
+  openNote(note, items = []) {
+    openMenu({ ...note, items: [...items, { label: "Close", run: () => {} }] });
+  }
+}

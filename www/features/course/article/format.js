@@ -1,0 +1,179 @@
+// Checks the fields of a chapter and the names that they refer to. verify.js checks the rest by playing the chapter.
+
+import { ENTRIES } from "../../../run/press.js";
+import { TITLES } from "../../../run/titles.js";
+import { Mistake, amount, anything, fields, flag, listOf, mapOf, object, oneOf } from "../data/shapes.js";
+import { oneOrMore, requireKnown, requireUnique, shape, slug, text, whole } from "../data/shapes.js";
+import { puzzleShape } from "../puzzle/format.js";
+import { KINDS, figuresOf, scenarioOf } from "./parts.js";
+
+/** @typedef {import("../data/shapes.js").Shape} Shape */
+
+const EVENT_KINDS =
+  "boot deliver lose fire request retry answer refused give_up milestone ignore action violation";
+const EVENT = {
+  ...{ kind: oneOf(...EVENT_KINDS.split(" ")), name: text, text },
+  ...{ node: whole, client: whole, data: anything, fact: anything },
+};
+const pattern = fields({}, EVENT);
+const counted = listOf(fields({}, { ...EVENT, times: whole }));
+
+/** @type {Shape} */
+const when = (value, path) =>
+  (typeof value === "number" ? amount : oneOrMore(fields({}, { ...EVENT, nth: whole, before: flag })))(
+    value,
+    path,
+  );
+
+const status = oneOf("up", "crashed", "paused");
+const goal = oneOrMore(
+  fields(
+    {},
+    {
+      ...{ violated: text, first: counted, happens: counted, never: oneOrMore(pattern), for_ms: amount },
+      nodes: listOf(fields({}, { role: text, status, least: whole, most: whole })),
+      views: listOf(fields({ node: whole, has: object })),
+    },
+  ),
+);
+
+const messages = listOf(fields({}, { kind: text, from: anything, to: anything, text, past: flag }));
+const mark = fields(
+  {},
+  { outline: listOf(text), wrong: listOf(text), notes: mapOf(text), messages, focus: object },
+);
+const stop = fields({ say: text }, { when, mark, picture: text });
+const stops = listOf(stop, 1);
+const FIGURE = { picture: text, rules: listOf(slug) };
+
+const node = shape(
+  "a node's number, “leader”, “follower” or “crashed”",
+  (value) => Number.isInteger(value) || ["leader", "follower", "crashed"].includes(value),
+);
+/** @type {Shape} */
+const entry = (value, path) =>
+  (typeof value === "string"
+    ? oneOf(...Object.keys(ENTRIES))
+    : fields({ label: text, do: object }, { on: status }))(value, path);
+
+/** @type {Shape} */
+function move(value, path) {
+  const deliver = fields({ from: whole, to: whole, kind: text });
+  fields({}, { press: text, node, deliver, drag: object, wait: whole })(value, path);
+  if (["press", "deliver", "drag", "wait"].filter((name) => name in value).length !== 1)
+    throw new Mistake(path, "A move has exactly one of “press”, “deliver”, “drag” and “wait”.");
+}
+
+const attack = fields(
+  { run: slug, task: text, start: stop, goal, won: text, way: listOf(move, 1) },
+  {
+    ...FIGURE,
+    turn_ms: shape("a number above 0", (value) => Number.isFinite(value) && value > 0),
+    buttons: listOf(fields({ label: text, do: oneOrMore(object) })),
+    menu: listOf(entry),
+    drags: flag,
+    by_hand: fields({ choose: listOf(text, 1) }, { at_once: listOf(text) }),
+    hints: listOf(text),
+  },
+);
+
+const option = fields({ label: text, why: text, run: slug, stops }, { ...FIGURE, breaks: goal });
+/** @type {Shape} */
+function choice(value, path) {
+  fields({ question: text, options: listOf(option, 2) })(value, path);
+  if (value.options.filter((/** @type {object} */ each) => !("breaks" in each)).length !== 1)
+    throw new Mistake(
+      [...path, "options"],
+      "Exactly one option must be right. Each other one needs “breaks”.",
+    );
+}
+
+/** @type {Shape} */
+function guess(value, path) {
+  fields({ label: text }, { part: text, value: text, why: text })(value, path);
+  if (!value.part && !value.value) throw new Mistake(path, "A guess needs “part” or “value”.");
+}
+
+const answer = fields({ when: pattern, is: text }, { otherwise: text });
+const predict = fields(
+  { run: slug, stops, question: text, answer, guesses: listOf(guess, 2), after: stops },
+  FIGURE,
+);
+
+/** @type {Shape} */
+function step(value, path) {
+  /** @type {Shape} */
+  const puzzle = (each, place) => (typeof each === "string" ? slug : puzzleShape)(each, place);
+  const watch = fields({ run: slug, stops }, FIGURE);
+  const optional = { title: text, watch, attack, choice, predict, puzzle, then: listOf(text) };
+  fields({ name: slug, text: listOf(text) }, optional)(value, path);
+  const [, second] = KINDS.filter((kind) => kind in value);
+  if (second) throw new Mistake([...path, second], "A step has at most one figure. Begin another step.");
+}
+
+const line = fields({ code: text }, { when: oneOrMore(pattern), on: pattern, from: slug, until: slug });
+const href = shape("an address that begins with “#/” or “https://”", (value) =>
+  /^(#\/|https:\/\/)/.test(typeof value === "string" ? value : ""),
+);
+
+const chapterFields = fields(
+  { synod_chapter: oneOf(1), title: text, about: text, runs: mapOf(object), steps: listOf(step, 1) },
+  {
+    ...{ paper: text, thumbnail: slug, summary: listOf(slug), earlier: mapOf(listOf(anything)) },
+    terms: listOf(fields({ term: text, step: slug, means: text })),
+    rules: listOf(
+      fields({ name: slug, title: text, lines: listOf(line, 1) }, { paper: text, exercise: text }),
+    ),
+    next: listOf(fields({ label: text, text, href })),
+  },
+);
+
+/** The shape of a chapter's file. @type {Shape} */
+export function chapterShape(chapter, path) {
+  chapterFields(chapter, path);
+  requireUnique(chapter.steps, "name", ["steps"]);
+  requireUnique(chapter.rules ?? [], "name", ["rules"]);
+  checkRuns(chapter);
+  checkStepNames(chapter);
+  checkRuleNames(chapter);
+}
+
+/** @param {Article} chapter */
+function checkRuns(chapter) {
+  const names = Object.keys(chapter.runs);
+  for (const [k, name] of names.entries()) {
+    const { like, script = [], options = {} } = chapter.runs[name];
+    slug(name, ["runs", name]);
+    if (like !== undefined) requireKnown(like, names.slice(0, k), "earlier run", ["runs", name, "like"]);
+    listOf(object)(script, ["runs", name, "script"]);
+    object(options, ["runs", name, "options"]);
+    const { protocol = "" } = scenarioOf(chapter, name);
+    requireKnown(protocol, Object.keys(TITLES), "protocol", ["runs", name, "protocol"]);
+  }
+  for (const { figure, path } of figuresOf(chapter)) requireKnown(figure.run, names, "run", [...path, "run"]);
+}
+
+/** @param {Article} chapter */
+function checkStepNames({ steps, thumbnail, earlier = {}, terms = [], rules = [] }) {
+  const names = steps.map(({ name }) => name);
+  const check = (/** @type {unknown} */ name, /** @type {(string | number)[]} */ ...path) =>
+    name == null || requireKnown(name, names, "step", path);
+  const watched = steps.filter(({ watch, predict }) => watch ?? predict).map(({ name }) => name);
+  if (thumbnail) requireKnown(thumbnail, watched, "step with “watch” or “predict”", ["thumbnail"]);
+  for (const [old, list] of Object.entries(earlier))
+    list.forEach((name, k) => check(name, "earlier", old, k));
+  terms.forEach((term, k) => check(term.step, "terms", k, "step"));
+  for (const [k, { lines }] of rules.entries())
+    for (const [n, { from, until }] of lines.entries()) {
+      check(from, "rules", k, "lines", n, "from");
+      check(until, "rules", k, "lines", n, "until");
+    }
+}
+
+/** @param {Article} chapter */
+function checkRuleNames(chapter) {
+  const names = (chapter.rules ?? []).map(({ name }) => name);
+  chapter.summary?.forEach((name, k) => requireKnown(name, names, "rule", ["summary", k]));
+  for (const { figure, path } of figuresOf(chapter))
+    figure.rules?.forEach((name, k) => requireKnown(name, names, "rule", [...path, "rules", k]));
+}

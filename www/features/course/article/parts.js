@@ -1,0 +1,61 @@
+// Looks up the parts of a chapter: its scenarios, its figures and the rules beside them.
+
+/** @typedef {import("./types").Step} Step */
+/** @typedef {import("./types").FigureData} FigureData */
+/** @typedef {import("../data/shapes.js").Path} Path */
+
+/** The fields of a step that hold a figure. */
+export const KINDS = /** @type {const} */ (["watch", "attack", "choice", "predict", "puzzle"]);
+
+/** The steps that a reader must answer to finish a chapter. @param {Article} chapter */
+export const requiredSteps = ({ steps }) => steps.filter(({ predict, puzzle }) => predict ?? puzzle);
+
+/** A run takes over the fields of the run that it is `like`, and adds to its options and script. @param {Article} chapter @param {string} name @returns {Scenario} */
+export function scenarioOf(chapter, name) {
+  const { like, ...own } = chapter.runs[name];
+  if (like === undefined) return { version: 2, title: chapter.title, ...own };
+  const base = scenarioOf(chapter, like);
+  const script = [...(base.script ?? []), ...(own.script ?? [])];
+  return { ...base, ...own, options: { ...base.options, ...own.options }, script };
+}
+
+/** @param {Article} chapter */
+export const scenariosOf = (chapter) => Object.keys(chapter.runs).map((name) => scenarioOf(chapter, name));
+
+/** All figures that play a run. Each option of a choice is one. @param {Article} chapter @returns {{ figure: FigureData, step: Step, path: Path }[]} */
+export function figuresOf({ steps }) {
+  return steps.flatMap((step, k) => {
+    const kind = KINDS.find((each) => each in step);
+    if (step.choice)
+      return step.choice.options.map((figure, n) => ({
+        figure,
+        step,
+        path: ["steps", k, "choice", "options", n],
+      }));
+    const figure = step.watch ?? step.attack ?? step.predict;
+    return figure && kind ? [{ figure, step, path: ["steps", k, kind] }] : [];
+  });
+}
+
+/**
+ * Returns rules with only the lines that hold at a step.
+ * @param {Article} chapter
+ * @param {string[] | undefined} names
+ * @param {Step} step
+ */
+export function rulesAt({ rules = [], steps }, names = [], step) {
+  const hasPassed = (/** @type {string} */ name) =>
+    steps.findIndex((each) => each.name === name) <= steps.indexOf(step);
+  return names
+    .flatMap((name) => rules.filter((rule) => rule.name === name))
+    .map((rule) => ({
+      ...rule,
+      lines: rule.lines.filter(
+        ({ from, until }) => (!from || hasPassed(from)) && !(until && hasPassed(until)),
+      ),
+    }));
+}
+
+/** A step without a title continues the section before it. @param {Article} chapter @param {Step} step */
+export const sectionOf = ({ steps, title }, step) =>
+  steps.slice(0, steps.indexOf(step) + 1).findLast((each) => each.title)?.title ?? title;

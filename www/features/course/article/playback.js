@@ -1,0 +1,147 @@
+// The state of a figure: a run, the moment that it shows, and its caption. It draws nothing.
+
+import { capital, peerName } from "../../../lib/format.js";
+import { momentOf } from "../../../run/picture/moment.js";
+import { Player } from "../../../run/player.js";
+import { protocolInfo } from "../../../wasm/simulator.js";
+import { isEffect } from "./events.js";
+import { scenarioOf } from "./parts.js";
+
+/** @typedef {import("../../../run/story/steps.js").Place} Place */
+/** The caption and the marks of a moment. @typedef {{ say: string, mark: Mark, isStep: boolean }} Caption */
+/** @typedef {{ chapter: Article, viewOf: (info: ProtocolInfo) => View }} Source */
+
+/** Playback is at least this fast, and takes at most this long to the next stop, in real milliseconds. */
+const SPEED_MIN = 1 / 80;
+const STRETCH_MS_MAX = 3000;
+/** A caption describes at most this many events. */
+const SENTENCES_MAX = 3;
+/** These actions only decide the fate of a message. The message's own event follows. */
+const MESSAGE_ACTIONS = ["deliver", "drop", "manual", "link"];
+
+export class Playback {
+  /** @param {Source} source its protocols must be loaded @param {import("./types").FigureData} figure */
+  constructor({ chapter, viewOf }, figure) {
+    const scenario = scenarioOf(chapter, figure.run);
+    const info = protocolInfo(scenario.protocol ?? "");
+    this.view = viewOf(info);
+    this.figure = figure;
+    this.onChange = () => {};
+    /** @type {(error: unknown) => void} */
+    this.onTrouble = (error) => {
+      throw error;
+    };
+    this.player = new Player(info, {
+      onChange: () => this.onChange(),
+      onTrouble: (_, error) => this.onTrouble(error),
+      onJump() {},
+      onForgotten() {},
+    });
+    this.player.load(scenario);
+    this.player.until = Infinity;
+    /** The first of the events that led to this moment. */
+    this.from = 0;
+  }
+
+  /** @returns {string | undefined} */
+  get picture() {
+    return this.figure.picture;
+  }
+
+  /** @returns {Place} */
+  get place() {
+    return { position: this.player.position, now: this.player.now };
+  }
+
+  /** The events that led to this moment. They light the rules. */
+  get events() {
+    const { simulation, position } = this.player;
+    return simulation.trace(Math.min(this.from, position), position);
+  }
+
+  /** @param {Place} place */
+  seek({ position, now }) {
+    const { player } = this;
+    player.seek(now);
+    if (player.position !== position) player.guard(() => player.simulation.seek_event(position - 1));
+    player.frame();
+    this.from = this.instantStart();
+  }
+
+  /** The first event that has the same time as the last one. */
+  instantStart() {
+    const { simulation, position } = this.player;
+    const timeOf = (/** @type {number} */ id) => simulation.trace(id, id + 1)[0].at_ms;
+    let first = Math.max(0, position - 1);
+    while (first > 0 && timeOf(first - 1) === timeOf(position - 1)) first--;
+    return first;
+  }
+
+  /** Goes over one message or timer. @param {1 | -1} way @param {Place} bound it goes no further */
+  stepWithin(way, bound) {
+    const { player } = this;
+    player.pause();
+    do if (!(way > 0 ? player.step() : player.stepBack())) return this.seek(bound);
+    while (way * (bound.position - player.position) > 0 && !this.lastStep().some(isNews));
+    if (way * (bound.position - player.position) <= 0) this.seek(bound);
+    this.from = this.lastStep()[0]?.id ?? 0;
+    player.changed();
+  }
+
+  /** The events of the simulator's last step. */
+  lastStep() {
+    const events = this.player.simulation.trace(this.instantStart(), this.player.position);
+    return events.slice(
+      Math.max(
+        0,
+        events.findLastIndex((event) => !isEffect(event)),
+      ),
+    );
+  }
+
+  /** Plays towards a time. Returns true when it has arrived. @param {number} realNow @param {number} from_ms @param {number} to_ms */
+  advance(realNow, from_ms, to_ms) {
+    const { player } = this;
+    const { position } = player;
+    player.speed = Math.max(SPEED_MIN, (to_ms - from_ms) / STRETCH_MS_MAX);
+    player.stop_ms = to_ms;
+    player.tick(realNow);
+    if (player.position !== position) this.from = position;
+    return player.held === 0 && to_ms - player.now < 0.002;
+  }
+
+  /** The words on a message in the picture. @param {MessageDetail} message */
+  labelOf(message) {
+    this.player.frame();
+    const label = this.view.label?.(message, momentOf(this.player));
+    if (label) return [label.text, ...(label.cargo ?? []).map(({ text }) => text)].join(" ");
+    const isClient = message.from.node == null || message.to.node == null;
+    return isClient
+      ? message.text.replace(/^\w+ c\d+#\d+ /, "")
+      : capital(this.view.message(message.kind).label);
+  }
+
+  /** Describes the last events with the names that the picture uses. @returns {string} */
+  narrate() {
+    const sentences = this.events.filter(isNews).map(({ kind, message: id, text }) => {
+      if (id == null || !["deliver", "lose"].includes(kind)) return `${text}.`;
+      const message = this.player.simulation.message(id);
+      const [label, from, to] = [this.labelOf(message), peerName(message.from), peerName(message.to)];
+      return kind === "lose"
+        ? `“${label}” from ${from} to ${to} is lost.`
+        : `${capital(to)} receives “${label}” from ${from}.`;
+    });
+    return sentences.slice(-SENTENCES_MAX).join(" ") || "Time passes.";
+  }
+
+  close() {
+    this.onChange = () => {};
+    this.player.pause();
+    this.player.sim?.free();
+    this.player.sim = null;
+  }
+}
+
+/** @param {TraceEvent} event */
+const isNews = ({ kind, name }) =>
+  kind === "action" ? !MESSAGE_ACTIONS.includes(name) : !["milestone", "violation", "boot"].includes(kind);

@@ -1,0 +1,149 @@
+// A step in which the reader attacks a protocol.
+
+import { RotateCcw } from "lucide";
+import { html, nothing } from "../../../lib/dom.js";
+import { capital, peerName } from "../../../lib/format.js";
+import { icon } from "../../../lib/icons.js";
+import { notice, refusalWords } from "../../../lib/notices.js";
+import { actionsOf, entriesOf } from "../../../run/press.js";
+import { Attack } from "./attack.js";
+import { Figure, control } from "./figure.js";
+import { inline } from "./prose.js";
+import { StepView } from "./step.js";
+
+export class AttackStep extends StepView {
+  data = /** @type {import("./types").AttackData} */ (this.step.attack);
+  /** @type {Figure | null} */
+  figure = null;
+  /** How many hints are open. */
+  hints = 0;
+  /** All messages that have waited in this attempt, by id. A delivered one keeps its button's place. @type {Map<number, MessageDetail>} */
+  offered = new Map();
+  /** Whether the focus was on a move that may have disappeared. */
+  keepsFocus = false;
+
+  begin() {
+    const { data } = this;
+    this.figure = new Figure(this.box, {
+      caption: (say) =>
+        html`<p>
+          ${this.attack.isWon ? html`<b class="is-right">${this.attack.isShown ? "That is one way." : "You did it."}</b>` : nothing}
+          ${inline(say)}
+        </p>`,
+      bar: () => this.drawBar(),
+      menu: (node) =>
+        (this.attack.isWon ? [] : entriesOf(data, node)).map(({ label, action }) => ({
+          label,
+          danger: action.do === "crash",
+          run: () => this.move([action]),
+        })),
+      takes: ({ id }) =>
+        this.attack.held.some((each) => each.id === id) && this.move([{ do: "deliver", message: id }]),
+      drag: data.drags ? (action) => void this.move([action]) : undefined,
+      drawn: () => this.follow(),
+    });
+    this.figure.show(new Attack(this.context.source, data, [...this.path, "attack"]), this.rulesOf(data));
+  }
+
+  get attack() {
+    return /** @type {Attack} */ (this.figure?.shown);
+  }
+
+  /** Returns true, also if the simulator has refused the move. @param {Action[]} actions */
+  move(actions) {
+    this.keepsFocus = this.box.contains(document.activeElement);
+    try {
+      this.attack.move(actions);
+    } catch (error) {
+      notice(refusalWords(error), { bad: true });
+    }
+    return true;
+  }
+
+  /** Runs after each frame. */
+  follow() {
+    const { isWon, isShown } = this.attack;
+    if (isWon && !isShown && !this.isDone) this.record(true);
+    if (isWon && !this.isOpen) {
+      this.isRevealed = true;
+      this.draw();
+    }
+    if (this.keepsFocus && document.activeElement === document.body)
+      /** @type {HTMLElement | null} */ (
+        this.box.querySelector(".figure-bar button:not([aria-disabled=true])")
+      )?.focus({ preventScroll: true });
+    this.keepsFocus = false;
+  }
+
+  /** Draws the waiting messages. The copies of a broadcast share a row. */
+  drawHeld() {
+    const { attack, offered } = this;
+    const { held } = attack;
+    if (attack.isWon) return nothing;
+    // After an undo, the id of a later message can belong to another one.
+    for (const [id, { sent_by }] of offered) if (sent_by >= attack.player.position) offered.delete(id);
+    for (const message of held) offered.set(message.id, message);
+    const keyOf = (/** @type {MessageDetail} */ { sent_by, kind }) => `${sent_by} ${kind}`;
+    const rows = [...new Map(held.map((message) => [keyOf(message), message]))].map(([key, first]) => {
+      const [label, from] = [attack.labelOf(first), peerName(first.from)];
+      const copies = [...offered.values()].filter((each) => keyOf(each) === key).sort((a, b) => a.id - b.id);
+      const buttons = copies.map(({ id, to }) =>
+        control(
+          peerName(to),
+          held.some((each) => each.id === id),
+          () => this.move([{ do: "deliver", message: id }]),
+          {
+            name: `Deliver “${label}” from ${from} to ${peerName(to)}`,
+          },
+        ),
+      );
+      return html`<div class="figure-held">
+        <span>${capital(from)}’s <b>${label}</b> to</span>
+        <div>${buttons}</div>
+      </div>`;
+    });
+    return rows.length > 0 ? rows : html`<p>No message is waiting. Undo a move, or start again.</p>`;
+  }
+
+  drawBar() {
+    const { attack, data } = this;
+    const { hasPrevious, isWon, player, turn_ms } = attack;
+    const { hints = [], buttons = [] } = data;
+    const press = (/** @type {import("../chapter.js").Button} */ button) => () => {
+      attack.finishTurn();
+      this.move(actionsOf(button, player.frame().everyNode()));
+    };
+    const wait = () => (player.playing ? attack.rest() : this.move([]));
+    const hint = () => {
+      this.hints++;
+      this.figure?.redraw();
+    };
+    return html`<div class="figure-moves" role="group" aria-label="Your moves">
+        ${data.by_hand ? this.drawHeld() : nothing}
+        ${buttons.map((button) => control(button.label, !isWon, press(button)))}
+        ${turn_ms > 0 ? control(player.playing ? "Pause" : "Let time pass", !isWon, wait, { kind: "figure-wait" }) : nothing}
+      </div>
+      <div class="figure-transport">
+        ${control(icon(RotateCcw), hasPrevious, () => attack.restart(), { name: "Start again" })}
+        ${control("Undo", hasPrevious, () => attack.undo())}
+        ${hints.length > 0 ? control("Hint", this.hints < hints.length, hint, { kind: "quiet" }) : nothing}
+        ${control("Show me", true, () => attack.show(), { kind: "quiet" })}
+      </div>
+      ${this.figure?.drawTools(hasPrevious, turn_ms > 0 ? !isWon : undefined)}
+      <div class="figure-hints" role="status">
+        ${hints.slice(0, this.hints).map((text) => html`<p>${inline(text)}</p>`)}
+      </div>`;
+  }
+
+  print() {
+    this.start();
+    this.figure?.drawStill();
+    return () => {};
+  }
+
+  drawFigure() {
+    this.reserve(this.data);
+    this.box.classList.add("has-moves");
+    return html`${this.drawTask("Break it", this.data.task)} ${this.box}`;
+  }
+}

@@ -1,0 +1,135 @@
+// A step that stops a run and asks what will happen. The reader answers by pointing in the picture.
+
+import { html, nothing } from "../../../lib/dom.js";
+import { boxAround, centreOf } from "../../../run/picture/geometry.js";
+import { Figure } from "./figure.js";
+import { inline } from "./prose.js";
+import { drawCaptions, printTour } from "./step-watch.js";
+import { StepView } from "./step.js";
+import { drawTourControls } from "./tour-controls.js";
+import { Tour } from "./tour.js";
+
+/** @typedef {import("./types").Guess} Guess */
+
+/** The smallest side of a target, for a finger, in pixels. */
+const TARGET_MIN = 40;
+
+export class PredictStep extends StepView {
+  data = /** @type {import("./types").Prediction} */ (this.step.predict);
+  /** @type {Figure | null} */
+  figure = null;
+  /** The reader's guesses since the page opened, the latest last. @type {Guess[]} */
+  guessed = [];
+
+  begin() {
+    /** @type {Figure} */
+    const figure = (this.figure = new Figure(this.box, {
+      caption: (say) => this.drawCaption(say),
+      overlay: (drawing) => this.drawTargets(drawing),
+      bar: () => html`${this.drawOtherGuesses()} ${drawTourControls(figure)}`,
+    }));
+    const tour = new Tour(this.context.source, this.data, [...this.path, "predict"]);
+    if (this.isDone) tour.unlock();
+    figure.show(tour, this.rulesOf(this.data));
+  }
+
+  get tour() {
+    return /** @type {Tour} */ (this.figure?.shown);
+  }
+
+  get isAtQuestion() {
+    return this.tour.isAtStop && this.tour.reached === this.data.stops.length - 1;
+  }
+
+  get isAnswered() {
+    return this.guessed.some((guess) => this.tour.isRight(guess));
+  }
+
+  /** @param {Guess} guess */
+  guess(guess) {
+    const { tour } = this;
+    if (!this.guessed.includes(guess)) this.record(tour.isRight(guess));
+    this.guessed.push(guess);
+    this.figure?.redraw();
+    if (!tour.isRight(guess)) return;
+    tour.unlock();
+    tour.player.pause();
+    tour.toggle();
+    // The targets disappear, and the keyboard needs a place.
+    /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({
+      preventScroll: true,
+    });
+  }
+
+  /** @param {string} say */
+  drawCaption(say) {
+    const { tour, isAnswered, data } = this;
+    const last = this.guessed.at(-1);
+    if (isAnswered && tour.reached >= data.stops.length - 1)
+      return html`<p>
+        <b class="is-right">Right.</b> ${tour.reached < data.stops.length ? "Watch it happen." : inline(say)}
+      </p>`;
+    if (!this.isAtQuestion) return html`<p>${inline(say)}</p>`;
+    if (last?.why) return html`<p><b class="is-wrong">No.</b> ${inline(last.why)} Try again.</p>`;
+    return html`<p>${inline(say)} <b>Point at your answer.</b></p>`;
+  }
+
+  /** @param {Guess} guess @param {unknown} content */
+  drawGuess(guess, content) {
+    const isWrong = this.guessed.includes(guess);
+    return html`<button
+      class="guess ${isWrong ? "is-wrong" : ""}"
+      aria-label="${guess.label}${isWrong ? ", wrong" : ""}"
+      @click=${() => this.guess(guess)}
+    >
+      ${content}
+    </button>`;
+  }
+
+  /** @param {Drawing} drawing */
+  drawTargets({ parts, width, height }) {
+    if (!this.isAtQuestion || this.isAnswered) return nothing;
+    const targets = this.data.guesses.map((guess) => {
+      const part = parts.get(guess.part ?? "");
+      if (!part) return nothing;
+      const size = {
+        width: Math.max(TARGET_MIN, part.width + 4),
+        height: Math.max(TARGET_MIN, part.height + 4),
+      };
+      const box = boxAround(centreOf(part), size);
+      const shares = {
+        left: box.x / width,
+        top: box.y / height,
+        width: box.width / width,
+        height: box.height / height,
+      };
+      const style = Object.entries(shares).map(([side, share]) => `${side}:${100 * share}%`);
+      return html`<div .style=${style.join(";")}>
+        ${this.drawGuess(guess, html`<i>${this.guessed.includes(guess) ? "×" : "?"}</i>`)}
+      </div>`;
+    });
+    return html`<div class="figure-targets" role="group" aria-label=${this.data.question}>${targets}</div>`;
+  }
+
+  /** Draws the guesses that have no place in the picture. */
+  drawOtherGuesses() {
+    const parts = this.figure?.stage.drawing?.parts;
+    const others = this.data.guesses.filter(({ part = "" }) => !parts?.has(part));
+    if (!this.isAtQuestion || this.isAnswered || others.length === 0) return nothing;
+    return html`<div class="figure-moves" role="group" aria-label="Other answers">
+      ${others.map((guess) => this.drawGuess(guess, guess.label))}
+    </div>`;
+  }
+
+  print() {
+    this.start();
+    return printTour(this.figure, this.data.stops.length - 1);
+  }
+
+  drawFigure() {
+    const { data } = this;
+    this.reserve(data);
+    return html`${drawCaptions(data.stops.slice(0, -1))} ${this.drawTask("Predict", data.question)}
+    ${this.box} ${drawCaptions(data.after)}`;
+  }
+}

@@ -1,0 +1,52 @@
+// Checks that no term appears before the step that introduces it.
+
+import { Mistake } from "../data/shapes.js";
+import { figuresOf, rulesAt } from "./parts.js";
+
+/** @typedef {import("../data/shapes.js").Path} Path */
+
+/** The fields of a step that the reader sees. */
+const SHOWN = ["title", "text", "then", "say", "task", "won", "hints", "question", "label", "why", "notes"];
+/** The fields that select events and messages. They have a `text` too. */
+const PATTERNS = ["when", "goal", "breaks", "messages", "do", "puzzle"];
+
+/** Whether a text has a term, also in its plural or as a verb. @param {string} text @param {string} term */
+export const mentions = (text, term) =>
+  new RegExp(`\\b${term.replaceAll(/[^\w ]/g, "\\$&")}(s|es|d|ed|ing)?\\b`, "i").test(text);
+
+/** @param {unknown} value @param {Path} path @returns {{ text: string, path: Path }[]} */
+function textsIn(value, path) {
+  if (path.some((part) => PATTERNS.includes(String(part)))) return [];
+  if (typeof value === "string")
+    return path.some((part) => SHOWN.includes(String(part))) ? [{ text: value, path }] : [];
+  return Object.entries(value ?? {}).flatMap(([key, inner]) =>
+    textsIn(inner, [...path, Array.isArray(value) ? Number(key) : key]),
+  );
+}
+
+/** The terms that the reader does not know yet at a step. @param {Article} chapter @param {number} index */
+export const laterTerms = ({ terms = [], steps }, index) =>
+  terms.filter(({ step }) => steps.findIndex(({ name }) => name === step) > index);
+
+/** @param {Article} chapter */
+export function checkTerms(chapter) {
+  const { steps, terms = [] } = chapter;
+  for (const [index, step] of steps.entries()) {
+    const rules = figuresOf(chapter)
+      .filter((each) => each.step === step)
+      .flatMap(({ figure, path }) =>
+        rulesAt(chapter, figure.rules, step)
+          .flatMap(({ title, lines }) => [title, ...lines.map(({ code }) => code)])
+          .map((text) => ({ text, path: [...path, "rules"] })),
+      );
+    const texts = [...textsIn(step, ["steps", index]), ...rules];
+    for (const { term, step: home } of laterTerms(chapter, index)) {
+      const early = texts.find(({ text }) => mentions(text, term));
+      if (early) throw new Mistake(early.path, `“${term}” appears before the step “${home}” introduces it.`);
+    }
+    const unused = terms.findIndex(
+      ({ term, step: home }) => home === step.name && !texts.some(({ text }) => mentions(text, term)),
+    );
+    if (unused >= 0) throw new Mistake(["terms", unused, "step"], "This step does not mention the term.");
+  }
+}

@@ -1,0 +1,20 @@
+// The controls of a figure that leads from stop to stop.
+
+import { Pause, Play, RotateCcw } from "lucide";
+import { html } from "../../../lib/dom.js";
+import { icon } from "../../../lib/icons.js";
+import { control } from "./figure.js";
+
+/** @param {import("./figure.js").Figure} figure */
+export function drawTourControls(figure) {
+  const tour = /** @type {import("./tour.js").Tour} */ (figure.shown);
+  const { hasNext, hasPrevious, reached, stops, player } = tour;
+  return html`<div class="figure-transport">
+      ${control(icon(RotateCcw), hasPrevious, () => tour.goTo(0), { name: "Rewind" })}
+      ${control("Back", hasPrevious, () => tour.move(-1))}
+      ${control(icon(player.playing ? Pause : Play), tour.limit > 0, () => tour.toggle(), { name: player.playing ? "Pause" : "Play" })}
+      ${control("Next", hasNext, () => tour.move(1), { kind: "figure-next" })}
+      <span class="figure-count">${reached + 1} of ${stops.length}</span>
+    </div>
+    ${figure.drawTools(hasPrevious, hasNext)}`;
+}

@@ -1,0 +1,143 @@
+// The format of a chapter. docs/COURSE.md explains each field.
+
+import type { Button, Entry, NodeRef } from "../chapter.js";
+import type { Puzzle } from "../puzzle/format.js";
+
+/** Selects events of the trace. `data` and `fact` name only the fields that matter. */
+export interface Pattern {
+  kind?: string;
+  name?: string;
+  node?: number;
+  client?: number;
+  text?: string;
+  data?: unknown;
+  fact?: unknown;
+  /** In a goal: how often the event must happen. */
+  times?: number;
+  /** In a moment: which of the matching events to take, and whether to stop just before it. */
+  nth?: number;
+  before?: boolean;
+}
+
+/** A moment: a time in virtual milliseconds, or events that are searched one after the other. */
+export type When = number | Pattern | Pattern[];
+
+export interface Goal {
+  violated?: string;
+  first?: Pattern[];
+  happens?: Pattern[];
+  never?: Pattern | Pattern[];
+  nodes?: { role?: string; status?: string; least?: number; most?: number }[];
+  views?: { node: number; has: unknown }[];
+  for_ms?: number;
+}
+
+/** A moment at which a figure stops, with its caption. */
+export interface Stop {
+  when?: When;
+  say: string;
+  mark?: Mark;
+  picture?: string;
+}
+
+export interface FigureData {
+  run: string;
+  picture?: string;
+  rules?: string[];
+}
+
+export interface Watch extends FigureData {
+  stops: Stop[];
+}
+
+export interface Move {
+  press?: string;
+  node?: NodeRef;
+  deliver?: { from: number; to: number; kind: string };
+  drag?: Action;
+  wait?: number;
+}
+
+export interface AttackData extends FigureData {
+  task: string;
+  start: Stop;
+  turn_ms?: number;
+  buttons?: Button[];
+  menu?: (string | Entry)[];
+  drags?: boolean;
+  by_hand?: { choose: string[]; at_once?: string[] };
+  goal: Goal | Goal[];
+  won: string;
+  hints?: string[];
+  way: Move[];
+}
+
+export interface ChoiceOption extends Watch {
+  label: string;
+  why: string;
+  /** Only a wrong option has it. */
+  breaks?: Goal | Goal[];
+}
+
+export interface Choice {
+  question: string;
+  options: ChoiceOption[];
+}
+
+export interface Guess {
+  label: string;
+  part?: string;
+  value?: string;
+  /** Only a wrong guess has it. */
+  why?: string;
+}
+
+export interface Prediction extends Watch {
+  question: string;
+  answer: { when: Pattern; is: string; otherwise?: string };
+  guesses: Guess[];
+  after: Stop[];
+}
+
+export interface Step {
+  name: string;
+  title?: string;
+  text: string[];
+  watch?: Watch;
+  attack?: AttackData;
+  choice?: Choice;
+  predict?: Prediction;
+  puzzle?: string | Puzzle;
+  then?: string[];
+}
+
+export interface Line {
+  code: string;
+  when?: Pattern | Pattern[];
+  on?: Pattern;
+  from?: string;
+  until?: string;
+}
+
+export interface Rule {
+  name: string;
+  title: string;
+  paper?: string;
+  exercise?: string;
+  lines: Line[];
+}
+
+export interface Article {
+  synod_chapter: 1;
+  title: string;
+  about: string;
+  paper?: string;
+  thumbnail?: string;
+  earlier?: Record<string, (string | null)[]>;
+  terms?: { term: string; step: string; means: string }[];
+  rules?: Rule[];
+  summary?: string[];
+  runs: Record<string, Scenario & { like?: string }>;
+  steps: Step[];
+  next?: { label: string; text: string; href: string }[];
+}

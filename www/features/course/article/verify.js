@@ -1,0 +1,141 @@
+// Plays a whole chapter, and throws a `Mistake` where the run contradicts it. The page does this with a teacher's file.
+
+import { momentOf } from "../../../run/picture/moment.js";
+import { paint, picturesOf } from "../../../run/picture/paint.js";
+import { withSimulation } from "../../../wasm/simulator.js";
+import { Mistake, requireKnown, within } from "../data/shapes.js";
+import { Attack } from "./attack.js";
+import { isReached, usersOf, violationsOf } from "./events.js";
+import { figuresOf, rulesAt, scenarioOf } from "./parts.js";
+import { checkTerms } from "./terms.js";
+import { Tour } from "./tour.js";
+
+/** @typedef {import("../data/shapes.js").Path} Path */
+/** Gets each moment at which a figure stands still. @typedef {(playback: Tour | Attack, path: Path) => void} Inspect */
+
+/** The sizes of a figure's picture on a laptop and on a phone. */
+export const SIZES = { wide: { width: 840, height: 390 }, narrow: { width: 366, height: 420 } };
+
+/** @param {Tour | Attack} playback @param {Size} size */
+export function paintFigure(playback, size) {
+  const caption = playback.caption();
+  playback.player.frame();
+  return paint(playback.view, playback.picture, momentOf(playback.player, caption), size);
+}
+
+/** @param {import("./playback.js").Source} source its protocols must be loaded @param {Inspect} [inspect] */
+export function verifyChapter(source, inspect = () => {}) {
+  const { chapter } = source;
+  checkTerms(chapter);
+  for (const name of Object.keys(chapter.runs)) verifyRun(chapter, name);
+  /** @type {Set<import("./types").Line>} */
+  const lit = new Set();
+  /** @type {Inspect} */
+  const look = (playback, path) => {
+    verifyPicture(playback, path);
+    inspect(playback, path);
+  };
+  for (const { figure, step, path } of figuresOf(chapter)) {
+    const playback = step.attack
+      ? new Attack(source, step.attack, path)
+      : new Tour(source, /** @type {import("./types").Watch} */ (figure), path);
+    const start = playback.from;
+    try {
+      if (playback instanceof Attack) verifyAttack(playback, look);
+      else verifyTour(playback, path, look);
+      const events = playback.player.simulation.trace(start, playback.player.position);
+      for (const line of rulesAt(chapter, figure.rules, step).flatMap(({ lines }) => lines))
+        if (usersOf(line, events).length > 0) lit.add(line);
+    } finally {
+      playback.close();
+    }
+  }
+  chapter.rules?.forEach(({ lines }, k) => {
+    const dark = lines.findIndex((line) => line.when && !lit.has(line));
+    if (dark >= 0)
+      throw new Mistake(["rules", k, "lines", dark, "when"], "No figure that shows this line lights it.");
+  });
+}
+
+/** @param {Article} chapter @param {string} name */
+function verifyRun(chapter, name) {
+  const scenario = scenarioOf(chapter, name);
+  try {
+    within(["runs", name], () => withSimulation(scenario.protocol ?? "", scenario, () => {}));
+  } catch (error) {
+    // The simulator counts the entries that the run has taken over from another one.
+    const inherited = (scenario.script?.length ?? 0) - (chapter.runs[name].script?.length ?? 0);
+    if (error instanceof Mistake && error.path[2] === "script" && Number(error.path[3]) >= inherited)
+      error.path[3] = Number(error.path[3]) - inherited;
+    throw error;
+  }
+}
+
+/** @type {Inspect} */
+function verifyPicture(playback, path) {
+  const offered = picturesOf(playback.view, playback.player.scenario.options).map(([name]) => name);
+  if (playback.picture) requireKnown(playback.picture, offered, "picture", path);
+  const { problems, parts } = paintFigure(playback, SIZES.wide);
+  const { outline = [], wrong = [], notes = {} } = playback.caption().mark;
+  for (const part of [...outline, ...wrong, ...Object.keys(notes)])
+    requireKnown(part, [...parts.keys()], "part", [...path, "mark"]);
+  const missing = problems.find((problem) => problem.startsWith("no message"));
+  if (missing) throw new Mistake([...path, "mark", "messages"], `At this moment, ${missing}.`);
+}
+
+/** @param {Tour} tour @param {Path} path @param {Inspect} look */
+function verifyTour(tour, path, look) {
+  const { figure, player } = tour;
+  if ("guesses" in figure) verifyGuesses(tour, /** @type {import("./types").Prediction} */ (figure), path);
+  tour.unlock();
+  for (const [index, stop] of tour.stops.entries()) {
+    tour.goTo(index);
+    look(tour, stop.path);
+  }
+  if (!("label" in figure)) return;
+  const { breaks } = /** @type {import("./types").ChoiceOption} */ (figure);
+  if (breaks && !isReached(breaks, player, { position: 0, now: 0 }))
+    throw new Mistake([...path, "breaks"], "The run has not broken in this way by its last stop.");
+  const [broken] = breaks ? [] : violationsOf(player);
+  if (broken) throw new Mistake([...path, "run"], `The right option's run breaks “${broken}”.`);
+}
+
+/** @param {Tour} tour @param {import("./types").Prediction} prediction @param {Path} path */
+function verifyGuesses(tour, { guesses }, path) {
+  tour.goTo(tour.limit);
+  const parts = [...paintFigure(tour, SIZES.wide).parts.keys()];
+  const answer = `The run's answer is “${tour.answer}”.`;
+  if (!guesses.some((guess) => tour.isRight(guess)))
+    throw new Mistake([...path, "guesses"], `${answer} No guess has it.`);
+  for (const [k, guess] of guesses.entries()) {
+    const place = [...path, "guesses", k];
+    if (guess.part) requireKnown(guess.part, parts, "part", [...place, "part"]);
+    if (tour.isRight(guess) && guess.why)
+      throw new Mistake(place, `${answer} So this guess is right, and needs no “why”.`);
+    if (!tour.isRight(guess) && !guess.why)
+      throw new Mistake(place, `${answer} So this guess is wrong, and needs “why”.`);
+  }
+}
+
+/** @param {Attack} attack @param {Inspect} look */
+function verifyAttack(attack, look) {
+  const { path, data, player } = attack;
+  look(attack, [...path, "start"]);
+  // Nodes with their own code compute in the background, so their response to a move is not known here.
+  if (player.info.name === "custom") return;
+  attack.rest();
+  for (const move of attack.way) {
+    const place = [...path, "way", data.way.indexOf(move)];
+    if (attack.isWon) throw new Mistake(place, "The goal is reached before this move.");
+    try {
+      attack.move(attack.actionsOf(move));
+    } catch (error) {
+      throw error instanceof Mistake
+        ? error
+        : new Mistake(place, String(/** @type {Error} */ (error).message));
+    }
+    attack.finishTurn();
+    look(attack, place);
+  }
+  if (!attack.isWon) throw new Mistake([...path, "way"], "These moves do not reach the goal.");
+}

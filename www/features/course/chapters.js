@@ -1,0 +1,52 @@
+// Loads the chapters of the course, and finds the step that an address means.
+
+import { routeHash } from "../../run/links/route.js";
+import { loadProtocol } from "../../run/views.js";
+import { chapterShape } from "./article/format.js";
+import { scenariosOf } from "./article/parts.js";
+import { fetchData } from "./data/file.js";
+import { listOf, slug } from "./data/shapes.js";
+
+/** @typedef {{ name: string, chapter: Article | Chapter }} Listed */
+
+/** @param {Article | Chapter} chapter @returns {chapter is Article} */
+export const isArticle = (chapter) => "synod_chapter" in chapter;
+
+/** @param {string} chapter @param {string} [step] */
+export const addressOf = (chapter, step) => routeHash("learn", { chapter, ...(step ? { step } : {}) });
+
+/** All chapters, in their order. @returns {Promise<Listed[]>} */
+export async function readChapters() {
+  /** @type {string[]} */
+  const names = (await fetchData("chapters/index")).read(listOf(slug));
+  const read = async (/** @type {string} */ name) => {
+    const file = await fetchData(`chapters/${name}`);
+    return { name, chapter: isArticle(file.value) ? file.read(chapterShape) : file.value };
+  };
+  return Promise.all(names.map(read));
+}
+
+/** @param {Article} chapter */
+export async function loadProtocolsOf(chapter) {
+  await Promise.all(
+    [...new Set(scenariosOf(chapter).map(({ protocol = "" }) => protocol))].map(loadProtocol),
+  );
+}
+
+/**
+ * Returns the chapter and the step that an address means. An address of the earlier course has the number of a step.
+ * @param {Listed[]} chapters
+ * @param {string} name
+ * @param {string | null} step
+ * @returns {Listed & { step: string | null } | undefined}
+ */
+export function resolveAddress(chapters, name, step) {
+  const heirs = chapters.flatMap((listed) => {
+    const { earlier = {} } = isArticle(listed.chapter) ? listed.chapter : {};
+    return Object.hasOwn(earlier, name) ? [{ ...listed, step: earlier[name][Number(step ?? 1) - 1] }] : [];
+  });
+  const heir = heirs.find((each) => each.step);
+  if (heir && step !== null) return heir;
+  const found = chapters.find((each) => each.name === name) ?? heir ?? heirs[0];
+  return found && { ...found, step };
+}

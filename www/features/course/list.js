@@ -1,0 +1,76 @@
+// The list of chapters, with the reader's progress.
+
+import { html, nothing, onFile } from "../../lib/dom.js";
+import { mayBeDeleted } from "../../lib/persistence.js";
+import { chapterThumbnail } from "./chapter-thumbnail.js";
+import { addressOf, isArticle } from "./chapters.js";
+import { answersOf, stepsDone, stepsLeft } from "./progress.js";
+import { exportResults } from "./results.js";
+import { earlierWords, isFinished, standingWords } from "./standing.js";
+
+/** @typedef {import("./chapters.js").Listed} Listed */
+
+/** @param {Listed} listed */
+function progressOf({ name, chapter }) {
+  if (!isArticle(chapter)) {
+    const all = chapter.steps.length;
+    const done = all - stepsLeft(name, chapter.steps).length;
+    const words = done === all ? "✓ done" : `${done > 0 ? `${done} of ` : ""}${all} steps`;
+    return { words, isBegun: done > 0, isDone: done === all, href: addressOf(name) };
+  }
+  const answers = answersOf(name);
+  const earlier = earlierWords(chapter, stepsDone);
+  const last = chapter.steps.findLastIndex((step) => answers[step.name]?.done);
+  const open = chapter.steps.filter((step) => !step.watch && !answers[step.name]?.done);
+  const next = chapter.steps[last + 1] ?? open.find(({ predict, puzzle }) => predict ?? puzzle);
+  return {
+    words: [standingWords(chapter, answers), earlier].filter(Boolean).join(" · "),
+    isBegun: Object.keys(answers).length > 0 || earlier !== "",
+    isDone: isFinished(chapter, answers),
+    href: addressOf(name, last < 0 ? undefined : next?.name),
+  };
+}
+
+/** @param {Event} event */
+const chooseFile = ({ currentTarget }) =>
+  /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (currentTarget).nextElementSibling).click();
+
+/**
+ * @param {Listed[]} chapters
+ * @param {{ open: (file: File) => unknown, mistake: string, results: unknown }} files
+ */
+export function drawList(chapters, { open, mistake, results }) {
+  const progress = chapters.map(progressOf);
+  const unfinished = progress.find(({ isDone }) => !isDone);
+  const isBegun = progress.some((each) => each.isBegun);
+  return html`<main class="course-list">
+    <h1>From one server to servers that lie</h1>
+    <p class="soft">
+      Each chapter takes 10 to 20 minutes. You break a simple protocol, and find the rules that mend it.
+    </p>
+    ${unfinished ? html`<p><a class="button primary" href=${unfinished.href}>${isBegun ? "Continue" : "Start"}</a></p>` : nothing}
+    <ol>
+      ${chapters.map(
+        ({ name, chapter }, k) =>
+          html`<li>
+            <a href=${addressOf(name)}>
+              ${chapterThumbnail(chapter)} <b>${chapter.title}</b> <span>${chapter.about}</span>
+              <i>${progress[k].words}</i>
+            </a>
+          </li>`,
+      )}
+    </ol>
+    ${isBegun && mayBeDeleted() ? html`<p class="note">The browser may delete your progress if you stay away for a week or more. An export keeps it.</p>` : nothing}
+    <p class="course-files">
+      <button @click=${exportResults}>Export my results</button>
+      <button @click=${chooseFile}>Open a file</button>
+      <input type="file" accept=".json,application/json" hidden @change=${onFile(open)} />
+    </p>
+    <p class="soft">
+      The export is for a teacher, and includes your exercises. You can open such an export, or a chapter or a
+      puzzle that a teacher has written.
+    </p>
+    <p class="course-mistake" role="alert">${mistake || nothing}</p>
+    ${results}
+  </main>`;
+}

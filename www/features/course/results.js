@@ -1,0 +1,87 @@
+// Saves a learner's results as a file, and shows such a file to a teacher.
+
+import { html, nothing, saveFile } from "../../lib/dom.js";
+import { counted } from "../../lib/format.js";
+import { resultsFile } from "../../lib/results.js";
+import { fieldsOf, isInteger } from "../../lib/unchecked.js";
+import { isArticle } from "./chapters.js";
+import { allAnswers, answersOf, keepAnswers, recordDone } from "./progress.js";
+import { earlierWords, standingWords } from "./standing.js";
+
+/** A file that a learner has exported. Its fields are unchecked. @typedef {{ name: string, value: Record<string, unknown> }} Results */
+
+export const exportResults = () => saveFile("synod-results.json", resultsFile({ chapters: allAnswers() }));
+
+/** @param {Results} results @param {string} chapter */
+const earlierIn = ({ value }, chapter) =>
+  new Set([fieldsOf(value.earlier)[chapter]].flat().filter(isInteger));
+
+/** Adds the file's progress in the course to the reader's own. @param {Results} results */
+export function takeResults(results) {
+  const { chapters, earlier } = results.value;
+  for (const name of Object.keys(fieldsOf(chapters))) keepAnswers(name, answersOf(name, fieldsOf(chapters)));
+  for (const name of Object.keys(fieldsOf(earlier)))
+    for (const step of earlierIn(results, name)) recordDone(name, step);
+}
+
+/** @param {import("./progress.js").Answers} answers */
+function missesWords(answers) {
+  const missed = Object.entries(answers).filter(([, answer]) => answer?.misses);
+  return missed.map(([step, answer]) => `${step}: ${answer?.misses}`).join(", ");
+}
+
+/** One row for each chapter, also for those from a teacher's files. @param {Results} results @param {import("./chapters.js").Listed[]} listed */
+function rowsOf(results, listed) {
+  const all = fieldsOf(results.value.chapters);
+  const known = listed.flatMap(({ name, chapter }) => {
+    if (!isArticle(chapter)) return [];
+    const answers = answersOf(name, all);
+    const now = Object.keys(answers).length > 0 ? standingWords(chapter, answers) : "not begun";
+    const earlier = earlierWords(chapter, (old) => earlierIn(results, old));
+    return [[chapter.title, [now, earlier].filter(Boolean).join(". "), missesWords(answers)]];
+  });
+  const others = Object.keys(all)
+    .filter((name) => !listed.some((each) => each.name === name))
+    .map((name) => {
+      const answers = answersOf(name, all);
+      const done = Object.keys(answers).filter((step) => answers[step]?.done);
+      return [name, `Done: ${done.join(", ") || "no step"}`, missesWords(answers)];
+    });
+  return [...known, ...others];
+}
+
+/** @param {Results} results */
+const exercisesIn = ({ value }) =>
+  Object.entries(fieldsOf(value.works)).flatMap(([exercise, works]) =>
+    Object.entries(fieldsOf(works)).map(([language, work]) => {
+      const { passed } = fieldsOf(work);
+      return `${exercise} in ${language}, ${counted(Array.isArray(passed) ? passed.length : 0, "check")} passed`;
+    }),
+  );
+
+/** @param {Results} results @param {import("./chapters.js").Listed[]} listed @param {() => void} take */
+export function drawResults(results, listed, take) {
+  const exercises = exercisesIn(results);
+  return html`<section class="course-results" aria-label="Results" tabindex="-1">
+    <h2>Results in ${results.name}</h2>
+    <table>
+      <thead>
+        <tr>
+          <th>Chapter</th>
+          <th>Progress</th>
+          <th>Wrong answers</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${rowsOf(results, listed).map(
+          (cells) =>
+            html`<tr>
+              ${cells.map((cell) => html`<td>${cell}</td>`)}
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+    ${exercises.length > 0 ? html`<p>Exercises: ${exercises.join("; ")}. The page of the exercises imports their code.</p>` : nothing}
+    <button @click=${take}>Add this to my progress</button>
+  </section>`;
+}
