@@ -1,5 +1,6 @@
 //! The acceptor: it promises ballots, and accepts what breaks no promise (Simple, section 2.2).
 
+use super::design::Design;
 use super::ledger::{Ledger, drop_up_to, put};
 use super::record::Record;
 use super::{Accept, Ballot, Mutant, Options, Promise, Report, Value};
@@ -59,9 +60,14 @@ impl Acceptor {
         if ballot <= self.promised && !again {
             return Err(self.refuse(ballot, options));
         }
-        self.promised = ballot;
-        if options.is_single() {
-            self.record.of(ballot).promised = true;
+        if options.design().promises() {
+            self.promised = ballot;
+            if options.is_single() {
+                self.record.of(ballot).promised = true;
+            }
+        }
+        if options.design() != Design::Paxos {
+            return Ok(Design::response(ballot, self.reports(first, ledger)));
         }
         let reports = self.reports(first, ledger).collect();
         Ok(Promise { ballot, reports, snapshot: ledger.snapshot_of(first).cloned() })
@@ -105,11 +111,14 @@ impl Acceptor {
             return Err(self.refuse(ballot, options));
         }
         // Accepting is promising: nothing of an earlier ballot may follow.
-        self.promised = self.promised.max(ballot);
+        if options.design() == Design::Paxos {
+            self.promised = self.promised.max(ballot);
+        }
         let first = slot.max(self.accepted.start());
         for (slot, value) in values.slots_from(slot).filter(|(slot, _)| *slot >= first) {
             debug_assert!(
                 self.proposal(slot).is_none_or(|earlier| earlier.ballot <= ballot)
+                    || options.design() != Design::Paxos
                     || matches!(
                         options.mutant,
                         Some(Mutant::AcceptBelowPromise | Mutant::PromiseNotPersisted)

@@ -88,8 +88,7 @@ impl Handler<'_, '_> {
 
 /// Phase 1: a proposer asks the acceptors to promise its ballot.
 impl Handler<'_, '_> {
-    /// Single-decree: a client proposes a text. The node proposes the first text that it gets, and
-    /// tells every client what is chosen.
+    /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
         if let Some(chosen) = self.node.chosen(1) {
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
@@ -111,7 +110,9 @@ impl Handler<'_, '_> {
         let Some(ballot) = node.proposer.prepare(node.id, &node.options) else { return };
         let from = node.learner.next();
         self.out.milestone(Milestone::Prepared { ballot });
-        if self.node.is_single() {
+        if !self.node.options.design().has_phase_1() {
+            return self.propose_one(Reported::default());
+        } else if self.node.is_single() {
             self.set_ballot_timer();
         } else {
             self.set_election_timer();
@@ -126,7 +127,9 @@ impl Handler<'_, '_> {
         match node.acceptor.prepare(ballot, first, ledger, &node.options) {
             Err(promised) => self.refuse(from, ballot, promised),
             Ok(promise) => {
-                self.out.milestone(Milestone::promised(&promise, self.node.is_single()));
+                if self.node.options.design().promises() {
+                    self.out.milestone(Milestone::promised(&promise, self.node.is_single()));
+                }
                 self.send(from, Message::Promise(promise));
                 if from != self.node.id {
                     self.on_later_ballot(ballot);
@@ -256,8 +259,7 @@ impl Handler<'_, '_> {
             Learning::Proposer => self.send(from, vote),
             Learning::Everybody => self.send_to_first(self.node.nodes, vote),
         }
-        // This comes last because the node may prepare a ballot of its own here, which is a
-        // promise.
+        // This comes last: the node may prepare a ballot of its own here, which is a promise.
         if !single && from != self.node.id {
             self.learn_up_to(ballot, request.chosen);
             self.follow(from, ballot);
@@ -573,8 +575,7 @@ impl Handler<'_, '_> {
     }
 }
 
-/// Messages, some of which a node sends to itself. Those arrive at once, after the others are
-/// sent.
+/// Messages. Those that a node sends to itself arrive at once, after the others are sent.
 impl Handler<'_, '_> {
     fn send(&mut self, to: NodeId, message: Message) {
         if to == self.node.id {

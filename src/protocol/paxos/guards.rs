@@ -34,6 +34,10 @@ impl Paxos {
             {
                 Some("a slot too far ahead")
             }
+            Message::Accept(request) => {
+                let vote = self.accepted(1)?;
+                self.options.design().ignores(request, vote.ballot, &vote.value)
+            }
             Message::Promise(_) if !from_acceptor => {
                 Some("a promise from a node that is not an acceptor")
             }

@@ -5,7 +5,8 @@ use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
+    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, NodeId,
+    RequestId,
 };
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
@@ -23,6 +24,14 @@ impl Core for Paxos {
     const WORKLOADS: &'static [&'static str] =
         &["register", "registers", "writes", "reads", "proposals"];
     const TIMERS: &'static [Timer] = Timer::ALL;
+
+    fn read_options(options: serde_json::Value) -> Result<Options, InvalidValue> {
+        Options::read(options)
+    }
+
+    fn write_options(options: &Options) -> serde_json::Value {
+        options.written()
+    }
 
     fn boot(
         options: &Arc<Options>,

@@ -25,6 +25,7 @@
 //! | `lease.rs` | when a leader may answer reads from its own state |
 //! | `rules.rs` | what needs several roles, such as the values that a new leader recovers |
 //! | `broken.rs` | what mutants do in place of a rule |
+//! | `design.rs` | what the simpler designs that lead to Paxos do differently |
 //!
 //! Sources: Lamport, *The Part-Time Parliament*, 1998, cited as "Parliament"; Lamport, *Paxos
 //! Made Simple*, 2001, cited as "Simple"; Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016,
@@ -42,6 +43,7 @@
 mod acceptor;
 mod ballot;
 mod broken;
+mod design;
 mod effects;
 mod guards;
 mod handle;
