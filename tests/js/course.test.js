@@ -1,17 +1,16 @@
 // The course in Node: every step can be done as its chapter tells, by quick readers and slow ones, and leads to where it says.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { experimentOf } from "../../www/features/experiments/index.js";
 import { pictureOf } from "../../www/features/course/chapter.js";
 import { GoalWatch, matches } from "../../www/features/course/goal.js";
 import { recordDone, stepsLeft } from "../../www/features/course/progress.js";
 import { SETTLED_MS, canFinish, obstacleOf } from "../../www/features/course/stuck.js";
 import { beginningOf, nodesIn, runBefore, walkStep } from "../../www/features/course/walk.js";
 import { Frame } from "../../www/run/stage/frame.js";
-import { parseRoute } from "../../www/run/links/route.js";
 import { pictureName } from "../../www/run/picture/paint.js";
+import { assertThere } from "./chapter-player.js";
 import { directorOf } from "./lessons.js";
 import { started } from "./modules.js";
 
@@ -24,7 +23,7 @@ const THINKING = [0, 90, 700];
 const read = (name) => JSON.parse(readFileSync(`www/content/course/${name}.json`, "utf8"));
 
 /** @type {string[]} */
-const names = read("chapters/index");
+const names = read("chapters/index").filter((name) => !read(`chapters/${name}`).synod_chapter);
 
 for (const name of names) {
   /** @type {Chapter} */
@@ -52,18 +51,13 @@ for (const name of names) {
   });
 }
 
-test("the chapter that the documentation shows can be done", async () => {
-  const [, example] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/COURSE.md", "utf8")) ?? [];
-  const chapter = JSON.parse(String(example));
-  for (const slow_ms of THINKING) await walk(chapter, slow_ms);
-  for (const { href } of chapter.next) assertThere(href);
-});
-
 test("the course goes through all six systems", () => {
-  const runs = names.flatMap((name) =>
-    read(`chapters/${name}`).steps.map((/** @type {any} */ { run }) => run),
-  );
-  const protocols = new Set(runs.filter(Boolean).map(({ protocol }) => protocol));
+  const chapters = read("chapters/index").map((name) => read(`chapters/${name}`));
+  const runs = chapters.flatMap(({ runs = {}, steps }) => [
+    ...Object.values(runs),
+    ...steps.map(({ run }) => run),
+  ]);
+  const protocols = new Set(runs.flatMap((run) => run?.protocol ?? []));
   assert.deepEqual([...protocols].sort(), ["kv", "locks", "paxos", "pbft", "raft", "sequence"]);
 });
 
@@ -159,20 +153,6 @@ async function walk(chapter, slow_ms) {
       `“${step.task}”, after ${slow_ms} ms`,
     );
   }
-}
-
-/** @param {string} href */
-function assertThere(href) {
-  const { page, lesson, question, counterexample, protocol, mutant } = parseRoute(href);
-  const stored = (/** @type {string} */ of, /** @type {string} */ rule) =>
-    existsSync(`www/content/counterexamples/${of}/mutant-${rule.replaceAll("_", "-")}.json`);
-  if (page === "experiments") return assert.ok(experimentOf(String(question)), href);
-  if (page === "hunt") return assert.ok(stored(String(protocol), String(mutant)), href);
-  if (counterexample !== null) return assert.ok(stored(page, counterexample), href);
-  if (page === "exercises")
-    return assert.ok(existsSync(`www/content/exercises/${lesson}/exercise.json`), href);
-  if (lesson !== null) return assert.ok(existsSync(`www/content/scenarios/${page}/${lesson}.json`), href);
-  assert.ok(["editor", "histories"].includes(page), href);
 }
 
 test("a step whose explanation depends on the order is not done in another order", async () => {

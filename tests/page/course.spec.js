@@ -93,6 +93,7 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   for (const chapterName of read("chapters/index")) {
     /** @type {Chapter} */
     const chapter = read(`chapters/${chapterName}`);
+    if (chapter.synod_chapter) continue;
     test(
       `“${chapter.title}” can be done by ${name}`,
       longUnless(SAMPLE[name].includes(chapterName)),
@@ -120,10 +121,10 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
 }
 
 test("a reader who acts in the wrong order reads that the step must begin again", async ({ page }) => {
-  await page.goto("./#/learn?chapter=no-leader&step=4");
+  await page.goto("./#/learn?chapter=liars&step=2");
   const learn = page.locator("#learn");
   await mouse.hurry(page, learn.locator(".scene"));
-  await learn.getByRole("button", { name: "Propose B at node 4" }).click();
+  await learn.getByRole("button", { name: "Read x" }).click();
   await expect(learn.locator(".step-stuck")).toContainText("cannot reach its goal");
 });
 

@@ -87,10 +87,11 @@ test("a playlist asks at its first moment, and says when it was last saved as a 
 test("the course asks at its first finished step, and its list warns", async ({ page }) => {
   await decide(page, false);
   await page.goto("./#/learn");
-  await page.getByRole("link", { name: "Start", exact: true }).click();
-  await expect(page.locator("#learn .step-task")).toBeVisible();
+  await page.getByRole("link", { name: "Invent Paxos" }).click();
+  const option = page.getByRole("button", { name: "More than half of them." });
+  await expect(option).toBeVisible();
   expect(await asked(page)).toBe(0);
-  await page.evaluate(() => window.synod.learn.guide.finished(0));
+  await option.click();
   expect(await asked(page)).toBe(1);
   await page.getByRole("link", { name: "All chapters" }).click();
   await expect(warning(page)).toBeVisible();

@@ -1,0 +1,208 @@
+// Plays every chapter, and checks that a mistake in one is found.
+
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { Attack } from "../../www/features/course/article/attack.js";
+import { figuresOf, requiredSteps } from "../../www/features/course/article/parts.js";
+import { Tour } from "../../www/features/course/article/tour.js";
+import { isArticle, resolveAddress } from "../../www/features/course/chapters.js";
+import { DataFile } from "../../www/features/course/data/file.js";
+import { answersOf, recordAnswer, stepsDone } from "../../www/features/course/progress.js";
+import { earlierWords, isFinished, standingWords } from "../../www/features/course/standing.js";
+import { readWorks } from "../../www/features/exercises/work.js";
+import { resultsFile } from "../../www/lib/results.js";
+import { assertThere, chapterFile, playChapter, sourceOf } from "./chapter-player.js";
+
+const CAPTION_WORDS_MAX = 30;
+/** How many steps each chapter of the earlier course had. */
+const EARLIER_STEPS = {
+  "one-server": 7,
+  elections: 5,
+  "two-leaders": 5,
+  "stale-reads": 6,
+  "no-leader": 6,
+  locks: 5,
+  "always-open": 5,
+  "shared-text": 6,
+  liars: 5,
+};
+
+const listed = chapterFile("index").value.map((name) => ({ name, chapter: chapterFile(name).value }));
+const paxos = chapterFile("paxos").value;
+const stepOf = (chapter, name) => chapter.steps.find((step) => step.name === name);
+
+for (const { name, chapter } of listed.filter(({ chapter }) => isArticle(chapter))) {
+  test(`${name}: the runs bear out the chapter, and its pictures are legible`, async () => {
+    assert.deepEqual(await playChapter(chapterFile(name)), []);
+  });
+
+  test(`${name}: the reader attacks, chooses and points, and is led on`, () => {
+    for (const kind of ["attack", "choice", "predict"])
+      assert.ok(
+        chapter.steps.some((step) => step[kind]),
+        kind,
+      );
+    for (const { predict } of chapter.steps.filter((step) => step.predict))
+      assert.ok(
+        predict.guesses.some(({ part, why }) => part && why),
+        predict.question,
+      );
+    for (const { figure } of figuresOf(chapter))
+      for (const { say } of [figure.stops, figure.after, figure.start].flat().filter(Boolean))
+        assert.ok(say.split(" ").length <= CAPTION_WORDS_MAX, say);
+    assert.ok(chapter.next.some(({ href }) => /^#\/(exercises|experiments)/.test(href)));
+    for (const { href } of chapter.next) assertThere(href);
+    for (const { puzzle } of chapter.steps.filter((step) => typeof step.puzzle === "string"))
+      assert.ok(existsSync(`www/content/puzzles/${puzzle}.json`), puzzle);
+  });
+}
+
+test("the chapter that the documentation shows works", async () => {
+  const [, example] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/COURSE.md", "utf8"));
+  assert.deepEqual(await playChapter(new DataFile("example.json", example)), []);
+});
+
+test("each mistake in a chapter is reported at its place", async () => {
+  const at = (name) => `steps[${paxos.steps.indexOf(stepOf(paxos, name))}]`;
+  const cases = [
+    [(c) => (c.steps[1].name = "last-seat"), "steps[1].name: “last-seat” is used twice"],
+    [(c) => (c.steps[0].watch.run = "none"), "steps[0].watch.run: There is no run “none”"],
+    [(c) => (c.next[0].href = "javascript:alert(1)"), "next[0].href: Expected an address"],
+    [(c) => (c.runs.overlap.script[0].from = 9), "runs.overlap.script[0].from: "],
+    [(c) => (c.runs.rising.options.design = "best"), "runs.rising.options.design: "],
+    [
+      (c) => c.steps[0].text.push("Two ballots."),
+      "steps[0].text[3]: “ballot” appears before the step “promises”",
+    ],
+    [
+      (c) => (c.steps[0].watch.stops[1].when = { name: "refused" }),
+      "steps[0].watch.stops[1].when: No such event",
+    ],
+    [
+      (c) => (c.steps[0].watch.stops[1].mark = { wrong: ["node 9"] }),
+      "steps[0].watch.stops[1].mark: There is no part",
+    ],
+    [(c) => c.steps[1].attack.way.pop(), "steps[1].attack.way: These moves do not reach the goal"],
+    [(c) => (c.steps[1].attack.way[1].deliver.to = 3), "steps[1].attack.way[1]: The reader cannot"],
+    [
+      (c) => (c.runs.half.options.phase2_quorum = 3),
+      "steps[2].choice.options[1].breaks: The run has not broken",
+    ],
+    [
+      (c) => (c.runs.overlap.script[0].to = 1),
+      `${at("overlap")}.predict.guesses[0]: The run's answer is “node 0”`,
+    ],
+    [
+      (c) => (stepOf(c, "overlap").predict.guesses[2].part = "vote 2"),
+      `${at("overlap")}.predict.guesses[2].part: There is no part`,
+    ],
+    [(c) => (c.rules[1].lines[1].when = { name: "refused" }), "rules[1].lines[1].when: No figure"],
+  ];
+  for (const [spoil, words] of cases) {
+    const chapter = structuredClone(paxos);
+    spoil(chapter);
+    await assert.rejects(
+      playChapter(new DataFile("a.json", JSON.stringify(chapter, null, 1))),
+      ({ message }) => {
+        assert.match(message, /^a\.json, line \d+, column \d+, at /);
+        return message.includes(`at ${words}`) || assert.fail(`${words}\n${message}`);
+      },
+    );
+  }
+});
+
+test("a prediction holds its run at the question, also message by message", async () => {
+  const tour = new Tour(await sourceOf(chapterFile("paxos")), stepOf(paxos, "overlap").predict, []);
+  const [first, question] = tour.stops.map(({ place }) => place.position);
+  const captions = [];
+  for (; tour.hasNext; captions.push(tour.caption().say)) tour.step(1);
+  assert.ok(captions.includes("“Accepted A” from node 1 to node 3 is lost."), captions.join("\n"));
+  for (const onward of [() => tour.step(1), () => tour.move(1), () => tour.goTo(9)]) onward();
+  assert.equal(tour.player.position, question);
+  let back = 0;
+  for (; tour.hasPrevious; back++) tour.step(-1);
+  assert.deepEqual([back, tour.player.position], [captions.length, first]);
+});
+
+test("an attack is judged by its goal, not by the stored way, and each move can be undone", async () => {
+  const attack = new Attack(await sourceOf(chapterFile("paxos")), stepOf(paxos, "two-winners").attack, []);
+  const deliver = (from, to) => attack.move(attack.actionsOf({ deliver: { from, to, kind: "Accept" } }));
+  deliver(4, 1);
+  deliver(3, 1);
+  assert.equal(attack.isWon, false);
+  assert.match(attack.caption().say, /Node 1 receives “Accept A” from node 3\..*keeps the first value/);
+  attack.undo();
+  assert.equal(attack.held.length, 5);
+  deliver(3, 2);
+  assert.equal(attack.isWon, true);
+  attack.restart();
+  assert.deepEqual([attack.isWon, attack.held.length], [false, 6]);
+});
+
+test("an attack in turns plays one turn after each move", async () => {
+  const script = [{ at_ms: 50, do: "timeout", node: 0, timer: "election" }];
+  const data = {
+    ...{ run: "raft", task: "Replace the leader.", start: { when: 200, say: "Node 0 leads." }, won: "Done." },
+    ...{ menu: ["crash"], turn_ms: 100, goal: { happens: [{ name: "elected" }], for_ms: 150 } },
+    way: [{ node: "leader", press: "Crash" }],
+  };
+  const chapter = {
+    synod_chapter: 1,
+    title: "T",
+    about: "A",
+    runs: { raft: { protocol: "raft", script, until_ms: 250 } },
+  };
+  const file = new DataFile(
+    "a.json",
+    JSON.stringify({ ...chapter, steps: [{ name: "a", text: [], attack: data }] }),
+  );
+  const attack = new Attack(await sourceOf(file), data, []);
+  attack.move(attack.actionsOf(data.way[0]));
+  attack.finishTurn();
+  assert.deepEqual([attack.player.now, attack.isWon], [300, false]);
+  for (let turn = 0; turn < 20 && !attack.isWon; turn++) {
+    attack.move([]);
+    attack.finishTurn();
+  }
+  const elected = attack.player.simulation
+    .trace(0, attack.player.position)
+    .findLast(({ name }) => name === "elected");
+  assert.ok(attack.isWon && elected.node !== 0 && attack.player.now >= elected.at_ms + 150);
+  while (attack.hasPrevious) attack.step(-1);
+  assert.deepEqual([attack.player.now, attack.player.scenario.script.length], [200, 1]);
+});
+
+test("each step of the earlier course leads to a step of today's", () => {
+  for (const [name, count] of Object.entries(EARLIER_STEPS)) {
+    assert.ok(resolveAddress(listed, name, null), name);
+    for (let number = 1; number <= count; number++) {
+      const { chapter, step } = resolveAddress(listed, name, String(number));
+      assert.ok(isArticle(chapter) ? stepOf(chapter, step) : chapter.steps[step - 1], `${name} ${number}`);
+    }
+  }
+  assert.equal(resolveAddress(listed, "no-leader", "5").step, "duel");
+  assert.equal(resolveAddress(listed, "constructor", "1"), undefined);
+});
+
+test("only predictions and puzzles finish a chapter, and the export has them beside the exercises", () => {
+  const released = JSON.parse(readFileSync("tests/data/released/27b35a5c/exercises.json", "utf8"));
+  const stored = { "synod-course": '{"no-leader":[0,1]}', "synod.exercises": JSON.stringify(released.works) };
+  const value = { getItem: (key) => stored[key] ?? null, setItem: (key, text) => (stored[key] = text) };
+  Object.defineProperty(globalThis, "localStorage", { value });
+  const [first, ...others] = requiredSteps(paxos);
+  for (const step of paxos.steps) recordAnswer("paxos", step.name, step !== first);
+  assert.equal(isFinished(paxos, answersOf("paxos")), false);
+  assert.match(standingWords(paxos, answersOf("paxos")), /^3 of 4 predictions/);
+  recordAnswer("paxos", first.name, true);
+  recordAnswer("paxos", others[0].name, false);
+  assert.equal(standingWords(paxos, answersOf("paxos")), "✓ done");
+  assert.equal(earlierWords(paxos, stepsDone), "In the earlier course: 2 of 6 steps");
+  const { chapters, earlier } = JSON.parse(resultsFile({}));
+  assert.deepEqual(
+    [chapters.paxos[first.name], earlier],
+    [{ done: true, misses: 1 }, { "no-leader": [0, 1] }],
+  );
+  const exercises = Object.keys(released.works);
+  assert.deepEqual(readWorks(resultsFile({}), exercises), readWorks(JSON.stringify(released), exercises));
+});

@@ -1,0 +1,245 @@
+// A chapter as an article, used as a student and a teacher would.
+import { expect, test } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { barriersIn } from "./barriers.js";
+import { keyboard, mouse } from "./gestures.js";
+import { longUnless } from "./long.js";
+import { failOnErrors } from "./runs.js";
+
+failOnErrors();
+
+const read = (name) => JSON.parse(readFileSync(`www/content/course/chapters/${name}.json`, "utf8"));
+const paxos = read("paxos");
+const stepOf = (name) => paxos.steps.find((step) => step.name === name);
+const [, EXAMPLE] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/COURSE.md", "utf8"));
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const plain = (text) => text.replaceAll(/[*`]/g, "");
+
+/** Opens a step by its link, and returns its section. */
+async function visit(page, chapter, step) {
+  await page.goto(`./#/learn?chapter=${chapter}&step=${step}`);
+  const section = page.locator(`#learn [data-step="${step}"]`);
+  await expect(section).toBeFocused();
+  return section;
+}
+
+async function pressNext(page, hand, section, times) {
+  for (let k = 1; k <= times; k++) {
+    await hand.press(page, button(section, "Next"));
+    await expect(section.locator(".figure-count")).toContainText(`${k + 1} of`);
+  }
+}
+
+async function makeMove(page, hand, section, { press, node, deliver, wait = 0 }) {
+  const rests = () => expect(button(section, "Pause")).toHaveCount(0, { timeout: 20_000 });
+  if (deliver) {
+    const name = new RegExp(`^Deliver .* from node ${deliver.from} to node ${deliver.to}$`);
+    // A proposer's later message has the last row.
+    await hand.press(page, section.getByRole("button", { name, disabled: false }).last());
+  } else if (node !== undefined) await hand.choose(page, section, await numberOf(section, node), press);
+  else if (press) await hand.press(page, button(section, press));
+  for (let turn = 0; turn < wait; turn++) {
+    await hand.press(page, button(section, "Let time pass"));
+    await rests();
+  }
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await rests();
+}
+
+async function numberOf(section, node) {
+  if (typeof node === "number") return node;
+  const role = { leader: /leader|primary/i, follower: /follower|backup/i, crashed: /crashed/ }[node];
+  return Number(await section.getByRole("button", { name: role }).first().getAttribute("data-node"));
+}
+
+async function answer(page, hand, section, { attack, choice, predict }) {
+  if (attack?.way.some(({ drag }) => drag)) return;
+  for (const move of attack?.way ?? []) await makeMove(page, hand, section, move);
+  if (choice) {
+    const name = plain(choice.options.find(({ breaks }) => !breaks).label);
+    await hand.press(page, button(section, name));
+  }
+  if (predict) {
+    await pressNext(page, hand, section, predict.stops.length - 1);
+    await hand.press(page, button(section, predict.guesses.find(({ why }) => !why).label));
+  }
+  await expect(section.locator(".article-task")).toContainText("Done");
+}
+
+for (const name of read("index").filter((each) => read(each).synod_chapter))
+  for (const [how, hand] of Object.entries({ mouse, keyboard }))
+    test(
+      `each question of “${name}” can be answered by ${how}`,
+      longUnless(name === "paxos" && hand === mouse),
+      async ({ page }) => {
+        test.slow();
+        for (const step of read(name).steps.filter(
+          ({ attack, choice, predict }) => attack ?? choice ?? predict,
+        ))
+          await answer(page, hand, await visit(page, name, step.name), step);
+        await page.goto("./#/learn");
+        await page.reload();
+        await expect(page.getByRole("link", { name: read(name).title })).toContainText(
+          /(\d+) of \1 prediction/,
+        );
+      },
+    );
+
+test("clicking through without answering completes nothing", async ({ page }) => {
+  for (const { name, predict } of paxos.steps.filter((step) => step.predict)) {
+    const section = await visit(page, "paxos", name);
+    await pressNext(page, mouse, section, predict.stops.length - 1);
+    for (const label of ["Next", "One message on"]) await expect(button(section, label)).toBeDisabled();
+  }
+  const attack = await visit(page, "paxos", "two-winners");
+  await button(attack, "Show me").click();
+  await expect(attack).toContainText("That is one way.", { timeout: 20_000 });
+  expect(await page.evaluate(() => localStorage.getItem("synod.chapters"))).toBe(null);
+  await expect(page.locator(".article-standing li", { hasText: "prediction" })).toHaveCount(4);
+});
+
+test("a wrong guess gets its explanation, and the right one lets the run go on", async ({ page }) => {
+  const section = await visit(page, "paxos", "overlap");
+  const [wrong, right] = stepOf("overlap").predict.guesses;
+  await pressNext(page, keyboard, section, 1);
+  await keyboard.press(page, button(section, wrong.label));
+  await expect(section.locator(".figure-caption")).toContainText(wrong.why);
+  await expect(button(section, "Next")).toBeDisabled();
+  await keyboard.press(page, button(section, right.label));
+  await expect(section.locator(".figure-caption")).toContainText("is in both majorities");
+  await expect(section.locator(".lit")).toContainText(["on a question", "report the last accepted value"]);
+});
+
+test("a wrong choice is answered by its run, and opens no explanation", async ({ page }) => {
+  const section = await visit(page, "paxos", "how-many");
+  await button(section, "At least half of them.").click();
+  await expect(section.getByRole("status")).toContainText("That breaks too.");
+  await expect(section.locator(".stage")).toContainText("Both chosen", { timeout: 20_000 });
+  await expect(section.locator(".article-then")).toBeHidden();
+  await button(section, "More than half of them.").click();
+  await expect(section.locator(".article-then")).toBeVisible();
+});
+
+test("a figure starts when it comes near, steps over single messages, and opens with all tools", async ({
+  page,
+}) => {
+  const section = await visit(page, "paxos", "last-seat");
+  await expect(page.locator('[data-step="duel"] .stage')).toHaveCount(0);
+  await button(section, "One message on").click();
+  await expect(section.locator(".figure-caption")).toHaveText("Node 0 receives “Accept A” from node 3.");
+  await expect(section.locator(".lit").last()).toHaveText(/accept the value.*node 0/s);
+  await page.locator('[data-step="duel"]').scrollIntoViewIfNeeded();
+  await expect(page.locator('[data-step="duel"] .stage')).toContainText("Ballot 1");
+  await button(section, "Open with all tools").click();
+  await page.waitForFunction(() => window.synod.player?.sim);
+  expect(
+    await page.evaluate(() => [window.synod.player.now, window.synod.player.scenario.options.design]),
+  ).toEqual([11, "first_value"]);
+});
+
+test("a print has every figure, and the text that follows each question", async ({ page }) => {
+  await visit(page, "paxos", "last-seat");
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator('[data-step="same-number"] .stage')).toContainText("Both chosen");
+  await expect(page.locator('[data-step="one-ballot"] .article-then')).toBeVisible();
+  await expect(page.locator(".top")).toBeHidden();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(5000);
+});
+
+test("links and progress of the earlier course are kept, and an export shows a teacher both", async ({
+  page,
+}) => {
+  await page.goto("./#/learn?chapter=no-leader&step=3");
+  await expect(page).toHaveURL(/chapter=paxos&step=overlap$/);
+  const section = page.locator('[data-step="overlap"]');
+  await expect(section).toBeInViewport();
+  await answer(page, mouse, section, stepOf("overlap"));
+  const { works } = JSON.parse(readFileSync("tests/data/released/27b35a5c/exercises.json", "utf8"));
+  const stored = { "synod-course": '{"no-leader":[0,1]}', "synod.exercises": JSON.stringify(works) };
+  await page.evaluate((items) => Object.assign(localStorage, items), stored);
+  await page.getByRole("link", { name: "All chapters" }).first().click();
+  const entry = page.getByRole("link", { name: paxos.title });
+  const words = /1 of 4 predictions.*In the earlier course: 2 of 6 steps/;
+  await expect(entry).toContainText(words);
+  const saved = page.waitForEvent("download");
+  await button(page, "Export my results").click();
+  const path = await (await saved).path();
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await page.locator("#learn input[type=file]").setInputFiles(path);
+  await expect(page.locator(".course-results")).toContainText(words);
+  await expect(page.locator(".course-results")).toContainText(`Exercises: ${Object.keys(works)[0]}`);
+  await expect(entry).not.toContainText(words);
+  await button(page, "Add this to my progress").click();
+  await expect(entry).toContainText(words);
+});
+
+const openFile = (page, text) =>
+  page.locator("#learn input[type=file]").setInputFiles({
+    name: "mine.json",
+    mimeType: "application/json",
+    buffer: Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le"),
+  });
+
+test("a teacher's file opens without a build, its text stays text, and a mistake has its place", async ({
+  page,
+}) => {
+  await page.goto("./#/learn");
+  await openFile(page, EXAMPLE.replace('"part": "node 4"', '"part": "node 7"'));
+  await expect(page.locator(".course-mistake")).toContainText(
+    /mine\.json, line \d+, column \d+, at steps\[1\]\.predict/,
+  );
+  const markup = "<img src=x onerror=alert(1)>";
+  await openFile(page, EXAMPLE.replace("One vote decides.", markup).replace("Deliver a message.", markup));
+  await expect(page.locator("#learn h1")).toHaveText("One vote is not enough");
+  await page.reload();
+  await expect(page.locator('[data-step="two-winners"] > p').first()).toContainText(markup);
+  await expect(page.locator(".figure-caption").first()).toContainText(markup);
+  await expect(page.locator("#learn img")).toHaveCount(0);
+  await answer(page, mouse, page.locator('[data-step="winner"]'), JSON.parse(EXAMPLE).steps[1]);
+  await expect(page.locator(".article-standing")).toContainText("You have finished this chapter.");
+});
+
+test("the code in a teacher's file runs only after the reader agrees", async ({ page }) => {
+  const code = 'function on_start() { log("hello from " + me); }';
+  const runs = { own: { protocol: "custom", nodes: 2, options: { code }, until_ms: 20 } };
+  const watch = { run: "own", stops: [{ when: { text: "hello from 1" }, say: "Both have started." }] };
+  const file = JSON.stringify({
+    synod_chapter: 1,
+    title: "Mine",
+    about: "Code.",
+    runs,
+    steps: [{ name: "a", text: [], watch }],
+  });
+  await page.goto("./#/learn");
+  await openFile(page, file);
+  await expect(page.getByRole("dialog")).toContainText(code);
+  await button(page, "Do not run it").click();
+  await expect(page.locator(".course-mistake")).toContainText("was not started");
+  expect(page.frames()).toHaveLength(1);
+  await openFile(page, file);
+  await button(page, "Run the code").click();
+  await expect(page.locator(".figure-caption")).toHaveText("Both have started.");
+});
+
+for (const colorScheme of ["light", "dark"])
+  test.describe(`on a phone, ${colorScheme}`, () => {
+    test.use({ colorScheme, hasTouch: true, viewport: { width: 390, height: 844 } });
+
+    test(
+      "a finger answers in the picture, and the article has no barriers",
+      longUnless(colorScheme === "dark"),
+      async ({ page }) => {
+        test.slow();
+        const section = await visit(page, "paxos", "highest");
+        await button(section, "Next").tap();
+        await button(section, "C, at node 2").tap();
+        expect(await barriersIn(page)).toEqual([]);
+        await button(section, "B, at node 1").tap();
+        await expect(section.locator(".figure-caption")).toContainText("Right.");
+        expect(await page.locator("#learn").evaluate(({ scrollWidth }) => scrollWidth)).toBe(390);
+      },
+    );
+  });
