@@ -5,6 +5,7 @@ import { mayBeDeleted } from "../../lib/persistence.js";
 import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { addressOf, isArticle } from "./chapters.js";
 import { answersOf, stepsDone, stepsLeft } from "./progress.js";
+import { puzzleAddress } from "./puzzle/files.js";
 import { exportResults } from "./results.js";
 import { earlierWords, isFinished, standingWords } from "./standing.js";
 
@@ -46,7 +47,8 @@ export function drawList(chapters, { open, mistake, results }) {
   return html`<main class="course-list">
     <h1>From one server to servers that lie</h1>
     <p class="soft">
-      Each chapter takes 10 to 20 minutes. You break a simple protocol, and find the rules that mend it.
+      Each chapter takes 10 to 20 minutes. You break a simple protocol, and find the rules that mend it. In
+      the <a href=${puzzleAddress("")}>puzzles</a>, you find the attack without a guide.
     </p>
     ${unfinished ? html`<p><a class="button primary" href=${unfinished.href}>${isBegun ? "Continue" : "Start"}</a></p>` : nothing}
     <ol>

@@ -1,4 +1,4 @@
-// The course's page: the list of chapters, or one chapter.
+// The course's page: the list of chapters, one chapter, or the puzzles.
 
 import { nothing, render } from "../../lib/dom.js";
 import { listenForKeys } from "../../lib/keys.js";
@@ -18,6 +18,7 @@ import { DataFile } from "./data/file.js";
 import { GuidedView } from "./guided.js";
 import { drawList } from "./list.js";
 import { OWN, keptFile, readOwnChapter } from "./own-chapter.js";
+import { PuzzlePages, openOwnPuzzle } from "./puzzle/page.js";
 import { drawResults, takeResults } from "./results.js";
 
 /** @typedef {import("./chapters.js").Listed} Listed */
@@ -33,7 +34,8 @@ export class LearnPage {
     /** An article keeps its figures as the reader left them. @type {WeakMap<Article, ArticleView>} */
     this.articles = new WeakMap();
     this.guided = new GuidedView();
-    /** The open chapter; null while the page shows the list. @type {ArticleView | GuidedView | null} */
+    this.puzzles = new PuzzlePages();
+    /** Null while the page shows the list of chapters. @type {ArticleView | GuidedView | PuzzlePages | null} */
     this.shown = null;
     /** Counts changes of the address. */
     this.turns = 0;
@@ -60,11 +62,13 @@ export class LearnPage {
   /** @param {Route} route */
   async go({ query, step }) {
     const turn = ++this.turns;
-    const name = new URLSearchParams(query).get("chapter") ?? "";
+    const fields = new URLSearchParams(query);
+    const name = fields.get("chapter") ?? "";
     let show = () => this.show(null);
     try {
       if (this.chapters.length === 0) this.chapters = await readChapters();
       if (name) show = await this.prepare(name, step);
+      else if (fields.has("puzzle")) show = await this.preparePuzzles(fields);
     } catch (error) {
       notice(`The course cannot be opened. ${errorWords(error)}`, { bad: true, stays: true });
     }
@@ -86,6 +90,15 @@ export class LearnPage {
     }
     const article = await this.articleOf(found.name, chapter, name === OWN);
     return () => this.showArticle(article, step);
+  }
+
+  /** Loads a puzzle, or their list. Returns a function that shows it. @param {URLSearchParams} fields */
+  async preparePuzzles(fields) {
+    const show = await this.puzzles.prepare(fields);
+    return () => {
+      this.show(this.puzzles);
+      show();
+    };
   }
 
   /** @param {string} name @param {Article} chapter @param {boolean} isOwn */
@@ -126,6 +139,7 @@ export class LearnPage {
   show(shown) {
     const isOther = shown !== this.shown;
     this.shown = shown;
+    this.puzzles.closePuzzle();
     this.draw();
     if (isOther) this.host.scrollTo(0, 0);
     if (shown !== this.guided) return;
@@ -153,6 +167,7 @@ export class LearnPage {
       const file = new DataFile(chosen.name, new Uint8Array(await chosen.arrayBuffer()));
       const value = fieldsOf(file.value);
       if (value.synod_exercises === FILE_VERSION) this.results = { name: file.name, value };
+      else if ("synod_puzzle" in value) await openOwnPuzzle(file);
       else {
         this.own = await readOwnChapter(file);
         location.hash = addressOf(OWN);

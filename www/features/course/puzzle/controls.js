@@ -189,7 +189,7 @@ export function drawMoves(view) {
 export function drawTools(view) {
   const { game, replay, hints, puzzle } = view.table;
   const turns = game.turns.length;
-  const hasHint = hints < puzzle.hints.length;
+  const hasHint = hints < puzzle.hints.length && !game.isSolved;
   const help = hasHint
     ? control(`Hint ${hints + 1} of ${puzzle.hints.length}`, true, () => view.hint(), { kind: "quiet" })
     : control("Show a solution", true, () => view.replay((table) => table.replaySolution()), {

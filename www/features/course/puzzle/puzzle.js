@@ -25,8 +25,10 @@ import {
   turnWords,
 } from "./controls.js";
 import { puzzleAddress, readPuzzle } from "./files.js";
+import { shortestOf } from "./format.js";
 import { drawOutcome } from "./outcome.js";
 import { packChoices, unpackSolution } from "./solution.js";
+import { recordSolved } from "./solved.js";
 import { Table } from "./table.js";
 
 /** @typedef {import("./format.js").Puzzle} Puzzle */
@@ -37,6 +39,7 @@ import { Table } from "./table.js";
  * @property {(moves: number) => void} [onSolved] called each time that the learner solves the puzzle; a replay does not count
  * @property {(moves: string) => string} [addressOf] the route that replays a packed solution
  * @property {string | null} [moves] a packed solution to replay first
+ * @property {boolean} [takesFocus] whether the puzzle takes the focus when it appears, so that its keys work at once
  */
 
 /** How long a replay shows a turn before a delivery, and before a move, in real milliseconds. */
@@ -50,8 +53,9 @@ const MESSAGE_VERBS = /** @type {const} */ (["next", "drop", "hold", "duplicate"
  * @param {Options} [options]
  */
 export function mountPuzzle(element, puzzle, options = {}) {
-  const host = Object.assign(document.createElement("div"), { className: "puzzle" });
+  const host = Object.assign(document.createElement("div"), { className: "puzzle", tabIndex: -1 });
   element.replaceChildren(host);
+  render(html`<p class="puzzle-brief">Loading the puzzle…</p>`, host);
   let isClosed = false;
   /** @type {PuzzleView | undefined} */
   let view;
@@ -59,8 +63,12 @@ export function mountPuzzle(element, puzzle, options = {}) {
     const isNamed = typeof puzzle === "string";
     const data = isNamed ? await readPuzzle(puzzle) : puzzle;
     const addressOf = isNamed ? (/** @type {string} */ moves) => puzzleAddress(puzzle, moves) : undefined;
+    const onSolved = (/** @type {number} */ moves) => {
+      if (isNamed) recordSolved(puzzle, moves <= shortestOf(data));
+      options.onSolved?.(moves);
+    };
     await loadProtocol(data.run.protocol);
-    if (!isClosed) view = new PuzzleView(host, data, { addressOf, ...options });
+    if (!isClosed) view = new PuzzleView(host, data, { addressOf, ...options, onSolved });
   };
   open().catch((error) =>
     render(
@@ -98,6 +106,7 @@ export class PuzzleView {
     host.addEventListener("keydown", (event) => this.onKey(event));
     if (options.moves == null) this.update();
     else this.openLink(options.moves);
+    if (options.takesFocus) host.focus({ preventScroll: true });
   }
 
   close() {

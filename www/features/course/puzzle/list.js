@@ -1,0 +1,64 @@
+// The list of puzzles, by level, with the learner's progress.
+
+import { Check } from "lucide";
+import { html, nothing, onFile } from "../../../lib/dom.js";
+import { capital, counted } from "../../../lib/format.js";
+import { icon } from "../../../lib/icons.js";
+import { routeHash } from "../../../run/links/route.js";
+import { TITLES } from "../../../run/titles.js";
+import { puzzleAddress } from "./files.js";
+import { LEVELS, shortestOf } from "./format.js";
+import { standingOf } from "./solved.js";
+
+/** @typedef {{ name: string, puzzle: import("./format.js").Puzzle }} Listed */
+
+/** @param {Listed} listed */
+function drawCard({ name, puzzle }) {
+  const { isSolved, isShortest } = standingOf(name);
+  const moves = counted(shortestOf(puzzle), "move");
+  const solved = html`<em
+    >${icon(Check)} ${isShortest ? `Solved in ${moves}` : `Solved. It can be done in ${moves}`}</em
+  >`;
+  return html`<li>
+    <a href=${puzzleAddress(name)}>
+      <b>${puzzle.title}</b> <span>${puzzle.task}</span>
+      <i>${TITLES[puzzle.run.protocol]} · ${isSolved ? solved : moves}</i>
+    </a>
+  </li>`;
+}
+
+/** @param {Event} event */
+const chooseFile = ({ currentTarget }) =>
+  /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (currentTarget).nextElementSibling).click();
+
+/** @param {Listed[]} all @param {{ open: (file: File) => unknown, mistake: string }} files */
+export function drawPuzzles(all, { open, mistake }) {
+  const unsolved = all.filter(({ name }) => !standingOf(name).isSolved);
+  const solved = all.length - unsolved.length;
+  const levels = LEVELS.map(
+    (level) =>
+      html`<h2>${capital(level)}</h2>
+        <ul>
+          ${all.filter(({ puzzle }) => puzzle.level === level).map(drawCard)}
+        </ul>`,
+  );
+  return html`<main class="puzzles">
+    <a class="back" href=${routeHash("learn")}>All chapters</a>
+    <h1>Puzzles</h1>
+    <p class="soft">
+      Each protocol here lacks one rule. You are the network: you drop messages, hold them back and crash
+      nodes, within a budget. Any way to the goal counts.
+    </p>
+    <p class="puzzles-row">
+      ${unsolved.length > 0 ? html`<a class="button" href=${puzzleAddress(unsolved[0].name)}>${solved > 0 ? "Continue" : "Start"}</a>` : nothing}
+      <span class="soft">${solved} of ${all.length} solved</span>
+    </p>
+    ${levels}
+    <p class="puzzles-row">
+      <button @click=${chooseFile}>Open a file</button>
+      <input type="file" accept=".json,application/json" hidden @change=${onFile(open)} />
+      <span class="soft">A teacher can write a puzzle as a JSON file.</span>
+    </p>
+    ${mistake ? html`<p class="puzzle-mistake" role="alert">${mistake}</p>` : nothing}
+  </main>`;
+}

@@ -1,0 +1,127 @@
+// The part of the course's page that shows the list of puzzles, or one puzzle.
+
+import { html, nothing, render } from "../../../lib/dom.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+import { recall, remember } from "../../../lib/session.js";
+import { fieldsOf } from "../../../lib/unchecked.js";
+import { TITLES } from "../../../run/titles.js";
+import { DataFile } from "../data/file.js";
+import { puzzleAddress, puzzleNames, readOwnPuzzle, readPuzzle } from "./files.js";
+import { shortestOf } from "./format.js";
+import { drawPuzzles } from "./list.js";
+import { mountPuzzle } from "./puzzle.js";
+import { recordSolved, standingOf } from "./solved.js";
+
+/** @typedef {import("./list.js").Listed} Listed */
+
+/** The name of a teacher's puzzle in an address. The tab keeps its file, so that a reload works. */
+const OWN = "_file";
+const KEY = "synod-own-puzzle";
+
+/** @param {string} name @returns {Promise<Listed>} */
+const readListed = async (name) => ({ name, puzzle: await readPuzzle(name) });
+
+/** The file that this tab had open before a reload. */
+function keptFile() {
+  const { name, text } = fieldsOf(recall(KEY));
+  if (typeof text === "string") return new DataFile(String(name), text);
+  throw new Error("This link needs a puzzle's file. Open the file below the list of puzzles.");
+}
+
+/** Checks a teacher's file, and goes to its puzzle. Throws if the file has a mistake. @param {DataFile} file */
+export async function openOwnPuzzle(file) {
+  await readOwnPuzzle(file);
+  if (!remember(KEY, { name: file.name, text: file.text }))
+    throw new Error("The browser does not let this page keep the file, so it cannot show the puzzle.");
+  location.hash = puzzleAddress(OWN);
+}
+
+export class PuzzlePages {
+  constructor() {
+    this.host = document.createElement("div");
+    /** @type {string[]} */
+    this.names = [];
+    /** Only the list needs all puzzles. @type {Listed[]} */
+    this.all = [];
+    /** The open puzzle; null while the page shows the list. @type {Listed | null} */
+    this.shown = null;
+    /** Holds the open puzzle. */
+    this.box = document.createElement("div");
+    this.closePuzzle = () => {};
+    /** The mistake in the last file that the learner opened. */
+    this.mistake = "";
+  }
+
+  /** Loads what an address names. Returns a function that shows it. @param {URLSearchParams} fields */
+  async prepare(fields) {
+    if (this.names.length === 0) this.names = await puzzleNames();
+    const found = await this.find(fields.get("puzzle") ?? "").catch((error) => {
+      notice(errorWords(error), { bad: true, stays: true });
+      return null;
+    });
+    if (!found && this.all.length === 0) this.all = await Promise.all(this.names.map(readListed));
+    return () => this.show(found, fields.get("moves"));
+  }
+
+  /** @param {string} name @returns {Promise<Listed | null>} */
+  async find(name) {
+    if (name === OWN) return { name, puzzle: await readOwnPuzzle(keptFile()) };
+    if (this.names.includes(name)) return readListed(name);
+    if (name) throw new Error(`There is no puzzle “${name}” here. Choose one from the list.`);
+    return null;
+  }
+
+  /** @param {Listed | null} listed @param {string | null} moves a packed solution */
+  show(listed, moves) {
+    this.closePuzzle();
+    [this.shown, this.mistake] = [listed, ""];
+    this.draw();
+    this.host.parentElement?.scrollTo(0, 0);
+    if (!listed) return;
+    const { name, puzzle } = listed;
+    this.closePuzzle = mountPuzzle(this.box, puzzle, {
+      moves,
+      takesFocus: true,
+      addressOf: (packed) => puzzleAddress(name, packed),
+      onSolved: (count) => {
+        recordSolved(name === OWN ? `file: ${puzzle.title}` : name, count <= shortestOf(puzzle));
+        this.draw();
+      },
+    });
+  }
+
+  draw() {
+    const files = { open: (/** @type {File} */ file) => this.openFile(file), mistake: this.mistake };
+    render(this.shown ? this.drawPuzzle(this.shown) : drawPuzzles(this.all, files), this.host);
+  }
+
+  /** @param {Listed} listed */
+  drawPuzzle({ name, puzzle }) {
+    const next = this.names.find((_, k) => this.names[k - 1] === name);
+    const facts = [
+      TITLES[puzzle.run.protocol],
+      puzzle.level,
+      ...(standingOf(name).isSolved ? ["solved"] : []),
+    ];
+    return html`<main class="puzzle-page">
+      <header>
+        <a class="back" href=${puzzleAddress("")}>All puzzles</a>
+        <h1>${puzzle.title}</h1>
+        <span class="soft">${facts.join(" · ")}</span>
+        ${next ? html`<a class="puzzle-onward" href=${puzzleAddress(next)}>Next puzzle</a>` : nothing}
+      </header>
+      ${this.box}
+    </main>`;
+  }
+
+  /** @param {File} chosen */
+  async openFile(chosen) {
+    try {
+      await openOwnPuzzle(new DataFile(chosen.name, new Uint8Array(await chosen.arrayBuffer())));
+    } catch (error) {
+      this.mistake = errorWords(error);
+      this.draw();
+      this.host.querySelector(".puzzle-mistake")?.scrollIntoView({ block: "nearest" });
+    }
+  }
+}
