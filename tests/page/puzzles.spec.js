@@ -143,6 +143,8 @@ test.describe("on a phone", () => {
     await expect(page.getByRole("heading", { name: "Puzzles" })).toBeVisible();
     expect(await barriersIn(page)).toEqual([]);
     await page.getByRole("link", { name: read(SAMPLE).title }).tap();
+    await expect(button(page, "Deliver")).toBeInViewport({ ratio: 1 });
+    await expect(page.locator(".puzzle-task")).toBeInViewport();
     await page.locator(".target.message").tap();
     await page.getByRole("menuitem", { name: "Deliver" }).tap();
     await page.locator('.puzzle [data-node="1"]').tap();
@@ -152,6 +154,7 @@ test.describe("on a phone", () => {
     expect(await barriersIn(page)).toEqual([]);
     await button(page, "Start again").tap();
     await solve(page, read(SAMPLE), (target) => target.tap());
+    await expect(outcome(page)).toBeInViewport({ ratio: 0.9 });
     expect(await barriersIn(page)).toEqual([]);
     expect(await page.locator("#learn").evaluate((host) => host.scrollWidth - host.clientWidth)).toBe(0);
   });

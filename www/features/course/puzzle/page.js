@@ -76,7 +76,7 @@ export class PuzzlePages {
     this.closePuzzle();
     [this.shown, this.mistake] = [listed, ""];
     this.draw();
-    this.host.parentElement?.scrollTo(0, 0);
+    for (const scroller of [this.host.parentElement, window]) scroller?.scrollTo(0, 0);
     if (!listed) return;
     const { name, puzzle } = listed;
     this.closePuzzle = mountPuzzle(this.box, puzzle, {

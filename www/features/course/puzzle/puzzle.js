@@ -138,6 +138,7 @@ export class PuzzleView {
     game.choose(choice);
     this.mistake = "";
     this.update();
+    this.host.querySelector(".puzzle-outcome")?.scrollIntoView({ block: "nearest" });
     if (game.isSolved) this.options.onSolved?.(game.moves);
   }
 
