@@ -131,7 +131,7 @@ test("an attack is judged by its goal, not by the stored way, and each move can 
   deliver(4, 1);
   deliver(3, 1);
   assert.equal(attack.isWon, false);
-  assert.match(attack.caption().say, /Node 1 receives “Accept A” from node 3\..*keeps the first value/);
+  assert.match(attack.caption().say, /Node 1 receives “Accept A” from node 3\. Node 1 ignores it/);
   attack.undo();
   assert.equal(attack.held.length, 5);
   deliver(3, 2);

@@ -155,6 +155,7 @@ test("links and progress of the earlier course are kept, and an export shows a t
   await expect(page).toHaveURL(/chapter=paxos&step=overlap$/);
   const section = page.locator('[data-step="overlap"]');
   await expect(section).toBeInViewport();
+  await expect(page.locator(".top")).toBeInViewport({ ratio: 1 });
   await answer(page, mouse, section, stepOf("overlap"));
   const { works } = JSON.parse(readFileSync("tests/data/released/27b35a5c/exercises.json", "utf8"));
   const stored = { "synod-course": '{"no-leader":[0,1]}', "synod.exercises": JSON.stringify(works) };
@@ -200,6 +201,32 @@ test("a teacher's file opens without a build, its text stays text, and a mistake
   await expect(page.locator("#learn img")).toHaveCount(0);
   await answer(page, mouse, page.locator('[data-step="winner"]'), JSON.parse(EXAMPLE).steps[1]);
   await expect(page.locator(".article-standing")).toContainText("You have finished this chapter.");
+});
+
+test("in an attack with time, the run plays one turn after each move", async ({ page }) => {
+  const script = [{ at_ms: 50, do: "timeout", node: 0, timer: "election" }];
+  const runs = { raft: { protocol: "raft", script, until_ms: 250 } };
+  const attack = {
+    ...{
+      run: "raft",
+      task: "Replace the leader.",
+      start: { when: 200, say: "Node 0 leads." },
+      won: "Another leads.",
+    },
+    ...{ menu: ["crash"], turn_ms: 60, goal: { happens: [{ name: "crash" }], for_ms: 100 } },
+    way: [{ node: "leader", press: "Crash" }, { wait: 1 }],
+  };
+  const steps = [{ name: "a", text: [], attack }];
+  await page.goto("./#/learn");
+  await openFile(page, JSON.stringify({ synod_chapter: 1, title: "Mine", about: "Turns.", runs, steps }));
+  const section = page.locator('[data-step="a"]');
+  await makeMove(page, mouse, section, attack.way[0]);
+  await expect(section.locator(".article-task")).not.toContainText("Done");
+  await button(section, "Undo").click();
+  await expect(section.locator(".figure-caption")).toHaveText("Node 0 leads.");
+  await answer(page, mouse, section, steps[0]);
+  await button(section, "Show me").click();
+  await expect(section).toContainText("That is one way.", { timeout: 20_000 });
 });
 
 test("the code in a teacher's file runs only after the reader agrees", async ({ page }) => {

@@ -121,10 +121,21 @@ for (const [name, hand] of Object.entries({ mouse, keyboard })) {
 }
 
 test("a reader who acts in the wrong order reads that the step must begin again", async ({ page }) => {
-  await page.goto("./#/learn?chapter=liars&step=2");
+  const propose = (value) => ({ label: value, do: { do: "request", node: 0, op: { propose: value } } });
+  const step = {
+    task: "Get A chosen.",
+    run: { protocol: "paxos", options: { mode: "single" } },
+    buttons: [propose("A"), propose("B")],
+    goal: { happens: [{ kind: "answer", data: { result: "A" } }] },
+    way: [{ press: "A" }],
+  };
+  await page.route("**/chapters/locks.json", (route) =>
+    route.fulfill({ json: { title: "Order", steps: [step], next: [] } }),
+  );
+  await page.goto("./#/learn?chapter=locks");
   const learn = page.locator("#learn");
   await mouse.hurry(page, learn.locator(".scene"));
-  await learn.getByRole("button", { name: "Read x" }).click();
+  await learn.getByRole("button", { name: "B", exact: true }).click();
   await expect(learn.locator(".step-stuck")).toContainText("cannot reach its goal");
 });
 

@@ -159,3 +159,14 @@ test.describe("on a phone", () => {
     expect(await page.locator("#learn").evaluate((host) => host.scrollWidth - host.clientWidth)).toBe(0);
   });
 });
+
+test("a chapter is done only when its puzzle is solved too", async ({ page }) => {
+  const { steps } = JSON.parse(readFileSync("www/content/course/chapters/paxos.json", "utf8"));
+  const predictions = steps.filter((step) => step.predict).map(({ name }) => [name, { done: true }]);
+  const stored = JSON.stringify({ paxos: Object.fromEntries(predictions) });
+  await page.addInitScript((text) => localStorage.setItem("synod.chapters", text), stored);
+  await page.goto("./#/learn?chapter=paxos&step=puzzle");
+  await expect(page.locator(".article-standing li")).toHaveText([/The puzzle/]);
+  await solve(page, read(steps.find((step) => step.puzzle).puzzle));
+  await expect(page.locator(".article-standing")).toContainText("You have finished this chapter.");
+});

@@ -11,7 +11,7 @@ import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
 /** A narrower card shows only its vote. */
 const WORDS_WIDTH_MIN = 66;
 /** A narrower card has each value below its label. */
-export const ROWS_WIDTH_MIN = 116;
+export const ROWS_WIDTH_MIN = 128;
 
 /** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {number} id @param {Box} box */
 export function drawAcceptor(drawing, moment, history, id, box) {
@@ -94,7 +94,8 @@ function drawVote(drawing, history, { ballot, value }, room) {
     room: Math.max(0, room.width - width - 5),
   };
   const hasOwner = owner && height >= 26 && textWidth(`of ${owner}`, 13) <= style.room;
-  drawing.text([`in ${round}`, round, ""], { x: cell.x - 5, y: y - (hasOwner ? 7 : 0) }, style);
+  const short = owner && !hasOwner ? [`${round.replace("ballot ", "")} of ${owner}`] : [];
+  drawing.text([...short, `in ${round}`, round, ""], { x: cell.x - 5, y: y - (hasOwner ? 7 : 0) }, style);
   if (hasOwner) drawing.text(`of ${owner}`, { x: cell.x - 5, y: y + 7 }, style);
   return cell;
 }

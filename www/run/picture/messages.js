@@ -145,7 +145,8 @@ function drawLabel(drawing, message, { isStill, isStep }, entrance) {
     // Another copy of a broadcast may already show the same label.
     if (isStep && !drawing.texts.some(({ text }) => text === words))
       drawing.problems.push(`no room for the message “${words}”`);
-    drawing.circle(pointOn(curve, 0.5), DOT + 1, { fill: isHollow ? "panel" : colour, stroke: colour });
+    const style = { fill: isHollow ? "panel" : colour, stroke: colour };
+    drawing.on("lines", () => drawing.circle(pointOn(curve, 0.5), DOT + 1, style));
     return void drawing.messages.push({ id, box: boxAround(pointOn(curve, 0.5), DOT_TARGET), label: spoken });
   }
   drawing.take(place);

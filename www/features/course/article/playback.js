@@ -123,7 +123,9 @@ export class Playback {
 
   /** Describes the last events with the names that the picture uses. @returns {string} */
   narrate() {
-    const sentences = this.events.filter(isNews).map(({ kind, message: id, text }) => {
+    const sentences = this.events.filter(isNews).map(({ kind, message: id, node, text }) => {
+      // The reason may use a term that the chapter has not introduced yet.
+      if (kind === "ignore") return `Node ${node} ignores it.`;
       if (id == null || !["deliver", "lose"].includes(kind)) return `${text}.`;
       const message = this.player.simulation.message(id);
       const [label, from, to] = [this.labelOf(message), peerName(message.from), peerName(message.to)];

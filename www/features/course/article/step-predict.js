@@ -20,11 +20,14 @@ export class PredictStep extends StepView {
   figure = null;
   /** The reader's guesses since the page opened, the latest last. @type {Guess[]} */
   guessed = [];
+  /** Whether the last frame showed the targets. */
+  hadTargets = false;
 
   begin() {
     /** @type {Figure} */
     const figure = (this.figure = new Figure(this.box, {
       caption: (say) => this.drawCaption(say),
+      drawn: () => this.focusTargets(),
       overlay: (drawing) => this.drawTargets(drawing),
       bar: () => html`${this.drawOtherGuesses()} ${drawTourControls(figure)}`,
     }));
@@ -59,6 +62,14 @@ export class PredictStep extends StepView {
     /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({
       preventScroll: true,
     });
+  }
+
+  /** The targets come before the buttons that lead to them, so the Tab key alone would not find them. */
+  focusTargets() {
+    const targets = /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-targets"));
+    if (!this.hadTargets && this.box.contains(document.activeElement))
+      targets?.focus({ preventScroll: true });
+    this.hadTargets = targets !== null;
   }
 
   /** @param {string} say */
@@ -108,7 +119,9 @@ export class PredictStep extends StepView {
         ${this.drawGuess(guess, html`<i>${this.guessed.includes(guess) ? "×" : "?"}</i>`)}
       </div>`;
     });
-    return html`<div class="figure-targets" role="group" aria-label=${this.data.question}>${targets}</div>`;
+    return html`<div class="figure-targets" tabindex="-1" role="group" aria-label=${this.data.question}>
+      ${targets}
+    </div>`;
   }
 
   /** Draws the guesses that have no place in the picture. */
