@@ -224,8 +224,9 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   page.on("pageerror", (error) => errors.push(String(error)));
   /** @type {(() => void)[]} */
   const held = [];
+  let isReleased = false;
   await page.route("**/text_bg.wasm", async (route) => {
-    await new Promise((go) => held.push(() => go(undefined)));
+    if (!isReleased) await new Promise((go) => held.push(() => go(undefined)));
     await route.continue();
   });
   await page.goto("./#/raft");
@@ -239,6 +240,7 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await openLab();
   await nav.getByRole("link", { name: "Editor" }).click();
   await expect.poll(() => held.length).toBeGreaterThan(0);
+  isReleased = true;
   held.forEach((go) => go());
   await page.waitForFunction(() => window.synod.editor?.view);
   // The other tab is the second editor of the first visit.
