@@ -232,13 +232,7 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.page);
   const nav = page.locator("#nav");
-  const openLab = async () => {
-    await nav.getByRole("button", { name: "Tools" }).click();
-    await page.getByRole("menuitem", { name: "Text lab" }).click();
-  };
-  await nav.getByRole("link", { name: "Editor" }).click();
-  await openLab();
-  await nav.getByRole("link", { name: "Editor" }).click();
+  for (const name of ["Texts", "Text lab", "Editor"]) await nav.getByText(name, { exact: true }).click();
   await expect.poll(() => held.length).toBeGreaterThan(0);
   isReleased = true;
   held.forEach((go) => go());
@@ -247,7 +241,7 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
   await expect(page.locator(".cm-editor")).toHaveCount(1);
   // A hidden editor leaves the title to the page that is shown.
-  await openLab();
+  await nav.getByText("Text lab", { exact: true }).click();
   await expect(page.locator("#editor")).toBeHidden();
   await page.evaluate(() => window.synod.editor.draw());
   expect(await page.title()).not.toContain("Sample");

@@ -15,7 +15,7 @@ test("a page whose code cannot be fetched says so, and a reload brings it with t
     return window.synod.player.position;
   });
   await page.route(/editor-[^/]*\.js$/, (route) => route.abort());
-  await page.getByRole("link", { name: "Editor", exact: true }).click();
+  await page.getByRole("link", { name: "Texts", exact: true }).click();
   const missing = page.locator("#editor .missing");
   await expect(missing).toContainText("Editor could not be loaded");
   await page.unroute(/editor-[^/]*\.js$/);

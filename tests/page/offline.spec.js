@@ -121,7 +121,7 @@ test("a new version is offered, and pages that are open go on with theirs", asyn
   // The other tab has not been loaded again, and finds the code that it has not fetched yet.
   expect(await version(other)).toBe("");
   await other.getByRole("button", { name: "Dismiss" }).click();
-  await other.getByRole("link", { name: "Editor", exact: true }).click();
+  await other.getByRole("link", { name: "Texts", exact: true }).click();
   await other.waitForFunction(() => window.synod.editor?.view);
   end.abort();
   rmSync(folder, { recursive: true });
