@@ -142,6 +142,7 @@ test("no sentence and no cell changes once it is shown", () => {
     const study = new Study(experiment, initialSettings(experiment.controls));
     const isMatrix = experiment.measures[0].matrix;
     const shown = () => [
+      study.answer(experiment.measures[0]),
       ...study.findings,
       ...study.order
         .filter(({ seed }) => isMatrix && seed === 1)
@@ -162,6 +163,46 @@ test("no sentence and no cell changes once it is shown", () => {
     assert.ok(!before.includes(null), experiment.id);
     assert.equal(study.unfinished, "");
   }
+});
+
+test("each answer follows the results", () => {
+  const answer = (id, changesOf) => {
+    const experiment = experiments.find((each) => each.id === id);
+    const study = new Study(experiment, initialSettings(experiment.controls));
+    assert.equal(study.answer(experiment.measures[0]), null);
+    for (const spot of study.order) addRun(study, spot, changesOf(spot));
+    return study.answer(experiment.measures[0]);
+  };
+  assert.match(
+    answer("consistency", ({ series }) =>
+      series === "store" ? { wrong: 7, served: 99 } : { wrong: 0, served: 60 },
+    ),
+    /2,000 ms, 7 % of the store's operations and 0 % of Raft's .* serves 99 % of the requests and Raft 60 %\.$/,
+  );
+  assert.match(
+    answer("faults", ({ series, x }) => ({ violated: Number(series !== "pbft" && x > 0) })),
+    /Paxos and Raft become unsafe with 1 faulty node; PBFT guarantees nothing with 2 faulty nodes\.$/,
+  );
+  assert.match(
+    answer("rules", () => ({ granted: 6 })),
+    /^A CRDT cannot enforce .* grants 6 of 40/,
+  );
+  assert.match(
+    answer("rules", () => ({ granted: 5 })),
+    /^The CRDT keeps the limit here/,
+  );
+  assert.match(
+    answer("clocks", ({ series, x }) => ({ wrong: Number(series === "lock" && x === 50) })),
+    /^Wrong clocks break plain locks, but not lease reads, /,
+  );
+  assert.match(
+    answer("scaling", ({ series, x }) => ({ messages: series === "pbft" ? x * x : x })),
+    /from 7 to 31 messages in Raft, and from 49 to 961 in PBFT/,
+  );
+  assert.equal(
+    answer("free", ({ x }) => ({ latency: 2 * x })),
+    "The median latency goes from 6 ms with 3 nodes to 62 ms with 31 nodes.",
+  );
 });
 
 test("a cell without a guarantee or with a failed run is never good, even if no run breaks", () => {

@@ -99,7 +99,7 @@ test("a run is sampled from its beginning to its violation", () => {
 
 test("a hunt that found nothing claims no more than what it tried", () => {
   const figures = (/** @type {string} */ strategy, /** @type {number} */ runs) => ({ strategy, runs });
-  assert.equal(nothingFound({ runs: 0, strategies: [] }), "Stopped before anything was tried");
+  assert.equal(nothingFound({ runs: 0, strategies: [] }), "The hunt stopped before its first run");
   assert.equal(
     nothingFound({ runs: 20_432, strategies: [figures("swarm", 20_432)] }),
     "No violation in 20,432 schedules",
@@ -156,8 +156,8 @@ test("a search of every order says within which bounds it saw all there is", () 
   const narrow = (/** @type {number} */ states, /** @type {End} */ end) => reach([2, 0, 0, 0], states, end);
   const wider = (/** @type {number} */ states, /** @type {End} */ end) => reach([2, 1, 0, 0], states, end);
   assert.deepEqual(said(worker([narrow(5, "all"), wider(12_345, null)], false)), [
-    `${calm}: 5 states, complete on one cluster; none broken.`,
-    `${timed}: 12,345 states so far; none broken.`,
+    `${calm}: 5 states, complete on one cluster; no violation.`,
+    `${timed}: 12,345 states so far; no violation.`,
   ]);
   // Another worker has another cluster, and may have come less far.
   assert.deepEqual(
@@ -166,14 +166,14 @@ test("a search of every order says within which bounds it saw all there is", () 
       worker([narrow(7, "all"), wider(9, null)], false),
     ),
     [
-      `${calm}: 12 states, complete on 2 clusters; none broken.`,
-      `${timed}: 49 states so far, complete on 1 of 2 clusters; none broken.`,
+      `${calm}: 12 states, complete on 2 clusters; no violation.`,
+      `${timed}: 49 states so far, complete on 1 of 2 clusters; no violation.`,
     ],
   );
   const behind = said(worker([narrow(5, "all"), wider(40, "all")], false), worker([narrow(7, "all")], false));
-  assert.equal(behind[1], `${timed}: 40 states so far, complete on 1 of 2 clusters; none broken.`);
+  assert.equal(behind[1], `${timed}: 40 states so far, complete on 1 of 2 clusters; no violation.`);
   assert.deepEqual(said(worker([narrow(150_000, "most")]), worker([narrow(6, "found")])), [
-    `${calm}: 150,006 states; broken on one cluster; incomplete.`,
+    `${calm}: 150,006 states; a violation on one cluster; incomplete.`,
   ]);
   assert.deepEqual(said(null), []);
 });
@@ -189,22 +189,22 @@ test("a search of every order claims what it came to the end of, and no more", (
   // What lies within wider bounds that are reported too is not reported.
   assert.deepEqual(of(worker(all)), [
     "exhausted",
-    `That is every order of ${timed}; and of ${crashed}, on the cluster drawn, and no invariant was violated; it proves nothing beyond.`,
+    `On one cluster, the invariants hold in every order of ${timed}; and of ${crashed}. Larger runs may still go wrong.`,
   ]);
   const [ended, reported] = of(worker(most), worker(all));
   assert.equal(ended, "ended");
   assert.ok(
     reported.startsWith(
-      `Every order of ${timed} was checked for invariants, on the 2 clusters drawn. Within wider`,
+      `On 2 clusters, the invariants hold in every order of ${timed}. The search of larger`,
     ),
     reported,
   );
-  assert.match(reported, /there may be more: it looks at 150,000 states/);
+  assert.match(reported, /is incomplete, because it visits at most 150,000 states/);
   assert.deepEqual(of(worker(all, false)), ["", proven("", ordersOf([worker(all, false)]))]);
-  assert.match(of(worker(most.slice(0, 1), false))[1], /^Every order of up to 2 requests.*it was stopped\.$/);
-  assert.match(of(worker(most.slice(2)))[1], /150,000 states .* may not have come to every order/);
+  assert.match(of(worker(most.slice(0, 1), false))[1], /every order of up to 2 requests.*you stopped it\.$/);
+  assert.match(of(worker(most.slice(2)))[1], /^The search is incomplete, .* 150,000 states/);
   assert.equal(of(worker(all), null)[0], "");
-  assert.equal(of(null)[1], "That is what was tried; it proves nothing beyond.");
+  assert.equal(of(null)[1], "Other runs may still go wrong.");
   assert.equal(endOfOrders([worker([reach([2, 0, 0, 0], 100, "found")])]), "ended");
   const total = { runs: 900, strategies: [{ strategy: "exhaustive", runs: 900 }] };
   assert.equal(
@@ -213,7 +213,7 @@ test("a search of every order claims what it came to the end of, and no more", (
   );
   assert.equal(nothingFound({ ...total, end: "ended" }), "No violation in 900 states");
   const widest = "3 requests, 3 timeouts, 1 crash and 1 copied message";
-  for (const part of [widest, "7 steps", "150,000 states", "ticked below"])
+  for (const part of [widest, "7 steps", "150,000 states", "Faults to try"])
     assert.ok(STRATEGIES.exhaustive.help.includes(part), part);
 });
 
@@ -254,7 +254,7 @@ test("a find is reported in a paragraph", () => {
   });
   for (const part of [
     "run 2,364",
-    "3 nodes, 8 steps",
+    "3 nodes and 8 steps",
     "forget the vote",
     `${said}.`,
     "any one of the steps",

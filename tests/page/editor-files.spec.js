@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import {
   callOneself,
+  choose,
   comment,
   converge,
   openTab,
@@ -23,7 +24,7 @@ watchErrors();
 
 /** @param {Page} page @param {string} kind @returns {Promise<{ name: string, bytes: Buffer }>} what is saved */
 async function save(page, kind) {
-  await page.getByRole("button", { name: "Save as a file" }).click();
+  await choose(page, "Save as a file");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name: kind }).click(),
@@ -34,7 +35,7 @@ async function save(page, kind) {
 /** @param {Page} page @param {string} name @param {Buffer | string} content */
 const openFile = (page, name, content) =>
   page
-    .locator("#editor-side input[type=file]")
+    .locator("#editor-file")
     .setInputFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
 
 test("a text goes to another device as a file, is edited on both, and merged back", async ({
@@ -103,7 +104,7 @@ test("a file is merged into its own text, not into a copy of that", async ({ con
   await put(page, 0, "We met.");
   const { name, bytes } = await save(page, ".synod");
   await put(page, 7, " We left.");
-  await page.getByRole("button", { name: "Duplicate" }).click();
+  await choose(page, "Duplicate");
   await opened(page, "minutes (copy)");
   await put(page, 0, "Copied. ");
   await openFile(page, name, bytes);
@@ -180,7 +181,7 @@ const HARM = `# Title
 test("a printed preview includes its folded parts", async ({ context }) => {
   const page = await openTab(context);
   await put(page, 0, "<details><summary>More</summary>folded</details>");
-  await page.getByRole("button", { name: "Preview" }).click();
+  await choose(page, "Preview");
   await expect(page.locator("#editor-preview details")).toBeVisible();
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
@@ -193,7 +194,7 @@ test("the preview shows Markdown, and markup in it does no harm", async ({ conte
   const asked = [];
   page.on("request", (request) => void asked.push(request.url()));
   await put(page, 0, HARM);
-  await page.getByRole("button", { name: "Preview" }).click();
+  await choose(page, "Preview");
   const preview = page.locator("#editor-preview");
   await expect(preview.locator("h1")).toHaveText("Title");
   await expect(preview.getByRole("link", { name: "link" })).toHaveAttribute("href", "https://example.org/a");
@@ -233,12 +234,12 @@ test("an address opens by Ctrl+click, or from the box at the cursor", async ({ c
 test("texts are renamed, duplicated, and found again", async ({ context }) => {
   const page = await openTab(context, "draft");
   await put(page, 0, "the text");
-  await page.getByRole("button", { name: "Rename" }).click();
+  await choose(page, "Rename");
   await page.getByLabel("New name").fill("Minutes");
   await page.getByLabel("New name").press("Enter");
   await expect(page.locator(".docs [aria-current]")).toHaveText("Minutes");
   await expect(page).toHaveTitle("Minutes – Synod");
-  await page.getByRole("button", { name: "Duplicate" }).click();
+  await choose(page, "Duplicate");
   await expect(page.locator(".docs a").first()).toHaveText("Minutes (copy)");
   await opened(page, "Minutes (copy)");
   await expect.poll(() => textOf(page)).toBe("the text");
@@ -260,7 +261,7 @@ test("texts are renamed, duplicated, and found again", async ({ context }) => {
 test("a dialog that deletes has the focus on Cancel", async ({ context }) => {
   const page = await openTab(context);
   await put(page, 0, "dear");
-  await page.getByRole("button", { name: "Delete this text" }).click();
+  await choose(page, "Delete this text");
   await expect(page.getByRole("button", { name: "Cancel" })).toBeFocused();
   await page.keyboard.press("Enter");
   expect(await textOf(page)).toBe("dear");
@@ -269,9 +270,18 @@ test("a dialog that deletes has the focus on Cancel", async ({ context }) => {
 test("the copied link says who can open it", async ({ context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const page = await openTab(context, "notes");
-  await page.getByRole("button", { name: "Copy link" }).click();
+  await choose(page, "Copy link");
   await expect(page.locator("#notices")).toContainText("other tabs of this browser");
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/editor\?doc=notes$/);
+});
+
+test("the menu opens a file, and the text in another tab", async ({ context }) => {
+  const page = await openTab(context, "minutes");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), choose(page, "Open a file")]);
+  await chooser.setFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("chosen") });
+  const [other] = await Promise.all([context.waitForEvent("page"), choose(page, "Another tab")]);
+  await opened(other, "minutes");
+  await converge([page, other], "chosen");
 });
 
 test("a comment stays with its passage", async ({ context }) => {

@@ -1,6 +1,6 @@
 // What people are used to from other editors.
 import { expect, test } from "@playwright/test";
-import { callOneself, converge, drawn, openTab, put, textOf, watchErrors } from "./tabs.js";
+import { callOneself, choose, converge, drawn, openTab, put, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
 
@@ -48,9 +48,9 @@ test("the history says who wrote, shows one step for one deletion, and marks wha
   expect((await slider.boundingBox())?.width).toBe(width);
   await expect(ann.locator("#editor-past .was-added")).toHaveText("The last sentence.");
   await expect(ann.locator("#editor-past .was-added")).toBeInViewport();
-  await ann.getByRole("button", { name: "Preview" }).click();
+  await choose(ann, "Preview");
   await expect(ann.locator("#editor-preview")).toContainText("The last sentence.");
-  await ann.getByRole("button", { name: "Preview" }).click();
+  await choose(ann, "Preview");
   await slider.focus();
   await expect(slider).toHaveAttribute("aria-valuetext", /Bob/);
   await ann.keyboard.press("ArrowRight");
@@ -74,7 +74,7 @@ test("a click on a person leads to their cursor", async ({ context }) => {
   await expect(ann.locator(".caret")).toHaveCount(0);
   // On a phone the people stand below the text, and the preview takes its place.
   await ann.setViewportSize({ width: 390, height: 844 });
-  await ann.getByRole("button", { name: "Preview" }).click();
+  await choose(ann, "Preview");
   await ann.getByRole("button", { name: "Bob" }).click();
   await expect(ann.locator(".caret")).toBeInViewport();
 });

@@ -1,7 +1,7 @@
 // Typing in the editor: in every script, and with the keys of a text field.
 import { expect, test } from "@playwright/test";
 import { longUnless } from "./long.js";
-import { converge, drawn, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
+import { choose, converge, drawn, openTab, put, select, selectionOf, textOf, watchErrors } from "./tabs.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -45,7 +45,7 @@ for (const [name, text, at, ...other] of /** @type {[string, string, number, num
       await ann.bringToFront();
       await select(ann, at);
       await expect(ann.locator(".cm-content .caret")).toHaveCount(1);
-      await ann.getByRole("button", { name: "Who wrote what" }).click();
+      await choose(ann, "Who wrote what");
       await select(ann, at);
       const session = await context.newCDPSession(ann);
       for (const [word, ...steps] of [

@@ -43,6 +43,13 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
   const granted = Number(await row.getByRole("cell").first().textContent());
   expect(granted).toBeGreaterThan(1);
   await expect(page.locator("#experiment-findings")).toContainText(`${granted} people own the user name`);
+  await expect(page.locator("#experiment-answer")).toContainText(
+    `it grants ${granted} of 40 requests, and Raft grants 1.`,
+  );
+  await expect(page.getByRole("link", { name: "Watch a run" })).toHaveAttribute(
+    "href",
+    await row.getByRole("link").first().getAttribute("href"),
+  );
   await row.getByRole("link").first().click();
   await expect(page).toHaveURL(/#\/crdt\?run=/);
   // It is that very run: as many requests were granted.
@@ -69,6 +76,36 @@ test("a chart has no barriers, and each point is a link to its run", async ({ pa
   expect(await point.getAttribute("href")).toMatch(/^#\/(crdt|raft)\?run=/);
   await point.click();
   await expect(page).toHaveURL(/#\/(crdt|raft)\?run=/);
+});
+
+for (const question of ["rules", "clocks"])
+  test(`a class can read the answer and the chart of “${question}” at 1280×720`, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openQuestion(page, `question=${question}`);
+    for (const part of ["#experiment-answer", "#experiment-chart"])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+    const labels = await page.evaluate(() =>
+      [...document.querySelectorAll("#experiment-chart text")].map((text) => ({
+        words: text.textContent,
+        size: parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a,
+        ...text.getBoundingClientRect().toJSON(),
+      })),
+    );
+    expect(Math.min(...labels.map(({ size }) => size))).toBeCloseTo(20, 1);
+    const overlap = (a, b) =>
+      a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    expect(labels.filter((a) => labels.some((b) => overlap(a, b))).map(({ words }) => words)).toEqual([]);
+  });
+
+test("the user chooses another measure, and the link keeps it", async ({ page }) => {
+  await openQuestion(page, "question=free&vary=latency");
+  await expect(page.locator("#experiment-answer")).toContainText("The median latency goes from");
+  await page.getByLabel("Show", { exact: true }).selectOption("Responses per second");
+  await expect(page).toHaveURL(/show=answers/);
+  await expect(page.locator("#experiment-chart")).toContainText("Responses per second");
+  await expect(page.locator("#experiment-answer")).toContainText(
+    "The number of responses per second goes from",
+  );
 });
 
 test("a click on equal points offers the run of each", async ({ page }) => {
@@ -107,16 +144,17 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
   await openQuestion(page, "question=rules");
   const saved = async (/** @type {string} */ name) => {
     const coming = page.waitForEvent("download");
-    await page.getByRole("button", { name }).click();
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.getByRole("menuitem", { name }).click();
     return readFileSync(await (await coming).path(), "utf8");
   };
-  const svg = await saved("Save as SVG");
+  const svg = await saved("Chart as SVG");
   expect(svg).toMatch(/^<svg/);
   // Also from a dark telephone, the file has dark ink on white and names its lines.
   for (const part of ['fill="white"', 'color="#1d2230"', ">Raft</text>"]) expect(svg).toContain(part);
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   expect(svg).not.toContain("var(--");
-  const [head, ...runs] = (await saved("Save as CSV")).trim().split("\r\n");
+  const [head, ...runs] = (await saved("Runs as CSV")).trim().split("\r\n");
   expect(head).toBe("series,requests,seed,granted,excess,latency,slowest,error");
   expect(runs).toHaveLength(2 * 8 * 3);
   // Node comes to the same numbers.
@@ -157,6 +195,8 @@ test("each question has its page, from the list", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto("./#/experiments");
   await expect(page.getByRole("listitem").getByRole("link")).toHaveCount(6);
+  await expect(page.locator(".experiment-thumbnail:has(path)")).toHaveCount(6);
+  expect(await barriersIn(page)).toEqual([]);
   await page.getByRole("link", { name: /How does consensus scale/ }).click();
   await expect(page.locator("#experiment-question")).toHaveText("How does consensus scale?");
   // The list was scrolled down to the link.

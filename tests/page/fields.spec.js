@@ -48,7 +48,7 @@ test("an invalid setting of an experiment stays marked when another one changes"
 
 for (const [name, field] of Object.entries({ playlist: ".playlist-title input", editor: "#my-name" }))
   test(`the ${name} keeps what is being typed when it is drawn again`, async ({ page }) => {
-    await page.goto(`./#/${name}`);
+    await page.goto(`./#/${name === "editor" ? "editor?doc=notes" : name}`);
     await page.locator(field).fill("Ada");
     await page.evaluate((name) => window.synod[name].draw(), name);
     await expect(page.locator(field)).toHaveValue("Ada");

@@ -15,6 +15,11 @@ async function open(page, example) {
   await page.waitForFunction((name) => window.synod?.histories?.example === name, example);
 }
 
+async function chooseExample(page, name) {
+  await page.locator("#history-examples").click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
 const title = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#histories h1");
 const said = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#history-said");
 
@@ -37,16 +42,37 @@ test("every example is judged, and says what it is about", async ({ page }) => {
     await expect(title(page), name).toHaveText(linear);
     await expect(page.locator(".history-verdicts"), name).toContainText(sequential);
   }
-  await expect(page.locator(".pick[href]")).toHaveCount(verdicts.length);
+  await page.locator("#history-examples").click();
+  await expect(page.getByRole("menuitem")).toHaveCount(verdicts.length);
+});
+
+test("the drawing comes first, and menus lead to the other histories", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, "stale");
+  await expect(page.locator(".history-drawing")).toBeInViewport({ ratio: 1 });
+  const top = async (selector) => (await page.locator(selector).boundingBox()).y;
+  expect(await top(".history-drawing")).toBeLessThan(await top(".history-verdicts"));
+  await expect(page.locator(".history-legend")).toContainText("first point at which no order fits");
+  await page.getByRole("link", { name: "Next example" }).click();
+  await expect(page.locator("#history-examples")).toHaveText("First the new value, then the old one");
+  await page.getByRole("button", { name: "Your history" }).click();
+  await page.getByRole("menuitem", { name: "Paste or edit text" }).click();
+  await expect(page.getByLabel("A history", { exact: true })).toBeFocused();
+  await page.getByRole("button", { name: "Your history" }).click();
+  const choosing = page.waitForEvent("filechooser");
+  await page.getByRole("menuitem", { name: "Open a file" }).click();
+  const buffer = Buffer.from("0 :invoke :write 1\n0 :ok :write 1\n");
+  await (await choosing).setFiles({ name: "mine.txt", mimeType: "text/plain", buffer });
+  await expect(page.locator(".history-verdicts")).toContainText("mine.txt: 1 operation");
 });
 
 test("the operation that cannot be placed is reported, and keys walk to the others", async ({ page }) => {
   await open(page, "stale");
-  await expect(page.locator("#histories .story p")).toContainText("the register can only have been 2");
+  await expect(page.locator("#history-sentence")).toContainText("the register can only have been 2");
   await page.locator(".history-drawing").focus();
   await page.keyboard.press("ArrowRight");
   await expect(said(page)).toHaveText(
-    "Bo: read (the register) → 1; answered from 120 to 160 ms. It cannot be placed.",
+    "Bo: read (the register) → 1; called at 120 ms, returned at 160 ms. It fits no order.",
   );
   await page.keyboard.press("ArrowUp");
   await expect(said(page)).toContainText("Ada: write 2");
@@ -83,7 +109,7 @@ test("what is pasted is judged, and what is wrong with it said", async ({ page }
   );
   await page.getByRole("button", { name: "Judge it" }).click();
   await expect(title(page)).toHaveText("This history cannot be judged");
-  await expect(page.locator("#histories .story p")).toHaveText(
+  await expect(page.locator("#history-sentence")).toHaveText(
     "operations[0].return: found 1, before its call (line 1), expected 5 or later.",
   );
   await expect(page.locator(".history-formats")).toContainText("Supported formats: a history as JSON");
@@ -104,7 +130,7 @@ test("a read of what nobody wrote is reported beside any number of unanswered wr
     .fill(JSON.stringify({ version: 1, model: "register", operations }));
   await page.getByRole("button", { name: "Judge it" }).click();
   await expect(title(page)).toHaveText("Not linearizable", { timeout: 20_000 });
-  await expect(page.locator("#histories .story p")).toContainText("read returned 99");
+  await expect(page.locator("#history-sentence")).toContainText("read returned 99");
   await expect(page.locator(".history-verdicts")).toContainText("Not sequentially consistent");
 });
 
@@ -168,21 +194,21 @@ test("an invalid history is refused, shows no other one, and can be opened again
   await expect(title(page)).toHaveText("No operations");
   await give("nonsense");
   await expect(title(page)).toHaveText("This history cannot be judged");
-  await expect(page.locator("#histories .story p")).toContainText("found nonsense, expected a history");
+  await expect(page.locator("#history-sentence")).toContainText("found nonsense, expected a history");
   await expect(page.locator(".history-view")).toBeHidden();
-  await expect(page.locator(".pick[aria-current]")).toHaveCount(0);
+  await expect(page.locator("#history-examples")).toHaveText("Examples");
   // A browser says nothing of a file that is chosen again, unless the choice was taken back.
   expect(await input.inputValue()).toBe("");
   await give(JSON.stringify({ protocol: "chubby" }));
-  await expect(page.locator("#histories .story p")).toHaveText(
+  await expect(page.locator("#history-sentence")).toHaveText(
     /^protocol: found "chubby", expected paxos, raft, .* or custom\.$/,
   );
   await give(JSON.stringify({ version: 1, model: "register", operations: [] }));
   await expect(title(page)).toHaveText("No operations");
   await expect(page.locator(".history-verdicts")).not.toContainText("consistent");
-  await page.getByRole("link", { name: "A stale read" }).click();
+  await chooseExample(page, "A stale read");
   await expect(page.locator(".history-view")).toBeVisible();
-  await expect(page.locator("#histories .story p")).toContainText("the register can only have been 2");
+  await expect(page.locator("#history-sentence")).toContainText("the register can only have been 2");
 });
 
 test("a file can be dropped on the bar over the page too", async ({ page }) => {
@@ -283,8 +309,8 @@ test("the text below is that of the history above, wherever it comes from", asyn
   await page.locator(".history-form summary").click();
   // The input and not judged does not stay behind either.
   await field.fill("nothing of the kind");
-  await page.getByRole("link", { name: "A stale read" }).click();
-  await expect(page.locator("#histories .story p")).toContainText("the register can only have been 2");
+  await chooseExample(page, "A stale read");
+  await expect(page.locator("#history-sentence")).toContainText("the register can only have been 2");
   expect(JSON.parse(await field.inputValue()).operations).toHaveLength(4);
   await page.goBack();
   await expect(verdicts).toContainText(`${history.length} operations`);
@@ -303,20 +329,20 @@ test("the text below is that of the history above, wherever it comes from", asyn
 
 test("each of the operations that cannot be right together is a step away", async ({ page }) => {
   await open(page, "torn");
-  const next = page.getByRole("button", { name: "Next blamed" });
+  const next = page.getByRole("button", { name: "Next conflicting" });
   const step = page.locator(".history-tools output");
-  await expect(step).toHaveText("2 blamed");
+  await expect(step).toHaveText("2 in conflict");
   for (const [words, place] of /** @type {const} */ ([
-    [/It cannot be placed/, "1 of 2 blamed"],
-    [/cannot all be right/, "2 of 2 blamed"],
-    [/It cannot be placed/, "1 of 2 blamed"],
+    [/It fits no order/, "1 of 2 in conflict"],
+    [/It conflicts with/, "2 of 2 in conflict"],
+    [/It fits no order/, "1 of 2 in conflict"],
   ])) {
     await next.click();
     await expect(said(page)).toHaveText(words);
     await expect(step).toHaveText(place);
   }
-  await page.getByRole("button", { name: "Previous blamed" }).click();
-  await expect(step).toHaveText("2 of 2 blamed");
+  await page.getByRole("button", { name: "Previous conflicting" }).click();
+  await expect(step).toHaveText("2 of 2 in conflict");
 });
 
 test("an example that is not there is reported, and what is shown stays", async ({ page }) => {
@@ -470,7 +496,7 @@ test("the page says what was assumed, and shows a file's text as text", async ({
     await page.getByLabel("A history", { exact: true }).fill(text);
     await page.getByRole("button", { name: "Judge it" }).click();
   };
-  const summary = page.locator("#histories .story p");
+  const summary = page.locator("#history-sentence");
   await judge("0 :invoke :read nil\n0 :ok :read {0 60, 1 30}");
   await expect(page.locator(".history-notes")).toContainText("The total is taken to be 90");
   await judge("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :fail :read nil");

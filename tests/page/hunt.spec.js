@@ -2,6 +2,7 @@
 
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -12,6 +13,23 @@ async function openFigure8(page) {
   await expect(page.locator("#hunt-mutant")).toHaveValue("old_term_commit");
   await page.evaluate(() => (window.synod.hunt.seed = 4));
 }
+
+test("the Hunt button is in sight below the rule, and the other settings are folded away", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("./#/hunt");
+  await expect(page.locator("#hunt-stored")).toBeVisible();
+  await expect(page.locator("#hunt-start")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".hunt-order input:visible")).toHaveCount(0);
+  await page.locator("#hunt-mutant").press("Tab");
+  await expect(page.locator("#hunt-start")).toBeFocused();
+  await page.getByText("Strategy: all in turn").click();
+  await expect(page.getByRole("radio")).toHaveCount(6);
+  await page.getByLabel("Swarm").check();
+  await expect(page.getByText("Strategy: swarm")).toBeVisible();
+  expect(await barriersIn(page)).toEqual([]);
+});
 
 test("figure 8 is hunted down, made small, explained and played", async ({ page }) => {
   // Shorter finds are looked for for ten seconds, and a hunt takes what it takes.
@@ -101,7 +119,7 @@ test("a hunt that is stopped keeps what was made small by then", async ({ page }
     { timeout: 120_000 },
   );
   await expect(page.locator("#hunt-play")).toBeVisible();
-  await expect(page.locator(".counterexample").first()).toContainText("it may not be the shortest");
+  await expect(page.locator(".counterexample").first()).toContainText("A shorter run may exist.");
 });
 
 /**
@@ -186,13 +204,14 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
 }) => {
   test.setTimeout(180_000);
   await page.goto("./#/hunt?protocol=kv&mutant=overwrite_on_merge");
-  await page.getByText("Go on after a find").click();
+  await page.getByText("Strategy: all in turn").click();
+  await page.getByText("Continue after a violation").click();
   await page.locator("#hunt-start").click();
   await expect(page.locator(".counterexample")).toHaveCount(12, { timeout: 120_000 });
   await page.locator("#hunt-stop").click();
   const found = await page.locator("#hunt-headline").textContent();
   expect(found).toMatch(/^Key-value: [a-z]/);
-  const buttons = page.getByRole("button", { name: "Make it shorter" });
+  const buttons = page.getByRole("button", { name: "Shrink it" });
   const before = await buttons.count();
   // Two at once: the second waits until the first is done, which is not begun again for it.
   const asked = await page.evaluate(() => {
@@ -210,13 +229,13 @@ test("a find keeps its name whatever is chosen next, and one find is made small 
   });
   expect(asked.states).toEqual(["shrinking", "next"]);
   await expect(buttons).toHaveCount(before - 2);
-  const working = page.getByRole("status").filter({ hasText: /Making it shorter|Looking for a shorter one/ });
+  const working = page.getByRole("status").filter({ hasText: /Shrinking the run|Looking for a shorter run/ });
   expect(await working.count()).toBeLessThanOrEqual(1);
   for (const place of asked.places)
     await expect(page.locator(".counterexample").nth(place).locator(".paragraph")).toBeVisible({
       timeout: 60_000,
     });
-  await expect(page.getByRole("status").filter({ hasText: "Waits to be made shorter" })).toHaveCount(0);
+  await expect(page.getByRole("status").filter({ hasText: "Waiting to shrink" })).toHaveCount(0);
   await page.locator("#hunt-protocol").selectOption("paxos");
   await expect(page).toHaveURL(/protocol=paxos$/);
   await expect(page.locator("#hunt-headline")).toHaveText(found ?? "");
@@ -371,26 +390,28 @@ test("a search of every order says its bounds, and whether it came to its end wi
     return route.fulfill({ contentType: "text/javascript", body });
   });
   await page.goto("./#/hunt?protocol=paxos");
+  await page.getByText("Strategy: all in turn").click();
   await page.getByLabel("Every order").check();
   await expect(page.locator(".hunt-order")).toContainText("at most 150,000 states in each step");
   await page.locator("#hunt-start").click();
   const headline = page.locator("#hunt-headline");
   await expect(headline).toHaveText(/^No violation in [\d,]+ states: every order within the bounds$/);
-  const proven = page.locator(".hunt .story p");
-  await expect(proven).toContainText("That is every order of up to 3 requests, 3 timeouts, 1 crash and");
+  const proven = page.locator("#hunt-sentence");
+  await expect(proven).toContainText("hold in every order of up to 3 requests, 3 timeouts, 1 crash and");
   [runs, end] = [400_000, "most"];
   await page.locator("#hunt-start").click();
   await expect(headline).toHaveText(/^No violation in [\d,]+ states$/);
   await expect(proven).toContainText(
-    "Every order of up to 2 requests, without timeouts, crashes or copied messages was checked",
+    "hold in every order of up to 2 requests, without timeouts, crashes or copied messages.",
   );
-  await expect(proven).toContainText("it looks at 150,000 states within each of its bounds at the most");
+  await expect(proven).toContainText("it visits at most 150,000 states for each set of bounds");
 });
 
 test("a search of every order heeds what is ticked, and counts states and not runs", async ({ page }) => {
   await page.goto("./#/hunt?protocol=kv&without=crashes,network,timers");
   await page.getByText("Faults to try").click();
   await expect(page.getByLabel("Clocks")).toBeEnabled();
+  await page.getByText("Strategy: all in turn").click();
   await page.getByLabel("Every order").check();
   for (const kind of ["Crashes", "Loss, duplicates, delay", "Early timers", "Liars"])
     await expect(page.getByLabel(kind)).toBeEnabled();
@@ -404,21 +425,21 @@ test("a search of every order heeds what is ticked, and counts states and not ru
     /^No violation in [\d,]+ states: every order within the bounds$/,
     { timeout: 60_000 },
   );
-  await expect(page.locator(".hunt .story p")).toContainText(
-    "That is every order of up to 3 requests, without timeouts, crashes or copied messages, on the",
+  await expect(page.locator("#hunt-sentence")).toContainText(
+    "hold in every order of up to 3 requests, without timeouts, crashes or copied messages. Larger",
   );
   const figures = page.locator(".hunt-figures");
-  await expect(figures.locator("thead th")).toHaveText(["How", "States", "Found"]);
+  await expect(figures.locator("thead th")).toHaveText(["Strategy", "States", "Violations"]);
   await expect(figures.locator("dt")).toHaveText([
     "States",
     "States a second",
     "Steps a second",
-    "Time spent hunting",
+    "Time spent",
   ]);
   // Bounds that come to the same without crashes, copies and timeouts are searched once.
   await expect(figures.locator("li")).toHaveText([
-    /^Up to 2 requests, without .+: \d+ states, complete on .+; none broken\.$/,
-    /^Up to 3 requests, without .+: \d+ states, complete on .+; none broken\.$/,
+    /^Up to 2 requests, without .+: \d+ states, complete on .+; no violation\.$/,
+    /^Up to 3 requests, without .+: \d+ states, complete on .+; no violation\.$/,
   ]);
 });
 
@@ -429,8 +450,8 @@ test("a hunt that is stopped at once says so", async ({ page }) => {
     window.synod.hunt.start();
     window.synod.hunt.stop();
   });
-  await expect(page.locator("#hunt-headline")).toHaveText("Stopped before anything was tried");
-  await expect(page.locator(".hunt .story p")).toContainText("Give the hunt a second to begin.");
+  await expect(page.locator("#hunt-headline")).toHaveText("The hunt stopped before its first run");
+  await expect(page.locator("#hunt-sentence")).toContainText("Give the hunt a second to begin.");
 });
 
 test("on a telephone a find is scrolled to, and all its steps are seen", async ({ page }) => {

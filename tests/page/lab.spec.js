@@ -12,6 +12,25 @@ async function open(page) {
   return errors;
 }
 
+/** @param {import("@playwright/test").Page} page @param {"algorithm" | "example"} menu @param {string} label */
+async function choose(page, menu, label) {
+  await page.locator(`#lab-${menu}`).click();
+  await page.getByRole("menu").getByText(label, { exact: true }).click();
+}
+
+test("the picture is in sight at first, and shows the text with each algorithm", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page);
+  await expect(page.getByRole("img", { name: "The tree of the letters" })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".lab-tile text")).toHaveText([..."(HelloWorld)"]);
+  await page.getByRole("button", { name: "Try Logoot" }).click();
+  await expect(page.getByRole("img", { name: "The identifiers of the letters" })).toBeVisible();
+  await expect(page.locator(".lab-tile text")).toHaveText([
+    ...(await page.getByLabel("Site A").inputValue()),
+  ]);
+  await expect(page.locator(".lab-node text").first()).toHaveText(/^\d+A$/);
+});
+
 test("shows who mixes letters and who keeps words whole", async ({ page }) => {
   const errors = await open(page);
   const verdict = (/** @type {string} */ algorithm) =>
@@ -23,10 +42,10 @@ test("shows who mixes letters and who keeps words whole", async ({ page }) => {
     ["FugueMax", "whole"],
   ])
     await expect(verdict(name)).toContainText(words);
-  await page.getByRole("button", { name: "The same, each letter in front" }).click();
+  await choose(page, "example", "Two people type backwards");
   await expect(verdict("RGA")).toContainText("torn apart");
   await expect(verdict("FugueMax")).toContainText("whole");
-  await page.getByRole("button", { name: "RGA", exact: true }).click();
+  await choose(page, "algorithm", "RGA");
   await expect(page.locator("#lab h1")).toContainText("RGA mixes the letters");
   expect(errors).toEqual([]);
 });
@@ -36,8 +55,8 @@ test("replicas differ while the network is off, and agree whatever order changes
 }) => {
   const errors = await open(page);
   for (const algorithm of ["Logoot", "LSEQ", "RGA", "FugueMax"]) {
-    await page.getByRole("button", { name: algorithm, exact: true }).click();
-    await page.getByRole("button", { name: "Start empty" }).click();
+    await choose(page, "algorithm", algorithm);
+    await choose(page, "example", "Start empty");
     await page.getByLabel("Network on").check();
     const [a, b] = [page.getByLabel("Site A"), page.getByLabel("Site B")];
     await a.fill("a🙂 base");
@@ -48,7 +67,7 @@ test("replicas differ while the network is off, and agree whatever order changes
     await b.fill("🙂 base!");
     await expect(page.locator("#lab h1")).toContainText("on the way");
     await page.getByRole("button", { name: "Deliver all twice, in any order" }).click();
-    await expect(page.locator("#lab h1")).toContainText("All replicas show the same text");
+    await expect(page.locator("#lab h1")).toContainText("All sites show the same text");
     expect(await a.inputValue()).toBe(await b.inputValue());
     await expect(a).toHaveValue("🙂 new base!");
   }

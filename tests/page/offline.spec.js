@@ -142,7 +142,7 @@ async function openAsServed(page) {
     request.url = request.url?.replace("/.offline/", "/");
     files(request, response);
   }, end.signal);
-  await page.goto(`${address}#/editor`);
+  await page.goto(`${address}#/editor?doc=notes`);
   await installed(page);
   const reloadOffline = async () => {
     end.abort();

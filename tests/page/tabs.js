@@ -127,7 +127,16 @@ export async function converge(tabs, ...words) {
  * @param {Page} page
  * @param {"Offline" | "Hostile channel"} which
  */
-export const toggle = (page, which) => page.locator("#editor-side").getByLabel(which).click();
+export const toggle = (page, which) => page.locator("#editor").getByLabel(which).click();
+
+const VIEW_ITEMS = ["Who wrote what", "Preview", "Second editor"];
+
+/** Chooses an item of the editor's menus. @param {Page} page @param {string} label */
+export async function choose(page, label) {
+  const name = VIEW_ITEMS.includes(label) ? "View" : "File";
+  await page.locator("#editor-bar").getByRole("button", { name }).click();
+  await page.getByRole("menu", { name }).getByText(label, { exact: true }).click();
+}
 
 /** @param {Page} page @param {string} doc goes to another text in the same page */
 export async function turnTo(page, doc) {

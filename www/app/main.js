@@ -5,6 +5,7 @@ import { drawNow, frames } from "../lib/frames.js";
 import { recall, remember } from "../lib/session.js";
 import { drawNav as drawGroups } from "./nav.js";
 import { NOT_STARTED } from "../protocols/custom/trust.js";
+import { loadFonts } from "../lib/fonts.js";
 import { prefer } from "../lib/preferences.js";
 import { showDefinitions } from "../lib/terms.js";
 import { TITLES } from "../run/titles.js";
@@ -97,6 +98,7 @@ new ResizeObserver(([{ borderBoxSize }]) =>
 setViews({ loadView, viewOf });
 setOwnCodeLoader(() => import("../protocols/custom/known.js"));
 showDefinitions(byId("definition"));
+loadFonts();
 byId("theme").addEventListener("click", () => {
   const { dataset } = document.documentElement;
   dataset.theme = dataset.theme === "dark" ? "light" : "dark";

@@ -1,14 +1,20 @@
 // A pop-up menu. The arrow keys move through it, and closing it restores the focus.
 
+import { ChevronDown } from "lucide";
 import { html, nothing, render } from "./dom.js";
+import { icon } from "./icons.js";
 
 /**
  * @typedef {object} MenuItem
  * @property {string} label
  * @property {string} [hint] a key or a remark, shown on the right
  * @property {boolean} [danger]
+ * @property {boolean} [checked] makes the item a checkbox
  * @property {() => void} run
  */
+
+/** The distance between a menu and the point at which it opens, in pixels. */
+const GAP = 12;
 
 /** @type {HTMLElement | null} */
 let host = null;
@@ -35,7 +41,12 @@ export function openMenu({ x, y, title, text, items, onClose }) {
       <div role="menu" aria-label=${title}>
         ${items.map(
           (item) =>
-            html`<button role="menuitem" class=${item.danger ? "danger" : ""} @click=${() => choose(item)}>
+            html`<button
+              role=${item.checked === undefined ? "menuitem" : "menuitemcheckbox"}
+              aria-checked=${item.checked ?? nothing}
+              class=${item.danger ? "danger" : ""}
+              @click=${() => choose(item)}
+            >
               <span>${item.label}</span>${item.hint ? html`<kbd>${item.hint}</kbd>` : nothing}
             </button>`,
         )}
@@ -46,6 +57,22 @@ export function openMenu({ x, y, title, text, items, onClose }) {
   host.addEventListener("keydown", onKey);
   document.addEventListener("pointerdown", onOutside, true);
   buttons()[0]?.focus();
+}
+
+/**
+ * A button that opens a menu below itself.
+ * @param {string} label
+ * @param {() => MenuItem[]} items called when the menu opens
+ * @param {{ kind?: string, title?: string, id?: string }} [how] `kind`: the CSS class; `title`: the menu's heading
+ */
+export function menuButton(label, items, { kind, title = label, id } = {}) {
+  const open = (/** @type {Event} */ { currentTarget }) => {
+    const { left, bottom } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
+    openMenu({ x: left - GAP, y: bottom + GAP + 4, title, items: items() });
+  };
+  return html`<button id=${id ?? nothing} class=${kind ?? nothing} aria-haspopup="menu" @click=${open}>
+    ${label} ${icon(ChevronDown)}
+  </button>`;
 }
 
 /** @param {boolean} [restoreFocus] whether to restore the previous focus */
@@ -68,8 +95,8 @@ function buttons() {
 /** @param {HTMLElement} menu @param {number} x @param {number} y */
 function place(menu, x, y) {
   const { width, height } = menu.getBoundingClientRect();
-  const left = x + width + 12 > innerWidth ? x - width - 12 : x + 12;
-  const top = Math.min(y - 12, innerHeight - height - 8);
+  const left = x + width + GAP > innerWidth ? x - width - GAP : x + GAP;
+  const top = Math.min(y - GAP, innerHeight - height - 8);
   menu.style.left = `${Math.max(8, Math.min(left, innerWidth - width - 8))}px`;
   menu.style.top = `${Math.max(8, top)}px`;
 }

@@ -40,11 +40,5 @@ export function drawDocuments(current, texts, open) {
         autocomplete="off"
       />
       <button type="submit">Add</button>
-    </form>
-    <h2>How it works</h2>
-    <p class="soft">
-      Every letter has a unique ID and records its neighbours. Deleted letters are only hidden, so other
-      people's edits next to them still land in the right place.
-    </p>
-    <p><a href=${routeHash("lab")}>See it in the lab</a></p>`;
+    </form>`;
 }

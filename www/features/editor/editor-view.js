@@ -56,6 +56,7 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
         EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r\n?/g, "\n")),
         EditorView.contentAttributes.of({
           "aria-label": "The text",
+          tabindex: "0",
           spellcheck: "true",
           autocorrect: "on",
           autocapitalize: "sentences",

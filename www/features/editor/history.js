@@ -1,8 +1,10 @@
 // The history of a text: the slider, the list of versions, and the view of an earlier version.
 
+import { Play, Square } from "lucide";
 import { byId, html, nothing, render, valueOf } from "../../lib/dom.js";
 import { listed } from "../../lib/format.js";
 import { drawSoon } from "../../lib/frames.js";
+import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 import { createViewer, showVersion } from "./editor-view.js";
 import { writtenBy } from "./authors.js";
@@ -173,7 +175,9 @@ export class History {
     };
     render(
       html`<h2>History</h2>
-        <button @click=${() => this.play()} ?disabled=${end === 0}>${this.playing ? "Stop" : "Play"}</button>
+        <button @click=${() => this.play()} ?disabled=${end === 0}>
+          ${icon(this.playing ? Square : Play)} ${this.playing ? "Stop" : "Play"}
+        </button>
         <input
           type="range"
           aria-label="Version of the text"

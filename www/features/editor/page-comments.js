@@ -28,6 +28,7 @@ export function askForComment(page) {
       finish();
       if (!words || page.text !== text) return;
       addComment(text, ends, quote, words);
+      page.panel = true;
       page.settle();
     });
     return html`<h1>Comment</h1>

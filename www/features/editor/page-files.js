@@ -6,6 +6,7 @@ import { decode, encodingsFor, sampleOf } from "./encodings.js";
 import { LINE_ENDS, readFile, withLineEnd } from "./files.js";
 import { packText } from "./synod-file.js";
 import { freshReplicaName } from "./people.js";
+import { SAMPLE_REPLICA } from "./sample.js";
 import { IDENTITY, cleanDoc, freeName } from "./texts.js";
 import { readVersion } from "./version.js";
 import { openDialog } from "../../lib/dialog.js";
@@ -101,7 +102,10 @@ async function openText(page, file) {
   try {
     trial.applyQuietly(file.document);
     if (trial.heldBack > 0) throw new Error("a part of its history is missing");
-    replicas = [...readVersion(trial.version())].filter(([, count]) => count > 0).map(([name]) => name);
+    // Unrelated texts may both have begun as the sample, so its writer identifies no text.
+    replicas = [...readVersion(trial.version())]
+      .filter(([name, count]) => count > 0 && name !== SAMPLE_REPLICA)
+      .map(([name]) => name);
   } catch (error) {
     return notice(`The file was not opened: ${errorWords(error)}.`, { bad: true });
   } finally {

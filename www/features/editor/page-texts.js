@@ -97,6 +97,8 @@ export function duplicate(page) {
 
 /** @param {EditorPage} page */
 export function askToDelete(page) {
+  if (!page.text?.online || page.text.room.peers.size > 0)
+    return notice("To delete this text, go online and close it in the second editor and in other tabs.");
   openDialog("Delete this text", (close) => {
     const remove = () => {
       close();

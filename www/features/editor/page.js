@@ -1,29 +1,27 @@
 // The collaborative editor's page. It connects the shared text, the editor and the panels.
 
-import { byId, html, nothing, render } from "../../lib/dom.js";
-import { toggle } from "../../lib/fields.js";
-import { counted } from "../../lib/format.js";
+import { onThemeChange } from "../../lib/color.js";
+import { byId, html, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
 import { loadAdvice } from "../../lib/single-file.js";
 import { authorMarks, writtenBy } from "./authors.js";
-import { commentMarks, commentsOf, resolveAnchor } from "./comments.js";
-import { drawDocuments } from "./documents.js";
+import { commentMarks, commentsOf } from "./comments.js";
 import { createEditor, goTo, applyPatches, showCursors } from "./editor-view.js";
 import { History } from "./history.js";
+import { drawPage } from "./layout.js";
 import { printWhole } from "./print.js";
-import { drawSide, switchesOf } from "./side.js";
+import { SAMPLE_DOC, SAMPLE_REPLICA, SAMPLE_TITLE, hasOnlySample, sampleFile } from "./sample.js";
 import { SharedText } from "./shared-text.js";
 import { cleanDoc, listTexts, recordUse, titleOf } from "./texts.js";
-import { IS_FILE } from "./wire.js";
-import { countText, storageWords, storyWords, syncWords } from "./words.js";
+import { CAN_SYNC } from "./wire.js";
+import { countText } from "./words.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { routeHash } from "../../run/links/route.js";
-import { askForComment, askToRemoveComment } from "./page-comments.js";
-import { askHowToSave, copyLink, importDropped, listenForDrops, importFile } from "./page-files.js";
+import { withFields } from "../../run/links/route.js";
+import { importDropped, listenForDrops } from "./page-files.js";
 import { askToRestore } from "./page-restore.js";
-import { askForName, askForVersionName, askToDelete, duplicate, openNamed } from "./page-texts.js";
+import { askForVersionName } from "./page-texts.js";
 
-/** The text that opens if the address names none. */
+/** The text that opens if the address names none, unless it is the first visit. */
 const DEFAULT_DOC = "notes";
 /** The shortest interval between updates of the word count and the authors' colours. */
 const UPDATE_MS = 200;
@@ -42,6 +40,10 @@ export class EditorPage {
   beside = false;
   /** Whether this page shows a second editor. */
   second = false;
+  /** Whether the side panel is open. */
+  panel = true;
+  /** Whether one of the two editors of the sample has been offline. */
+  wasOffline = false;
   colours = false;
   /** Whether the Markdown preview is open. */
   preview = false;
@@ -79,12 +81,31 @@ export class EditorPage {
     addEventListener("pageshow", (event) => event.persisted && this.text?.comeBack());
     document.addEventListener("visibilitychange", () => !document.hidden && void this.text?.wakeUp());
     document.addEventListener("resume", () => void this.text?.wakeUp());
+    onThemeChange(() => {
+      const second = host.querySelector("iframe")?.contentDocument?.documentElement;
+      if (second) second.dataset.theme = document.documentElement.dataset.theme;
+    });
     listenForDrops(this);
     printWhole(() => this.paper());
   }
 
   get title() {
-    return titleOf(this.text?.annotations.get("title"), this.doc);
+    return titleOf(this.text?.annotations.get("title"), this.doc === SAMPLE_DOC ? SAMPLE_TITLE : this.doc);
+  }
+
+  /** Whether the sample is open. Once the user has renamed it, it is a text like any other. */
+  get isSample() {
+    return this.doc === SAMPLE_DOC && this.title === SAMPLE_TITLE && CAN_SYNC;
+  }
+
+  /** Whether the headline leads through the sample. */
+  get guides() {
+    return this.isSample && this.second;
+  }
+
+  /** The text of the second editor, once that has opened. @returns {SharedText | null} */
+  get secondText() {
+    return this.host.querySelector("iframe")?.contentWindow?.synod?.editor?.text ?? null;
   }
 
   /** Whether an earlier version is shown. */
@@ -100,10 +121,24 @@ export class EditorPage {
   /** @param {Route} route */
   async go(route) {
     try {
-      await this.open(route);
+      await (route.doc === null ? this.openUnnamed(route) : this.open(route));
     } catch (error) {
       this.showFailure(error);
     }
+  }
+
+  /** Opens the sample if the user has no other text, and otherwise the default text. @param {Route} route */
+  async openUnnamed(route) {
+    // A text that this page has opened may not be stored yet. A deleted sample must not come straight back.
+    const isNew = this.doc === "" || (this.doc === SAMPLE_DOC && this.text !== null);
+    if (!isNew || !CAN_SYNC) return this.open(route);
+    const { hash } = location;
+    const isFirstVisit = await hasOnlySample();
+    if (location.hash !== hash) return;
+    if (!isFirstVisit) return this.open(route);
+    // The address names the sample, so that Reload and Back return to what the user has typed there.
+    history.replaceState(null, "", withFields(hash, { doc: SAMPLE_DOC }));
+    return this.open({ ...route, doc: SAMPLE_DOC });
   }
 
   /** @param {Route} route */
@@ -125,6 +160,7 @@ export class EditorPage {
       onFailure: (error) => this.fail(error),
     });
     this.text = text;
+    this.arrange();
     this.draw();
     const left = this.left.get(name);
     this.left.delete(name);
@@ -133,9 +169,12 @@ export class EditorPage {
     if (this.text !== text) return; // The user has opened another text meanwhile.
     const { file, title } = this.arriving.get(name) ?? {};
     this.arriving.delete(name);
+    if (name === SAMPLE_DOC && text.replica.historyLength === 0) text.takeFile(sampleFile());
     if (file) text.takeFile(file);
     if (title) text.annotations.set("title", title);
+    if (name === SAMPLE_DOC) this.arrange();
     this.makeView(text);
+    if (this.isSample) this.view?.dispatch({ selection: { anchor: this.view.state.doc.length } });
     this.history = new History(text, {
       onShown: () => {
         this.draw();
@@ -146,11 +185,37 @@ export class EditorPage {
     });
     const { activeElement } = document;
     const hasEnteredField = activeElement !== focused && activeElement instanceof HTMLInputElement;
-    if (!hasEnteredField) this.view?.focus();
+    if (!hasEnteredField && !beside) this.view?.focus();
     this.stir();
     if (!beside) await this.markUsed();
     await this.listDocuments();
     if (this.text === text) this.settle();
+  }
+
+  /** The sample opens in two editors without the panel. Any other text opens in one editor with the panel. */
+  arrange() {
+    this.second = this.isSample && !this.beside;
+    this.panel = !this.isSample;
+    this.colours ||= this.isSample;
+    this.wasOffline = false;
+  }
+
+  /** @param {"colours" | "preview" | "second" | "panel"} field */
+  toggle(field) {
+    this[field] = !this[field];
+    this.settle();
+    // On a phone the panel is below the text.
+    if (field === "panel") byId("editor-panel").scrollIntoView({ block: "nearest" });
+  }
+
+  /** Moves the focus to the field for the name of a new text. */
+  offerNewText() {
+    this.panel = true;
+    if (this.history) {
+      this.history.open = false;
+      this.history.close();
+    }
+    byId("new-doc").focus();
   }
 
   markUsed() {
@@ -189,7 +254,6 @@ export class EditorPage {
     this.view?.destroy();
     const left = this.text && this.leave(this.text, keep && !this.failed);
     this.text = this.view = this.history = null;
-    this.second = false;
     this.failed = "";
     await left;
   }
@@ -240,7 +304,9 @@ export class EditorPage {
     this.comments = commentsOf(text);
     if (!text.held) {
       const stretches = this.colours ? text.guard(() => text.replica.attribution()) : [];
-      const written = writtenBy(stretches, (id) => text.author(id));
+      const written = writtenBy(stretches, (id) => text.author(id)).filter(
+        (_, k) => stretches[k].replica !== SAMPLE_REPLICA,
+      );
       view.dispatch({ effects: [authorMarks.set.of(written), commentMarks.set.of(this.comments)] });
     }
     if (text.editedAt > this.usedAt + USE_MS) void this.markUsed();
@@ -316,119 +382,14 @@ export class EditorPage {
   // Drawing.
 
   draw = () => {
-    const { text, view, isPast } = this;
+    const { text, view } = this;
     if (!text || this.failed) return;
     if (view && !text.held) showCursors(view, text);
-    const [headline, watch] = storyWords(text, isPast);
-    const texts = this.texts.map((each) => (each.doc === this.doc ? { ...each, title: this.title } : each));
-    // A separate page, which syncs with this one like another tab.
-    const second = `${location.pathname}${routeHash("editor", { doc: this.doc, beside: "1" })}`;
-    render(
-      html`<aside class="side editor-docs" id="editor-docs" aria-label="Texts">
-          ${this.beside ? nothing : drawDocuments(this.doc, texts, (name) => openNamed(this, name))}
-        </aside>
-        <main class="editor-middle">
-          <div class="story" aria-live="polite" aria-atomic="true" id="editor-story">
-            <h1>${headline}</h1>
-            <p>${watch}</p>
-          </div>
-          <div class="editor-bar" id="editor-bar">${this.drawBar(text)}</div>
-          <div class="editors">
-            <div class="editor-paper">
-              <div id="editor-text" ?hidden=${isPast}></div>
-              <div id="editor-past" ?hidden=${!isPast}></div>
-            </div>
-            <section
-              id="editor-preview"
-              class="editor-preview"
-              aria-label="Preview"
-              tabindex="0"
-              ?hidden=${!this.preview}
-            ></section>
-            <div id="editor-second" class="editor-second" ?hidden=${!this.second}>
-              ${this.second ? html`<iframe title="A second editor of the same text" src=${second}></iframe>` : nothing}
-            </div>
-          </div>
-          <p class="editor-status" id="editor-status">${this.drawStatus(text)}</p>
-        </main>
-        <aside class="inspect editor-side" id="editor-side" aria-label="People and channel">
-          ${this.beside ? nothing : this.drawSide(text)}
-        </aside>
-        <aside class="inspect editor-versions" id="editor-versions" aria-label="Versions" hidden></aside>
-        <footer class="editor-history" id="editor-history" aria-label="History"></footer>`,
-      this.host,
-    );
+    this.wasOffline ||= this.guides && (!text.online || this.secondText?.online === false);
+    render(drawPage(this, text), this.host);
     const title = `${this.title} – Synod`;
     if (!this.host.hidden && document.title !== title) document.title = title;
   };
-
-  /** @param {SharedText} text */
-  drawStatus(text) {
-    const [sync, keeping] = [syncWords(text), storageWords(text)];
-    const kept = html`<span class=${keeping.tone}>${keeping.text}</span>`;
-    const failed = text.keeping.state === "failed";
-    return html`<span role="alert">${failed ? kept : nothing}</span
-      ><span class=${sync.tone}>${sync.text}</span>${failed ? nothing : kept}<span class="figures"
-        >${counted(this.count.words, "word")}, ${counted(this.count.characters, "character")}</span
-      >
-      ${
-        text.room.foreign
-          ? html`<span class="warn"
-              >Another tab runs another version of Synod. Reload it to edit together</span
-            >`
-          : nothing
-      }`;
-  }
-
-  /** @param {SharedText} text */
-  drawSide(text) {
-    return drawSide(text, this.comments, {
-      goTo: (from, to) => this.goTo(from, to),
-      goToPerson: (replica) => {
-        const at = resolveAnchor(text.replica, text.room.peers.get(replica)?.cursors[0]?.head);
-        if (at !== undefined) this.goTo(at);
-      },
-      askToRemoveComment: (comment) => askToRemoveComment(this, comment),
-      take: (file) => void importFile(this, file),
-      whole: {
-        save: () => askHowToSave(this),
-        print: () => print(),
-        rename: () => askForName(this),
-        duplicate: () => duplicate(this),
-        askToDelete: () => askToDelete(this),
-      },
-    });
-  }
-
-  /** @param {SharedText} text */
-  drawBar(text) {
-    const { isPast } = this;
-    const { canUndo, canRedo } = text.replica;
-    const goBack = (/** @type {"undo" | "redo"} */ which) => (/** @type {Event} */ event) =>
-      this.goBack(which, event);
-    const toggler = (/** @type {"colours" | "preview" | "second"} */ field) => () => {
-      this[field] = !this[field];
-      this.settle();
-    };
-    return html`<button @click=${goBack("undo")} ?disabled=${isPast || !canUndo}>Undo</button
-      ><button @click=${goBack("redo")} ?disabled=${isPast || !canRedo}>Redo</button>
-      ${toggle("Who wrote what", this.colours, toggler("colours"))}
-      ${toggle("Preview", this.preview, toggler("preview"))}
-      ${
-        this.beside
-          ? switchesOf(text)
-          : html`<button ?disabled=${isPast} @click=${() => askForComment(this)}>Comment</button>`
-      }
-      ${
-        this.beside || IS_FILE
-          ? nothing
-          : html`${toggle("Second editor", this.second, toggler("second"), { kind: "for-wide" })}
-              <a class="button" href=${routeHash("editor", { doc: this.doc })} target="_blank" rel="noopener"
-                >Another tab</a
-              >
-              <button @click=${() => void copyLink(this)}>Copy link</button>`
-      }`;
-  }
 
   /** @param {import("@codemirror/view").EditorView} view */
   async drawPreview(view) {

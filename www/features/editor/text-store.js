@@ -222,10 +222,15 @@ export class TextStore {
    * Lists each stored text with each replica that has written in it.
    * @returns {Promise<[doc: string, replica: string][]>}
    */
-  writers() {
+  readWriters() {
     const read = async () =>
       /** @type {[string, string][]} */ (await reader(await this.db, "covered").getAllKeys());
-    return withTimeout(read).catch(() => []);
+    return withTimeout(read);
+  }
+
+  /** Like `readWriters`, but lists nothing if the storage fails. */
+  writers() {
+    return this.readWriters().catch(() => []);
   }
 
   async forget() {

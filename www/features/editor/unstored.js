@@ -17,6 +17,12 @@ export function rescue(doc, replica, changes, entries) {
   }
 }
 
+const rescuedKeys = () => Object.keys(localStorage).filter((key) => key.startsWith(`${PREFIX} `));
+const docOf = (/** @type {string} */ key) => key.split(" ").slice(2).join(" ");
+
+/** Lists the texts for which closed tabs have left changes. Throws if the storage is blocked. */
+export const rescuedDocs = () => rescuedKeys().map(docOf);
+
 /**
  * Reads the changes that closed tabs have left for a text.
  * @param {string} doc
@@ -24,10 +30,7 @@ export function rescue(doc, replica, changes, entries) {
  */
 export function rescued(doc) {
   try {
-    const keys = Object.keys(localStorage).filter((key) => {
-      const [prefix, , ...name] = key.split(" ");
-      return prefix === PREFIX && name.join(" ") === doc;
-    });
+    const keys = rescuedKeys().filter((key) => docOf(key) === doc);
     return keys.map((key) => {
       const [changes, entries] = JSON.parse(localStorage.getItem(key) ?? "");
       return [key, fromBase64(changes), entries.filter(isEntry)];

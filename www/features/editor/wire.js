@@ -2,6 +2,8 @@
 
 /** Browsers connect the tabs of one origin. A page that was opened as a file has no origin. */
 export const IS_FILE = globalThis.location?.protocol === "file:";
+/** Whether the tabs of this page can exchange messages. */
+export const CAN_SYNC = !IS_FILE && "BroadcastChannel" in globalThis;
 
 /** The probability of each fault on a hostile channel, and the longest delay. */
 const HOSTILE = { drop: 0.3, duplicate: 0.2, delayMs: 1200 };

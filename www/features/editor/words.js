@@ -15,13 +15,13 @@ const NAMES_MAX = 5;
 /**
  * @param {State} text
  * @param {boolean} [past] whether an earlier version is shown
- * @returns {[headline: string, watch: string]}
+ * @returns {[headline: string, sentence: string]}
  */
 export function storyWords({ others, online, hostile, channelWorks, waiting }, past = false) {
   if (past)
     return [
       "You are looking at an earlier version",
-      "The changes of this version are marked. Others can keep writing. Restoring asks before it removes their text.",
+      "The changes of this version are marked. Others can keep writing. The page asks before a restore removes their text.",
     ];
   if (!channelWorks && IS_FILE)
     return [
@@ -35,10 +35,10 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
       "This tab is offline",
       waiting
         ? "Your edits have not been sent yet. Go online again to merge them with what the others wrote."
-        : "Write here and in another open tab. They do not see each other's edits until this one is online again.",
+        : "Type here and in another tab. The edits merge when this tab is online again.",
     ];
   if (others.length === 0)
-    return ["Only you have this text open", "Open it in another tab, and type in both at once."];
+    return ["Only you have this text open", "Open it in a second editor or another tab, and type in both."];
   if (hostile)
     return [
       "This tab's messages get lost, duplicated and reordered",
@@ -48,7 +48,7 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   const named = more > 1 ? [...others.slice(0, NAMES_MAX), `${more} others`] : others;
   return [
     `${listed(["You", ...named])} are editing`,
-    "Take one tab offline, write at the same place in both, and go online again. Each person's words stay together.",
+    "Take one tab offline, type at the same place in both, and go online again.",
   ];
 }
 

@@ -79,6 +79,7 @@
  * @typedef {object} Experiment
  * @property {string} id its name in links
  * @property {string} question
+ * @property {string} teaser one short sentence for the list of questions
  * @property {string} about describes the method
  * @property {Control[]} controls
  * @property {(settings: Settings) => Axis} x
@@ -92,6 +93,9 @@
  * @property {(figures: Figures, settings: Settings, series: string, x: number) => Verdict} [verdict] rates a matrix
  *   cell from the sums of its runs. A cell may be good only if the protocol guarantees the result
  * @property {string} [marks] the legend for the marks of a matrix
+ * @property {(measured: Measured, settings: Settings, measure: string) => string} answer answers the question in one
+ *   sentence, from the results; `measure` is the key of the measure that the chart shows
+ * @property {(settings: Settings) => [series: string, x: number]} featured the point whose run the page offers first
  * @property {((measured: Measured, settings: Settings) => string)[]} findings each returns a sentence about the
  *   results, or "" if it does not apply
  * @property {string[]} practice practical advice

@@ -3,6 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import { openMenu } from "../../lib/menu.js";
 import { svgElement } from "../../lib/svg.js";
+import { NARROW, fontSizeOf, textWidth } from "./sizes.js";
 import { compact, figure, placeWords, withUnit } from "./words.js";
 
 /** @typedef {import("./results.js").Point & { link: string }} Dot */
@@ -24,10 +25,9 @@ export const toneOf = (place) => `var(--t${(place % 6) + 1})`;
 
 /** The radius of a point's click target: large enough for a finger. */
 const HIT_RADIUS = 12;
-/** Line labels that are horizontally closer than this must not share a row, in pixels. */
-const NAME_WIDTH = 130;
-const NAME_HEIGHT = 17;
-const MARGIN_BOTTOM = 42;
+/** The height of a line of text, and of the margin below the chart, in font sizes. */
+const NAME_HEIGHT = 1.25;
+const MARGIN_BOTTOM = 3.5;
 
 /**
  * @param {import("./experiment.js").Axis} x
@@ -37,27 +37,25 @@ const MARGIN_BOTTOM = 42;
  * @param {number} height
  */
 export function drawLines(x, measure, lines, width, height) {
-  const wide = width > 560;
+  const wide = width > NARROW;
+  const font = fontSizeOf(width);
+  const marginLeft = 4.3 * font;
+  const marginRight = 20 + (wide ? Math.max(...lines.map(({ series }) => textWidth(series.name, font))) : 0);
   const xs = [...new Set(lines.flatMap((line) => line.xs))].sort((a, b) => a - b);
   const log = measure.log && lines.every(({ dots }) => dots.every(({ value }) => value > 0));
   const isLarge = lines.some(({ dots }) => dots.some(({ high }) => high > 10_000));
   const chart = Plot.plot({
     width,
     height,
-    marginLeft: 58,
-    marginRight: wide ? 150 : 16,
-    marginTop: 28,
-    marginBottom: MARGIN_BOTTOM,
+    marginLeft,
+    marginRight,
+    marginTop: 2.4 * font,
+    marginBottom: MARGIN_BOTTOM * font,
     className: "experiment-plot",
-    style: { fontSize: "13px", fontFamily: "inherit", overflow: "visible" },
+    style: { fontSize: `${font}px`, fontFamily: "inherit", overflow: "visible" },
     x: {
       type: x.log ? "log" : "linear",
       domain: [xs[0], xs[xs.length - 1]],
-      label: withUnit(x),
-      labelAnchor: "center",
-      labelArrow: "none",
-      ticks: ticksAmong(xs, wide ? 10 : 5),
-      tickFormat: (/** @type {number} */ value) => figure(value),
     },
     y: {
       type: log ? "log" : "linear",
@@ -66,15 +64,28 @@ export function drawLines(x, measure, lines, width, height) {
       domain: lines.every(({ dots }) => dots.every(({ value }) => value === 0)) && !log ? [0, 1] : undefined,
       nice: true,
       label: withUnit(measure),
-      tickPadding: 5,
+      tickSize: 0,
+      tickPadding: 12,
       labelArrow: "none",
       ticks: log ? roundTicks(lines) : 5,
       tickFormat: (/** @type {number} */ value) => (isLarge ? compact(value) : figure(value)),
     },
-    marks: lines.flatMap((line, place) => marksOf(line, place, x)),
+    marks: [
+      // With `tickFormat` instead of `text`, a logarithmic axis would leave out some labels.
+      Plot.axisX(ticksAmong(xs, x, width - marginLeft - marginRight, font), {
+        text: (/** @type {number} */ value) => figure(value),
+        label: withUnit(x),
+        labelAnchor: "center",
+        labelArrow: "none",
+        labelOffset: MARGIN_BOTTOM * font - 6,
+        tickSize: 0,
+        tickPadding: 0.7 * font,
+      }),
+      ...lines.flatMap((line, place) => marksOf(line, place, x, font)),
+    ],
   });
   for (const link of chart.querySelectorAll("a")) link.setAttribute("tabindex", "-1"); // The table has the same links.
-  if (wide) nameLines(/** @type {SVGSVGElement & Plot.Plot} */ (chart), lines);
+  if (wide) nameLines(/** @type {SVGSVGElement & Plot.Plot} */ (chart), lines, font);
   return /** @type {SVGSVGElement} */ (chart);
 }
 
@@ -107,8 +118,8 @@ export function legendOf(series) {
   return legend;
 }
 
-/** @param {Line} line @param {number} place @param {import("./experiment.js").Axis} across the x axis */
-function marksOf({ series, dots, gaps, form, xs }, place, across) {
+/** @param {Line} line @param {number} place @param {import("./experiment.js").Axis} across the x axis @param {number} font */
+function marksOf({ series, dots, gaps, form, xs }, place, across, font) {
   const tone = toneOf(place);
   const known = [...dots, ...gaps.map(({ x }) => ({ x, value: NaN }))].sort((a, b) => a.x - b.x);
   const words = (/** @type {Dot} */ { x, value }) =>
@@ -117,25 +128,26 @@ function marksOf({ series, dots, gaps, form, xs }, place, across) {
     form &&
       Plot.line(
         xs.map((x) => ({ x, value: form.at(x) })),
-        { x: "x", y: "value", stroke: tone, strokeDasharray: "2 4", strokeOpacity: 0.9 },
+        { x: "x", y: "value", stroke: tone, strokeDasharray: "2 6", strokeWidth: font / 10 },
       ),
     Plot.ruleX(
       dots.filter(({ low, high }) => high > low),
       { x: "x", y1: "low", y2: "high", stroke: tone, strokeOpacity: 0.35, strokeWidth: 5 },
     ),
-    Plot.line(known, { x: "x", y: "value", stroke: tone, strokeWidth: 1.8 }),
+    Plot.line(known, { x: "x", y: "value", stroke: tone, strokeWidth: font / 7 }),
     // The symbols are hollow, so that equal points do not hide each other.
     Plot.dot(dots, {
       x: "x",
       y: "value",
       stroke: tone,
       symbol: SYMBOLS[place % SYMBOLS.length],
-      r: place === 0 ? 7 : 4,
+      strokeWidth: font / 9,
+      r: (place === 0 ? 0.45 : 0.27) * font,
     }),
     Plot.text(gaps, {
       x: "x",
       frameAnchor: "bottom",
-      dy: -6 - 14 * place,
+      dy: -6 - font * place,
       text: () => "×",
       title: "why",
       fill: tone,
@@ -156,25 +168,27 @@ function marksOf({ series, dots, gaps, form, xs }, place, across) {
  * Writes each line's name beside its last point, and moves names down if they would overlap.
  * @param {SVGSVGElement & Plot.Plot} chart
  * @param {Line[]} lines
+ * @param {number} font
  */
-function nameLines(chart, lines) {
+function nameLines(chart, lines, font) {
+  const nameWidth = Math.max(...lines.map(({ series }) => textWidth(series.name, font)));
   const names = lines
     .flatMap(({ series, dots }, place) => {
       const last = dots.at(-1);
       if (!last) return [];
       const [x, y] = [Number(chart.scale("x")?.apply(last.x)), Number(chart.scale("y")?.apply(last.value))];
-      return [{ name: series.name, place, x: x + 12, y: y + 4 }];
+      return [{ name: series.name, place, x: x + 16, y: y + font / 3 }];
     })
     .sort((a, b) => a.y - b.y);
   for (let k = 1; k < names.length; k++) {
-    const near = names.slice(0, k).filter(({ x }) => Math.abs(x - names[k].x) < NAME_WIDTH);
-    for (const { y } of near) names[k].y = Math.max(names[k].y, y + NAME_HEIGHT);
+    const near = names.slice(0, k).filter(({ x }) => Math.abs(x - names[k].x) < nameWidth);
+    for (const { y } of near) names[k].y = Math.max(names[k].y, y + NAME_HEIGHT * font);
   }
   // Labels that would fall below the chart move up, and push the others up.
-  let lowest = Number(chart.getAttribute("height")) - MARGIN_BOTTOM;
+  let lowest = Number(chart.getAttribute("height")) - MARGIN_BOTTOM * font;
   for (const name of names.toReversed()) {
     name.y = Math.min(name.y, lowest);
-    lowest = name.y - NAME_HEIGHT;
+    lowest = name.y - NAME_HEIGHT * font;
   }
   for (const { name, place, x, y } of names) {
     const attributes = { x, y, fill: toneOf(place), "text-anchor": "start", "font-weight": 600 };
@@ -183,13 +197,24 @@ function nameLines(chart, lines) {
 }
 
 /**
- * Selects at most `most` evenly spaced x values as ticks, so that their labels do not overlap.
+ * Selects the x values whose labels have room, beginning with the last.
  * @param {number[]} xs
- * @param {number} most
+ * @param {import("./experiment.js").Axis} axis
+ * @param {number} length of the axis, in pixels
+ * @param {number} font
  */
-function ticksAmong(xs, most) {
-  const every = Math.ceil(xs.length / most);
-  return xs.filter((_, place) => (xs.length - 1 - place) % every === 0);
+function ticksAmong(xs, { log }, length, font) {
+  const places = log ? xs.map(Math.log) : xs;
+  const scale = length / (places[places.length - 1] - places[0]);
+  const ticks = [];
+  let free = Infinity;
+  for (let k = xs.length - 1; k >= 0; k--) {
+    const half = (textWidth(figure(xs[k]), font) + font / 2) / 2;
+    if (places[k] * scale + half > free) continue;
+    free = places[k] * scale - half;
+    ticks.unshift(xs[k]);
+  }
+  return ticks;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Draws an experiment as a matrix: a row for each series, and a column for each x value.
 
 import * as Plot from "@observablehq/plot";
+import { NARROW, fontSizeOf, textWidth } from "./sizes.js";
 import { withUnit } from "./words.js";
 
 /**
@@ -13,8 +14,8 @@ import { withUnit } from "./words.js";
  */
 
 const TONES = { good: "var(--good)", warn: "var(--warn)", bad: "var(--bad)", open: "var(--soft)" };
-/** The minimum width of a cell with a label, in pixels. A narrower cell shows only its mark. */
-const LABELLED_WIDTH_MIN = 62;
+/** The maximum height of a row, in font sizes. */
+const ROW_HEIGHT_MAX = 6;
 
 /**
  * @param {import("./experiment.js").Axis} axis
@@ -22,26 +23,35 @@ const LABELLED_WIDTH_MIN = 62;
  * @param {number[]} xs
  * @param {Cell[]} cells
  * @param {number} width
+ * @param {number} heightMax
  */
-export function drawMatrix(axis, rows, xs, cells, width) {
-  const wide = width > 560;
-  const marginLeft = wide ? 150 : 78;
-  const hasWords = (width - marginLeft) / xs.length >= LABELLED_WIDTH_MIN;
+export function drawMatrix(axis, rows, xs, cells, width, heightMax) {
+  const wide = width > NARROW;
+  const font = fontSizeOf(width);
+  const marginLeft = wide ? Math.max(...rows.map((row) => textWidth(row, font))) + 12 : 78;
+  const marginBottom = 3.2 * font;
+  const room = (0.94 * (width - marginLeft)) / xs.length - 4;
+  // A cell that is too narrow for its words shows only its mark.
+  const labelOf = (/** @type {Cell} */ { verdict: { mark, words } }) =>
+    words.split(" ").every((word) => textWidth(word, font) <= room) && room > 4 * font
+      ? `${mark}\n${words}`
+      : mark;
   const toneOf = (/** @type {Cell} */ { verdict }) => TONES[verdict.tone];
   const chart = Plot.plot({
     width,
-    height: 84 + rows.length * (wide || !hasWords ? 58 : 76),
+    height: Math.min(heightMax, marginBottom + rows.length * ROW_HEIGHT_MAX * font),
     marginLeft,
     marginRight: 4,
-    marginBottom: 62,
+    marginTop: 0,
+    marginBottom,
     className: "experiment-plot",
-    style: { fontSize: wide ? "13px" : "12px", fontFamily: "inherit" },
+    style: { fontSize: `${font}px`, fontFamily: "inherit" },
     x: {
       type: "band",
       domain: xs,
       label: withUnit(axis),
       labelArrow: "none",
-      labelOffset: 48,
+      labelOffset: marginBottom - 8,
       tickSize: 0,
       padding: 0.06,
     },
@@ -55,15 +65,14 @@ export function drawMatrix(axis, rows, xs, cells, width) {
         wide ? row : row.replace(row.includes(",") ? /(?<=,) / : / /g, "\n"),
     },
     marks: [
-      Plot.cell(cells, { x: "x", y: "row", fill: toneOf, fillOpacity: 0.12, stroke: toneOf, rx: 6 }),
+      Plot.cell(cells, { x: "x", y: "row", fill: toneOf, fillOpacity: 0.12, stroke: toneOf, rx: 8 }),
       Plot.text(cells, {
         x: "x",
         y: "row",
-        text: (/** @type {Cell} */ { verdict }) =>
-          hasWords ? `${verdict.mark} ${verdict.words}` : verdict.mark,
+        text: labelOf,
         fill: toneOf,
         fontWeight: 600,
-        lineWidth: wide && xs.length <= 4 ? 12 : 5,
+        lineWidth: (0.95 * room) / font,
       }),
       Plot.cell(cells, {
         x: "x",

@@ -3,43 +3,34 @@
 import { html, keyed, nothing, render, saveFile } from "../../lib/dom.js";
 import { drawControls } from "./controls.js";
 import { csvOfRuns } from "./csv.js";
+import { drawAnswer, drawDiscussion } from "./discussion.js";
 import { drawFailures } from "./failures.js";
-import { experimentOf, experiments } from "./index.js";
+import { experimentOf } from "./index.js";
 import { chooseAmongPoints, drawLines, legendOf } from "./lines.js";
+import { drawList } from "./list.js";
 import { drawMatrix } from "./matrix.js";
 import { saveChart } from "./picture.js";
 import { Pool, poolSize } from "./pool.js";
 import { changedSettings, effective, fitted, readSetting, readSettings } from "./settings.js";
+import { NARROW } from "./sizes.js";
 import { Study } from "./study.js";
 import { drawTable } from "./table.js";
 import { placeWords, withUnit } from "./words.js";
-import { toggle } from "../../lib/fields.js";
+import { choice } from "../../lib/fields.js";
 import { drawWithin } from "../../lib/frames.js";
-import { withTerms } from "../../lib/terms.js";
+import { menuButton } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
 import { routeHash } from "../../run/links/route.js";
-import { TERMS } from "../../protocols/common/terms.js";
 
 /** @typedef {import("./experiment.js").Experiment} Experiment */
 /** @typedef {import("./experiment.js").Measure} Measure */
 
 /** The page's name in addresses. */
 const PAGE = "experiments";
-/** Keeps numbers and their units on one line. @param {string} words */
-const unbroken = (words) => words.replaceAll(/(\d) (%|ms)/g, "$1\u00a0$2");
-
-/**
- * The terms of the experiment's protocols only, because a word such as "replica" differs between protocols.
- * @param {Study} study
- */
-const termsOf = ({ experiment, settings }) =>
-  experiment.series(settings).flatMap(({ protocol }) => TERMS[protocol]);
-
-/** The height of a line chart on a wide and on a narrow screen, in pixels. */
-const HEIGHTS = [430, 320];
-const NARROW = 560;
+/** The height of a chart: it fills the window below the answer, within these limits. In pixels. */
+const HEIGHT = { min: 360, max: 620, around: 290 };
 /** A saved chart has the same size on every device. */
-const SAVED_WIDTH = 860;
+const SAVED = { width: 860, height: 480 };
 
 export class ExperimentsPage {
   /** @param {HTMLElement} host */
@@ -160,64 +151,71 @@ export class ExperimentsPage {
 
   draw() {
     const start = performance.now();
-    render(this.study ? this.drawStudy(this.study) : drawList(), this.host);
+    render(this.study && this.measure ? this.drawStudy(this.study, this.measure) : drawList(), this.host);
     if (this.study) this.drawChart(this.study);
     // Draw the first result without delay.
     this.drawnIn = this.study?.results.count ? performance.now() - start : 0;
   }
 
-  /** @param {Study} study */
-  drawStudy(study) {
-    const { experiment, settings, results, order } = study;
-    const done = results.count === order.length;
-    const terms = [...new Set(termsOf(study))];
-    const findings = study.findings.filter((words) => (words === null ? !done : words !== ""));
-    const controls = drawControls(
-      effective(experiment.controls, settings),
-      settings,
-      this.wrong,
-      (control, text) => this.change(control, text),
-    );
+  /** @param {Study} study @param {Measure} measure */
+  drawStudy(study, measure) {
     return html`<main class="experiment">
       <a class="back" href=${routeHash(PAGE)}>All questions</a>
-      <h1 id="experiment-question">${experiment.question}</h1>
-      <p class="soft">${withTerms(experiment.about, terms)}</p>
+      <h1 id="experiment-question">${study.experiment.question}</h1>
+      ${drawAnswer(study, measure)}
       <div class="experiment-columns">
         <section aria-label="Chart">
-          ${keyed(this.visits, controls)} ${this.drawMeasures(experiment)} ${drawFailures(study)}
+          ${drawFailures(study)}
           <figure id="experiment-chart" @click=${chooseAmongPoints}></figure>
-          <p class="note">
-            ${this.legend(study)} ${this.measure && study.caption(this.measure)} ${study.unfinished}
-          </p>
-          <div class="experiment-bar">
-            <span id="experiment-progress"
-              >${done ? `${order.length} runs` : `${results.count} of ${order.length} runs`}</span
-            >
-            <button @click=${() => this.saveSvg()}>Save as SVG</button>
-            <button @click=${() => this.saveCsv()}>Save as CSV</button>
-          </div>
+          <p class="experiment-note">${this.legend(study)} ${study.caption(measure)} ${study.unfinished}</p>
         </section>
-        <section aria-label="Answer" class="experiment-answer">
-          <h2>What the runs show</h2>
-          <div id="experiment-findings" aria-live=${done ? "polite" : "off"}>
-            ${findings.map((words) => html`<p>${words === null ? html`<span class="soft">Measuring…</span>` : withTerms(unbroken(words), terms)}</p>`)}
-          </div>
-          <h2>In practice</h2>
-          <ul>
-            ${experiment.practice.map((words) => html`<li>${withTerms(unbroken(words), terms)}</li>`)}
-            ${experiment.further?.map(({ label, href }) => html`<li><a href=${href}>${label}</a></li>`)}
-          </ul>
-        </section>
+        <div class="experiment-side">
+          ${this.drawMeasures(study.experiment, measure)} ${this.drawSettings(study)}
+          ${this.drawActions(study, measure)}
+        </div>
       </div>
-      ${this.drawTable(study)}
+      ${drawDiscussion(study, measure)} ${this.drawTable(study)}
     </main>`;
   }
 
-  /** @param {Experiment} experiment */
-  drawMeasures({ measures }) {
+  /** @param {Study} study */
+  drawSettings({ experiment, settings }) {
+    const controls = effective(experiment.controls, settings);
+    return keyed(
+      this.visits,
+      drawControls(controls, settings, this.wrong, (control, text) => this.change(control, text)),
+    );
+  }
+
+  /** @param {Experiment} experiment @param {Measure} measure */
+  drawMeasures({ measures }, measure) {
     if (measures.length < 2) return nothing;
-    return html`<div class="experiment-measures" role="group" aria-label="What is shown">
-      ${measures.map((each) => toggle(each.label, each === this.measure, () => this.show(each)))}
+    const show = (/** @type {string} */ key) =>
+      this.show(measures.find((each) => each.key === key) ?? measure);
+    const list = choice(
+      null,
+      measure.key,
+      measures.map(({ key, label }) => [key, label]),
+      show,
+      { id: "experiment-measure" },
+    );
+    return html`<div><label for="experiment-measure">Show</label>${keyed(this.visits, list)}</div>`;
+  }
+
+  /** @param {Study} study @param {Measure} measure */
+  drawActions(study, measure) {
+    const { results, order } = study;
+    const { title, link } = study.featured(measure);
+    const formats = () => [
+      { label: "Chart as SVG", run: () => this.saveSvg() },
+      { label: "Runs as CSV", run: () => this.saveCsv() },
+    ];
+    return html`<div class="experiment-bar">
+      ${link ? html`<a class="button" href=${link} title=${title}>Watch a run</a>` : html`<button disabled>Watch a run</button>`}
+      ${menuButton("Save", formats)}
+      <span id="experiment-progress"
+        >${study.unfinished ? `${results.count} of ` : ""}${order.length} runs</span
+      >
     </div>`;
   }
 
@@ -226,7 +224,9 @@ export class ExperimentsPage {
     const host = /** @type {HTMLElement} */ (this.host.querySelector("#experiment-chart"));
     const width = host.clientWidth;
     if (!this.measure || width === 0) return;
-    const chart = chartOf(study, this.measure, width);
+    const room = width > NARROW ? innerHeight - HEIGHT.around : 0;
+    const height = Math.max(HEIGHT.min, Math.min(HEIGHT.max, room));
+    const chart = chartOf(study, this.measure, { width, height });
     // Plot labels its groups "line" or "dot", which tells a screen reader nothing.
     for (const group of chart.querySelectorAll("g[aria-label]")) group.removeAttribute("aria-label");
     chart.setAttribute("role", "group");
@@ -272,7 +272,7 @@ export class ExperimentsPage {
     const { study, measure } = this;
     if (!study || !measure) return;
     const caption = [study.experiment.question, settingsWords(study), this.legend(study), study.unfinished];
-    saveChart(this.fileName, chartOf(study, measure, SAVED_WIDTH), caption.filter(Boolean));
+    saveChart(this.fileName, chartOf(study, measure, SAVED), caption.filter(Boolean));
   }
 
   saveCsv() {
@@ -282,12 +282,12 @@ export class ExperimentsPage {
   }
 }
 
-/** @param {Study} study @param {Measure} measure @param {number} width */
-function chartOf(study, measure, width) {
+/** @param {Study} study @param {Measure} measure @param {{ width: number, height: number }} size */
+function chartOf(study, measure, { width, height }) {
   const axis = study.experiment.x(study.settings);
   return measure.matrix
-    ? drawMatrix(axis, ...study.matrix(), width)
-    : drawLines(axis, measure, study.lines(measure), width, HEIGHTS[width > NARROW ? 0 : 1]);
+    ? drawMatrix(axis, ...study.matrix(), width, height)
+    : drawLines(axis, measure, study.lines(measure), width, height);
 }
 
 /** @param {Study} study */
@@ -298,24 +298,6 @@ function settingsWords({ experiment, settings }) {
     return chosen ? `${control.label}: ${chosen[1]}` : placeWords(control, Number(value));
   });
   return `${parts.join(". ")}.`;
-}
-
-function drawList() {
-  return html`<main class="experiment experiment-list">
-    <h1>Questions to answer by measurement</h1>
-    <p class="soft">
-      Each page simulates clusters in your browser and draws what they do. Change the settings, and the chart
-      follows.
-    </p>
-    <ul>
-      ${experiments.map(
-        ({ id, question, about }) =>
-          html`<li>
-            <a href=${routeHash(PAGE, { question: id })}><b>${question}</b><span>${about}</span></a>
-          </li>`,
-      )}
-    </ul>
-  </main>`;
 }
 
 /**

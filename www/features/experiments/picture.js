@@ -19,13 +19,18 @@ export function saveChart(name, chart, paragraphs) {
   const [width, bottom] = ["width", "height"].map((side) => Number(chart.getAttribute(side)));
   const height = bottom + caption.length * LINE_HEIGHT + MARGIN;
   caption.forEach((line, k) => {
-    const attributes = { x: MARGIN, y: bottom + (k + 1) * LINE_HEIGHT, "text-anchor": "start" };
+    const attributes = {
+      x: MARGIN,
+      y: bottom + (k + 1) * LINE_HEIGHT,
+      "text-anchor": "start",
+      "font-size": 13,
+    };
     svgElement("text", attributes, chart).textContent = line;
   });
   chart.prepend(svgElement("rect", { width, height, fill: "white" }, chart));
   chart.setAttribute("height", String(height));
   chart.setAttribute("viewBox", `0 0 ${width} ${height}`);
-  chart.setAttribute("style", "font-family: sans-serif; font-size: 13px");
+  chart.setAttribute("style", `font-family: sans-serif; font-size: ${chart.style.fontSize}`);
   chart.setAttribute("color", "var(--ink)");
   for (const link of chart.querySelectorAll("a")) link.remove(); // The links work only in this page.
   saveFile(`${name}.svg`, withLightColours(new XMLSerializer().serializeToString(chart)), "image/svg+xml");

@@ -46,9 +46,7 @@ export class Study {
   async take(done) {
     const { series, x, seed } = done.spot;
     const { experiment, settings } = this;
-    const name = experiment.series(settings).find(({ key }) => key === series)?.name;
-    const title = `${name}. ${placeWords(experiment.x(settings), x)}`;
-    const scenario = { title, ...experiment.scenario(settings, series, x, seed) };
+    const scenario = { title: this.titleOf(series, x), ...experiment.scenario(settings, series, x, seed) };
     const run = await packRun({ scenario, ...START, ahead_ms: scenario.until_ms });
     this.links.set(`${series} ${x} ${seed}`, routeHash(scenario.protocol ?? "", { run }));
     this.results.add(done);
@@ -160,17 +158,39 @@ export class Study {
     return `A point is the median of ${runs}, and the bar behind it is their range. Click a point to open its run.`;
   }
 
-  /** The findings as sentences; null for those whose measurements are missing. @returns {(string | null)[]} */
+  /** The findings as sentences; null for those whose measurements are missing. */
   get findings() {
+    return this.experiment.findings.map((say) => this.sentence(say));
+  }
+
+  /** The answer in one sentence; null if its measurements are missing. @param {import("./experiment.js").Measure} measure */
+  answer({ key }) {
+    return this.sentence((measured, settings) => this.experiment.answer(measured, settings, key));
+  }
+
+  /** @param {Experiment["findings"][number]} say @returns {string | null} */
+  sentence(say) {
     const { experiment, settings, results } = this;
-    const measured = measuredOf(results, experiment, settings);
-    return experiment.findings.map((say) => {
-      try {
-        return say(measured, settings);
-      } catch (error) {
-        if (error instanceof Unmeasured) return null;
-        throw error;
-      }
-    });
+    try {
+      return say(measuredOf(results, experiment, settings), settings);
+    } catch (error) {
+      if (error instanceof Unmeasured) return null;
+      throw error;
+    }
+  }
+
+  /** The run that the page offers first. Its link is empty until it has a result. @param {import("./experiment.js").Measure} measure */
+  featured(measure) {
+    const [series, x] = this.experiment.featured(this.settings);
+    const point = this.results.point(series, x, measure);
+    const link = measure.matrix ? this.cell(series, x).link : point && this.linkTo(point);
+    return { title: this.titleOf(series, x), link: link ?? "" };
+  }
+
+  /** The title of a run. @param {string} series @param {number} x */
+  titleOf(series, x) {
+    const { experiment, settings } = this;
+    const name = experiment.series(settings).find(({ key }) => key === series)?.name;
+    return `${name}. ${placeWords(experiment.x(settings), x)}`;
   }
 }

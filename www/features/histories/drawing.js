@@ -4,7 +4,8 @@ import { Canvas, cross, pointOn, setFont, setPen, stroke } from "../../lib/canva
 import { currentPalette } from "../../lib/color.js";
 import { drawSoon } from "../../lib/frames.js";
 import { drawMargins, drawTimes } from "../../lib/process-lines.js";
-import { pointsOf, withRoom } from "./points.js";
+import { intervalsOf } from "./intervals.js";
+import { withRoom } from "./points.js";
 import { moment } from "./words.js";
 
 /**
@@ -21,9 +22,12 @@ import { moment } from "./words.js";
 
 /** @typedef {ReturnType<typeof intervalsOf>[number]} Interval */
 
-const ROW = 46;
+/** The height of a row and of the time axis, and the width of the names, before enlargement. */
+const ROW = 48;
 const TOP = 26;
-const LABEL = 76;
+const LABEL = 80;
+/** The drawing enlarges a short history on a wide screen, so that a class can read it. */
+const ENLARGED = { size: 1.6, operationsMax: 16, rowsMax: 4, widthMin: 900 };
 /** Browsers do not scroll further than some millions of pixels. */
 const WIDTH_MAX = 8_000_000;
 const NUMBER_WIDTH_MIN = 15;
@@ -45,6 +49,8 @@ export class Drawing {
   from = 0;
   to = 1;
   font = "sans-serif";
+  /** The factor by which text, marks and rows are enlarged. */
+  size = 1;
 
   /** @param {HTMLElement} host @param {(place: number) => void} onChoose */
   constructor(host, onChoose) {
@@ -85,6 +91,18 @@ export class Drawing {
     if (picture.worst >= 0) this.reveal(picture.worst);
   }
 
+  get left() {
+    return LABEL * this.size;
+  }
+
+  get top() {
+    return TOP * this.size;
+  }
+
+  get rowHeight() {
+    return ROW * this.size;
+  }
+
   /** How many units of time a pixel shows. */
   get unit() {
     return (this.to - this.from) / this.width;
@@ -92,16 +110,19 @@ export class Drawing {
 
   get width() {
     const { clientWidth } = this.host;
-    return Math.min(WIDTH_MAX, Math.max(100, clientWidth - LABEL - 12) * this.zoom);
+    return Math.min(WIDTH_MAX, Math.max(100, clientWidth - this.left - 12) * this.zoom);
   }
 
   layOut() {
     const { clientWidth } = this.host;
     if (clientWidth === 0) return;
-    const tall = TOP + this.rows.length * ROW + 8;
+    const { size, operationsMax, rowsMax, widthMin } = ENLARGED;
+    const isShort = this.intervals.length <= operationsMax && this.rows.length <= rowsMax;
+    this.size = isShort && clientWidth >= widthMin ? size : 1;
+    const tall = this.top + this.rows.length * this.rowHeight + 8;
     // Fit the rows, up to the maximum height in the style sheet.
     this.host.style.height = `${tall + 18}px`;
-    this.spacer.style.width = `${this.width + LABEL + 12}px`;
+    this.spacer.style.width = `${this.width + this.left + 12}px`;
     this.spacer.style.height = `${tall}px`;
     const { style } = this.canvas.element;
     style.width = `${clientWidth}px`;
@@ -113,12 +134,12 @@ export class Drawing {
 
   /** @param {number} moment */
   x(moment) {
-    return LABEL + (moment - this.from) / this.unit - this.host.scrollLeft;
+    return this.left + (moment - this.from) / this.unit - this.host.scrollLeft;
   }
 
   /** @param {number} row */
   y(row) {
-    return TOP + row * ROW + 26 - this.host.scrollTop;
+    return this.top + (row + 0.6) * this.rowHeight - this.host.scrollTop;
   }
 
   draw = () => {
@@ -129,29 +150,40 @@ export class Drawing {
     const palette = { ...currentPalette(), paper: currentPalette().panel };
     this.font = getComputedStyle(this.host).fontFamily;
     const from = this.from + scrollLeft * this.unit;
-    const to = from + (width - LABEL) * this.unit;
-    const plot = { width, height, left: LABEL, top: TOP, from, to, font: this.font };
-    drawTimes(pen, plot, palette);
+    const to = from + (width - this.left) * this.unit;
+    const { size, font } = this;
+    const plot = { width: width / size, height: height / size, left: LABEL, top: TOP, from, to, font };
+    this.enlarged(() => drawTimes(pen, plot, palette));
+    /** @type {{ name: string, y: number }[]} */
     const lines = [];
     const { first, last } = this.visibleRows();
     for (let row = first; row <= last; row++) {
       const y = this.y(row);
       setPen(pen, palette.grid);
-      stroke(pen, LABEL, y, width, y);
+      stroke(pen, this.left, y, width, y);
       const intervals = this.visibleIntervals(row);
       for (const interval of intervals) this.drawInterval(interval);
       // Draw the points last, so that no interval covers them.
       const hasRoom = this.numbersWithRoom(intervals);
       intervals.forEach((interval, n) => this.drawPoint(interval, hasRoom[n]));
-      setFont(pen, `12px ${this.font}`);
-      lines.push({ name: fitted(pen, this.nameOf(row), LABEL - 14), y, color: palette.soft });
+      setFont(pen, `13px ${font}`);
+      lines.push({ name: fitted(pen, this.nameOf(row), LABEL - 14), y: y / size });
     }
     if (cut !== null) {
-      setPen(pen, palette.bad, { dash: [4, 4] });
-      stroke(pen, this.x(cut), TOP, this.x(cut), height);
+      setPen(pen, palette.bad, { width: size, dash: [4 * size, 4 * size] });
+      stroke(pen, this.x(cut), this.top, this.x(cut), height);
     }
-    drawMargins(pen, plot, palette, (time) => moment(time, judgement.unit), lines, 12);
+    this.enlarged(() => drawMargins(pen, plot, palette, (time) => moment(time, judgement.unit), lines, 13));
   };
+
+  /** Calls `draw` with an enlarged pen. @param {() => void} draw */
+  enlarged(draw) {
+    const { context } = this.canvas;
+    context.save();
+    context.scale(this.size, this.size);
+    draw();
+    context.restore();
+  }
 
   /** @param {number} row */
   nameOf(row) {
@@ -165,15 +197,15 @@ export class Drawing {
 
   visibleRows() {
     const { scrollTop, clientHeight } = this.host;
-    const first = Math.max(0, Math.floor((scrollTop - ROW) / ROW));
-    const last = Math.min(this.rows.length - 1, Math.ceil((scrollTop + clientHeight) / ROW));
+    const first = Math.max(0, Math.floor((scrollTop - this.rowHeight) / this.rowHeight));
+    const last = Math.min(this.rows.length - 1, Math.ceil((scrollTop + clientHeight) / this.rowHeight));
     return { first, last };
   }
 
   /** The intervals of a row that are visible. @param {number} row */
   visibleIntervals(row) {
-    const left = this.from + (this.host.scrollLeft - LABEL) * this.unit;
-    const right = left + (LABEL + this.host.clientWidth) * this.unit;
+    const left = this.from + (this.host.scrollLeft - this.left) * this.unit;
+    const right = left + (this.left + this.host.clientWidth) * this.unit;
     return this.rows[row].filter(({ call, end }) => call <= right && end >= left);
   }
 
@@ -189,9 +221,10 @@ export class Drawing {
       intervals.map((interval) => {
         const { x, end } = this.extent(interval);
         const { isOpen, point, number } = interval;
-        const fits = point !== undefined && end - x >= NUMBER_WIDTH_MIN + 4 * String(number).length;
+        const fits =
+          point !== undefined && (end - x) / this.size >= NUMBER_WIDTH_MIN + 4 * String(number).length;
         const span = { from: x, to: end, goesOn: isOpen };
-        return fits ? { ...span, number: { at: this.x(point), half: halfOf(number) } } : span;
+        return fits ? { ...span, number: { at: this.x(point), half: halfOf(number) * this.size } } : span;
       }),
     );
   }
@@ -204,20 +237,22 @@ export class Drawing {
     const color = isBad ? colors.bad : isBeside ? colors.accent : colors.ink;
     const { x, end } = this.extent(interval);
     const y = this.y(process);
-    setPen(context, color, { width: isBad ? 5 : 3, dash: isOpen ? [6, 4] : [], alpha });
+    const { size } = this;
+    const tick = 6 * size;
+    setPen(context, color, { width: (isBad ? 5 : 3) * size, dash: isOpen ? [tick, 4 * size] : [], alpha });
     stroke(context, x, y, end, y);
-    setPen(context, color, { width: 2, alpha });
-    stroke(context, x, y - 6, x, y + 6);
-    if (!isOpen) stroke(context, end, y - 6, end, y + 6);
+    setPen(context, color, { width: 2 * size, alpha });
+    stroke(context, x, y - tick, x, y + tick);
+    if (!isOpen) stroke(context, end, y - tick, end, y + tick);
     if (place === this.chosen || place === this.hovered) {
       setPen(context, colors.accent, { width: 1.5, alpha });
-      context.strokeRect(x - 4, y - 10, end - x + 8, 20);
+      context.strokeRect(x - 4 * size, y - 10 * size, end - x + 8 * size, 20 * size);
     }
-    const left = Math.max(x, LABEL);
+    const left = Math.max(x, this.left);
     if (!isShown || end - left < 24) return;
-    setPen(context, isBad ? colors.bad : colors.soft, { alpha });
-    setFont(context, `12px ${this.font}`);
-    context.fillText(fitted(context, words, end - left), left, y - 16);
+    setPen(context, isBad ? colors.bad : colors.ink, { alpha });
+    setFont(context, `${isBad ? 600 : 400} ${13 * size}px ${this.font}`);
+    context.fillText(fitted(context, words, end - left), left, y - 18 * size);
   }
 
   /**
@@ -229,21 +264,23 @@ export class Drawing {
     const { context } = this.canvas;
     const colors = currentPalette();
     const { place, process, alpha, point, number } = interval;
+    const { size } = this;
     const y = this.y(process);
     if (place === this.picture?.worst) {
       const { x, end } = this.extent(interval);
-      setPen(context, colors.bad, { width: 3, alpha });
-      cross(context, Math.min(end - 1, Math.max(x, LABEL + 8)), y, 7);
+      setPen(context, colors.bad, { width: 3 * size, alpha });
+      cross(context, Math.min(end - 1, Math.max(x, this.left + 8)), y, 7 * size);
     }
     if (point === undefined) return;
     const x = this.x(point);
     setPen(context, colors.good, { alpha });
     context.beginPath();
-    context.ellipse(x, y, hasRoom ? halfOf(number) : 3.5, hasRoom ? 8 : 3.5, 0, 0, 2 * Math.PI);
+    const [across, down] = hasRoom ? [halfOf(number), 8] : [3.5, 3.5];
+    context.ellipse(x, y, across * size, down * size, 0, 0, 2 * Math.PI);
     context.fill();
     if (!hasRoom) return;
     context.fillStyle = colors.paper;
-    setFont(context, `600 10.5px ${this.font}`, "center");
+    setFont(context, `600 ${11 * size}px ${this.font}`, "center");
     context.fillText(String(number), x, y + 0.5);
   }
 
@@ -252,8 +289,8 @@ export class Drawing {
   /** @param {MouseEvent} event @returns {number} -1 for none */
   placeAt(event) {
     const { x, y } = pointOn(this.canvas.element, event);
-    const row = Math.round((y + this.host.scrollTop - TOP - 26) / ROW);
-    if (!this.rows[row] || x < LABEL) return -1;
+    const row = Math.round((y - this.y(0)) / this.rowHeight);
+    if (!this.rows[row] || x < this.left) return -1;
     const far = (/** @type {Interval} */ { call, end }) => Math.max(this.x(call) - x, x - this.x(end), 0);
     // Among overlapping intervals, the latest call wins.
     const [nearest] = this.visibleIntervals(row)
@@ -279,9 +316,9 @@ export class Drawing {
 
   /** Zooms by a factor. @param {number} times @param {number} [at] the x that stays fixed */
   scale(times, at = this.host.clientWidth / 2) {
-    const moment = this.from + (this.host.scrollLeft + at - LABEL) * this.unit;
+    const moment = this.from + (this.host.scrollLeft + at - this.left) * this.unit;
     this.zoomTo(this.zoom * times);
-    this.host.scrollLeft = (moment - this.from) / this.unit + LABEL - at;
+    this.host.scrollLeft = (moment - this.from) / this.unit + this.left - at;
   }
 
   /** @param {number} zoom 1 shows the whole history */
@@ -304,14 +341,14 @@ export class Drawing {
     const { clientWidth, clientHeight } = this.host;
     if (span / this.unit < 40 && !isOpen) {
       // Keep its neighbours visible, unless that makes it too small.
-      const near = (clientWidth - LABEL) / this.around(this.intervals[place]);
+      const near = (clientWidth - this.left) / this.around(this.intervals[place]);
       this.zoomTo(this.zoom * this.unit * Math.max(12 / span, Math.min(90 / span, near)));
     }
     const left = this.x(call);
-    if (left < LABEL + 8 || left + span / this.unit > clientWidth)
-      this.host.scrollLeft += left - LABEL - (clientWidth - LABEL) / 3;
+    if (left < this.left + 8 || left + span / this.unit > clientWidth)
+      this.host.scrollLeft += left - this.left - (clientWidth - this.left) / 3;
     const y = this.y(process);
-    if (y < TOP + 20 || y > clientHeight - 20) this.host.scrollTop += y - clientHeight / 2;
+    if (y < this.top + 20 || y > clientHeight - 20) this.host.scrollTop += y - clientHeight / 2;
   }
 
   /** The time span of an interval and its neighbours. @param {Interval} interval */
@@ -357,37 +394,6 @@ export class Drawing {
     const next = others.find(({ length }) => length > 0) ?? [chosen];
     return next.reduce((a, b) => (far(b) < far(a) ? b : a));
   }
-}
-
-/**
- * Converts the operations to the intervals to draw.
- * @param {Picture} picture
- * @param {number} last the time of the last response
- * @param {number} to the time at which the drawing ends
- */
-function intervalsOf({ judgement, key, order, bad, worst, beside, cut }, last, to) {
-  const points = pointsOf(judgement.operations, order, last);
-  const numbers = new Map(order.map((place, k) => [place, k + 1]));
-  const [blamed, under] = [new Set(bad), new Set(beside)];
-  return judgement.operations.map(({ process, call, return: end, status, op, result, key: own }, place) => {
-    const isShown = key === null || own === key;
-    const said = { ok: result ?? "ok", fail: "refused", unknown: "?" }[status];
-    return {
-      place,
-      process,
-      call,
-      end: status === "unknown" ? to : (end ?? to),
-      isOpen: status === "unknown",
-      isShown,
-      isBad: blamed.has(place),
-      isBeside: under.has(place),
-      alpha: !isShown ? 0.16 : cut !== null && call > cut ? 0.32 : status === "fail" ? 0.4 : 1,
-      words: said === "ok" || said === "done" ? op : `${op} → ${said}`,
-      /** The linearization point. */
-      point: isShown && place !== worst ? points.get(place) : undefined,
-      number: numbers.get(place) ?? 0,
-    };
-  });
 }
 
 /**

@@ -21,9 +21,9 @@ const history = (model, rows, more = {}) => ({
 export const EXAMPLES = [
   {
     name: "overlap",
-    title: "Reads beside a write",
+    title: "Reads during a write",
     about:
-      "While a write is under way, one read may return the new value and another the old one. That is fine as long as no later read goes back.",
+      "During a write, one read may return the new value and another the old one. Once a read has returned the new value, no later read may return the old one.",
     document: history("register", [
       ["Ada", "write", 0, 60, { value: 1 }],
       ["Ada", "write", 80, 190, { value: 2 }],
@@ -36,8 +36,7 @@ export const EXAMPLES = [
   {
     name: "stale",
     title: "A stale read",
-    about:
-      "Bo reads a value that was overwritten before he asked. Without clocks no one could tell, so the history is sequentially consistent.",
+    about: "Bo reads 1 after Ada’s write of 2 has finished.",
     document: history("register", [
       ["Ada", "write", 0, 40, { value: 1 }],
       ["Ada", "write", 60, 100, { value: 2 }],
@@ -49,7 +48,7 @@ export const EXAMPLES = [
     name: "torn",
     title: "First the new value, then the old one",
     about:
-      "Each read alone is fine. But Cy reads after Bo, and gets the older value. The new value cannot be written before one read and after the next.",
+      "Each read alone is fine. But Cy reads after Bo, and gets the older value. The write cannot take effect both before Bo’s read and after Cy’s.",
     document: history("register", [
       ["Ada", "write", 0, 30, { value: 1 }],
       ["Ada", "write", 50, 240, { value: 2 }],
@@ -59,9 +58,9 @@ export const EXAMPLES = [
   },
   {
     name: "pending",
-    title: "A write without an answer",
+    title: "A write without a response",
     about:
-      "Ada gave up, but her write took effect after Bo’s. An operation without an answer may take effect at any time after its call, or never.",
+      "Ada gave up, but her write took effect after Bo’s. An operation without a response may take effect at any time after its call, or never.",
     document: history("register", [
       ["Ada", "write", 0, null, { value: 7 }],
       ["Bo", "write", 30, 70, { value: 8 }],
@@ -89,7 +88,7 @@ export const EXAMPLES = [
     name: "map",
     title: "Two keys, one of them lost",
     about:
-      "Each key is judged by itself. Key y is fine, but x has lost a write that was confirmed. Choose the key above the drawing.",
+      "The checker tests each key separately. Key y is fine, but x has lost a write that was confirmed. Choose the key below the drawing.",
     document: history("map", [
       ["Ada", "put", 0, 30, { key: "x", value: 1 }],
       ["Bo", "put", 10, 60, { key: "y", value: 5 }],
@@ -145,7 +144,7 @@ export const EXAMPLES = [
     name: "dekker",
     title: "Two writers miss each other’s write",
     about:
-      "Each wrote one key, then read the other’s key and found nothing. Without clocks each key alone has a valid order, but the two keys together have none. So the history is not even sequentially consistent.",
+      "Each wrote one key, then read the other’s key and found nothing. If real time is ignored, each key alone has a valid order, but the two keys together have none. So the history is not even sequentially consistent.",
     document: history("map", [
       ["Ada", "put", 0, 30, { key: "x", value: 1 }],
       ["Ada", "get", 50, 90, { key: "y", result: null }],

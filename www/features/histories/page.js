@@ -1,8 +1,6 @@
 // The histories page: checks a history of client operations and draws it.
 
-import { html, nothing, onFile, onSubmit, render, valueOf } from "../../lib/dom.js";
-import { choice } from "../../lib/fields.js";
-import { counted } from "../../lib/format.js";
+import { render } from "../../lib/dom.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
@@ -10,10 +8,11 @@ import { customHistory, customScenarioIn } from "./custom.js";
 import { Drawing } from "./drawing.js";
 import { EXAMPLES } from "./examples.js";
 import { Judge } from "./judge.js";
-import { drawOptions, optionNotes, readOptions } from "./options.js";
+import { drawPage } from "./layout.js";
+import { optionNotes, readOptions } from "./options.js";
 import { printable } from "./printable.js";
 import { openServedHistory } from "./served.js";
-import { MODELS, headline, highlightWords, isAboutOrder, operationWords, summary } from "./words.js";
+import { ALL_KEYS } from "./tools.js";
 import { offerOtherDefault, withdrawOffer } from "../../run/panels/earlier-default.js";
 import { notice } from "../../lib/notices.js";
 import { routeHash } from "../../run/links/route.js";
@@ -22,23 +21,10 @@ import { startRuns } from "../../wasm/simulator.js";
 
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
 
-/** Renders the text between backticks as code. @param {string} text */
-const withCode = (text) =>
-  text.split(/`([^`]*)`/).map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
-
-/** The value of `key` that selects all keys. */
-const ALL = "";
 /** A text longer than this is not shown in the text field. */
 const SHOWN_MAX = 200_000;
 /** The storage key of the text that the user has typed or pasted. It survives a reload of the tab. */
 const DRAFT = "synod-history-draft";
-
-/** The style and the label of each verdict on sequential consistency. */
-const SEQUENTIAL = {
-  yes: ["good", "● Sequentially consistent"],
-  no: ["bad", "✕ Not sequentially consistent"],
-  unknown: ["", "? Sequential consistency undecided"],
-};
 
 export class HistoriesPage {
   judge = new Judge();
@@ -55,7 +41,7 @@ export class HistoriesPage {
   /** The example that is shown. @type {string | undefined} */
   example = undefined;
   /** The selected key. */
-  key = ALL;
+  key = ALL_KEYS;
   chosen = -1;
   /** The highlighted violation of a session guarantee. @type {Breach | null} */
   breach = null;
@@ -142,6 +128,15 @@ export class HistoriesPage {
     this.pasted = this.tooLong ? "" : text;
   }
 
+  /** Records the text that the user has typed. @param {string} text */
+  edit(text) {
+    this.pasted = text;
+    remember(DRAFT, { text, address: location.hash });
+    this.file = this.folder = null;
+    // The template must know the current value, or it would skip the next update.
+    this.redraw();
+  }
+
   /** Removes the example from the URL, so that its link works again. */
   leaveExample() {
     history.replaceState(null, "", routeHash("histories"));
@@ -198,7 +193,7 @@ export class HistoriesPage {
     this.breach = null;
     const { keys } = judgement;
     const broken = keys.find((key) => key.linearizable === "no");
-    this.key = broken?.key ?? (keys.length === 1 ? keys[0].key : ALL);
+    this.key = broken?.key ?? (keys.length === 1 ? keys[0].key : ALL_KEYS);
     this.picture(true);
     if (answer.scenario) await this.explainVersion(answer.scenario, question, { title, about });
   }
@@ -253,6 +248,14 @@ export class HistoriesPage {
     return [...new Set(of)];
   }
 
+  /** Selects a key, and highlights a violation of a session guarantee. @param {string} key @param {Breach | null} [breach] */
+  showKey(key, breach = null) {
+    this.key = key;
+    this.breach = breach;
+    this.picture(false);
+    if (breach) this.drawing.choose(breach.operation);
+  }
+
   /** @param {number} step 1 for the next blamed operation, -1 for the previous one */
   showBlamed(step) {
     const { blamed } = this;
@@ -276,7 +279,7 @@ export class HistoriesPage {
     this.drawing.show(
       {
         judgement,
-        key: this.key === ALL ? null : this.key,
+        key: this.key === ALL_KEYS ? null : this.key,
         order,
         bad: this.blamed,
         worst: blame?.operation ?? breach?.operation ?? -1,
@@ -290,227 +293,9 @@ export class HistoriesPage {
     );
   }
 
-  // Drawing.
-
   redraw = () => drawSoon(this.draw);
 
-  draw = () => {
-    const { judgement, wrong } = this;
-    const [headline, words, tone = ""] = this.story;
-    render(
-      html`<main class="histories">
-        <div class="story" aria-live="polite">
-          <h1 class=${tone}>${headline}</h1>
-          <p>${words}</p>
-        </div>
-        ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
-        ${this.drawBar()} ${wrong ? nothing : this.drawVerdicts()}
-        <section
-          class=${`history-view ${this.judge.busy ? "old" : ""}`}
-          ?hidden=${!judgement || wrong !== null}
-        >
-          ${this.drawTools()}
-          <div
-            class="history-drawing"
-            tabindex="0"
-            role="group"
-            aria-label="The history: arrow keys walk from operation to operation"
-            aria-describedby="history-said"
-          ></div>
-          <p id="history-said" class="history-said" aria-live="polite">${this.said}</p>
-          ${this.drawLegend()}
-        </section>
-        ${this.drawForm()}
-      </main>`,
-      this.host,
-    );
-  };
-
-  /** @returns {[headline: string, words: string, tone?: string]} */
-  get story() {
-    const { judgement, wrong } = this;
-    if (this.judge.busy)
-      return [
-        "Judging …",
-        "The page searches for an order that explains every answer. It stops at its limit, by default after about half a minute.",
-      ];
-    if (wrong) {
-      const where = `${wrong.path || "The text"}: found ${wrong.found}, expected ${wrong.expected}.`;
-      const what = wrong.missing ? "The history could not be checked" : "This history cannot be judged";
-      return [what, wrong.found ? where : wrong.message, "bad"];
-    }
-    if (this.stopped)
-      return ["Stopped", "You stopped the search. The drawing shows the last history that was judged."];
-    if (!judgement) return ["Histories", ""];
-    return [
-      headline(judgement),
-      summary(judgement),
-      { yes: "good", no: "bad", unknown: "" }[judgement.verdict],
-    ];
-  }
-
-  drawBar() {
-    return html`<div class="history-bar" role="group" aria-label="Histories">
-      ${EXAMPLES.map(
-        ({ name, title }) =>
-          html`<a
-            class="pick"
-            href=${routeHash("histories", { lesson: name })}
-            aria-current=${name === this.example ? "true" : nothing}
-            >${title}</a
-          >`,
-      )}
-      <label class="pick file"
-        >Open a file<input type="file" class="hidden" @change=${onFile((file) => this.openFile(file))}
-      /></label>
-      ${this.judge.busy ? html`<button class="primary" @click=${() => this.stop()}>Stop</button>` : nothing}
-    </div>`;
-  }
-
-  drawVerdicts() {
-    const { judgement } = this;
-    if (!judgement) return nothing;
-    const { sequential, sessions, operations, processes, model } = judgement;
-    // The summary already says why a history was not checked.
-    const notes = judgement.notes.filter(({ kind }) => kind !== "not_judged" || judgement.verdict === "no");
-    const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
-    return html`<div class=${`history-verdicts ${this.judge.busy ? "old" : ""}`}>
-      <p>
-        <b>${this.title}</b>: ${counted(operations.length, "operation")} by
-        ${judgement.form === "report" ? counted(processes.length, "client") : counted(processes.length, "process", "processes")}
-        on ${MODELS[model] ?? model}. ${this.about}
-      </p>
-      ${
-        sequential && isAboutOrder(judgement)
-          ? html`<p><span class=${tone}>${verdict}</span>. ${sequential.text}</p>`
-          : nothing
-      }
-      ${sessions ? this.drawSessions(sessions) : nothing}
-      ${
-        notes.length > 0
-          ? html`<ul class="history-notes" aria-label="What was assumed, skipped or not checked">
-              ${notes.map(({ text }) => html`<li>${withCode(text)}</li>`)}
-            </ul>`
-          : nothing
-      }
-    </div>`;
-  }
-
-  /** @param {NonNullable<Judgement["sessions"]>} sessions */
-  drawSessions(sessions) {
-    const light = (/** @type {Breach} */ breach) => {
-      this.breach = breach;
-      this.key = this.judgement?.operations[breach.operation].key ?? ALL;
-      this.picture(false);
-      this.drawing.choose(breach.operation);
-    };
-    return html`<ul class="history-sessions">
-      ${sessions.map(
-        ({ name, held, broken, breaches }) =>
-          html`<li>
-            <span class=${broken ? "bad" : held ? "good" : ""}
-              >${broken ? "✕" : held ? "●" : "○"} ${name}</span
-            >
-            ${held + broken > 0 ? `held ${counted(held, "time")}, broken ${counted(broken, "time")}.` : "Not tested in this history."}
-            ${
-              breaches[0]
-                ? html`<button class="link" title=${breaches[0].text} @click=${() => light(breaches[0])}>
-                    Show the first
-                  </button>`
-                : nothing
-            }
-          </li>`,
-      )}
-    </ul>`;
-  }
-
-  /** @param {number[]} blamed */
-  drawBlamed(blamed) {
-    const at = blamed.indexOf(this.chosen);
-    const number = blamed.length.toLocaleString("en");
-    return html`<button aria-label="Previous blamed" @click=${() => this.showBlamed(-1)}>‹</button
-      ><button aria-label="Next blamed" @click=${() => this.showBlamed(1)}>›</button
-      ><output>${at < 0 ? `${number} blamed` : `${at + 1} of ${number} blamed`}</output>`;
-  }
-
-  drawTools() {
-    const keys = this.judgement?.keys ?? [];
-    const { blamed } = this;
-    const mark = { yes: "", no: " ✕", unknown: " ?" };
-    /** @type {[string, string][]} */
-    const options = [[ALL, `all ${keys.length.toLocaleString("en")}`]];
-    for (const { key, linearizable } of keys) options.push([key, key + mark[linearizable ?? "yes"]]);
-    const choose = (/** @type {string} */ key) => {
-      this.key = key;
-      this.breach = null;
-      this.picture(false);
-    };
-    return html`<div class="history-tools">
-      ${keys.length > 1 ? html`<label>Key ${choice("Key", this.key, options, choose)}</label>` : nothing}
-      ${blamed.length > 1 ? this.drawBlamed(blamed) : nothing}
-      <span class="push"></span>
-      <button aria-label="Narrower" @click=${() => this.drawing.scale(1 / 1.7)}>−</button
-      ><button aria-label="Wider" @click=${() => this.drawing.scale(1.7)}>+</button
-      ><button @click=${() => this.drawing.zoomTo(1)}>Show all</button>
-    </div>`;
-  }
-
-  get said() {
-    const { judgement, chosen, breach } = this;
-    if (!judgement || chosen < 0)
-      return "Point at an operation or use the arrow keys, and this line describes it.";
-    const description = operationWords(judgement, chosen, this.order.indexOf(chosen));
-    const why = breach?.operation === chosen ? breach.text : "";
-    return [description, highlightWords(this.keyed, chosen), why].filter(Boolean).join(" ");
-  }
-
-  drawLegend() {
-    const blame = this.keyed?.blame;
-    const marks = [
-      [this.order.length, html`<i class="dot">1</i> takes effect here, in this order`],
-      [blame, html`<i class="x">✕</i> cannot be placed`],
-      [blame?.against.length, html`<i class="bar bad"></i> cannot be right with it`],
-      [blame?.under_way.length, html`<i class="bar beside"></i> under way at the same time`],
-      [
-        blame && !this.judgement?.model.startsWith("eventual"),
-        html`<i class="cut"></i> here ${blame?.shortest ? "the shortest" : "a"} part without an order ends`,
-      ],
-      [true, html`<i class="bar open"></i> no response`],
-    ];
-    return html`<ul class="history-legend">
-      ${marks.map(([isThere, words]) => (isThere ? html`<li>${words}</li>` : nothing))}
-    </ul>`;
-  }
-
-  drawForm() {
-    const submit = onSubmit(() => this.judgePasted());
-    return html`<details class="history-form">
-      <summary>Edit or paste a history, and set options</summary>
-      <textarea
-        spellcheck="false"
-        rows="10"
-        aria-label="A history"
-        placeholder=${this.tooLong ? "The text of this history is too long to be shown here." : ""}
-        .value=${this.pasted}
-        @input=${(/** @type {Event} */ event) => {
-          this.pasted = valueOf(event);
-          remember(DRAFT, { text: this.pasted, address: location.hash });
-          this.file = this.folder = null;
-          // The template must know the current value, or it would skip the next update.
-          this.redraw();
-        }}
-      ></textarea>
-      <form class="history-bar" @submit=${submit}>
-        <button class="primary">Judge it</button>
-        ${drawOptions()}
-        <span class="soft"
-          >JSON, JSON Lines or CSV as described in docs/HISTORY.md; the history.edn, history.txt or jepsen.log
-          of a Jepsen or Maelstrom test; a run’s report, or a scenario. A file can be dropped anywhere on this
-          page.</span
-        >
-      </form>
-    </details>`;
-  }
+  draw = () => render(drawPage(this), this.host);
 }
 
 /** Decodes a file for display. A byte-order mark selects UTF-16. @param {Uint8Array} bytes */

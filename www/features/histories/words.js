@@ -114,12 +114,12 @@ export function summary(judgement) {
   if (promise && verdict === "yes") return promise.means;
   if (promise && linearizable === null) return "The check reached a limit.";
   const what = MODELS[model] ?? model;
-  const most = work.steps === 0 ? "No search was needed" : `${counted(work.steps, "step")} of search`;
+  const effort = work.steps === 0 ? "No search was needed" : `The search took ${counted(work.steps, "step")}`;
   const broken = keys.filter((key) => key.linearizable === "no");
   if (linearizable === "yes")
     return keys.length > 1
-      ? `Each of the ${keys.length.toLocaleString("en")} keys has an order in which ${what} would have answered the same. ${most}.`
-      : `One order, each operation between its call and its return, explains every answer of ${what}. ${most}.`;
+      ? `Each of the ${keys.length.toLocaleString("en")} keys has an order of its operations that explains every response of ${what}. ${effort}.`
+      : `One order explains every response of ${what}: each operation takes effect between its call and its return. ${effort}.`;
   if (linearizable === "no") {
     const blame = shortened(broken[0].blame?.text ?? "");
     const others = broken.length - 1;
@@ -127,10 +127,10 @@ export function summary(judgement) {
     return blame + more;
   }
   if (linearizable === "unknown")
-    return `The search reached a limit after ${counted(work.steps, "step")} and remembered ${counted(work.configurations, "configuration")} at the most: there may be an order or not.`;
+    return `The search reached a limit after ${counted(work.steps, "step")}, with up to ${counted(work.configurations, "configuration")} in memory. A valid order may still exist.`;
   if (model === NOTHING_PROMISED)
-    return "The protocol does not promise its clients a single copy, so there is no order to look for. The history is drawn, not judged.";
-  return "The store promises no single copy, so there is no order to look for. What it may promise each client are the session guarantees.";
+    return "The protocol does not promise its clients a single copy, so the page only draws the history.";
+  return "The store promises no single copy, so the page checks each client’s session guarantees instead.";
 }
 
 /**
@@ -155,7 +155,7 @@ export function operationWords({ operations, processes, unit, form }, place, ran
   const span =
     end === null
       ? `called at ${moment(call, unit)}, never answered`
-      : `${status === "unknown" ? "given up" : "answered"} from ${unit === "line" ? moment(call, unit) : call} to ${moment(end, unit)}`;
+      : `called at ${moment(call, unit)}, ${status === "unknown" ? "given up" : "returned"} at ${moment(end, unit)}`;
   const said = { ok: `→ ${result ?? "ok"}`, fail: "→ refused, no effect", unknown: "→ outcome unknown" }[
     status
   ];
@@ -167,8 +167,8 @@ export function operationWords({ operations, processes, unit, form }, place, ran
 export function highlightWords(key, place) {
   const { blame } = key ?? {};
   if (!blame) return "";
-  if (place === blame.operation) return "It cannot be placed.";
-  if (blame.against.includes(place)) return "Its answer and the others in red cannot all be right.";
-  if (blame.under_way.includes(place)) return "It was under way at the same time.";
+  if (place === blame.operation) return "It fits no order.";
+  if (blame.against.includes(place)) return "It conflicts with the other operations in red.";
+  if (blame.under_way.includes(place)) return "It is concurrent with the operation that fits no order.";
   return "";
 }

@@ -49,8 +49,8 @@ export function drawAllowedFaults(page) {
         limit of 0 turns them off too.
       </p>
       <p class="soft">
-        The hunt tries only the faults that a protocol allows for. So Raft’s nodes keep their disks, and only
-        PBFT’s nodes lie.
+        The hunt tries only the faults that a protocol is designed to tolerate. So Raft’s nodes keep their
+        disks, and only PBFT’s nodes lie.
       </p>
     </fieldset>
   </details>`;

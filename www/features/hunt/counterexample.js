@@ -46,35 +46,35 @@ export function drawCounterexample(counterexample, k, left, callbacks) {
   const { found, state, progress, errorText } = counterexample;
   const { strategy, run, scenario } = found;
   const entries = (/** @type {number} */ count) => counted(count, "entry", "entries");
-  const doing = progress.again ? "Looking for a shorter one" : "Making it shorter";
+  const doing = progress.again ? "Looking for a shorter run" : "Shrinking the run";
   const status = {
     waiting: html`<p>
       ${STRATEGIES[strategy].name}, ${strategy === "exhaustive" ? "state" : "run"} ${number(run)}:
       ${entries(scenario.script?.length ?? 0)} in its script.
-      <button type="button" @click=${() => callbacks.shrink(counterexample)}>Make it shorter</button>
+      <button type="button" @click=${() => callbacks.shrink(counterexample)}>Shrink it</button>
     </p>`,
-    next: html`<p role="status">Waits to be made shorter…</p>`,
+    next: html`<p role="status">Waiting to shrink…</p>`,
     shrinking: html`<p role="status">
       ${doing}: ${entries(progress.entries)} left, ${number(progress.tried)} scenarios tried…
     </p>`,
     done: nothing,
     failed: nothing,
   }[state];
-  return html`<section class="counterexample" aria-label=${`Find ${k + 1}`}>
+  return html`<section class="counterexample" aria-label=${`Counterexample ${k + 1}`}>
     <h2><span class="broken">✕</span> ${capital(breachName(found.breach))}</h2>
     ${status} ${errorText ? html`<p class="broken">${errorText}</p>` : nothing}
-    ${drawExplanation(counterexample, k === 0 ? "hunt-play" : nothing, left, () => callbacks.showNoReturn(counterexample))}
+    ${drawExplanation(counterexample, k === 0, left, () => callbacks.showNoReturn(counterexample))}
   </section>`;
 }
 
 /**
  * The summary and the steps of a shrunk counterexample.
  * @param {Counterexample} counterexample
- * @param {unknown} id of the link that plays it
+ * @param {boolean} isFirst the first counterexample has the page's dark button
  * @param {string | null} left
  * @param {() => void} showNoReturn
  */
-function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, id, left, showNoReturn) {
+function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, isFirst, left, showNoReturn) {
   if (!shrunk || !explanation) return nothing;
   const { scenario, minimal, tried } = shrunk;
   const { breach, strategy, run } = found;
@@ -83,9 +83,11 @@ function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, id
   const save = () =>
     saveFile(`${scenario.protocol}-counterexample.json`, JSON.stringify(explanation.scenario, null, 2));
   return html`<p class="paragraph">${paragraph({ ...of, steps: scenario.script?.length ?? 0 })}</p>
-    ${differences.length > 0 ? html`<p class="differences">Where it differs from the defaults: ${differences.join("; ")}.</p>` : nothing}
+    ${differences.length > 0 ? html`<p class="differences">Settings that differ from the defaults: ${differences.join("; ")}.</p>` : nothing}
     <div class="hunt-bar">
-      <a class="button primary" id=${id} href=${link}>Play it on the stage</a>
+      <a class=${isFirst ? "button" : nothing} id=${isFirst ? "hunt-play" : nothing} href=${link}
+        >Play this run</a
+      >
       <button type="button" @click=${save}>Save as a file</button>
       <button type="button" ?disabled=${noReturn !== null && !noReturn.done} @click=${showNoReturn}>
         When was it unavoidable?
@@ -96,7 +98,7 @@ function drawExplanation({ found, shrunk, explanation, noReturn, pointLink }, id
       ${steps.map(({ at, text }) => html`<li><time>${inMs(at)}</time> ${text}</li>`)}
     </ol>
     <p class="soft">
-      ${counted(tried, "scenario")} tried to make it this
-      short${minimal ? "" : "; it may not be the shortest"}.
+      The hunt tried ${counted(tried, "scenario")} to shrink this
+      run.${minimal ? "" : " A shorter run may exist."}
     </p>`;
 }

@@ -60,10 +60,10 @@ const onClusters = (clusters) => (clusters === 1 ? "one cluster" : `${clusters} 
  * @param {Reached} reached
  */
 export function reachedWords({ bounds, states, clusters, begun, all, found, open }) {
-  const broken = found > 0 ? `broken on ${onClusters(found)}` : "none broken";
+  const broken = found > 0 ? `a violation on ${onClusters(found)}` : "no violation";
   const how = capital(boundsWords(bounds));
   const number = counted(states, "state");
-  if (all === clusters) return `${how}: ${number}, complete on ${onClusters(clusters)}; none broken.`;
+  if (all === clusters) return `${how}: ${number}, complete on ${onClusters(clusters)}; no violation.`;
   const part = all > 0 ? `, complete on ${all} of ${clusters} clusters` : "";
   if (open > 0 || begun < clusters) return `${how}: ${number} so far${part}; ${broken}.`;
   const left = all + found < clusters ? "; incomplete" : "";
@@ -96,22 +96,18 @@ export function endOfOrders(workers) {
  */
 export function proven(end, orders) {
   const seen = widest(orders.filter(({ all, clusters }) => all === clusters));
-  const rest =
+  const why =
     end === "ended"
-      ? `it looks at ${BOUNDS.states.toLocaleString("en")} states within each of its bounds at the most`
-      : "it was stopped";
-  if (seen.length > 0) {
-    const each = seen.map(
-      ({ bounds }, k) => `${k > 0 && k === seen.length - 1 ? "and " : ""}of ${boundsWords(bounds)}`,
-    );
-    // The items contain commas, so semicolons separate them.
-    const within = each.join("; ");
-    const where = `on the ${seen[0].clusters === 1 ? "cluster" : onClusters(seen[0].clusters)} drawn`;
-    if (end === "exhausted")
-      return `That is every order ${within}, ${where}, and no invariant was violated; it proves nothing beyond.`;
-    return `Every order ${within} was checked for invariants, ${where}. Within wider bounds there may be more: ${rest}.`;
-  }
-  if (end === "ended")
-    return `The search has ended, but ${rest}, so that it may not have come to every order within them.`;
-  return "That is what was tried; it proves nothing beyond.";
+      ? `it visits at most ${BOUNDS.states.toLocaleString("en")} states for each set of bounds`
+      : "you stopped it";
+  if (seen.length === 0)
+    return end === "ended" ? `The search is incomplete, because ${why}.` : "Other runs may still go wrong.";
+  // The items contain commas, so semicolons separate them.
+  const within = seen
+    .map(({ bounds }, k) => `${k > 0 && k === seen.length - 1 ? "and " : ""}of ${boundsWords(bounds)}`)
+    .join("; ");
+  const checked = `On ${onClusters(seen[0].clusters)}, the invariants hold in every order ${within}.`;
+  return end === "exhausted"
+    ? `${checked} Larger runs may still go wrong.`
+    : `${checked} The search of larger runs is incomplete, because ${why}.`;
 }

@@ -5,7 +5,7 @@ import { routeHash } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
 import { withSimulation } from "../../wasm/simulator.js";
 import { differences } from "./differences.js";
-import { breachName, healedWords } from "./words.js";
+import { breachName, healedWords, rulesWords } from "./words.js";
 
 /** @typedef {Awaited<ReturnType<typeof explanationOf>>} Explanation */
 
@@ -20,7 +20,7 @@ export async function explanationOf(found, shrunk, left, view) {
   const { scenario } = shrunk;
   const protocol = String(scenario.protocol);
   const silent = healedWords(found.breach, found.patience_ms);
-  const rules = left ? `With one rule broken: ${left}.` : "All rules are in force.";
+  const rules = rulesWords(left);
   const titled = {
     ...scenario,
     title: `Found by the hunt: ${breachName(found.breach)}`,
@@ -38,7 +38,7 @@ export async function explanationOf(found, shrunk, left, view) {
   const [violation] = violations;
   const violated = [...new Set(violations.map(({ invariant }) => invariant))];
   const wordsOf = (/** @type {number} */ event) => events[event]?.text ?? `event ${event}`;
-  const unordered = "no single order of the clients' operations explains all their answers";
+  const unordered = "the clients' history is not linearizable";
   const said = violation
     ? violation.text + (found.breach === "history" ? `; and ${unordered}` : "")
     : silent || blame || capital(unordered);

@@ -23,7 +23,7 @@ export function huntHash(protocol, mutant, without) {
 export function drawFirst({ protocol, mutant, kinds }) {
   const off = leftOutOf(kinds).join();
   return html`<section class="hunt-first">
-    <h2>Begin with one of these</h2>
+    <h2>Suggested hunts</h2>
     <ul>
       ${FIRST_HUNTS.map(
         ([name, rule, words, without = ""]) =>
@@ -36,10 +36,7 @@ export function drawFirst({ protocol, mutant, kinds }) {
           </li>`,
       )}
     </ul>
-    <p class="soft">
-      Then press <strong>Hunt</strong>. Most of these take a few seconds. The hunt makes each violation
-      shorter, explains it step by step, and can play it.
-    </p>
+    <p class="soft">Most of these take a few seconds. The hunt shrinks each violation to a few steps.</p>
   </section>`;
 }
 
@@ -59,16 +56,21 @@ export function drawFigures(total) {
     [searches ? "States a second" : "Runs a second", number(runs / seconds)],
     [searches ? "Steps a second" : "Events a second", number(events / seconds)],
     ...(searches ? [] : more),
-    ["Time spent hunting", duration(spent)],
+    ["Time spent", duration(spent)],
   ];
-  const head = ["How", searches ? "States" : "Runs", "Found", searches ? nothing : "Per 1,000 runs"];
+  const head = [
+    "Strategy",
+    searches ? "States" : "Runs",
+    "Violations",
+    searches ? nothing : "Per 1,000 runs",
+  ];
   const rows = tried.map(({ strategy, runs, found }) => [
     STRATEGIES[strategy].name,
     number(runs),
     number(found),
     searches ? nothing : ((1000 * found) / runs).toFixed(2),
   ]);
-  return html`<section class="hunt-figures" aria-label="Figures">
+  return html`<section class="hunt-figures" aria-label="Statistics">
     <dl>
       ${figures.map(
         ([name, value]) =>

@@ -50,7 +50,7 @@ export function drawNoReturn({ fates, point, done }, last, wordsOf, link, isManu
       ${
         point
           ? html`${pointWords(fates, point, wordsOf)}
-            ${link ? html`<a href=${link}>See it on the stage</a>` : nothing}`
+            ${link ? html`<a href=${link}>Open the run there</a>` : nothing}`
           : done
             ? "At every event before the violation, at least one random continuation avoided it."
             : "Trying random continuations from one event after the other…"
@@ -79,8 +79,8 @@ function pointWords(fates, point, wordsOf) {
     ? html`<strong>The point of no return is event ${event}</strong> at ${inMs(at_ms)}: ${wordsOf(event)}.
         From there on, ${violated} of ${tried} random continuations ended in the violation. Just before it,
         ${last.violated} of ${last.tried} did.`
-    : html`<strong>The violation came every time, from the beginning on.</strong> ${violated} of ${tried}
-        random continuations ended in it.`;
+    : html`<strong>The violation was unavoidable from the beginning.</strong> ${violated} of ${tried} random
+        continuations ended in it.`;
 }
 
 /** @param {NoReturn} noReturn */

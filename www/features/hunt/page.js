@@ -1,22 +1,19 @@
 // The hunt page. The user chooses a target, and workers search for counterexamples and shrink them.
 
-import { html, nothing, onSubmit, render } from "../../lib/dom.js";
-import { choice, tick } from "../../lib/fields.js";
-import { capital, counted } from "../../lib/format.js";
+import { html, render } from "../../lib/dom.js";
 import { drawSoon, drawWithin } from "../../lib/frames.js";
 import { TITLES } from "../../run/titles.js";
-import { drawAllowedFaults, kindsWithout, leftOutOf } from "./allowed-faults.js";
+import { kindsWithout, leftOutOf } from "./allowed-faults.js";
 import { drawFigures, drawFirst, huntHash } from "./figures.js";
 import { makeWorker } from "../../wasm/start-hunt-worker.js";
 import { WorkerPool, poolSize } from "./workers.js";
 import { findNoReturn } from "../../run/fates.js";
-import { proven } from "./exhaustive.js";
+import { drawForm } from "./form.js";
+import { headlineOf } from "./headline.js";
 import { Counterexample, drawCounterexample } from "./counterexample.js";
 import { readStored } from "../../run/counterexamples.js";
 import { explanationOf } from "./explanation.js";
-import { STRATEGIES, breachHeadline, nothingFound } from "./words.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { routeHash } from "../../run/links/route.js";
 import { leftOut, loadProtocol, rulesOf, viewOf } from "../../run/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
 
@@ -101,8 +98,7 @@ export class HuntPage {
         }
       }
     } else if (protocol) notice(`There is no protocol “${protocol}” here.`, { bad: true, stays: true });
-    else if (mutant)
-      notice(`“${mutant}” is a rule of which protocol? The address does not say.`, { bad: true });
+    else if (mutant) notice(`The link names the rule “${mutant}”, but no protocol.`, { bad: true });
     this.redraw();
   }
 
@@ -118,7 +114,7 @@ export class HuntPage {
       await loadProtocol(protocol);
       view = viewOf(protocolInfo(protocol));
     } catch (error) {
-      notice(`The rules of ${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`, { bad: true });
+      notice(`The rules of ${TITLES[protocol]} could not be loaded. ${errorWords(error)}`, { bad: true });
     }
     if (turn !== this.turns || document.body.dataset.page !== "hunt") return false;
     this.view = view;
@@ -337,19 +333,19 @@ export class HuntPage {
 
   draw = () => {
     const held = this.host.querySelector(".hunt-order .hunt-bar :focus");
-    const [headline, watch] = this.story;
+    const [headline, sentence] = headlineOf(this);
     void this.read();
     render(
       html`<main class="hunt">
-        <div class="story" aria-live="polite">
+        <header aria-live="polite">
           <h1 id="hunt-headline">${headline}</h1>
-          <p>${watch}</p>
-        </div>
+          <p id="hunt-sentence">${sentence}</p>
+        </header>
         <div class="hunt-columns">
-          ${this.drawOrder()}
+          ${drawForm(this)}
           <div class="hunt-results">
-            ${this.pool ? drawFigures(this.pool.total) : drawFirst(this)}
             ${this.counterexamples.map((counterexample, k) => drawCounterexample(counterexample, k, this.hunted.left, this))}
+            ${this.pool ? drawFigures(this.pool.total) : drawFirst(this)}
           </div>
         </div>
       </main>`,
@@ -359,113 +355,4 @@ export class HuntPage {
     if (held && !held.isConnected)
       /** @type {HTMLElement | null} */ (this.host.querySelector(".hunt-order .hunt-bar button"))?.focus();
   };
-
-  /** @returns {[headline: string, watch: string]} */
-  get story() {
-    const { state, pool } = this;
-    const { title, left } = this.hunted;
-    const [counterexample] = this.counterexamples;
-    const rules = left ? `with one rule broken: ${left}.` : "with all its rules in force.";
-    if (state === "failed") return ["The hunt could not go on", this.errorText];
-    if (counterexample) {
-      /** @type {Partial<Record<typeof state, string>>} */
-      const next = { running: "the hunt goes on", paused: "the hunt waits: go on for more, or stop" };
-      const subject = this.caught > LISTED_MAX ? `The first ${LISTED_MAX} finds are` : "What was found is";
-      const watch = `${capital(rules)} ${subject} shown below; ${next[state] ?? "the hunt is over"}.`;
-      return [breachHeadline(title, counterexample.found.breach), watch];
-    }
-    if (this.isBusy) {
-      const hope = left
-        ? "Somewhere there is a run that shows what the rule is for."
-        : "A violation here would be a bug.";
-      return [`Hunting ${title}${state === "paused" ? ": paused" : ""}`, `${capital(rules)} ${hope}`];
-    }
-    if (!pool)
-      return [
-        "What would break it?",
-        "Pick a protocol, and a rule to break or none. The hunt tries random runs until one goes wrong.",
-      ];
-    const { runs, end, orders } = pool.total;
-    const known = runs > 0 ? proven(end, orders) : "Give the hunt a second to begin.";
-    return [nothingFound(pool.total), `${title} ${rules} ${known}`];
-  }
-
-  drawOrder() {
-    const busy = this.isBusy;
-    // The hunt cannot run a user's own node code.
-    const protocols = Object.entries(TITLES).filter(([protocol]) => protocol !== "custom");
-    const choose = (/** @type {string} */ protocol, /** @type {string} */ mutant) => {
-      this.choose(protocol, mutant);
-      this.changed();
-    };
-    const turnTo = async (/** @type {string} */ protocol) => {
-      if (await this.loadProtocol(protocol)) choose(protocol, "");
-    };
-    return html`<form class="hunt-order" aria-label="What to hunt" @submit=${onSubmit()}>
-      <label
-        >Protocol
-        ${choice(null, this.protocol, protocols, turnTo, { id: "hunt-protocol", disabled: busy })}</label
-      >
-      <label
-        >Break a rule
-        ${choice(null, this.mutant, rulesOf(this.view), (mutant) => choose(this.protocol, mutant), {
-          id: "hunt-mutant",
-          disabled: busy,
-        })}</label
-      >
-      ${
-        this.stored.about
-          ? html`<div class="hunt-stored">
-              <p>${this.stored.about}</p>
-              <a id="hunt-stored" href=${routeHash(this.protocol, { counterexample: this.mutant })}
-                >Play the stored counterexample</a
-              >
-            </div>`
-          : nothing
-      }
-      <fieldset ?disabled=${busy}>
-        <legend>How</legend>
-        ${Object.entries(STRATEGIES).map(
-          ([key, { name }]) =>
-            html`<label class="choice"
-              ><input
-                type="radio"
-                name="strategy"
-                value=${key}
-                .checked=${key === this.strategy}
-                @change=${() => {
-                  this.strategy = /** @type {keyof typeof STRATEGIES} */ (key);
-                  this.redraw();
-                }}
-              />
-              ${name}</label
-            >`,
-        )}
-        <p class="soft">${STRATEGIES[this.strategy].help}</p>
-      </fieldset>
-      ${drawAllowedFaults(this)}
-      ${tick("Go on after a find", this.goesOn, (on) => (this.goesOn = on), { kind: "choice" })}
-      <div class="hunt-bar">
-        ${this.drawButtons()} <span class="soft">${counted(poolSize(), "worker")}</span>
-      </div>
-    </form>`;
-  }
-
-  drawButtons() {
-    // Ignore the second click of a double click, which would hit the replacement button.
-    const once = (/** @type {() => void} */ action) => (/** @type {MouseEvent} */ event) => {
-      if (event.detail < 2) action();
-    };
-    if (!this.isBusy)
-      return html`<button id="hunt-start" class="primary" type="button" @click=${once(() => this.start())}>
-        ${this.pool ? "Hunt again" : "Hunt"}
-      </button>`;
-    const turn =
-      this.state === "running"
-        ? html`<button id="hunt-pause" type="button" @click=${once(() => this.turn("paused"))}>Pause</button>`
-        : html`<button id="hunt-resume" type="button" @click=${once(() => this.turn("running"))}>
-            Go on
-          </button>`;
-    return html`${turn}<button id="hunt-stop" type="button" @click=${() => this.stop()}>Stop</button>`;
-  }
 }

@@ -11,7 +11,7 @@ import { BOUNDS, limitWords } from "./exhaustive.js";
 export const STRATEGIES = {
   mixed: {
     name: "All in turn",
-    help: "The strategies below share the time, except “Every order”. Start with this one.",
+    help: "Swarm, Rounds, Priorities and Guided take turns. Start with this one.",
   },
   swarm: {
     name: "Swarm",
@@ -31,22 +31,25 @@ export const STRATEGIES = {
   },
   exhaustive: {
     name: "Every order",
-    help: `Tries every order of a few requests and message deliveries, and of the crashes, early timers and copied messages that are ticked below. The shortest orders come first, so the first violation it finds is the shortest within its limits. The limits grow in at most ${BOUNDS.steps} steps to ${limitWords(BOUNDS)}, with at most ${BOUNDS.states.toLocaleString("en")} states in each step. The first request goes to the first node. This strategy checks only invariants. It does not check whether the clients' responses are linearizable, or whether they arrive.`,
+    help: `Tries every order of a few requests and message deliveries, and of the crashes, early timers and copied messages that “Faults to try” allows. The shortest orders come first, so the first violation it finds is the shortest within its limits. The limits grow in at most ${BOUNDS.steps} steps to ${limitWords(BOUNDS)}, with at most ${BOUNDS.states.toLocaleString("en")} states in each step. The first request goes to the first node. This strategy checks only invariants. It does not check whether the clients' responses are linearizable, or whether they arrive.`,
   },
 };
 
 /** @type {[key: string, label: string][]} */
 export const FAULTS = [
   ["crashes", "Crashes"],
-  ["cuts", "Cuts and partitions, also of clients"],
+  ["cuts", "Cuts and partitions, including clients"],
   ["network", "Loss, duplicates, delay"],
   ["pauses", "Pauses"],
   ["clocks", "Clocks"],
   ["timers", "Early timers"],
   ["disks", "Lost disks"],
   ["liars", "Liars"],
-  ["members", "Joins and leaves, also of learners"],
+  ["members", "Joins and leaves, including learners"],
 ];
+
+/** Names the broken rule. @param {string | null} left the label of the rule that is left out */
+export const rulesWords = (left) => (left ? `Deliberate bug: ${left}.` : "All rules are in force.");
 
 /** The name of the violated property. @param {Breach} breach */
 export function breachName(breach) {
@@ -83,12 +86,8 @@ export function healedWords(breach, timeout_ms) {
  */
 export const FIRST_HUNTS = [
   ["raft", "old_term_commit", "Figure 8 of the Raft paper: a majority has an entry, and it is still lost."],
-  [
-    "paxos",
-    "lowest_accepted",
-    "A proposer adopts the wrong one of two values. It takes three ballots to see this.",
-  ],
-  ["pbft", "drops_prepared", "A view change that forgets what was prepared. No replica has to lie.", "liars"],
+  ["paxos", "lowest_accepted", "A proposer adopts the value of the lowest ballot instead of the highest."],
+  ["pbft", "drops_prepared", "A view change forgets a prepared request. No replica has to lie.", "liars"],
   ["raft", "reused_read_token", "A leader answers a read before it has confirmed that it still leads."],
   [
     "locks",
@@ -96,7 +95,7 @@ export const FIRST_HUNTS = [
     "Two clients think that they hold the same lock, and the resource accepts both.",
   ],
   ["sequence", "tombstones_dropped", "Two people edit one text, and the copies never agree again."],
-  ["raft", "", "Raft with all its rules. A violation here would be a bug."],
+  ["raft", "", "No rule is broken, so a violation would be a bug."],
 ];
 
 /** @param {number} n @returns {string} `20,432` */
@@ -121,18 +120,20 @@ export function invalidNumberWords(typed, taken, most) {
  *   strategy: Strategy, run: number }} of `left`: the label of the rule that is left out
  */
 export function paragraph({ said, left, nodes, steps, minimal, strategy, run }) {
-  const how =
+  const where =
     strategy === "exhaustive"
-      ? `in state ${number(run)} of the search of every order`
-      : `in run ${number(run)} (${STRATEGIES[strategy].name.toLowerCase()})`;
-  const much =
-    steps > 0 ? counted(steps, "step") : "and only the requests that its clients send on their own";
-  const parts = [`First found ${how}, and then shortened: ${counted(nodes, "node")}, ${much}.`];
-  if (left) parts.push(`What it does wrong: ${left}.`);
-  parts.push(capital(said.replace(/[.\s]*$/, "")) + ".");
+      ? `state ${number(run)} of the exhaustive search`
+      : `run ${number(run)} (${STRATEGIES[strategy].name})`;
+  const size = `${counted(nodes, "node")} and ${steps > 0 ? counted(steps, "step") : "the clients’ own requests"}`;
+  const parts = [
+    `${capital(said.replace(/[.\s]*$/, ""))}.`,
+    `The hunt found this in ${where} and shrank it to ${size}.`,
+  ];
   if (minimal && steps > 0)
-    parts.push(`Leave out ${steps > 1 ? "any one of the steps" : "that step"}, and it does not happen.`);
-  if (left) parts.push("With this rule in force, the same run causes no violation.");
+    parts.push(
+      `Leave out ${steps > 1 ? "any one of the steps" : "that step"}, and the violation disappears.`,
+    );
+  if (left) parts.push(rulesWords(left), "Without this bug, the same run causes no violation.");
   return parts.join(" ");
 }
 
@@ -146,5 +147,5 @@ export function nothingFound({ runs, strategies, end = "" }) {
   const parts = [];
   if (runs - states > 0) parts.push(counted(runs - states, "schedule"));
   if (states > 0) parts.push(counted(states, "state"));
-  return parts.length ? `No violation in ${listed(parts)}` : "Stopped before anything was tried";
+  return parts.length ? `No violation in ${listed(parts)}` : "The hunt stopped before its first run";
 }

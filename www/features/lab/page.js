@@ -1,22 +1,23 @@
 // The lab: replicas of one text side by side. The user chooses the algorithm that orders the letters.
 
+import { ArrowRight, Check, X } from "lucide";
 import { toneOf } from "../../lib/color.js";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
 import { tick, toggle } from "../../lib/fields.js";
 import { counted, shortened } from "../../lib/format.js";
 import { drawSoon } from "../../lib/frames.js";
+import { icon } from "../../lib/icons.js";
+import { menuButton } from "../../lib/menu.js";
 import { table } from "../../lib/table.js";
 import { minimalChange } from "../../lib/text.js";
 import { SCRIPTS, Session } from "./session.js";
-import { drawTree } from "./tree.js";
+import { ROWS_MAX, drawPicture, isTree, signOf } from "./picture.js";
 import { routeHash } from "../../run/links/route.js";
 import { labAlgorithms, siteName } from "../../wasm/text.js";
 
 /** @typedef {import("../../types.js").LabReplica} LabReplica */
 /** @typedef {import("../../types.js").LabRow} LabRow */
 
-/** The maximum number of elements to list. */
-const ROWS_MAX = 200;
 /** The maximum length of a text. It is small because the lab's replicas use linear search. */
 const TEXT_MAX = 400;
 /** The maximum number of in-flight changes to draw. The page only counts the rest. */
@@ -26,17 +27,17 @@ const DEFAULT_ALGORITHM = "FugueMax";
 /** @type {Record<string, string>} */
 const EXPLANATIONS = {
   Logoot:
-    "Every letter gets an identifier between those of its neighbours, with as many digits as it needs. When two people type in the same place, their identifiers fall into the same gap, and their letters mix.",
-  LSEQ: "Like Logoot, but each level has twice as many digits. Levels alternate between choosing near the left and near the right neighbour, which keeps identifiers short at both ends. The letters mix all the same.",
-  RGA: "Every letter becomes a child of the letter before it, and of several children the newest comes first. Words typed forwards stay whole. When people type backwards, all letters are children of the same letter, and they mix.",
+    "Each letter gets an identifier between those of its neighbours. If two people type at the same place, their identifiers fall into the same gap, and their letters mix.",
+  LSEQ: "LSEQ works like Logoot, but keeps identifiers short by using both ends of a gap. Letters that two people type at the same place still mix.",
+  RGA: "Each letter becomes a child of the letter before it, and the newest child comes first. Words stay whole unless people type them backwards.",
   FugueMax:
-    "A letter becomes a right child of the letter before it. If that one already has a right child, it becomes a left child of the letter after it. Words stay whole, typed forwards and backwards. The editor uses this algorithm.",
+    "Each letter becomes a right child of the letter before it or, if that place is taken, a left child of the letter after it. The editor uses this algorithm.",
 };
 
 export class LabPage {
   algorithm = DEFAULT_ALGORITHM;
   sites = 2;
-  /** The site whose elements are listed. */
+  /** The site whose elements are drawn and listed. */
   inspected = 0;
   /** The script that ran last. @type {import("./session.js").Script | null} */
   script = null;
@@ -47,6 +48,7 @@ export class LabPage {
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
+    addEventListener("resize", () => host.hidden || this.redraw());
     this.runScript(SCRIPTS[0]);
   }
 
@@ -115,14 +117,24 @@ export class LabPage {
     const replicas = Array.from({ length: this.sites }, (_, at) => this.session.lab.replica(at));
     render(
       html`<main class="lab">
-        <div class="story" aria-live="polite">
-          <h1>${this.headline(replicas)}</h1>
-          <p>${EXPLANATIONS[this.algorithm]}</p>
+        <div class="lab-head">
+          <div>
+            ${this.drawChoices()}
+            <div class="lab-story" aria-live="polite">
+              <h1>${this.headline(replicas)}</h1>
+              <p>${EXPLANATIONS[this.algorithm]}</p>
+            </div>
+          </div>
+          ${this.drawNext()}
         </div>
-        ${this.drawChoices()} ${this.drawReplicas(replicas)} ${this.drawFlights()}
+        <div class="lab-stage">
+          ${this.drawFigure(replicas)}
+          <div class="lab-replicas">${this.drawReplicas(replicas)} ${this.drawFlights()}</div>
+        </div>
         ${this.results.length > 0 ? this.drawResults() : nothing} ${this.drawElements(replicas)}
-        <p class="note">
-          The lab types letter by letter, as people do. <a href=${routeHash("editor")}>Back to the editor</a>
+        <p class="lab-note">
+          The examples type letter by letter, as people do.
+          <a href=${routeHash("editor")}>Back to the editor</a>
         </p>
       </main>`,
       this.host,
@@ -134,7 +146,7 @@ export class LabPage {
     const { length } = this.session.flights;
     if (length > 0) return `${counted(length, "change")} ${length === 1 ? "is" : "are"} on the way`;
     if (replicas.some(({ text }) => text !== replicas[0].text)) return "The texts differ";
-    if (!this.script?.words.length) return "All replicas show the same text";
+    if (!this.script?.words.length) return "All sites show the same text";
     const shown = this.results.find(({ algorithm }) => algorithm === this.algorithm);
     return `${this.algorithm} ${shown?.kept ? "keeps every word whole" : "mixes the letters"}`;
   }
@@ -153,45 +165,84 @@ export class LabPage {
       this.sites = other;
       this.clear();
     };
-    return html`<div class="lab-bar" role="group" aria-label="Algorithm">
-        ${labAlgorithms().map((name) => toggle(name, name === this.algorithm, () => this.choose(name)))}
+    const algorithms = () =>
+      labAlgorithms().map((label) => ({
+        label,
+        checked: label === this.algorithm,
+        run: () => this.choose(label),
+      }));
+    const examples = () => [
+      ...SCRIPTS.map((script) => ({
+        label: script.label,
+        checked: script === this.script,
+        run: () => this.runScript(script),
+      })),
+      { label: "Start empty", run: () => this.clear() },
+      { label: `Start empty with ${other === 3 ? "three" : "two"} sites`, run: turnToOther },
+    ];
+    const example = this.script?.label ?? "Your own text";
+    return html`<div class="lab-choices">
+      ${menuButton(this.algorithm, algorithms, { kind: "quiet", title: "Algorithm", id: "lab-algorithm" })}
+      ${menuButton(example, examples, { kind: "quiet", title: "Example", id: "lab-example" })}
+    </div>`;
+  }
+
+  /** The dark button delivers the changes on their way. Without any, it goes to the next algorithm. */
+  drawNext() {
+    const all = labAlgorithms();
+    const next = all[(all.indexOf(this.algorithm) + 1) % all.length];
+    const [label, run] =
+      this.session.flights.length > 0
+        ? ["Deliver all in order", this.act(() => this.session.deliverAll())]
+        : [`Try ${next}`, () => this.choose(next)];
+    return html`<button class="primary" @click=${run}>${label} ${icon(ArrowRight)}</button>`;
+  }
+
+  /** @param {LabReplica[]} replicas */
+  drawFigure(replicas) {
+    const { rows } = replicas[this.inspected];
+    const inspect = (/** @type {number} */ at) => this.act(() => (this.inspected = at));
+    const caption = isTree(rows)
+      ? "Each letter hangs from its parent. From left to right, the tree gives the text."
+      : "Each column is a letter's identifier, read downwards. Sorting them gives the text.";
+    return html`<section class="lab-figure">
+      <div class="lab-caption">
+        <p>${rows.length > 0 ? caption : nothing}</p>
+        <div class="segments" role="group" aria-label="Site in the picture">
+          ${replicas.map((_, at) => toggle(`Site ${siteName(at + 1)}`, at === this.inspected, inspect(at)))}
+        </div>
       </div>
-      <div class="lab-bar" role="group" aria-label="Try">
-        ${SCRIPTS.map((script) => toggle(script.label, script === this.script, () => this.runScript(script)))}
-        <button @click=${() => this.clear()}>Start empty</button>
-        <button @click=${turnToOther}>${other === 3 ? "With three" : "With two"}</button>
-      </div>`;
+      <div class="scroll" tabindex="0" role="region" aria-label="Picture">${drawPicture(rows)}</div>
+    </section>`;
   }
 
   /** @param {LabReplica[]} replicas */
   drawReplicas(replicas) {
     const letter = (/** @type {LabRow} */ { site, visible, id, letter }) =>
       html`<span class=${`letter tone-${toneOf(site)}${visible ? "" : " gone"}`} title=${id}
-        >${letter}</span
+        >${signOf(letter)}</span
       >`;
     const early = (/** @type {number} */ count) =>
-      html`<p class="note">
+      html`<p class="lab-note">
         ${counted(count, "change")} arrived early and ${count === 1 ? "waits" : "wait"}.
       </p>`;
-    return html`<div class="lab-replicas">
-      ${replicas.map(
-        ({ text, rows, held_back }, at) =>
-          html`<section class=${`lab-replica tone-${toneOf(at + 1)}`}>
-            <h2><label for=${`lab-${at}`}>Site ${siteName(at + 1)}</label></h2>
-            <textarea
-              id=${`lab-${at}`}
-              rows="3"
-              dir="auto"
-              maxlength=${TEXT_MAX}
-              spellcheck="false"
-              .value=${text}
-              @input=${(/** @type {Event} */ event) => this.typed(at, event)}
-            ></textarea>
-            <p class="letters" aria-hidden="true">${rows.slice(0, ROWS_MAX).map(letter)}</p>
-            ${held_back > 0 ? early(held_back) : nothing}
-          </section>`,
-      )}
-    </div>`;
+    return replicas.map(
+      ({ text, rows, held_back }, at) =>
+        html`<section class=${`lab-replica tone-${toneOf(at + 1)}`}>
+          <h2><label for=${`lab-${at}`}>Site ${siteName(at + 1)}</label></h2>
+          <textarea
+            id=${`lab-${at}`}
+            rows="1"
+            dir="auto"
+            maxlength=${TEXT_MAX}
+            spellcheck="false"
+            .value=${text}
+            @input=${(/** @type {Event} */ event) => this.typed(at, event)}
+          ></textarea>
+          <p class="letters" aria-hidden="true">${rows.slice(0, ROWS_MAX).map(letter)}</p>
+          ${held_back > 0 ? early(held_back) : nothing}
+        </section>`,
+    );
   }
 
   drawFlights() {
@@ -199,7 +250,7 @@ export class LabPage {
     const { flights, connected } = session;
     const words = (/** @type {import("./session.js").Flight} */ { to, change }) => {
       const { site, words: what } = session.lab.change(change);
-      return `${siteName(site)} → ${siteName(to + 1)}: ${what}`;
+      return `${siteName(site)} to ${siteName(to + 1)}: ${what}`;
     };
     const flight = (/** @type {typeof flights[number]} */ flight, /** @type {number} */ k) =>
       html`<button class="flight" title="Deliver this one now" @click=${this.act(() => session.deliver(k))}>
@@ -209,13 +260,12 @@ export class LabPage {
     const hint = connected
       ? "Switch it off, type at both sites, and deliver the changes one by one."
       : "Type at both sites. The changes on their way appear here.";
-    return html`<div class="lab-bar" role="group" aria-label="Network">
+    return html`<div class="lab-network" role="group" aria-label="Network">
       ${tick("Network on", connected, (on) => this.act(() => session.connect(on))(), { kind: "switch" })}
       ${
         flights.length === 0
-          ? html`<span class="soft">${hint}</span>`
-          : html`<button @click=${this.act(() => session.deliverAll())}>Deliver all in order</button
-              ><button @click=${this.act(() => session.shuffle())}>Deliver all twice, in any order</button>
+          ? html`<span class="lab-note">${hint}</span>`
+          : html`<button @click=${this.act(() => session.shuffle())}>Deliver all twice, in any order</button>
               ${flights.slice(0, FLIGHTS_MAX).map(flight)}
               ${more > 0 ? html`<span class="soft">and ${more} more</span>` : nothing}`
       }
@@ -225,7 +275,9 @@ export class LabPage {
   drawResults() {
     const words = this.script?.words.length;
     const verdict = (/** @type {boolean} */ kept) =>
-      html`<span class=${kept ? "good" : "bad"}>${kept ? "✓ whole" : "✗ torn apart"}</span>`;
+      html`<span class=${kept ? "good" : "bad"}
+        >${icon(kept ? Check : X)} ${kept ? "whole" : "torn apart"}</span
+      >`;
     const rows = this.results.map(({ algorithm, kept, replica: { text, totals } }) => [
       algorithm,
       html`<span class="mono">${shortened(text, 41)}</span>`,
@@ -235,10 +287,10 @@ export class LabPage {
       totals.tombstones,
     ]);
     const named = words ? "Words" : nothing;
-    const head = ["Algorithm", "Text", named, "Bytes a letter, mean", "Most", "Tombstones"];
+    const head = ["Algorithm", "Text", named, "Mean bytes per letter", "Maximum", "Tombstones"];
     const current = this.results.findIndex(({ algorithm }) => algorithm === this.algorithm);
     return html`<section>
-      <h2>The same keys, pressed four times</h2>
+      <h2>The same example with each algorithm</h2>
       <div class="scroll" tabindex="0" role="region" aria-label="Comparison of algorithms">
         ${table(rows, { kind: "lab-table", head, current })}
       </div>
@@ -248,41 +300,26 @@ export class LabPage {
   /** @param {LabReplica[]} replicas */
   drawElements(replicas) {
     const { rows, totals } = replicas[this.inspected];
-    const isTree = rows.some((row) => row.origin);
     const more = rows.length - ROWS_MAX;
-    const inspect = (/** @type {number} */ at) => {
-      this.inspected = at;
-      this.redraw();
-    };
     const element = (/** @type {LabRow} */ { site, visible, id, letter, bytes }) =>
       html`<li class=${visible ? "" : "gone"}>
-        <span class=${`letter tone-${toneOf(site)}`}>${letter === "\n" ? "↵" : letter}</span
-        ><span class="mono">${id}</span
+        <span class=${`letter tone-${toneOf(site)}`}>${signOf(letter)}</span><span class="mono">${id}</span
         ><span class="soft figures">${counted(bytes, "byte")}${visible ? "" : ", deleted"}</span>
       </li>`;
-    return html`<section>
-      <h2>
-        Elements at site
-        ${replicas.map((_, at) =>
-          toggle(siteName(at + 1), at === this.inspected, () => inspect(at), { kind: "small" }),
-        )}
-      </h2>
+    const levels = totals.levels_max > 1 ? `An identifier has up to ${totals.levels_max} levels.` : "";
+    return html`<details>
+      <summary>Elements at site ${siteName(this.inspected + 1)}</summary>
       <p class="soft">
-        ${counted(totals.elements, "element")}, ${counted(totals.tombstones, "tombstone")};
-        ${totals.bytes_mean.toFixed(1)} bytes to say where a letter stands, ${totals.bytes_max} at
-        most${totals.levels_max > 1 ? html`, on up to ${totals.levels_max} levels` : nothing}.
+        The site stores ${counted(totals.elements, "element")}, including
+        ${counted(totals.tombstones, "tombstone")} of deleted letters. A letter's position takes
+        ${totals.bytes_mean.toFixed(1)} bytes on average, and ${totals.bytes_max} at most. ${levels}
       </p>
-      ${
-        isTree
-          ? html`<div class="scroll" tabindex="0" role="region" aria-label="Tree">${drawTree(rows)}</div>`
-          : nothing
-      }
       <div class="scroll" tabindex="0" role="region" aria-label="Identifiers">
         <ol class="elements">
           ${rows.slice(0, ROWS_MAX).map(element)}
         </ol>
-        ${more > 0 ? html`<p class="note">and ${more} more</p>` : nothing}
+        ${more > 0 ? html`<p class="lab-note">and ${more} more</p>` : nothing}
       </div>
-    </section>`;
+    </details>`;
   }
 }

@@ -78,7 +78,7 @@ export class Session {
 /** @type {Script[]} */
 export const SCRIPTS = [
   {
-    label: "Type “Hello” here and “World” there at once",
+    label: "Two people type at the same place",
     sites: 2,
     words: ["Hello", "World"],
     edits: [
@@ -87,7 +87,7 @@ export const SCRIPTS = [
     ],
   },
   {
-    label: "The same, each letter in front of the last",
+    label: "Two people type backwards",
     sites: 2,
     words: ["Hello", "World"],
     edits: [
@@ -96,7 +96,7 @@ export const SCRIPTS = [
     ],
   },
   {
-    label: "Three people at one place",
+    label: "Three people type at the same place",
     sites: 3,
     words: ["milk", "eggs", "bread"],
     edits: [
@@ -106,7 +106,7 @@ export const SCRIPTS = [
     ],
   },
   {
-    label: "One deletes the word in which the other types",
+    label: "One deletes a word while the other types in it",
     sites: 2,
     words: ["not"],
     start: "(wrong)",
@@ -116,7 +116,7 @@ export const SCRIPTS = [
     ],
   },
   {
-    label: "120 letters, each in front of the last",
+    label: "One person types 120 letters backwards",
     sites: 2,
     words: [],
     edits: [{ at: 0, text: "x".repeat(120), backwards: true }],

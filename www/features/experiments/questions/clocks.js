@@ -10,6 +10,7 @@ import { lateWrite, leaseHolds, lock, lostWrite, reads, staleRead, writes } from
  * A design under test: its scenario, a check for a wrong result, and whether it is safe with the given clock error.
  * @typedef {object} Kind
  * @property {string} name
+ * @property {string} plural its name within a sentence
  * @property {string} protocol
  * @property {(off: ClockError) => Scenario} scenario
  * @property {(report: Report) => boolean} isWrong
@@ -23,6 +24,7 @@ const exactClocks = (/** @type {ClockError} */ { drift, offset }) => drift === 0
 const KINDS = {
   lease: {
     name: "Lease reads",
+    plural: "lease reads",
     protocol: "raft",
     scenario: (off) => reads("lease", off),
     isWrong: staleRead,
@@ -30,6 +32,7 @@ const KINDS = {
   },
   index: {
     name: "ReadIndex",
+    plural: "ReadIndex reads",
     protocol: "raft",
     scenario: (off) => reads("read_index", off),
     isWrong: staleRead,
@@ -37,6 +40,7 @@ const KINDS = {
   },
   lock: {
     name: "Lock",
+    plural: "plain locks",
     protocol: "locks",
     scenario: (off) => lock(false, off),
     isWrong: lateWrite,
@@ -44,6 +48,7 @@ const KINDS = {
   },
   fenced: {
     name: "Fenced lock",
+    plural: "fenced locks",
     protocol: "locks",
     scenario: (off) => lock(true, off),
     isWrong: lateWrite,
@@ -51,6 +56,7 @@ const KINDS = {
   },
   lww: {
     name: "Last writer wins",
+    plural: "last-writer-wins stores",
     protocol: "kv",
     scenario: (off) => writes("lww", off),
     isWrong: lostWrite,
@@ -58,6 +64,7 @@ const KINDS = {
   },
   vectors: {
     name: "Version vectors",
+    plural: "version vectors",
     protocol: "kv",
     scenario: (off) => writes("siblings", off),
     isWrong: lostWrite,
@@ -91,6 +98,7 @@ function firstWrong({ value, xs }, { offset }, series) {
 export const clocks = {
   id: "clocks",
   question: "What breaks when clocks are wrong?",
+  teaser: "Leases, locks and timestamps run on clocks that drift and jump.",
   about:
     "Clocks drift and jump in the direction that does harm, links are fast, and requests come at the worst moment. Nobody pauses here: a pause alone breaks a lock without fencing. A result is wrong if a read returns an old value, a former lock holder overwrites the next holder's data, or the newer of two writes is lost.",
   controls: [
@@ -114,7 +122,16 @@ export const clocks = {
     return { mark: "✓", words: "right", tone: "good" };
   },
   marks:
-    "✓: such clocks cause no wrong result. ✗: a run has a wrong result. “?”: these runs have none, but others can.",
+    "✓: safe with these clocks. ✗: a run gave a wrong result. ?: these runs were right, but others can go wrong.",
+  answer({ value, xs }) {
+    const keys = Object.keys(KINDS);
+    const wrong = keys.filter((key) => xs(key).some((x) => value(key, x, "wrong") > 0));
+    const right = keys.filter((key) => !wrong.includes(key));
+    const names = (/** @type {string[]} */ some) => listed(some.map((key) => KINDS[key].plural));
+    if (wrong.length === 0) return "No design gives a wrong result in these runs.";
+    return `Wrong clocks break ${names(wrong)}${right.length > 0 ? `, but not ${names(right)}` : ""}.`;
+  },
+  featured: () => ["lease", 50],
   findings: [
     (measured, settings) => {
       const rule = `Any drift beyond the margin of a lease, here ${settings.allowed} %, is unsafe.`;
@@ -145,7 +162,7 @@ export const clocks = {
   practice: [
     "Real clocks usually drift by less than 0.1 %, but the clock of a suspended machine can stop altogether. Give leases a margin, and use a monotonic clock.",
     "Let the resource check fencing tokens. A lock that expires cannot protect it alone.",
-    "Decide what is newer by terms, log positions or version vectors. Use timestamps only for display.",
+    "Order writes by terms, log positions or version vectors. Use timestamps only for display.",
   ],
   further: [
     { label: "Watch a paused client write with an expired lock", href: "#/locks?lesson=sleeper-unfenced" },

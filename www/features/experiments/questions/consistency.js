@@ -19,6 +19,7 @@ const quorumWords = (quorums) => `R=${sizesOf(quorums).join(" W=")}`;
 export const consistency = {
   id: "consistency",
   question: "When is strong consistency worth its cost?",
+  teaser: "Raft and a quorum store get the same requests while the network splits.",
   about:
     "Six clients read keys and update them. Raft's clients update by compare-and-swap. The key-value store has no such operation: it keeps N copies, waits for R of them in a read and for W in a write, and lets the last writer win. Both run on N nodes, but on at least three, with exact clocks. A partition cuts off a minority with Raft's leader.",
   controls: [
@@ -90,6 +91,8 @@ export const consistency = {
       slow: percentile(took, 0.99),
     };
   },
+  answer,
+  featured: (settings) => [STORE, Math.max(...consistency.xs(settings, STORE))],
   findings: [lostFinding, staleFinding, servedFinding, latencyFinding],
   practice: [
     "Use strong consistency where an old value does damage that you cannot undo: money, locks, unique names, permissions.",
@@ -117,6 +120,19 @@ function hardest({ xs }, { vary }) {
 
 /** @param {Settings} settings */
 const quorumsMeet = ({ nodes, quorums }) => sizesOf(quorums)[0] + sizesOf(quorums)[1] > Number(nodes);
+
+/** @param {Measured} measured @param {Settings} settings */
+function answer(measured, settings) {
+  const [x, when] = hardest(measured, settings);
+  const both = (/** @type {string} */ key) =>
+    [STORE, "read_index"].map((series) => figure(measured.value(series, x, key)));
+  const [wrong, served, median] = ["wrong", "served", "median"].map(both);
+  const cost =
+    settings.vary === "latency"
+      ? `the store typically responds in ${median[0]} ms and Raft in ${median[1]} ms`
+      : `the store serves ${served[0]} % of the requests and Raft ${served[1]} %`;
+  return `${when}, ${wrong[0]} % of the store's operations and ${wrong[1]} % of Raft's are stale or lost; ${cost}.`;
+}
 
 /** @param {Measured} measured @param {Settings} settings */
 function lostFinding(measured, settings) {

@@ -4,7 +4,7 @@ import { counted } from "../../../lib/format.js";
 import { TITLES } from "../../../run/titles.js";
 import { decisionCosts } from "../reading.js";
 import { FIRST_LEADER } from "../script.js";
-import { figure } from "../words.js";
+import { figure, listed } from "../words.js";
 
 /** @typedef {import("../experiment.js").Settings} Settings */
 
@@ -42,13 +42,14 @@ const WHY_UNSAFE = {
   equivocation:
     "Paxos and Raft nodes cannot lie here, so Synod erases their disks. Such a node forgets what it said to one majority, and says something else to the next one.",
   forgery:
-    "Paxos and Raft believe the name on a message. They have five nodes here, so that the leader and a forger are a minority. These two are cut off, the forger responds for everybody, and both sides of the network decide. PBFT checks signatures, and drops what is forged.",
+    "Paxos and Raft trust the sender’s name on a message. They have five nodes here, so that the leader and a forger are a minority. These two are cut off, the forger responds for everybody, and both sides of the network decide. PBFT checks signatures, and drops forged messages.",
 };
 
 /** @type {import("../experiment.js").Experiment} */
 export const faults = {
   id: "faults",
   question: "Crash or Byzantine faults: which do you have to survive?",
+  teaser: "Paxos, Raft and PBFT face nodes that crash, lie or forge messages.",
   about:
     "Three clients read and write. The network splits and heals, and some nodes are faulty. A run is safe if no decision is lost or contradicted. It makes progress if clients still get responses at the end.",
   controls: [
@@ -119,6 +120,8 @@ export const faults = {
     if (stopped) return { mark: "–", words: "safe, no progress", tone: "warn" };
     return { mark: "✓", words: "safe, with progress", tone: "good" };
   },
+  answer,
+  featured: () => ["raft", 1],
   findings: [
     ...PROTOCOLS.map(findingOf),
     ({ verdict }, { fault }) => {
@@ -163,24 +166,52 @@ function isSafetyGuaranteed({ fault, tolerated }, protocol, count) {
   return !(fault in LIES) || count <= (protocol === "pbft" ? Number(tolerated) : 0);
 }
 
+/** The verb phrase for each outcome of a row, in the singular and the plural. */
+const OUTCOMES = {
+  unsafe: ["becomes unsafe", "become unsafe"],
+  unproven: ["guarantees nothing", "guarantee nothing"],
+  stops: ["stays safe but stops", "stay safe but stop"],
+  works: ["stays safe and makes progress", "stay safe and make progress"],
+};
+
+/**
+ * Returns the worst outcome in a protocol's row, and the number of faulty nodes at which it begins.
+ * @param {import("../experiment.js").Measured} measured
+ * @param {string} protocol
+ * @returns {[outcome: keyof typeof OUTCOMES, faulty: number]}
+ */
+function outcomeOf({ verdict, xs }, protocol) {
+  const ends = xs(protocol).map((count) => verdict(protocol, count));
+  const [unsafe, stops] = ["bad", "warn"].map((tone) => ends.findIndex((end) => end.tone === tone));
+  if (unsafe >= 0) return ["unsafe", unsafe];
+  if (ends.includes(UNPROVEN)) return ["unproven", ends.indexOf(UNPROVEN)];
+  return stops >= 0 ? ["stops", stops] : ["works", ends.length - 1];
+}
+
+/** Names protocols with the same outcome together. @param {import("../experiment.js").Measured} measured @param {Settings} settings */
+function answer(measured, { fault }) {
+  const rows = PROTOCOLS.map((protocol) => ({ name: TITLES[protocol], end: outcomeOf(measured, protocol) }));
+  const clauses = rows.map(({ end }) => {
+    const names = rows.filter((row) => row.end.join() === end.join()).map(({ name }) => name);
+    const [outcome, faulty] = end;
+    return `${listed(names)} ${OUTCOMES[outcome][names.length > 1 ? 1 : 0]} with ${counted(faulty, "faulty node")}`;
+  });
+  return `When nodes ${FAULTS[fault][1]}, ${[...new Set(clauses)].join("; ")}.`;
+}
+
 /** The sentence about one row of the matrix. @param {string} protocol @returns {import("../experiment.js").Experiment["findings"][number]} */
 function findingOf(protocol) {
-  return ({ verdict, xs }, settings) => {
-    const ends = xs(protocol).map((count) => verdict(protocol, count));
+  return (measured, settings) => {
+    const [outcome, faulty] = outcomeOf(measured, protocol);
     const size = `${TITLES[protocol]} with ${sizeOf(protocol, settings)} nodes`;
-    const when = (/** @type {number} */ count) =>
-      `when ${counted(count, "node")} ${FAULTS[settings.fault][count === 1 ? 0 : 1]}`;
+    const when = `when ${counted(faulty, "node")} ${FAULTS[settings.fault][faulty === 1 ? 0 : 1]}`;
     const allowed = counted(Number(settings.tolerated), "faulty node");
-    const [unsafe, unproven, stops] = [
-      ends.findIndex(({ tone }) => tone === "bad"),
-      ends.indexOf(UNPROVEN),
-      ends.findIndex(({ tone }) => tone === "warn"),
-    ];
-    if (unsafe >= 0) return `${size} becomes unsafe ${when(unsafe)}.`;
-    if (unproven >= 0)
-      return `${size} guarantees nothing ${when(unproven)}. No decision is contradicted in these runs, but the same nodes could do that with conflicting messages.`;
-    if (stops >= 0) return `${size} stops ${when(stops)}, but it stays safe.`;
-    return `${size} stays safe and makes progress ${when(ends.length - 1)}, but it guarantees progress only with at most ${allowed}.`;
+    return {
+      unsafe: `${size} becomes unsafe ${when}.`,
+      unproven: `${size} guarantees nothing ${when}. No decision is contradicted in these runs, but the same nodes could do that with conflicting messages.`,
+      stops: `${size} stops ${when}, but it stays safe.`,
+      works: `${size} stays safe and makes progress ${when}, but it guarantees progress only with at most ${allowed}.`,
+    }[outcome];
   };
 }
 

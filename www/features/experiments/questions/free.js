@@ -1,7 +1,8 @@
 // A free experiment: the user picks a protocol, a parameter to vary and a measure.
 
+import { counted } from "../../../lib/format.js";
 import { decisionCosts, latencies, percentile } from "../reading.js";
-import { figure, placeWords } from "../words.js";
+import { figure } from "../words.js";
 
 const [CLIENTS, END_MS] = [3, 2000];
 /** PBFT authenticates each message, so more nodes or clients take too long for a live chart. @type {Record<string, number[]>} */
@@ -19,8 +20,8 @@ const ELECTING = ["raft", "paxos", "locks"];
 
 /**
  * A parameter to vary: its x values, a function that puts a value into the scenario, and its protocols (by default,
- * all).
- * @typedef {{ label: string, unit?: string, xs: number[], set: (value: number) => Scenario, of?: string[] }} Varied
+ * all). If the parameter is a number of things, `counts` names one of them.
+ * @typedef {{ label: string, unit?: string, counts?: string, xs: number[], set: (value: number) => Scenario, of?: string[] }} Varied
  */
 
 /** @param {string} key @returns {(value: number) => Scenario} */
@@ -28,7 +29,7 @@ const option = (key) => (value) => ({ options: { [key]: value } });
 
 /** @type {Record<string, Varied>} */
 const VARIED = {
-  nodes: { label: "Nodes", xs: [3, 4, 5, 7, 9, 13, 19, 25, 31], set: (nodes) => ({ nodes }) },
+  nodes: { label: "Nodes", counts: "node", xs: [3, 4, 5, 7, 9, 13, 19, 25, 31], set: (nodes) => ({ nodes }) },
   latency: {
     label: "Link latency",
     unit: "ms",
@@ -43,11 +44,12 @@ const VARIED = {
   },
   clients: {
     label: "Clients",
+    counts: "client",
     xs: [1, 2, 4, 8, 16, 32],
     set: (count) => ({ clients: { count } }),
   },
   bandwidth: {
-    label: "Bandwidth of each node",
+    label: "Node bandwidth",
     unit: "Mbit/s",
     xs: [1, 2, 5, 10, 20, 50, 100],
     set: (mbps) => ({ network: { bandwidth_mbps: mbps } }),
@@ -74,8 +76,9 @@ const VARIED = {
 export const free = {
   id: "free",
   question: "What do you want to know?",
+  teaser: "Choose a protocol, a setting to vary and a quantity to measure.",
   about:
-    "Pick a protocol and what to vary, and choose below what the chart shows. Clients read and write for two seconds in each run. Latency counts only requests that got a response, and messages and bytes leave out heartbeats.",
+    "Clients read and write for two seconds in each run. Latency counts only requests that got a response, and messages and bytes leave out heartbeats.",
   controls: [
     { key: "protocol", label: "Protocol", initial: "raft", choices: Object.entries(PROTOCOLS) },
     {
@@ -133,23 +136,40 @@ export const free = {
       ...decisionCosts(run, history, 0),
     };
   },
-  findings: [
-    ["latency", "The median latency", " ms"],
-    ["answers", "The number of responses per second", ""],
-    ["messages", "The number of messages per response", ""],
-  ].map(([key, subject, unit]) => ({ value, range, spread }, { protocol, vary }) => {
-    const series = String(protocol);
-    const ends = range(series, key);
-    const [first, last] = ends.map(
-      (x) => `${figure(value(series, x, key))}${unit} (${placeWords(VARIED[vary], x)})`,
-    );
-    const [[low, high], [lastLow, lastHigh]] = ends.map((x) => spread(series, x, key));
-    return low <= lastHigh && lastLow <= high
-      ? `${subject} shows no clear difference between ${first} and ${last}: the ranges of their runs overlap.`
-      : `${subject} goes from ${first} to ${last}.`;
-  }),
+  answer: trendOf,
+  featured: (settings) => [String(settings.protocol), free.xs(settings, String(settings.protocol))[0]],
+  findings: ["latency", "answers", "messages"].map(
+    (key) => (measured, settings) => trendOf(measured, settings, key),
+  ),
   practice: [
     "Change one thing at a time, and look at the slow responses as well as at the median.",
     "A cross at the lower edge marks a run without a result. The table says why.",
   ],
 };
+
+/**
+ * Compares a measure at the two ends of the chart.
+ * @param {import("../experiment.js").Measured} measured
+ * @param {import("../experiment.js").Settings} settings
+ * @param {string} key
+ * @returns {string}
+ */
+function trendOf({ value, range, spread }, { protocol, vary }, key) {
+  const series = String(protocol);
+  const [{ label, unit }] = free.measures.filter((measure) => measure.key === key);
+  const subject = `The ${unit ? "" : "number of "}${label.toLowerCase()}`;
+  const ends = range(series, key);
+  const [first, last] = ends.map(
+    (x) => `${figure(value(series, x, key))}${unit ? ` ${unit}` : ""} with ${settingWords(VARIED[vary], x)}`,
+  );
+  const [[low, high], [lastLow, lastHigh]] = ends.map((x) => spread(series, x, key));
+  return low <= lastHigh && lastLow <= high
+    ? `${subject} shows no clear difference: it is ${first} and ${last}, and the ranges of the runs overlap.`
+    : `${subject} goes from ${first} to ${last}.`;
+}
+
+/** Describes a value of the varied parameter: "3 nodes", "a link latency of 5 ms". @param {Varied} varied @param {number} x */
+function settingWords({ label, unit, counts }, x) {
+  if (counts) return counted(x, counts);
+  return `a ${label.toLowerCase()} of ${figure(x)} ${unit ?? ""}`.trim();
+}

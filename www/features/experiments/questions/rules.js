@@ -47,6 +47,7 @@ const RULES = {
 export const rules = {
   id: "rules",
   question: "What can a CRDT not express?",
+  teaser: "Several people ask different replicas for the same thing at once.",
   about:
     "People send the same request to different nodes at about the same time. Each node checks the limit before it grants a request. A CRDT replica checks its own copy and merges with the others later. Raft puts all requests in one order first.",
   controls: [
@@ -119,6 +120,16 @@ export const rules = {
       ? [{ series: "raft", label: "what the limit allows", at: (asked) => Math.min(asked, grants) }]
       : [];
   },
+  answer({ value }, { rule }) {
+    const [crdt, raft] = ["crdt", "raft"].map((key) => value(key, 40, "granted"));
+    const { grants } = RULES[rule];
+    const verdict =
+      crdt > grants
+        ? "A CRDT cannot enforce a shared limit"
+        : "The CRDT keeps the limit here, but cannot guarantee it";
+    return `${verdict}: with a limit of ${grants}, it grants ${crdt} of 40 requests, and Raft grants ${raft}.`;
+  },
+  featured: () => ["crdt", 40],
   findings: [
     ({ value }, { rule }) => {
       const [crdt, raft] = ["crdt", "raft"].map((key) => value(key, 40, "granted"));

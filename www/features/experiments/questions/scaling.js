@@ -16,6 +16,7 @@ const REPLICAS = [4, 7, 10, 13, 16, 22, 31];
 export const scaling = {
   id: "scaling",
   question: "How does consensus scale?",
+  teaser: "Count the messages for one decision as the cluster grows.",
   about: `A client sends ${REQUESTS} writes, one after the other, to clusters of different sizes. Let the leader crash or limit the bandwidth to see what that costs. Heartbeats are not counted.`,
   controls: [
     {
@@ -126,6 +127,13 @@ export const scaling = {
       { series: "pbft", label: "2n(n − 1) for PBFT, without checkpoints", at: (n) => 2 * n * (n - 1) },
     ];
   },
+  answer({ value }) {
+    const [raft, pbft] = ["raft", "pbft"].map((series) =>
+      [7, 31].map((nodes) => figure(value(series, nodes, "messages"))).join(" to "),
+    );
+    return `From 7 to 31 nodes, the cost of a decision grows from ${raft} messages in Raft, and from ${pbft} in PBFT.`;
+  },
+  featured: () => ["pbft", 7],
   findings: [
     ({ value }) => {
       const [small, large] = [value("raft", 11, "messages"), value("raft", 101, "messages")];

@@ -1,0 +1,120 @@
+// Lays out the editor's page: the headline, the bar, the cards with the text, and the side panel.
+
+import { Check, TriangleAlert } from "lucide";
+import { html, nothing, valueOf } from "../../lib/dom.js";
+import { tick } from "../../lib/fields.js";
+import { counted } from "../../lib/format.js";
+import { icon } from "../../lib/icons.js";
+import { routeHash } from "../../run/links/route.js";
+import { drawBar, drawSecondTools } from "./bar.js";
+import { drawDocuments } from "./documents.js";
+import { openNamed } from "./page-texts.js";
+import { drawSide } from "./side.js";
+import { drawStory } from "./story.js";
+import { storageWords, syncWords } from "./words.js";
+
+/** @param {EditorPage} page @param {SharedText} text */
+export function drawPage(page, text) {
+  const { beside } = page;
+  const texts = page.texts.map((each) => (each.doc === page.doc ? { ...each, title: page.title } : each));
+  return html`<main class="editor-middle" aria-label=${beside ? "Second editor" : nothing}>
+      ${
+        beside
+          ? nothing
+          : html`<div class="editor-head">${drawStory(page, text)}</div>
+              <div class="editor-bar" id="editor-bar">${drawBar(page, text)}</div>`
+      }
+      <div class="editors">
+        <div class="editor-first">
+          <div class="editor-sheets">${drawSheets(page, text)}</div>
+          <p class="editor-status" id="editor-status">${drawStatus(page, text)}</p>
+        </div>
+        <div id="editor-second" class="editor-second" ?hidden=${!page.second}>
+          ${page.second ? drawSecond(page) : nothing}
+        </div>
+      </div>
+    </main>
+    <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.panel}>
+      <section id="editor-docs">
+        ${beside ? nothing : drawDocuments(page.doc, texts, (name) => openNamed(page, name))}
+      </section>
+      <div id="editor-side">${beside ? nothing : drawSide(page, text)}</div>
+    </aside>
+    <aside class="editor-panel editor-versions" id="editor-versions" aria-label="Versions" hidden></aside>
+    <footer class="editor-history" id="editor-history" aria-label="History"></footer>`;
+}
+
+/** The second editor is a separate page, which syncs with this one like another tab. @param {EditorPage} page */
+function drawSecond({ doc }) {
+  const address = `${location.pathname}${routeHash("editor", { doc, beside: "1" })}`;
+  return html`<iframe title="A second editor of the same text" src=${address}></iframe>`;
+}
+
+/** The card with the text, and the preview beside it. @param {EditorPage} page @param {SharedText} text */
+function drawSheets(page, text) {
+  const setOffline = (/** @type {boolean} */ offline) => text.setOnline(!offline);
+  return html`<div class="editor-paper ${text.online ? "" : "offline"}">
+      <div class="editor-person" id="editor-person">
+        <i class="dot tone-${text.person.tone}"></i>${nameField(text)}
+        ${page.beside ? drawSecondTools(page, text) : nothing}
+        ${text.channelWorks ? tick("Offline", !text.online, setOffline, { kind: "switch" }) : nothing}
+      </div>
+      <div id="editor-text" ?hidden=${page.isPast}></div>
+      <div id="editor-past" ?hidden=${!page.isPast}></div>
+    </div>
+    <section
+      id="editor-preview"
+      class="editor-preview"
+      aria-label="Preview"
+      tabindex="0"
+      ?hidden=${!page.preview}
+    ></section>`;
+}
+
+/** Whether the name field holds input that the user has not confirmed yet. */
+let isNameEdited = false;
+
+/**
+ * The field for the user's own name. Enter confirms the name, and so does leaving the field after typing. The `change` event
+ * is not enough: it does not fire if the user types the default name.
+ * @param {SharedText} text
+ */
+function nameField(text) {
+  const confirm = (/** @type {Event} */ event) => {
+    isNameEdited = false;
+    text.rename(valueOf(event));
+    /** @type {HTMLInputElement} */ (event.currentTarget).value = text.person.name;
+  };
+  return html`<label class="hidden" for="my-name">Your name</label
+    ><input
+      id="my-name"
+      title="Your name"
+      dir="auto"
+      maxlength="24"
+      .value=${text.person.name}
+      @input=${() => (isNameEdited = true)}
+      @keydown=${(/** @type {KeyboardEvent} */ event) => {
+        if (event.key === "Enter" && !event.isComposing) confirm(event);
+      }}
+      @blur=${(/** @type {Event} */ event) => {
+        if (isNameEdited) confirm(event);
+      }}
+    />`;
+}
+
+const STATUS_ICONS = { good: Check, warn: TriangleAlert };
+
+/** @param {import("./words.js").Status} status */
+const drawMessage = ({ text, tone }) =>
+  html`<span class=${tone}>${tone === "plain" ? nothing : icon(STATUS_ICONS[tone])} ${text}</span>`;
+
+/** @param {EditorPage} page @param {SharedText} text */
+function drawStatus({ count }, text) {
+  const kept = drawMessage(storageWords(text));
+  const failed = text.keeping.state === "failed";
+  const foreign = "Another tab runs another version of Synod. Reload it to edit together";
+  return html`<span role="alert">${failed ? kept : nothing}</span>${drawMessage(syncWords(text))}
+    ${failed ? nothing : kept}
+    <span class="figures">${counted(count.words, "word")}, ${counted(count.characters, "character")}</span>
+    ${text.room.foreign ? drawMessage({ text: foreign, tone: "warn" }) : nothing}`;
+}

@@ -1,0 +1,114 @@
+// The layout of the histories page: the menus, the verdict, the drawing, and the form for the user's own history.
+
+import { html, nothing, onFile, onSubmit, valueOf } from "../../lib/dom.js";
+import { menuButton } from "../../lib/menu.js";
+import { routeHash } from "../../run/links/route.js";
+import { EXAMPLES } from "./examples.js";
+import { drawOptions } from "./options.js";
+import { drawTools } from "./tools.js";
+import { drawVerdicts } from "./verdicts.js";
+import { headline, summary } from "./words.js";
+
+/** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
+
+/** @param {{ name: string }} example */
+const addressOf = ({ name }) => routeHash("histories", { lesson: name });
+
+/** @param {HistoriesPage} page */
+export function drawPage(page) {
+  const { judgement, wrong } = page;
+  const [title, sentence, tone = ""] = headlineOf(page);
+  return html`<main class="histories">
+    ${drawMenus(page)}
+    <header aria-live="polite">
+      <h1 class=${tone}>${title}</h1>
+      <p id="history-sentence">${sentence}</p>
+    </header>
+    ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
+    <section class=${`history-view ${page.judge.busy ? "old" : ""}`} ?hidden=${!judgement || wrong !== null}>
+      <div
+        class="history-drawing"
+        tabindex="0"
+        role="group"
+        aria-label="The history. The arrow keys select an operation."
+        aria-describedby="history-said"
+      ></div>
+      ${drawTools(page)}
+    </section>
+    ${wrong ? nothing : drawVerdicts(page)} ${drawForm(page)}
+  </main>`;
+}
+
+/** @param {HistoriesPage} page @returns {[headline: string, sentence: string, tone?: string]} */
+function headlineOf({ judge, judgement, wrong, stopped }) {
+  if (judge.busy)
+    return [
+      "Judging …",
+      "The checker searches for an order that explains every response. By default it gives up after half a minute.",
+    ];
+  if (wrong) {
+    const where = `${wrong.path || "The text"}: found ${wrong.found}, expected ${wrong.expected}.`;
+    const what = wrong.missing ? "The history could not be checked" : "This history cannot be judged";
+    return [what, wrong.found ? where : wrong.message, "bad"];
+  }
+  if (stopped) return ["Stopped", "You stopped the search. The drawing shows the previous history."];
+  if (!judgement) return ["Histories", ""];
+  return [
+    headline(judgement),
+    summary(judgement),
+    { yes: "good", no: "bad", unknown: "" }[judgement.verdict],
+  ];
+}
+
+/** @param {HistoriesPage} page */
+function drawMenus(page) {
+  const at = EXAMPLES.findIndex(({ name }) => name === page.example);
+  const examples = () =>
+    EXAMPLES.map((example) => ({ label: example.title, run: () => location.assign(addressOf(example)) }));
+  const own = () => [
+    { label: "Open a file…", run: () => partOf(page, "input[type=file]").click() },
+    { label: "Paste or edit text", run: () => openForm(page) },
+  ];
+  const next = EXAMPLES[(at + 1) % EXAMPLES.length];
+  return html`<div class="history-menus">
+    ${menuButton(EXAMPLES[at]?.title ?? "Examples", examples, { id: "history-examples", title: "Examples" })}
+    ${menuButton("Your history", own, { kind: "quiet" })}
+    <input type="file" hidden @change=${onFile((file) => page.openFile(file))} />
+    ${page.judge.busy ? html`<button @click=${() => page.stop()}>Stop</button>` : nothing}
+    ${at >= 0 ? html`<a class="button" href=${addressOf(next)}>Next example</a>` : nothing}
+  </div>`;
+}
+
+/** @param {HistoriesPage} page @param {string} selector */
+const partOf = ({ host }, selector) => /** @type {HTMLElement} */ (host.querySelector(selector));
+
+/** @param {HistoriesPage} page */
+function openForm(page) {
+  const form = partOf(page, ".history-form");
+  form.toggleAttribute("open", true);
+  partOf(page, "textarea").focus();
+  form.scrollIntoView({ block: "nearest" });
+}
+
+/** @param {HistoriesPage} page */
+const drawForm = (page) =>
+  html`<details class="history-form">
+    <summary>Edit or paste a history, and set options</summary>
+    <textarea
+      spellcheck="false"
+      rows="10"
+      aria-label="A history"
+      placeholder=${page.tooLong ? "This history is too long for the text field." : ""}
+      .value=${page.pasted}
+      @input=${(/** @type {Event} */ event) => page.edit(valueOf(event))}
+    ></textarea>
+    <form @submit=${onSubmit(() => page.judgePasted())}>
+      <button class=${page.example ? nothing : "primary"}>Judge it</button>
+      ${drawOptions()}
+      <p class="soft">
+        The page reads JSON, JSON Lines and CSV (see docs/HISTORY.md), a run’s report and a scenario. It also
+        reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You can drop a file
+        anywhere on this page.
+      </p>
+    </form>
+  </details>`;

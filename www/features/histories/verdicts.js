@@ -1,0 +1,73 @@
+// The text below the drawing: what the history contains, the weaker guarantees, and the checker's notes.
+
+import { html, nothing } from "../../lib/dom.js";
+import { counted } from "../../lib/format.js";
+import { ALL_KEYS } from "./tools.js";
+import { MODELS, isAboutOrder } from "./words.js";
+
+/** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
+
+/** Renders the text between backticks as code. @param {string} text */
+const withCode = (text) =>
+  text.split(/`([^`]*)`/).map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
+
+/** The style and the label of each verdict on sequential consistency. */
+const SEQUENTIAL = {
+  yes: ["good", "● Sequentially consistent"],
+  no: ["bad", "✕ Not sequentially consistent"],
+  unknown: ["", "? Sequential consistency undecided"],
+};
+
+/** @param {HistoriesPage} page */
+export function drawVerdicts(page) {
+  const { judgement } = page;
+  if (!judgement) return nothing;
+  const { sequential, sessions, operations, processes, model } = judgement;
+  // The summary already says why a history was not checked.
+  const notes = judgement.notes.filter(({ kind }) => kind !== "not_judged" || judgement.verdict === "no");
+  const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
+  return html`<div class=${`history-verdicts ${page.judge.busy ? "old" : ""}`}>
+    <p>
+      <b>${page.title}</b>: ${counted(operations.length, "operation")} by
+      ${judgement.form === "report" ? counted(processes.length, "client") : counted(processes.length, "process", "processes")}
+      on ${MODELS[model] ?? model}. ${page.about}
+    </p>
+    ${
+      sequential && isAboutOrder(judgement)
+        ? html`<p><span class=${tone}>${verdict}</span>. ${sequential.text}</p>`
+        : nothing
+    }
+    ${sessions ? drawSessions(page, sessions) : nothing}
+    ${
+      notes.length > 0
+        ? html`<ul class="history-notes" aria-label="Assumptions and skipped checks">
+            ${notes.map(({ text }) => html`<li>${withCode(text)}</li>`)}
+          </ul>`
+        : nothing
+    }
+  </div>`;
+}
+
+/** @param {HistoriesPage} page @param {NonNullable<Judgement["sessions"]>} sessions */
+function drawSessions(page, sessions) {
+  const show = (/** @type {import("./page.js").Breach} */ breach) => {
+    page.showKey(page.judgement?.operations[breach.operation].key ?? ALL_KEYS, breach);
+    page.drawing.host.scrollIntoView({ block: "nearest" });
+  };
+  return html`<ul class="history-sessions">
+    ${sessions.map(
+      ({ name, held, broken, breaches }) =>
+        html`<li>
+          <span class=${broken ? "bad" : held ? "good" : ""}>${broken ? "✕" : held ? "●" : "○"} ${name}</span>
+          ${held + broken > 0 ? `held ${counted(held, "time")}, violated ${counted(broken, "time")}.` : "Not tested in this history."}
+          ${
+            breaches[0]
+              ? html`<button class="link" title=${breaches[0].text} @click=${() => show(breaches[0])}>
+                  Show the first violation
+                </button>`
+              : nothing
+          }
+        </li>`,
+    )}
+  </ul>`;
+}

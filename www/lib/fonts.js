@@ -1,0 +1,24 @@
+// The bundled fonts. A script loads them, because the single file serves its parts only through `fetch`.
+
+import sans from "@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url";
+import serif from "@fontsource/source-serif-4/files/source-serif-4-latin-600-normal.woff2?url";
+
+const FONTS = [
+  { family: "Inter", weight: "100 900", address: sans },
+  { family: "Source Serif 4", weight: "400 700", address: serif },
+];
+
+/** @param {string} address */
+async function fetchFont(address) {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`The font ${address} was refused with status ${response.status}.`);
+  return response.arrayBuffer();
+}
+
+/** Adds the fonts to the page. Until one has arrived, or if it fails, the page uses a font of the system. */
+export function loadFonts() {
+  for (const { family, weight, address } of FONTS)
+    fetchFont(address)
+      .then((bytes) => document.fonts.add(new FontFace(family, bytes, { weight })))
+      .catch((error) => console.warn(`Synod could not load the font ${family}:`, error));
+}
