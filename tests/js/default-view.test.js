@@ -52,9 +52,13 @@ function seen(lesson, ms) {
 test("the headline is the latest fact that matters, and the roles stand below", () => {
   const before = seen("all-agree", 10);
   assert.equal(before.headline, "Nothing has happened yet");
-  assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip c0#1");
+  assert.equal(seen("all-agree", 60).headline, "Node 3 commits trip 1 of client 0");
+  assert.equal(
+    view.headline({ ...momentOf(info, seen("all-agree", 38).sim), inFlight: () => ["Yes"] }).watch,
+    "Node 3 has reserved the places. Nodes 1, 2 and 3 are in doubt. Node 0 is the coordinator.",
+  );
   const blocked = seen("coordinator-crashes", 500);
-  assert.match(blocked.headline, /^Node \d is in doubt about trip c0#1/);
+  assert.match(blocked.headline, /^Node \d is in doubt about trip 1 of client 0/);
   assert.equal(
     blocked.watch,
     "Its decision timer has run out. A participant that has voted Yes asks for the decision. Nodes 1, 2 and 3 are in doubt. Node 0 is down.",
@@ -73,16 +77,10 @@ test("an action without effect is no headline", () => {
   assert.equal(view.headline(state).headline, seen("all-agree", 60).headline);
 });
 
-test("roles differ by their rings, and the legend tells which is which", () => {
-  const { nodes } = seen("all-agree", 38);
-  const rings = nodes.map((node) => view.node(node).ring);
-  assert.deepEqual(rings, ["double", "dashed", "dashed", "dashed"]);
-  assert.ok(view.legend.some(([shape, words]) => shape === "leader" && words.startsWith("coordinator")));
-});
-
-test("each node shows its role and its epoch, however long their names are", () => {
-  const { label, figure } = view.node(seen("all-agree", 60).nodes[1]);
-  assert.deepEqual([label, figure], ["participant", "decisions 1"]);
+test("a screen reader hears each node's role and epoch", () => {
+  const { nodes } = seen("all-agree", 60);
+  assert.equal(view.node(nodes[1]).spoken, "Node 1, participant, decisions 1");
+  assert.match(view.node(nodes[0]).spoken, /^Node 0, coordinator/);
 });
 
 test("of a node that is down only its disk is shown", () => {

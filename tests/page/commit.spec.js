@@ -16,11 +16,11 @@ test("the table shows what each node has on disk, and the headline what is decid
   await expect(page.locator("table.state thead")).toContainText("on disk");
   await expect(rowOf(page, 1)).toContainText("c0#1 2");
   await expect(page.locator("#watch")).toContainText(
-    "has set the places aside. Nodes 1, 2 and 3 are in doubt",
+    "has reserved the places. Nodes 1, 2 and 3 are in doubt",
   );
   await seek(page, 60);
   await expect(rowOf(page, 1)).toContainText("c0#1 commit");
-  await expect(page.locator("#headline")).toContainText("commits trip c0#1");
+  await expect(page.locator("#headline")).toContainText("commits trip 1 of client 0");
   // `hands` is the released name of `callbacks`.
   await page.evaluate(() => window.synod.page.hands.act({ do: "restart", node: 1 }));
   await expect(page.locator("#notices")).toContainText("This action needs a node that is");
@@ -38,7 +38,7 @@ test("a trip is asked for in the bar", async ({ page }) => {
 test("an option is changed, and the run is another one", async ({ page }) => {
   await open(page, "one-refuses", 100);
   await expect(page.locator("#headline")).toContainText("aborts");
-  await page.getByRole("button", { name: "Options", exact: true }).click();
+  await page.keyboard.press("o");
   await page.getByLabel("Places for sale, minimum").fill("20");
   await page.getByLabel("Places for sale, maximum").fill("20");
   await page.getByRole("button", { name: "Run with these" }).click();

@@ -232,7 +232,13 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.page);
   const nav = page.locator("#nav");
-  for (const name of ["Texts", "Text lab", "Editor"]) await nav.getByText(name, { exact: true }).click();
+  const openLab = async () => {
+    await nav.getByRole("button", { name: "Tools" }).click();
+    await page.getByRole("menuitem", { name: "Text lab" }).click();
+  };
+  await nav.getByRole("link", { name: "Editor" }).click();
+  await openLab();
+  await nav.getByRole("link", { name: "Editor" }).click();
   await expect.poll(() => held.length).toBeGreaterThan(0);
   isReleased = true;
   held.forEach((go) => go());
@@ -241,7 +247,7 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
   await expect(page.locator(".cm-editor")).toHaveCount(1);
   // A hidden editor leaves the title to the page that is shown.
-  await nav.getByText("Text lab", { exact: true }).click();
+  await openLab();
   await expect(page.locator("#editor")).toBeHidden();
   await page.evaluate(() => window.synod.editor.draw());
   expect(await page.title()).not.toContain("Sample");

@@ -22,3 +22,13 @@ export function loadFonts() {
       .then((bytes) => document.fonts.add(new FontFace(family, bytes, { weight })))
       .catch((error) => console.warn(`Synod could not load the font ${family}:`, error));
 }
+
+/** Returns CSS rules that contain the fonts, for a saved SVG file. */
+export async function embeddedFonts() {
+  const rules = FONTS.map(async ({ family, weight, address }) => {
+    const bytes = new Uint8Array(await fetchFont(address));
+    const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+    return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff2;base64,${data})}`;
+  });
+  return (await Promise.all(rules)).join("");
+}

@@ -9,10 +9,10 @@ import { makeWorker } from "../../wasm/start-hunt-worker.js";
 import { WorkerPool, poolSize } from "./workers.js";
 import { findNoReturn } from "../../run/fates.js";
 import { drawForm } from "./form.js";
+import { FIRST_HUNTS } from "./words.js";
 import { headlineOf } from "./headline.js";
 import { Counterexample, drawCounterexample } from "./counterexample.js";
 import { readStored } from "../../run/counterexamples.js";
-import { explanationOf } from "./explanation.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { leftOut, loadProtocol, rulesOf, viewOf } from "../../run/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
@@ -33,8 +33,9 @@ function weight({ script, clients }) {
 }
 
 export class HuntPage {
-  protocol = "raft";
-  mutant = "old_term_commit";
+  /** The page opens with the first suggestion, which must be quick to find. */
+  protocol = FIRST_HUNTS[0][0];
+  mutant = FIRST_HUNTS[0][1];
   /** The protocol's options; empty until its module is loaded. @type {Pick<View, "options">} */
   view = { options: [] };
   /** Counts the loads of protocols, so that an outdated one is ignored. */
@@ -160,6 +161,7 @@ export class HuntPage {
 
   start() {
     this.end();
+    for (const { scene } of this.counterexamples) scene?.close();
     this.counterexamples = [];
     this.caught = 0;
     this.errorText = "";
@@ -286,18 +288,11 @@ export class HuntPage {
     this.redraw();
   }
 
-  /** Loads the protocol's module and explains a counterexample. @param {Counterexample} counterexample */
+  /** @param {Counterexample} counterexample */
   async explain(counterexample) {
-    if (!counterexample.shrunk) return;
     try {
       const { protocol, left } = this.hunted;
-      await loadProtocol(counterexample.shrunk.scenario.protocol ?? protocol);
-      counterexample.explanation = await explanationOf(
-        counterexample.found,
-        counterexample.shrunk,
-        left,
-        viewOf(protocolInfo(protocol)),
-      );
+      await counterexample.explain(protocol, left);
     } catch (error) {
       counterexample.errorText = errorWords(error);
     }

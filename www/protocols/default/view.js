@@ -1,41 +1,37 @@
 // The view of a protocol that has none of its own, made from what the protocol says of itself.
 
 import { counted, spaced } from "../../lib/format.js";
+import { PROTOCOLS } from "../../run/titles.js";
+import { fieldRows, messageLabel } from "./contents.js";
+import { clusterPicture } from "./picture.js";
 import { requestKinds } from "./requests.js";
 import { drawState, stateFacts } from "./state.js";
 import { nodeLook, pausedWords, said, subject } from "../common/words.js";
 
 /** @typedef {NodeDetail<{ role?: string } | undefined>} AnyNode */
 
-/** How roles are distinguished, in the order in which the protocol lists them. */
-const RINGS = /** @type {const} */ (["plain", "dashed", "double", "halo"]);
-/** How kinds of messages are distinguished, in the same way. */
-const GLYPHS = /** @type {const} */ (["triangle", "disc", "square", "diamond", "hexagon"]);
 /** How long a fact is the headline, in virtual milliseconds, though lesser ones have followed. */
 const FRESH_MS = 150;
 /** The role of a node whose code names none. */
 const NO_ROLE = "node";
+/** A noun and the ID of a request, such as "trip c0#1". */
+const NAMED_REQUEST = /(\w+) c(\d+)#(\d+)/g;
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
-export function defaultView({ name, roles, kinds, requests, details }) {
-  const rings = inTurn(roles, RINGS);
+export function defaultView(info) {
+  const { name, kinds, requests, details } = info;
   const called = new Map(details.roles.map((role) => [role.name, role.label]));
   const roleOf = (/** @type {{ role?: string } | undefined} */ from) =>
     called.get(from?.role ?? "") ?? from?.role ?? "";
   // What a message of a user's own code means is not known, whatever its name.
   const helps = new Map(name === "custom" ? [] : details.messages.map((kind) => [kind.name, kind.help]));
   return {
-    rings,
-    glyphs: inTurn(kinds, GLYPHS),
     node: (node) => {
       const role = roleOf(node);
       const paused = pausedWords(node);
       const epoch = node.epoch > 0 ? `${details.epoch} ${node.epoch}` : "";
       return nodeLook(node, {
         label: said(node.role !== NO_ROLE && role, paused).join(", "),
-        role,
-        figure: epoch,
-        ring: rings[node.role],
         spoken: said(role, paused, epoch).join(", "),
       });
     },
@@ -46,7 +42,10 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       const event = latest(state);
       if (!event) return { headline: "Nothing has happened yet", watch: roles };
       const watch = said(explanation(event, state, helps), roles).join(" ");
-      return { headline: event.text, watch, step: isNews(event) ? undefined : event.kind };
+      // A learner's own text stays as it is.
+      const headline =
+        name === "custom" ? event.text : event.text.replace(NAMED_REQUEST, "$1 $3 of client $2");
+      return { headline, watch, node: event.node, step: isNews(event) ? undefined : event.kind };
     },
     explain: (/** @type {AnyNode} */ { id, status, view }) =>
       status === "crashed"
@@ -62,22 +61,17 @@ export function defaultView({ name, roles, kinds, requests, details }) {
       ...stateFacts(detail),
     ],
     question: () => "What led to this?",
-    diagramTitle: "State",
-    face: "both",
+    pictures: {
+      cluster: clusterPicture(fieldRows(kinds, PROTOCOLS[name]?.fields), (role) =>
+        role === NO_ROLE ? "" : roleOf({ role }),
+      ),
+    },
+    label: (message) => messageLabel(message, info),
     diagram: drawState,
     requests: requests.length > 0,
     asks: () => requestKinds(requests),
   };
 }
-
-/**
- * Gives each name one of the looks, and repeats them if there are too few.
- * @template T
- * @param {string[]} names
- * @param {readonly T[]} looks
- */
-const inTurn = (names, looks) =>
-  Object.fromEntries(names.map((name, place) => [name, looks[place % looks.length]]));
 
 /** Whether a node reports a fact, crashes or restarts. @param {TraceEvent} event */
 const isNews = ({ kind, name, data }) =>
@@ -111,9 +105,12 @@ function explanation(event, { recent, inFlight }, helps) {
   const step = event.kind === "milestone" ? recent.find(({ id }) => id === event.cause) : event;
   if (!step) return "";
   const arrived = recent.filter(({ cause, message }) => cause === step.id && message != null);
-  const kinds = [...(inFlight?.(step) ?? []), ...arrived.map(({ name }) => name), step.name];
+  const sent = [...(inFlight?.(step) ?? []), ...arrived.map(({ name }) => name)];
+  // A help that begins with a role is about the sender.
+  const own = sent.map((kind) => helps.get(kind)).find(Boolean);
+  const help = own?.replace(/^The \w+(?:er|or|ant) /, `Node ${step.node} `) ?? helps.get(step.name);
   const timer = step !== event && step.kind === "fire" && `Its ${spaced(step.name)} timer has run out.`;
-  return said(timer, kinds.map((kind) => helps.get(kind)).find(Boolean)).join(" ");
+  return said(timer, help).join(" ");
 }
 
 /** Who has which role, and who is down. @param {NodeSummary[]} nodes @param {Map<string, string>} called what each role is called */
@@ -129,7 +126,9 @@ function whoIsWhat(nodes, called) {
   ];
   if (nodes.length > 1 && groups[0].who.length === nodes.length)
     return `All ${counted(nodes.length, "node")} are up.`;
+  // The first role is the ordinary one. The cards show it.
   return groups
+    .slice(1)
     .filter(({ who }) => who.length > 0)
     .map(({ one, many, who }) => `${subject(who, `is ${one}`, `are ${many}`)}.`)
     .join(" ");

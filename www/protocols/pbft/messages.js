@@ -1,7 +1,7 @@
-// What was said of each number and of each view, read from the trace's lines: the diagram is drawn from it.
+// What was said of each number and of each view, read from the trace's lines.
 
+import { firstWhere } from "../../lib/search.js";
 import { Follower } from "../common/follow.js";
-import { goesOn } from "./words.js";
 
 /** The phase that each kind of message belongs to. @type {Record<string, string>} */
 const PHASES = {
@@ -15,9 +15,9 @@ const PHASES = {
   NewView: "new view",
 };
 /** The phases that order a request. */
-const VOTES = ["pre-prepare", "prepare", "commit"];
+export const VOTES = ["pre-prepare", "prepare", "commit"];
 /** Those that change the view. */
-const CHANGES = ["view change", "acknowledgement", "new view"];
+export const CHANGES = ["view change", "acknowledgement", "new view"];
 
 /**
  * One message of a phase. Ends are nodes by number, clients below zero.
@@ -32,9 +32,15 @@ const CHANGES = ["view change", "acknowledgement", "new view"];
  * @property {string} digest
  * @property {string} request "c0#1"
  * @property {"arrived" | "lost" | "refused" | "under way"} fate
- * @property {boolean} [forged] its proof does not hold, while it is under way
+ * @property {string} words the operation of a pre-prepare, or the result of a reply
+ * @property {Claim[]} claims what a view change or a new view carries
+ * @property {Flight} [flight] while it is under way
+ * @property {boolean} [forged] its proof does not hold
  */
 
+/** A request at a number. @typedef {{ seq: number, digest: string }} Claim */
+/** @typedef {import("../../run/picture/types").Flight} Flight */
+/** @typedef {Pick<DiagramData, "position" | "histories" | "trace" | "summaries" | "flights" | "message">} Run */
 /** @typedef {Omit<Said, "event" | "fate">} Line */
 
 /** Events read at first, and at most in one go, beside those of a few requests to many replicas. */
@@ -42,6 +48,7 @@ const READ_MAX = 2500;
 /** Messages remembered, beside those. */
 const KEPT_MAX = 4000;
 
+const FIELDS = { n: /\bn=(\w+)/, v: /\bv=(\w+)/, by: /\bby=(\w+)/, d: /\bd=(\w+)/ };
 const LINE = /([nc]\d+) <- ([nc]\d+) (?:lost \([^)]*\) )?([A-Z]\w+) (.*)$/;
 
 /**
@@ -55,7 +62,7 @@ export function parseLine(line) {
   if (!(kind in PHASES)) return [];
   const end = (/** @type {string} */ name) =>
     name.startsWith("c") ? -1 - Number(name.slice(1)) : Number(name.slice(1));
-  const field = (/** @type {string} */ name) => new RegExp(`\\b${name}=(\\w+)`).exec(rest)?.[1] ?? "";
+  const field = (/** @type {keyof typeof FIELDS} */ name) => FIELDS[name].exec(rest)?.[1] ?? "";
   const said = {
     phase: PHASES[kind],
     seq: Number(field("n")),
@@ -65,16 +72,23 @@ export function parseLine(line) {
     by: Number(field("by") || end(from)),
     digest: field("d"),
     request: /c\d+#\d+/.exec(rest)?.[0] ?? "",
+    words: (/ d=\w+ (.*) \(c\d+#\d+\)/.exec(rest) ?? /^c\d+#\d+ (.*)/.exec(rest))?.[1].trim() ?? "",
+    claims: CHANGES.includes(PHASES[kind])
+      ? [...rest.matchAll(/(\d+):(\w+)/g)].map(([, seq, digest]) => ({ seq: Number(seq), digest }))
+      : [],
   };
   if (kind !== "NewView") return [said];
-  const chosen = [...rest.matchAll(/(\d+):(\w+)/g)];
-  const given = chosen.map(([, seq, digest]) => ({
-    ...said,
-    phase: "pre-prepare",
-    seq: Number(seq),
-    digest,
-  }));
-  return [said, ...given];
+  return [said, ...said.claims.map((claim) => ({ ...said, ...claim, phase: "pre-prepare", claims: [] }))];
+}
+
+/** All messages get the same fields in the same order, which keeps the many filters fast. @param {Line} line @param {number} event @param {Said["fate"]} fate @param {Flight} [flight] @returns {Said} */
+function saidOf(
+  { phase, seq, view, from, to, by, digest, request, words, claims, forged = false },
+  event,
+  fate,
+  flight,
+) {
+  return { phase, seq, view, from, to, by, digest, request, words, claims, forged, event, fate, flight };
 }
 
 /** The highest number or view of some messages. @param {"seq" | "view"} what @param {Said[]} said @param {number} [least] */
@@ -94,22 +108,16 @@ export function violatedNumber({ violation, trace }) {
   return /** @type {{ seq?: number } | undefined} */ (facts.at(-1))?.seq;
 }
 
-/**
- * What the diagram shows.
- * @typedef {object} Picked
- * @property {string[]} phases the columns
- * @property {number} seq 0 where a view change is shown, or nothing
- * @property {number} view
- * @property {Said[]} said
- * @property {string[]} digests in the order in which they were first named
- */
+/** Whether a replica ignores a message because it is false, and not merely late or repeated. @param {string} reason */
+export const isRefusal = (reason) =>
+  /invalid|did not sign|does not match|second request|null request|without enough|replica that is not/.test(
+    reason,
+  );
 
 /** Remembers what was said, as far as it was read, and reads on from there. */
 export class PhaseMessages extends Follower {
-  /** @param {string[]} refusals the reasons for which something is refused, and not merely passed over */
-  constructor(refusals) {
+  constructor() {
     super(READ_MAX);
-    this.refusals = refusals;
     /** @type {Said[]} */
     this.said = [];
     /** What messages under way say, by number. @type {Map<number, Line[]>} */
@@ -121,7 +129,7 @@ export class PhaseMessages extends Follower {
     this.flying.clear();
   }
 
-  /** @param {DiagramData<PbftView>} data */
+  /** @param {Run} data */
   read(data) {
     // A request takes some twice the square of the replicas in messages.
     const many = 8 * data.summaries.length ** 2;
@@ -134,16 +142,21 @@ export class PhaseMessages extends Follower {
   take(event) {
     if (event.kind === "deliver" || event.kind === "lose") {
       const fate = event.kind === "lose" ? "lost" : "arrived";
-      for (const line of parseLine(event.line)) this.said.push({ ...line, event: event.id, fate });
-    } else if (event.kind === "ignore" && this.refusals.includes(event.name)) {
-      for (const said of this.said) if (said.event === event.cause) said.fate = "refused";
+      for (const line of parseLine(event.line)) this.said.push(saidOf(line, event.id, fate));
+    } else if (event.kind === "ignore" && isRefusal(event.name)) {
+      const forged = /^an invalid (signature|authenticator)/.test(event.name);
+      for (const said of this.said)
+        if (said.event === event.cause) Object.assign(said, { fate: "refused", forged });
     }
   }
 
-  /** All that was said by now, and what is under way. @param {DiagramData<PbftView>} data @returns {Said[]} */
-  all(data) {
-    const said = this.said.filter((s) => s.event < data.position);
-    for (const { id } of data.flights()) {
+  /** All that was said by now, and what is under way. @param {Run} data @param {number} count of the past messages, at most @returns {Said[]} */
+  all(data, count) {
+    const end = firstWhere(this.said.length, (k) => this.said[k].event >= data.position);
+    const said = this.said.slice(Math.max(0, end - count), end);
+    if (this.flying.size > KEPT_MAX) this.flying.clear();
+    for (const flight of data.flights()) {
+      const { id } = flight;
       let lines = this.flying.get(id);
       if (!lines) {
         const { from, to, text, body } = data.message(id);
@@ -154,53 +167,9 @@ export class PhaseMessages extends Follower {
         )
           lines.forEach((line) => (line.forged = true));
       }
-      for (const line of lines) said.push({ ...line, event: Infinity, fate: "under way" });
+      for (const line of lines)
+        said.push(saidOf(line, Infinity, "under way", /** @type {Flight} */ (flight)));
     }
     return said;
-  }
-
-  /**
-   * A view change, while one goes on and until something is said in the new view; else the newest number that
-   * got a request, or the one that is asked for, in its last view.
-   * @param {DiagramData<PbftView>} data
-   * @param {number} [seq]
-   * @returns {Picked}
-   */
-  pick(data, seq) {
-    const all = this.all(data);
-    const votes = all.filter((s) => VOTES.includes(s.phase));
-    const most = Math.max(-1, ...data.nodes.map(({ view }) => (view.view_changes ? view.view : -1)));
-    // Who left a view alone, while the others go on to order requests there, changes nothing.
-    const left = all.find((s) => s.phase === "view change" && s.view === most)?.event ?? Infinity;
-    const later = votes.some((s) => s.phase === "pre-prepare" && s.request !== "" && s.event > left);
-    const wanted = later && goesOn(data.summaries) ? -1 : most;
-    const newViews = all.filter((s) => s.phase === "new view");
-    const begun = highest("view", newViews, -1);
-    const quiet = !votes.some((s) => (s.phase !== "pre-prepare" || s.request !== "") && s.view >= begun);
-    const change = Math.max(wanted, quiet ? begun : -1);
-    if (seq === undefined && change >= 0) {
-      const said = all.filter((s) => CHANGES.includes(s.phase) && s.view === change);
-      // Where there are signatures nobody has to acknowledge anything.
-      const phases = CHANGES.filter(
-        (phase) => phase !== "acknowledgement" || said.some((s) => s.phase === phase),
-      );
-      return { phases, seq: 0, view: change, said, digests: [] };
-    }
-    const newest = highest("view", votes);
-    const ordered = votes.filter((s) => s.view === newest && s.phase === "pre-prepare");
-    const number = seq ?? highest("seq", ordered);
-    const phases = ["request", ...VOTES, "reply"];
-    const asked = all.filter((s) => s.phase === "request" || s.phase === "reply");
-    if (number === 0) {
-      const said = asked.filter((s) => s.phase === "request").slice(-1);
-      return { phases, seq: 0, view: 0, said, digests: [] };
-    }
-    const voted = votes.filter((s) => s.seq === number);
-    const view = highest("view", voted);
-    const said = voted.filter((s) => s.view === view);
-    const digests = [...new Set(said.map((s) => s.digest))];
-    const requests = new Set(votes.filter((s) => digests.includes(s.digest)).map((s) => s.request));
-    const theirs = asked.filter((s) => requests.has(s.request));
-    return { phases, seq: number, view, said: [...theirs, ...said], digests };
   }
 }

@@ -24,13 +24,13 @@ export function liarWords(node) {
   return node.glance.replica === node.id ? "has a twin" : `twin of ${node.glance.replica}`;
 }
 
-/** A replica's name: its number, or whose twin it is. @param {NodeSummary} node */
-export function nameOf(node) {
-  return node.glance.replica === node.id ? String(node.id) : `${node.glance.replica}′`;
-}
+/** Names a few nodes, and counts many. @param {number[]} ids */
+export const few = (ids) =>
+  ids.length > 7 ? `${ids.length} nodes` : listed(ids.toSorted((a, b) => a - b)) || "none";
 
 /**
- * How many matching messages prepare a request, and how many commits execute it: fewer where that rule is left out.
+ * How many matching messages prepare a request, how many commits execute it, and how many votes make a checkpoint
+ * stable. They are fewer where that rule is left out.
  * @param {number} quorum
  * @param {ProtocolOptions} [options]
  */
@@ -38,6 +38,7 @@ export function neededOf(quorum, { mutant } = {}) {
   return {
     matching: quorum - (mutant === "small_prepared_quorum" ? 1 : 0),
     commits: quorum - (mutant === "small_commit_quorum" ? 1 : 0),
+    checkpoints: mutant === "single_checkpoint" ? 1 : quorum,
   };
 }
 

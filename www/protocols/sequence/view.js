@@ -1,30 +1,31 @@
 // The replicated text as the page sees it: data in, data out. Only `diagram` draws.
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
-import { fullName } from "../kv/events.js";
 import { COMPARE } from "../common/parts.js";
 import { drawSequence } from "./diagram.js";
 import { sequenceHeadline } from "./headline.js";
+import { letters } from "./letters.js";
+import { editLabel } from "./replicas.js";
+import { texts } from "./texts.js";
 import { quoted } from "./words.js";
 import { nodeLook, pausedWords, said } from "../common/words.js";
 
 /** @typedef {Record<string, string>} Typed */
 /** @typedef {NodeDetail<SequenceView>} TextNode */
 
-/** A text of so many letters at the most stands beside its node. */
+/** A screen reader reads a text of up to this many letters with its node. */
 const SHORT = 18;
 
 /** @type {OwnView} */
 export const sequence = {
   node: look,
   wantsDetail: (node) => node.glance.length > 0 && node.glance.length <= SHORT,
-  glyphs: { Edits: "square", Repair: "diamond" },
-  rings: { behind: "halo" },
   headline: sequenceHeadline,
   explain,
   facts,
   question: () => "What happened here last?",
-  diagramTitle: "Text",
+  pictures: { texts, letters },
+  label: editLabel,
   diagram: drawSequence,
   actions: [
     COMPARE,
@@ -81,13 +82,8 @@ export function asks() {
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] @returns {NodeLook} */
 function look(node, detail) {
   const label = labelOf(node, detail);
-  const letters = counted(node.glance.length, "letter");
-  const ring = node.role === "behind" ? "halo" : "plain";
-  // Each node has a colour of its own.
-  return nodeLook(
-    { ...node, epoch: node.id + 1 },
-    { label, figure: letters, ring, spoken: `${letters}, ${label || "empty"}` },
-  );
+  const size = counted(node.glance.length, "letter");
+  return nodeLook(node, { label, spoken: said(size, label).join(", ") });
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<SequenceView> | null} [detail] */
@@ -102,13 +98,13 @@ function labelOf(node, detail) {
 /** @param {TextNode} detail @param {number} [now] virtual milliseconds */
 function explain(detail, now = detail.clock_ms) {
   const { id, status, view, timers } = detail;
-  const letters = counted(view.length, "letter");
+  const size = counted(view.length, "letter");
   const edits = counted(view.edits, "edit");
   if (status === "crashed")
     return [
       view.edits === 0
         ? `Node ${id} is down, and its disk is empty.`
-        : `Node ${id} is down. Its disk holds its text, ${letters}, and ${edits}.`,
+        : `Node ${id} is down. Its disk holds its text, ${size}, and ${edits}.`,
     ];
   const { waiting } = view;
   const [waits, builds] = waiting === 1 ? ["waits", "it builds"] : ["wait", "they build"];
@@ -118,7 +114,7 @@ function explain(detail, now = detail.clock_ms) {
   return said(
     view.edits === 0
       ? `Node ${id} has an empty text. Any client may edit it.`
-      : `Node ${id} shows ${letters}, and knows ${edits}. It makes an edit at once, without asking other nodes.`,
+      : `Node ${id} shows ${size}, and knows ${edits}. It makes an edit at once, without asking other nodes.`,
     waiting > 0 &&
       `${counted(waiting, "edit")} arrived too early, and ${waits} for the edits that ${builds} on.`,
     ...ahead
@@ -128,24 +124,30 @@ function explain(detail, now = detail.clock_ms) {
       ? `It has not heard yet that ${nodesListed(lacking)} ${lacking.length === 1 ? "has" : "have"} all its edits.`
       : view.edits > 0 && view.peers.length > 0 && "All other nodes have reported that they have its edits.",
     view.name.includes("@") &&
-      `It numbers its edits under the name ${fullName(view.name)}, because it started with an empty disk.`,
+      `It numbers its edits under a new name, because it started with an empty disk.`,
     status === "paused"
       ? "It is paused; incoming messages wait."
       : due && `It compares with another node in ${duration(Math.max(0, due.due_ms - now))}.`,
   );
 }
 
+/** A replica's name in words: "1@700.000" is "node 1 since 700 ms". @param {string} name */
+function nameWords(name) {
+  const [node, born] = name.split("@");
+  return born ? `node ${node} since ${duration(Number(born))}` : `node ${node}`;
+}
+
 /** @param {TextNode} detail */
 function facts({ status, drift_ppm: drift, view }) {
   const state = view.role === "behind" ? "is missing edits" : "up to date, as far as it knows";
-  const vector = view.version.map(({ name, count }) => `${name}:${count}`);
+  const vector = view.version.map(({ name, count }) => `${count} from ${nameWords(name)}`);
   const carets = view.carets.map(({ client, at }) => `client ${client} at ${at}`);
   /** @type {[string, string][]} */
   const rows = [
     ["State", status === "up" ? state : status],
     ["Text", view.length ? quoted(view.text, 120) : "empty"],
-    ["Name for its edits", view.name],
-    ["Edits it has", `{${vector.join(", ")}}`],
+    ["Edits under the name", nameWords(view.name)],
+    ["Edits it has", listed(vector) || "none"],
     ["Deleted letters kept", String(view.deleted)],
     ["Waiting edits", view.waiting > 0 ? String(view.waiting) : ""],
     ["Cursors", listed(carets.slice(0, 6))],

@@ -2,14 +2,13 @@
 
 import { brokenWords, violationWords } from "../broken.js";
 import { pausedClients } from "../clients.js";
-import { inMs, peerName } from "../../lib/format.js";
+import { peerName } from "../../lib/format.js";
 import { openDialog } from "../../lib/dialog.js";
-import { toResponse } from "./news.js";
+import { recentEvents } from "../picture/moment.js";
+import { toResponse } from "../story/news.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
-/** So many events are looked back on. */
-const RECENT = 160;
 
 /**
  * What happens now, and what to watch for.
@@ -26,7 +25,7 @@ export function headlineOf(player, view) {
     now: frame.now,
     nodes: frame.everyNode(),
     cuts: frame.everyCut(),
-    recent: recentOf(player),
+    recent: recentEvents(player),
     inFlight: ({ id, node, at_ms }) =>
       frame
         .everyFlight()
@@ -53,35 +52,6 @@ export function headlineOf(player, view) {
     watched: nodes[0],
     broken: true,
   };
-}
-
-/**
- * The same for a scene. It has no bar of properties, so its sentence names an earlier violation, with its time.
- * @param {Player} player
- * @param {View} view
- */
-export function storyOf(player, view) {
-  const story = headlineOf(player, view);
-  const { violationNow: past } = player;
-  if (!past || story.broken) return story;
-  return {
-    ...story,
-    watch: `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`,
-  };
-}
-
-/** A cache of the recent events: the next call needs most of them again. */
-let known = { of: -1, from: 0, to: 0, events: /** @type {TraceEvent[]} */ ([]) };
-
-/** @param {Player} player */
-function recentOf({ simulation, position, histories: of }) {
-  const from = Math.max(0, position - RECENT);
-  const isNear = of === known.of && from >= known.from && from <= known.to && position >= known.to;
-  const events = isNear
-    ? [...known.events.slice(from - known.from), ...simulation.trace(known.to, position)]
-    : simulation.trace(from, position);
-  known = { of, from, to: position, events };
-  return events;
 }
 
 /**
@@ -125,7 +95,7 @@ export function diagramData(player, state, callbacks, isSeen = () => true) {
  * @param {number} id
  */
 export function nodeMenu({ player, view, stage }, id) {
-  const box = stage.nodes.rectOf(id);
+  const box = stage.targets.rectOf(id);
   const { state } = view.node(player.frame().node(id), player.simulation.node(id));
   return {
     x: box ? box.right - 10 : 0,

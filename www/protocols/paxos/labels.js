@@ -1,0 +1,84 @@
+// What the messages of Paxos say in a picture.
+
+import { capital, shortened } from "../../lib/format.js";
+import { stretch } from "../common/words.js";
+import { historyOf } from "./history.js";
+import { ballotColour, shortName } from "./names.js";
+
+/** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
+export function paxosLabel({ kind, body, from, to, text }, moment) {
+  const {
+    ballot,
+    promised,
+    reports = [],
+    values = [],
+    slot,
+    snapshot,
+    chosen,
+  } = /** @type {any} */ (body ?? {});
+  const isSingle = moment.options.mode === "single";
+  const name = (/** @type {string} */ each) => (isSingle ? historyOf(moment).name(each) : shortName(each));
+  const cargo = values.map((/** @type {string} */ value) => ({
+    text: shortened(value, 12),
+    colour: ballotColour(ballot),
+  }));
+  const slots = stretch(["slot", "slots"], slot, slot + values.length - 1);
+  // In a log, only the copy of a broadcast that travels furthest gets a label.
+  const last = moment.nodes.length - 1;
+  const routine = !isSingle && to.node !== (Number(from.node) > last / 2 ? 0 : last);
+  switch (kind) {
+    case "Prepare":
+      return { text: `Prepare ${shortName(ballot)}`, routine };
+    case "Promise":
+      return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
+    case "Accept":
+      if (!isSingle) return { text: `Accept ${slots}`, routine };
+      return {
+        text: historyOf(moment).rounds.length > 1 ? `${capital(shortName(ballot))}: accept` : "Accept",
+        cargo,
+      };
+    case "Accepted":
+      return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}`, routine: true };
+    case "Refuse":
+      return { text: promised ? `No: I promised ${name(promised)}` : "No" };
+    case "Chosen":
+      return {
+        text: isSingle ? `${shortened(values[0] ?? "", 12)} is chosen` : `Chosen: ${slots}`,
+        colour: "good",
+      };
+    case "Install":
+      return { text: `Snapshot up to slot ${snapshot?.slot ?? slot}` };
+    case "Heartbeat":
+      return { text: chosen > 0 ? `Chosen up to slot ${chosen}` : "Heartbeat", routine: true };
+    case "HeartbeatReply":
+      return { text: "Lease granted", routine: true };
+    case "Ask":
+      return { text: "What is chosen?", routine: true };
+    case "Reply": {
+      const number = /^Reply \S+ (-?\d+)$/.exec(text)?.[1];
+      return number ? { text: `The value is ${number}`, colour: "soft" } : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** @typedef {import("../../pkg/types").PaxosReport} Report */
+
+/** @param {Report | undefined} report @param {(ballot: string) => string} name @returns {MessageLabel} */
+function promiseOf(report, name) {
+  if (!report) return { text: "Promise: no vote yet" };
+  const value = shortened(report.value, 8);
+  if (report.chosen || !report.ballot) return { text: `Promise: ${value} is chosen`, colour: "good" };
+  return { text: `I accepted ${value} in ${name(report.ballot)}`, colour: ballotColour(report.ballot) };
+}
+
+/** @param {Report[]} reports @returns {MessageLabel} */
+function promiseOfSlots(reports) {
+  const open = reports.filter(({ chosen }) => !chosen);
+  if (open.length === 0) return { text: "Promise" };
+  return {
+    text:
+      open.length === 1 ? `I have a vote in slot ${open[0].slot}` : `I have votes in ${open.length} slots`,
+  };
+}

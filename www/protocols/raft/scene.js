@@ -1,0 +1,108 @@
+// The state of a Raft cluster at one moment, as both pictures read it.
+
+import { latestFirst } from "../common/telling.js";
+import { pastOf } from "./record.js";
+
+/** @typedef {import("../../pkg/types").EntryView} Entry */
+
+/**
+ * What a step asks the picture to show. Without a step, the picture chooses.
+ * @typedef {object} Focus
+ * @property {number} [entry] the index whose copies get a band
+ * @property {number[]} [of] the nodes whose entry that is; the default is the newest leader
+ * @property {boolean} [votes] whether the voters of candidates and leaders get a band
+ * @property {number} [check] the follower whose log the leader compares with its own
+ * @property {boolean} [conflicts] whether to mark the entries that conflict with the leader's
+ * @property {number} [columns] how many entries of each log to show, so that their commands have room
+ * @property {string} [key] the key whose value each node shows
+ */
+
+/** In a larger cluster, a frame has no time to read every log. */
+export const LOGS_MAX = 13;
+
+/** @param {Entry | undefined} a @param {Entry | undefined} b */
+export const areSame = (a, b) => a !== undefined && a.term === b?.term && a.text === b.text;
+
+/** @param {Entry} entry */
+const keyOf = ({ index, term, text }) => `${index} ${term} ${text}`;
+
+export class Scene {
+  /** @param {Moment<RaftView>} moment */
+  constructor(moment) {
+    this.moment = moment;
+    this.nodes = moment.nodes;
+    this.past = pastOf(moment);
+    /** Null if no step is shown. @type {Focus | null} */
+    this.focus = moment.isStep ? (moment.mark.focus ?? {}) : null;
+    const running = moment.nodes.filter(({ status }) => status !== "crashed");
+    /** The newest first. */
+    this.leaders = latestFirst(running.filter(({ role }) => role === "leader"));
+    this.candidates = latestFirst(running.filter(({ role }) => role === "candidate"));
+    this.isLarge = moment.nodes.length > LOGS_MAX;
+    /** The highest index in any log. */
+    this.last = Math.max(...moment.nodes.map(({ glance }) => glance.last));
+    /** @type {Set<string> | undefined} */
+    this.committed = undefined;
+  }
+
+  /** @param {number} id */
+  view(id) {
+    return this.moment.detail(id).view;
+  }
+
+  /** Returns undefined if the log lacks the entry, or if the view no longer lists it. @param {number} id @param {number} index @returns {Entry | undefined} */
+  entry(id, index) {
+    const { entries } = this.view(id).log;
+    return entries[index - (entries[0]?.index ?? 0)];
+  }
+
+  /** Whether a node stores an entry, in its log or in its snapshot. @param {number} id @param {Entry} entry */
+  stores(id, entry) {
+    const own = this.entry(id, entry.index);
+    return own ? areSame(own, entry) : entry.index <= this.view(id).log.last && this.isCommitted(entry);
+  }
+
+  /** Whether some leader has committed an entry, whoever knows it. @param {Entry} entry */
+  isCommitted(entry) {
+    const nodes = this.isLarge ? this.leaders.slice(0, 2) : this.nodes;
+    this.committed ??= new Set(nodes.flatMap(({ id }) => this.committedIn(id).map(keyOf)));
+    return this.committed.has(keyOf(entry));
+  }
+
+  /** The entries of a log up to the last one that a leader has committed. A restart does not undo that. @param {number} id */
+  committedIn(id) {
+    const { entries } = this.view(id).log;
+    // If a term has two leaders, index and term do not identify an entry.
+    const isUnique = !this.moment.violations.some(({ invariant }) => invariant === "election safety");
+    const last = entries.findLastIndex(({ index, term }) =>
+      [...(this.past.commits.get(term) ?? [])].some(
+        ([leader, end]) => index <= end && (isUnique || leader === id),
+      ),
+    );
+    return entries.slice(0, last + 1);
+  }
+
+  /** Solid: the node knows that the entry is committed. Open: it does not know yet. @param {number} id @param {Entry} entry */
+  lookOf(id, entry) {
+    const { status, glance } = this.nodes[id];
+    if (entry.index <= glance.commit) return "solid";
+    if (!this.isCommitted(entry)) return "dashed";
+    return status === "crashed" && entry.index <= (this.past.atCrash.get(id) ?? 0) ? "solid" : "open";
+  }
+
+  /** The indices that must be in sight: those of the given things, and those that a step marks as wrong. @param {({ index?: number } | null)[]} things */
+  stressed(things) {
+    const wrong = (this.moment.mark.wrong ?? []).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
+    return [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];
+  }
+
+  /** The key whose value the nodes show, in runs that are about what clients read. */
+  get key() {
+    const { mark, options } = this.moment;
+    const isAtRisk = options.reads === "local" || options.reads === "lease" || options.sessions === false;
+    const shown = this.leaders[0] ?? this.nodes[0];
+    return /** @type {string | undefined} */ (
+      mark.focus?.key ?? (isAtRisk ? Object.keys(this.view(shown.id).machine)[0] : undefined)
+    );
+  }
+}
