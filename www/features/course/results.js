@@ -5,6 +5,7 @@ import { counted } from "../../lib/format.js";
 import { resultsFile } from "../../lib/results.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 import { allAnswers, answersOf, keepAnswers, recordDone } from "./progress.js";
+import { shortestKey } from "./puzzle/solved.js";
 import { earlierWords, standingWords } from "./standing.js";
 
 /** A file that a learner has exported. Its fields are unchecked. @typedef {{ name: string, value: Record<string, unknown> }} Results */
@@ -42,7 +43,9 @@ function rowsOf(results, listed) {
     .filter((name) => !listed.some((each) => each.name === name))
     .map((name) => {
       const answers = answersOf(name, all);
-      const done = Object.keys(answers).filter((step) => answers[step]?.done);
+      const done = Object.keys(answers).filter(
+        (step) => answers[step]?.done && !answers[shortestKey(step)]?.done,
+      );
       return [name, `Done: ${done.join(", ") || "no step"}`, missesWords(answers)];
     });
   return [...known, ...others];

@@ -7,7 +7,7 @@ const CHAPTER = "Puzzles";
 const DONE = { done: true, misses: 0 };
 
 /** @param {string} name */
-const shortestKey = (name) => `${name} (shortest)`;
+export const shortestKey = (name) => `${name} (shortest)`;
 
 /** @param {string} name @param {boolean} isShortest whether no shorter solution is known */
 export function recordSolved(name, isShortest) {
