@@ -5,16 +5,30 @@ import { test } from "node:test";
 import { Tour } from "../../www/features/course/article/tour.js";
 import { chapterFile, sourceOf } from "./chapter-player.js";
 
-/** The value of x on each node, at each stop of a step of the chapter on two leaders. */
-async function valuesIn(name) {
-  const source = await sourceOf(chapterFile("two-leaders"));
+/** The variables of each node, at each stop of a step. */
+async function variablesIn(chapter, name) {
+  const source = await sourceOf(chapterFile(chapter));
   const tour = new Tour(source, source.chapter.steps.find((step) => step.name === name).watch, []);
   return tour.stops.map((_, stop) => {
     tour.goTo(stop);
     const { scenario, simulation } = tour.player;
-    return Array.from({ length: scenario.nodes }, (_, id) => simulation.node(id).view.memory.store.x);
+    return Array.from({ length: scenario.nodes }, (_, id) => simulation.node(id).view.memory);
   });
 }
+
+const valuesIn = async (name) =>
+  (await variablesIn("two-leaders", name)).map((nodes) => nodes.map(({ store }) => store.x));
+
+test("candidates that count an old vote both lead one term", async () => {
+  const stops = await variablesIn("elections", "old-vote");
+  assert.deepEqual(
+    stops.map((nodes) => nodes.map(({ role, term }) => `${role} ${term}`)),
+    [
+      ["candidate 2", "follower 2", "candidate 2"],
+      ["leader 2", "follower 2", "leader 2"],
+    ],
+  );
+});
 
 test("a follower that lowers its commit index goes back to an old value", async () => {
   const [before, , after] = await valuesIn("old-heartbeat");
