@@ -57,6 +57,42 @@ const WRONG = {
     change: ['role !== "leader" || message.term !== term', 'role !== "leader"'],
     failure: /only when a majority has it/,
   },
+  "a leader keeps match_index from its earlier term": {
+    handlers: "raft",
+    check: "Leading again",
+    change: ["match_index[node] = 0", "match_index[node] ??= 0"],
+    failure: /only when a majority has it/,
+  },
+  "a class keeps match_index from its earlier term": {
+    classes: "raft",
+    check: "Leading again",
+    change: ["dict.fromkeys(self.peers, 0)", "self.match_index or dict.fromkeys(self.peers, 0)"],
+    failure: /match_index for node \d is \d+, but their logs match only/,
+  },
+  "a tick removes waiters from the queue over which it loops": {
+    handlers: "locks",
+    check: "Silent together",
+    change: [
+      `queues[lock] = queues[lock].filter(
+      ({ owner }) => clock - heard[owner] <= lease,`,
+      `queues[lock].forEach(
+      ({ owner }, at, queue) => clock - heard[owner] > lease && queue.splice(at, 1),`,
+    ],
+    failure: /when its lease ends/,
+  },
+  "the next holder inherits the count of an expired grant": {
+    classes: "locks",
+    check: "Any timeouts",
+    change: [
+      "for lock_id in self._overdue(self.clock):\n            self._pass_on(lock_id)",
+      `for lock_id in self._overdue(self.clock):
+            count = self.locks[lock_id].count
+            self._pass_on(lock_id)
+            if lock_id in self.locks:
+                self.locks[lock_id].count = count`,
+    ],
+    failure: /held "gate". Expected/,
+  },
   "positions are floats that begin at 0": {
     classes: "text",
     check: "No end of room",

@@ -1,7 +1,7 @@
 // The generators that a check can name. Each makes another scenario for each seed.
 
 import { clocksCluster, clocksCompare, clocksStore } from "./clocks.js";
-import { locksCluster, locksCycles, locksLeases, locksRequests } from "./locks.js";
+import { locksCluster, locksCycles, locksLeases, locksOutage, locksRequests } from "./locks.js";
 import {
   locksClassBystanders,
   locksClassCluster,
@@ -19,7 +19,7 @@ import {
 } from "./paxos-class.js";
 import { pbftCluster, pbftViews, pbftVotes } from "./pbft.js";
 import { PBFT_CLASS_GENERATORS } from "./pbft-class.js";
-import { raftCluster, raftFollower, raftLeader, raftVoter } from "./raft.js";
+import { raftCluster, raftFollower, raftLeader, raftSecondTerm, raftVoter } from "./raft.js";
 import { documentCluster, documentEdits, documentGaps, storeCluster, storeHistories } from "./replicas.js";
 import {
   raftClassCluster,
@@ -28,6 +28,7 @@ import {
   raftClassLogs,
   raftClassReplies,
   raftClassRivals,
+  raftClassSecondTerm,
 } from "./raft-class.js";
 import { Script } from "./script.js";
 import { textCluster, textEdits, textOldCopies } from "./text.js";
@@ -45,12 +46,14 @@ export const GENERATORS = {
   "raft-voter": raftVoter,
   "raft-follower": raftFollower,
   "raft-leader": raftLeader,
+  "raft-second-term": raftSecondTerm,
   "raft-cluster": raftCluster,
   "raft-class-elections": raftClassElections,
   "raft-class-logs": raftClassLogs,
   "raft-class-leaders": raftClassLeaders,
   "raft-class-replies": raftClassReplies,
   "raft-class-rivals": raftClassRivals,
+  "raft-class-second-term": raftClassSecondTerm,
   "raft-class-cluster": raftClassCluster,
   "pbft-votes": pbftVotes,
   "pbft-views": pbftViews,
@@ -70,6 +73,7 @@ export const GENERATORS = {
   "locks-requests": locksRequests,
   "locks-cycles": locksCycles,
   "locks-leases": locksLeases,
+  "locks-outage": locksOutage,
   "locks-cluster": locksCluster,
   "locks-class-requests": locksClassRequests,
   "locks-class-cycles": locksClassCycles,

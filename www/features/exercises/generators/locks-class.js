@@ -125,7 +125,9 @@ export function locksClassLeases(script) {
   for (const lock of owners.locks) owners.call("acquire", first, lock, { timeout: 0.5 });
   const timeout = script.inTurn([0.6, undefined, 0.6]);
   owners.call("acquire", second, "door", { timeout });
-  script.at_ms += 250;
+  // This lock expires while its owner holds it twice.
+  owners.call("acquire", first, "gate", { timeout: 0.5 });
+  script.at_ms += 250 - PAUSE_MS;
   // The first lease must not end the grant that follows it.
   owners.call("release", first, "door");
   owners.call("acquire", third, script.inTurn(["door", "door", "gate"]));
@@ -136,6 +138,11 @@ export function locksClassLeases(script) {
   }
   for (const lock of owners.locks) owners.call("acquire", late, lock);
   owners.inspect();
+  // An expired grant leaves nothing behind: its owner cannot release, and the next holder needs only one release.
+  for (const owner of [first, third]) {
+    owners.call("release", owner, "gate");
+    owners.inspect();
+  }
   // What has expired must stay so for a node that reads the log later.
   failOver(owners, 3, "restart");
   owners.inspect();

@@ -95,6 +95,19 @@ export function locksLeases(script) {
   return script.reliable(3);
 }
 
+/** The leases of a holder and of several waiters end in the same tick. @param {Script} script */
+export function locksOutage(script) {
+  const owners = new Owners(script, 5, 2);
+  const names = script.shuffled(owners.names);
+  for (const name of names) for (const lock of owners.locks) owners.acquire(name, lock);
+  script.at_ms += LEASE_MS / 2;
+  for (const place of script.inTurn([[3, 4], [], [2, 4]])) owners.request({ alive: names[place] });
+  script.at_ms += LEASE_MS * 0.65;
+  for (let step = 0; step < 3; step++) owners.release();
+  owners.inspect();
+  return script.reliable(3);
+}
+
 /** Owners use locks while nodes restart, leaders change and the network fails. @param {Script} script */
 export function locksCluster(script) {
   const nodes = script.inTurn([3, 4, 5]);

@@ -2,6 +2,7 @@
 // driver takes three more requests: `preset` sets the term and the log, `timeout` starts an election, and `status` asks
 // whether a node has caught up.
 
+import { raftSecondTerm } from "./raft.js";
 import { range } from "./script.js";
 
 /** @typedef {import("./script.js").Script} Script */
@@ -96,6 +97,9 @@ export function raftClassReplies(script) {
   script.at_ms += 30;
   return { ...script.reliable(3), network: { latency_ms: [1, 1] } };
 }
+
+/** @param {Script} script */
+export const raftClassSecondTerm = (script) => raftSecondTerm(script, { op: { timeout: true } });
 
 /** Clients read and write while nodes restart and the network fails. In the end, all nodes must catch up. @param {Script} script @returns {CheckScenario} */
 export function raftClassCluster(script) {

@@ -125,6 +125,30 @@ export function raftLeader(script) {
   return script.driven(nodes, learner, "peer");
 }
 
+/**
+ * A leader's entries reach a minority and are overwritten. Then it leads again, with a shorter log and another minority.
+ * @param {Script} script @param {object} [election] the entry that starts an election
+ */
+export function raftSecondTerm(script, election = { do: "timeout", timer: "election" }) {
+  const nodes = 5;
+  const [leader, early, rival, late] = script.shuffled(range(nodes));
+  script.add({ ...election, node: leader }, 50);
+  script.add({ do: "partition", groups: [[leader, early]] }, 1);
+  for (const value of range(6)) script.request(leader, { put: ["x", value] }, 1);
+  script.at_ms += 70;
+  script.add({ ...election, node: rival }, 100);
+  script.request(rival, { put: ["y", 1] });
+  script.add({ do: "heal" }, 200);
+  // New replies from this follower could correct what the leader remembers of it.
+  script.add({ do: "crash", node: early }, 0);
+  script.add({ ...election, node: leader }, 100);
+  script.add({ do: "partition", groups: [[leader, late]] }, 1);
+  script.request(leader, { put: ["y", 2] }, 150);
+  const scenario = script.reliable(nodes);
+  // Retries would make the log as long as it was.
+  return { ...scenario, clients: { ...scenario.clients, attempts: 1 } };
+}
+
 /** Clients read and write while nodes restart and the network fails. In the end, only a majority is up. @param {Script} script */
 export function raftCluster(script) {
   const nodes = script.inTurn([3, 4, 5]);
