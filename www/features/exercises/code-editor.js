@@ -30,6 +30,7 @@ import {
   lineNumbers,
 } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import { drawSoon } from "../../lib/frames.js";
 import { classIn } from "../../protocols/custom/classes.js";
 import { completionsFor } from "./api.js";
 import { folding, refolding, unfolding } from "./folding.js";
@@ -200,7 +201,7 @@ export class CodeEditor {
       if (view.state.doc !== doc || !view.state.selection.eq(selection)) return;
       const above = LINES_ABOVE * view.defaultLineHeight;
       view.scrollDOM.scrollTop = view.lineBlockAt(doc.line(top).from).top - above;
-      if (frames > 0) requestAnimationFrame(() => scroll(frames - 1));
+      if (frames > 0) drawSoon(() => scroll(frames - 1));
     };
     scroll(3);
   }
