@@ -9,7 +9,10 @@ export const FASTER = {
   broadcast: {
     javascript: [
       ['send(node, { type: "value", value }); unconfirmed.push', "unconfirmed.push"],
-      ["if (!values.includes(value)) values.push(value); send", "values = [...new Set([...values, ...value])]; send"],
+      [
+        "if (!values.includes(value)) values.push(value); send",
+        "values = [...new Set([...values, ...value])]; send",
+      ],
       ["it.value !== value", "!value.includes(it.value)"],
       [
         'for (const { node, value } of unconfirmed) send(node, { type: "value", value });',
@@ -54,14 +57,20 @@ export const FASTER = {
     set_timer("retry", 60)`,
       ],
       ["waiting = []", "heard_ms, deferred = -100, []\nwaiting = []"],
-      ['propose(proposal["value"])', 'propose(proposal["value"])\n    elif not chosen:\n        propose(deferred[0])'],
+      [
+        'propose(proposal["value"])',
+        'propose(proposal["value"])\n    elif not chosen:\n        propose(deferred[0])',
+      ],
       ["global highest", "global highest, heard_ms\n    heard_ms = time()"],
     ],
   },
   raft: {
     javascript: [
       ["lead(); advance();", "if (commit === entries.length - 1) lead();\nadvance();"],
-      ["advance(); }", "const before = commit;\nadvance();\nif (before < commit && commit < entries.length) lead(); }"],
+      [
+        "advance(); }",
+        "const before = commit;\nadvance();\nif (before < commit && commit < entries.length) lead(); }",
+      ],
     ],
     python: [
       ["lead() advance()", "if commit == len(entries) - 1:\n        lead()\n    advance()"],
@@ -72,13 +81,18 @@ export const FASTER = {
     ],
   },
   clocks: {
-    javascript: [['message.type === "sync"', 'message.type === "sync" && digest(store) !== digest(message.store)']],
+    javascript: [
+      ['message.type === "sync"', 'message.type === "sync" && digest(store) !== digest(message.store)'],
+    ],
     python: [['message["type"] == "sync"', 'message["type"] == "sync" and store != message["store"]']],
   },
   text: {
     javascript: [
       ["for (const letter of text)", "const word = [];\nfor (const letter of text)"],
-      ['broadcast({ type: "edit", add: one }); at += 1; }', 'word.push(one);\nat += 1; }\nbroadcast({ type: "edit", letters: word });'],
+      [
+        'broadcast({ type: "edit", add: one }); at += 1; }',
+        'word.push(one);\nat += 1; }\nbroadcast({ type: "edit", letters: word });',
+      ],
     ],
     python: [
       ["for letter in text:", "word = []\n    for letter in text:"],

@@ -141,6 +141,8 @@ test("a host may change the HTML: the page works offline, and gets updates", asy
     page.getByRole("button", { name: "Load the new version" }).click(),
   ]);
   await shown(page);
+  // Python is not downloaded in advance.
+  await page.evaluate(() => localStorage.setItem("synod-exercises-language", "javascript"));
   host.stop();
   await page.goto("about:blank");
   await page.goto(`${host.address}#/exercises`);

@@ -16,8 +16,7 @@ export function pythonFiles() {
   return [
     ["python/index.json", index],
     ...FILES.map(
-      (name) =>
-        /** @type {[string, () => Buffer]} */ ([`python/${name}`, () => readFileSync(pathOf(name))]),
+      (name) => /** @type {[string, () => Buffer]} */ ([`python/${name}`, () => readFileSync(pathOf(name))]),
     ),
   ];
 }

@@ -115,7 +115,12 @@ function recordedNode(start, { lives, firstError }) {
         return { commands: "", error: { text: firstError?.text ?? TAMPERED, line: null } };
       const { commands, error, notes, lines, memory } = step;
       variables = memory;
-      return { commands, notes, lines, error: error === undefined ? null : { text: String(error), line: null } };
+      return {
+        commands,
+        notes,
+        lines,
+        error: error === undefined ? null : { text: String(error), line: null },
+      };
     },
     memory: () => JSON.parse(variables ?? "{}"),
     holdsMoreThan: () => false,

@@ -71,7 +71,8 @@ class LockWatcher {
 
   /** Only a token that is too old stays so forever. @param {Json} op @param {Json} result */
   checkBypass(op, result) {
-    const isOld = (/** @type {Json} */ earlier) => earlier.write?.[0] === op.write[0] && earlier.token > op.token;
+    const isOld = (/** @type {Json} */ earlier) =>
+      earlier.write?.[0] === op.write[0] && earlier.token > op.token;
     if (op.write && result?.refused && [...this.requests.values()].some(isOld)) return;
     const action = `answered ${formatValue(op)} with ${formatValue(result)} at once`;
     throw new BrokenRule(RULES.bypass, action, { within: "answer_at_once" });
