@@ -6,6 +6,7 @@ mod completions;
 mod hunt;
 mod list;
 mod merge;
+mod node;
 mod notices;
 mod open;
 mod run;
@@ -58,6 +59,7 @@ pub fn main() -> ExitCode {
         "run" => run::run(args),
         "hunt" => hunt::run(args),
         "merge" => merge::run(args),
+        "node" => node::run(args),
         "list" => list::run(args),
         "open" => open::run(args),
         "serve" => serve::run(args),
@@ -92,6 +94,7 @@ fn synod() -> Command {
         .subcommand(run::command())
         .subcommand(hunt::command())
         .subcommand(merge::command())
+        .subcommand(node::command())
         .subcommand(list::command())
         .subcommand(open::command())
         .subcommand(serve::command())

@@ -5,6 +5,7 @@ mod check;
 mod colour;
 mod junit;
 mod list;
+mod node;
 mod open;
 mod runs;
 #[cfg(target_os = "linux")]

@@ -7,14 +7,14 @@ use super::config::Config;
 use crate::base::checks::partition_point;
 use crate::base::{Digest, Display, HashAs, Identity, RequestId, Schema, Seq, SerializeAs, schema};
 use crate::protocol::machine::INTERNAL;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
 /// last entries: the later term first, then the longer log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[derive(Serialize, Schema, Display)]
+#[derive(Serialize, Deserialize, Schema, Display)]
 #[display("{index}/{term}")]
 pub struct Position {
     /// The term of the entry; 0 before the first one.
@@ -132,6 +132,17 @@ pub struct Log<O> {
 impl<O> Default for Log<O> {
     fn default() -> Log<O> {
         Log::after(Position::default(), 0)
+    }
+}
+
+/// Builds a log from its entries, for a program that stores them itself.
+impl<O> FromIterator<Arc<Entry<O>>> for Log<O> {
+    fn from_iter<I: IntoIterator<Item = Arc<Entry<O>>>>(entries: I) -> Log<O> {
+        let mut log = Log::default();
+        for entry in entries {
+            log.push(entry);
+        }
+        log
     }
 }
 

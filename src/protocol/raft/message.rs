@@ -8,7 +8,7 @@ use crate::base::{
 };
 use crate::protocol::machine::{Replicated, StateMachine};
 use crate::protocol::validate::{NUMBER_MAX, Validity, ensure};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::fmt::Display;
 use std::sync::Arc;
 
@@ -82,7 +82,7 @@ pub enum Message<M: StateMachine> {
 }
 
 /// A candidate's request for a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[display("term={term} last={last}{}", flag(*transfer, "transfer"))]
 pub struct Ask {
     /// The candidate's term; in a PreVote the one it would campaign in.
@@ -94,7 +94,7 @@ pub struct Ask {
 }
 
 /// A voter's answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[display("term={term} {}", if *granted { "granted" } else { "refused" })]
 pub struct Vote {
     /// The voter's term; in a granted PreVote the term that was asked for.
@@ -123,7 +123,7 @@ pub struct Append<O> {
 }
 
 /// A follower's answer to entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[display("term={term} {result}{}", unless_zero("round", *round))]
 pub struct AppendReply {
     /// The follower's term.
@@ -135,7 +135,7 @@ pub struct AppendReply {
 }
 
 /// Whether a follower accepted entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Schema, Display)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendResult {
     /// The follower's log is the leader's up to an index.
