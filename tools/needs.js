@@ -1,8 +1,8 @@
 // Finds the tools that a verb needs. If one is missing, installs it or says how to install it.
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
-import { delimiter, isAbsolute, join } from "node:path";
+import { delimiter, dirname, isAbsolute, join } from "node:path";
 import { cache } from "./files.js";
 import { Failure, Steps, ask, say } from "./run.js";
 
@@ -231,6 +231,24 @@ export async function needWebKit(step) {
         "or put their paths into WEBKIT_DRIVER and XVFB.",
     );
   say("WebKitWebDriver or Xvfb is missing, so the tests in WebKit are skipped.");
+}
+
+/** PostgreSQL's server. The folder of its programs goes into $POSTGRES_BIN. @param {Step} step */
+export async function needPostgres(step) {
+  if (process.env.POSTGRES_BIN) return;
+  // Debian keeps these programs out of PATH, in a folder for each version.
+  const debian = "/usr/lib/postgresql";
+  const find = () => {
+    const versions = existsSync(debian) ? readdirSync(debian) : [];
+    return firstThatRuns(["initdb", ...versions.map((version) => join(debian, version, "bin", "initdb"))]);
+  };
+  if (!(await find()) && isDebian()) await apt(step, "postgresql");
+  const initdb = await find();
+  if (!initdb)
+    throw new Failure(
+      "These tests need PostgreSQL's server. Install it, or put the folder of initdb into POSTGRES_BIN.",
+    );
+  process.env.POSTGRES_BIN = dirname(initdb);
 }
 
 /** Most of wasm-bindgen-cli is an HTTP and TLS stack, which takes minutes to optimise and has little to do. */

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "./build.js";
 import { lint, lintFailure } from "./lint.js";
-import { needChromium, needFirefox, needRust, needWasmTests, needWebKit } from "./needs.js";
+import { needChromium, needFirefox, needPostgres, needRust, needWasmTests, needWebKit } from "./needs.js";
 import { missingPublicData } from "./public-data.js";
 import { Failure, Steps, say } from "./run.js";
 
@@ -37,7 +37,7 @@ export function planFor(named) {
     return { kinds: [...new Set(kinds)], env: {}, pageFilter: ["--grep-invert", "@long"] };
   }
   return {
-    kinds: [...new Set([...named, "native", "js", "page", "packages", "library"])],
+    kinds: [...new Set([...named, "native", "js", "page", "packages", "library", "postgres"])],
     // SYNOD_RUNS is meant for the optimised random runs only.
     env: { SYNOD_LONG: "1", SYNOD_RUNS: undefined },
     pageFilter: named.includes("page") ? [] : ["--grep", "@long"],
@@ -126,6 +126,13 @@ const KINDS = {
     run: (step) =>
       step.output("node", ["--test", "--test-reporter=spec", ...filesIn("tests/library", ".test.js")]),
   },
+  postgres: {
+    what: "Histories from a real PostgreSQL",
+    run: async (step) => {
+      await needPostgres(step);
+      return step.output("node", ["--test", "--test-reporter=spec", "tests/postgres/levels.test.js"]);
+    },
+  },
   long: {
     what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
     run: (step) => {
@@ -172,7 +179,7 @@ export async function test(kinds) {
   const native = take("native", onCompiled);
   const onPage = Promise.all([Promise.race([compiled, native]), inChrome]).then(() => take("page"));
   await Promise.all([native, built.then(() => take("js")), onPage]);
-  await Promise.all([take("packages"), take("library"), take("long")]);
+  await Promise.all([take("packages"), take("library"), take("postgres"), take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
   const failedLints = await linted;
   if (failedLints.length > 0) throw new Failure(lintFailure(failedLints));
