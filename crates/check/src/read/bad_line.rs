@@ -16,9 +16,11 @@ pub struct BadLine {
 /// The `expected` part of an error message.
 pub(crate) type Expected = &'static str;
 
-/// The error for a transaction.
-pub(crate) const TRANSACTIONS: Expected =
-    "operations on one key each: transactions are not judged yet";
+/// The error for a transaction in a history of other operations.
+pub(crate) const TRANSACTIONS: Expected = "an operation on one key: transactions do not mix with other operations, their models or an initial value";
+
+/// The error for another operation in a history of transactions.
+pub(crate) const ONLY_TRANSACTIONS: Expected = "a transaction, such as [[:r 5 nil] [:append 5 3]]: transactions do not mix with other operations";
 
 impl From<BadLine> for InvalidValue {
     fn from(bad: BadLine) -> InvalidValue {

@@ -1,11 +1,16 @@
 //! Parses and validates Synod's own history format (docs/HISTORY.md).
 
+use super::bad_line::TRANSACTIONS;
+use super::edn::Reader;
 use super::entry::{Entry, PackedEntry};
 use super::overrides::Overrides;
+use super::parsed::Parsed;
 use super::reading::Reading;
 use super::record::{Form, Moment, Ranks, Record};
+use super::transactions::{Workload, from_rows};
 use crate::model::kind::Kind;
-use serde::Deserialize;
+use serde::de::IntoDeserializer;
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use synod_types::InvalidValue;
 
@@ -44,11 +49,49 @@ pub struct DocumentOf<E> {
     pub operations: Vec<E>,
 }
 
-/// A [`Document`] that needs less memory.
-pub(crate) type PackedDocument = DocumentOf<PackedEntry>;
+/// A [`Document`] that needs less memory, and may have transactions.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PackedDocument {
+    pub version: u32,
+    pub model: Subject,
+    #[serde(default)]
+    pub initial: Value,
+    pub title: Option<String>,
+    pub about: Option<String>,
+    #[serde(default)]
+    pub unit: String,
+    pub operations: Vec<PackedEntry>,
+}
+
+/// What the field `model` names.
+#[derive(Clone, Copy)]
+pub(crate) enum Subject {
+    Object(Kind),
+    /// Without a workload, the steps decide.
+    Transactions(Option<Workload>),
+}
+
+impl Subject {
+    /// The user's choice, if any.
+    pub(crate) fn chosen(overrides: Overrides<'_>) -> Option<Subject> {
+        let transactions = overrides.transactions.map(|it| Subject::Transactions(Some(it)));
+        overrides.model.map(Subject::Object).or(transactions)
+    }
+}
+
+impl<'de> Deserialize<'de> for Subject {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Subject, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        match Workload::named(&name) {
+            None => Kind::deserialize(name.into_deserializer()).map(Subject::Object),
+            workload => Ok(Subject::Transactions(workload)),
+        }
+    }
+}
 
 /// Reads the text of a document.
-pub(crate) fn read(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
+pub(crate) fn read(text: &str, overrides: Overrides<'_>) -> Result<Parsed, InvalidValue> {
     let mut document: PackedDocument = InvalidValue::read_text(text)?;
     if document.version != HISTORY_VERSION {
         let found = document.version.to_string();
@@ -57,11 +100,31 @@ pub(crate) fn read(text: &str, overrides: Overrides<'_>) -> Result<Record, Inval
     if !overrides.initial.is_null() {
         document.initial = overrides.initial.clone();
     }
-    record(&document, overrides.model.unwrap_or(document.model), overrides)
+    document.model = Subject::chosen(overrides).unwrap_or(document.model);
+    history(document, &|| Reader::new(text, 1).lines_in("operations"), overrides)
+}
+
+/// Converts a document. `lines` finds the line of each operation.
+pub(crate) fn history(
+    document: PackedDocument,
+    lines: &dyn Fn() -> Vec<u64>,
+    overrides: Overrides<'_>,
+) -> Result<Parsed, InvalidValue> {
+    let transactions = match document.model {
+        Subject::Object(model) => {
+            return record(&document, model, overrides).map(Parsed::Operations);
+        }
+        Subject::Transactions(workload) => workload,
+    };
+    let builder = Overrides { initial: &document.initial, transactions, ..overrides }.builder();
+    let builder = builder.ok_or_else(|| InvalidValue::new("", "transactions", TRANSACTIONS))?;
+    let mut history = from_rows(&document.operations, &lines(), builder)?;
+    (history.title, history.about) = (document.title, document.about);
+    Ok(Parsed::Transactions(history))
 }
 
 /// Converts a document to a [`Record`].
-pub(crate) fn record(
+fn record(
     document: &PackedDocument,
     model: Kind,
     overrides: Overrides<'_>,
@@ -76,6 +139,7 @@ pub(crate) fn record(
     let ranks = Ranks::of(moments.flatten().map(Moment::of).collect());
     let overrides = Overrides { initial: &document.initial, ..overrides };
     let reading = Reading::all(model, overrides, ranks, |reading| {
+        reading.reserve(document.operations.len());
         for (n, entry) in document.operations.iter().enumerate() {
             let at = |invalid: InvalidValue| invalid.under(&format!("operations[{n}]"));
             reading.take(n, &entry.unpacked()).map_err(at)?;

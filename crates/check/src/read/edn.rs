@@ -4,9 +4,12 @@
 //! more than 64 bits becomes a string. Tags are ignored. Jepsen also prints Java objects and errors, which are not
 //! strict EDN. So the parser accepts any input with balanced brackets and quotes.
 
+mod fast;
+
 use super::bad_line::{BadLine, Expected};
 use serde_json::{Map, Number, Value};
 use std::borrow::Cow;
+use std::ops::Range;
 
 /// The maximum nesting depth of lists and maps.
 const DEPTH_MAX: u32 = 100;
@@ -44,6 +47,16 @@ impl<'a> Reader<'a> {
         let reader = Reader::new(text, line);
         let has_colon = text.split('"').nth(2).is_some_and(|rest| rest.starts_with(':'));
         Reader { json: reader.json && has_colon, ..reader }
+    }
+
+    /// A reader for a part of the same text, which starts in line `line`.
+    pub(crate) fn within(&self, part: Range<usize>, line: usize) -> Reader<'a> {
+        Reader { text: &self.text[..part.end], at: part.start, line, ..*self }
+    }
+
+    /// The number of bytes before the cursor.
+    pub(crate) fn offset(&self) -> usize {
+        self.at
     }
 
     /// The line, from 1.
@@ -90,6 +103,18 @@ impl<'a> Reader<'a> {
                 None => return line,
             }
         }
+    }
+
+    /// The line of each element of the JSON list at `path`.
+    pub(crate) fn lines_in(&mut self, path: &str) -> Vec<u64> {
+        let mut lines = Vec::new();
+        self.line_of(path);
+        self.take('[');
+        while !matches!(self.peek(), None | Some(']' | ')' | '}')) {
+            lines.push(self.line as u64);
+            self.skip();
+        }
+        lines
     }
 
     /// Moves to the element or field with which `path` starts. Returns the rest of the path.
@@ -182,11 +207,12 @@ impl<'a> Reader<'a> {
         Some(next)
     }
 
-    /// Consumes `sign` if it comes next.
+    /// Consumes `sign`, which is no space, if it comes next.
+    #[inline]
     pub(crate) fn take(&mut self, sign: char) -> bool {
         let is_next = self.peek() == Some(sign);
         if is_next {
-            self.bump();
+            self.at += sign.len_utf8();
         }
         is_next
     }
@@ -205,7 +231,12 @@ impl<'a> Reader<'a> {
     }
 
     /// Skips tags such as `#jepsen.history.Op` and discarded values such as `#_ 5`.
+    #[inline]
     pub(crate) fn tags(&mut self) -> Result<(), BadLine> {
+        if self.peek() == Some('#') { self.skip_tags() } else { Ok(()) }
+    }
+
+    fn skip_tags(&mut self) -> Result<(), BadLine> {
         while self.peek() == Some('#') {
             let rest = &self.rest()[1..];
             if rest.starts_with(['{', '"', '#']) {
@@ -233,7 +264,10 @@ impl<'a> Reader<'a> {
         // Most words have only such bytes, which need no decoding.
         let is_plain = |byte: &u8| matches!(byte, b'-'..=b':' | b'a'..=b'z');
         let plain = rest.bytes().take_while(is_plain).count();
-        let word = &rest[..rest[plain..].find(ends).map_or(rest.len(), |end| plain + end)];
+        let word = match rest.as_bytes().get(plain) {
+            Some(next) if fast::is_usual_end(*next) => &rest[..plain],
+            _ => &rest[..rest[plain..].find(ends).map_or(rest.len(), |end| plain + end)],
+        };
         self.at += word.len();
         word
     }
@@ -241,10 +275,17 @@ impl<'a> Reader<'a> {
     /// The name of a field, without its colon; the value comes next.
     pub(crate) fn name(&mut self) -> Result<Cow<'a, str>, BadLine> {
         let name = self.keyword()?;
-        if self.json && !self.take(':') {
-            return Err(self.wrong("a colon after the name"));
-        }
+        self.colon()?;
         Ok(name)
+    }
+
+    /// Consumes the colon that JSON has after a name.
+    #[inline]
+    fn colon(&mut self) -> Result<(), BadLine> {
+        match !self.json || self.take(':') {
+            true => Ok(()),
+            false => Err(self.wrong("a colon after the name")),
+        }
     }
 
     /// Reads a keyword or a string, without the leading colon. `nil` gives an empty string.
@@ -321,9 +362,7 @@ impl<'a> Reader<'a> {
                 Value::String(name) => name,
                 other => other.to_string(),
             };
-            if self.json && !self.take(':') {
-                return Err(self.wrong("a colon after the name"));
-            }
+            self.colon()?;
             fields.insert(name, self.value(deeper)?);
             self.tags()?;
         }

@@ -41,6 +41,20 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
     }
 }
 
+/// Like [`text_of`], but takes over owned bytes. An error comes with the bytes.
+pub(crate) fn into_text(
+    bytes: Cow<'_, [u8]>,
+) -> Result<Cow<'_, str>, (Cow<'_, [u8]>, InvalidValue)> {
+    match bytes {
+        Cow::Borrowed(borrowed) => text_of(borrowed).map_err(|invalid| (bytes, invalid)),
+        Cow::Owned(bytes) => match text_of(&bytes) {
+            Ok(Cow::Owned(text)) => Ok(text.into()),
+            Ok(Cow::Borrowed(_)) => Ok(String::from_utf8(bytes).expect("it was decoded").into()),
+            Err(invalid) => Err((bytes.into(), invalid)),
+        },
+    }
+}
+
 fn stray_byte(path: &str, byte: u8) -> InvalidValue {
     let found = format!("the byte {byte:02X}, as in Windows-1252 or another old encoding");
     InvalidValue::new(path, found, EXPECTED)
@@ -67,6 +81,11 @@ pub(crate) fn text_with_marks(bytes: &[u8]) -> Option<String> {
         );
     }
     Some(text)
+}
+
+/// The first mark of [`text_with_marks`] in a text.
+pub(crate) fn first_mark(text: &str) -> Option<char> {
+    text.chars().find(|sign| marked_byte(*sign).is_some())
 }
 
 /// Refuses a text with a mark of [`text_with_marks`].

@@ -1,6 +1,7 @@
 //! An operation as Synod's own format writes it. The other formats are converted to it.
 
 use super::packed::Packed;
+use super::record::{Moment, Status};
 use super::values::kind_of;
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Number, Value};
@@ -46,6 +47,32 @@ pub struct Entry {
     /// The outcome. The default is `ok` with a `return`, and `unknown` without one.
     #[serde(default)]
     pub status: Option<Ending>,
+}
+
+impl Entry {
+    /// The outcome, if the times agree with it and with each other.
+    pub(crate) fn outcome(&self) -> Result<Status, InvalidValue> {
+        let status = match (self.status, &self.end) {
+            (Some(Ending::Fail), _) => Status::Fail,
+            (Some(Ending::Unknown), _) | (None, None) => Status::Unknown,
+            (Some(Ending::Ok), None) => {
+                return Err(InvalidValue::new(
+                    "return",
+                    "nothing",
+                    "a time, because its status is ok",
+                ));
+            }
+            (Some(Ending::Ok) | None, Some(_)) => Status::Ok,
+        };
+        let call = Moment::of(&self.call);
+        let end = self.end.as_ref().map(Moment::of);
+        if let Some(end) = end.filter(|end| *end < call) {
+            let found = format!("{end}, before its call");
+            let expected = format!("{call} or later");
+            return Err(InvalidValue::new("return", found, expected));
+        }
+        Ok(status)
+    }
 }
 
 /// The outcome of an operation.

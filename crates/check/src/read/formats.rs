@@ -1,17 +1,20 @@
-//! Detects the format of a history and converts it to a [`Record`].
+//! Detects the format of a history and calls its reader.
 
+use super::bad_line::TRANSACTIONS;
 use super::document;
 use super::edn::Reader;
-use super::encoding::{refuse_stray_byte, remove_marks, text_of, text_with_marks};
-use super::from_log::{self, Written};
+use super::encoding::{into_text, refuse_stray_byte, remove_marks, text_with_marks};
+use super::from_log;
 use super::from_report;
-use super::log::Log;
+use super::log::{Log, Written};
 use super::notes::Note;
 use super::overrides::Overrides;
 use super::record::{Form, Record};
 use super::table;
 use std::borrow::Cow;
 use synod_types::InvalidValue;
+
+pub(crate) use super::parsed::Parsed;
 
 /// The maximum input size in bytes. It is lower in wasm, which has less memory.
 pub const TEXT_MAX: usize = match cfg!(target_arch = "wasm32") {
@@ -23,19 +26,40 @@ pub const TEXT_MAX: usize = match cfg!(target_arch = "wasm32") {
 pub const FORMS: &str = "a history as JSON, JSON Lines or CSV; the history.edn, history.txt or jepsen.log of a Jepsen or \
     Maelstrom test; operations in EDN or JSON, as Knossos and elle-cli take them; or a run's report";
 
-/// Reads a file in any format. Bytes that are not UTF-8 are allowed in the parts that the checker does not use.
+/// Reads a file that has no transactions.
 pub(crate) fn read(bytes: &[u8], overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
-    let undecoded = match text_of(bytes) {
-        Ok(text) => return read_text(&text, overrides),
-        Err(invalid) => invalid,
-    };
+    match read_any(bytes.into(), overrides)? {
+        Parsed::Operations(record) => Ok(record),
+        Parsed::Transactions(_) => Err(InvalidValue::new("", "transactions", TRANSACTIONS)),
+    }
+}
+
+/// Reads a file in any format. If the bytes are owned, it frees them as early as it can.
+pub(crate) fn read_any(
+    bytes: Cow<'_, [u8]>,
+    overrides: Overrides<'_>,
+) -> Result<Parsed, InvalidValue> {
+    match into_text(bytes) {
+        Ok(text) => read_text(text, overrides),
+        Err((bytes, undecoded)) => read_with_stray_bytes(&bytes, undecoded, overrides),
+    }
+}
+
+/// Bytes that are not UTF-8 are allowed in the parts that the checker does not use.
+fn read_with_stray_bytes(
+    bytes: &[u8],
+    undecoded: InvalidValue,
+    overrides: Overrides<'_>,
+) -> Result<Parsed, InvalidValue> {
     let is_text = bytes.len() <= TEXT_MAX
         && (undecoded.found.starts_with("the byte") || undecoded.found == "binary data");
     let Some(text) = is_text.then(|| text_with_marks(bytes)).flatten() else {
         return Err(undecoded);
     };
-    let mut record = match read_text(&text, Overrides { has_stray_bytes: true, ..overrides }) {
-        Ok(record) if record.form != Form::Report => record,
+    let mut parsed = match read_text(text.into(), Overrides { has_stray_bytes: true, ..overrides })
+    {
+        Ok(Parsed::Operations(Record { form: Form::Report, .. })) => return Err(undecoded),
+        Ok(parsed) => parsed,
         Err(mut invalid) if invalid.expected != FORMS => {
             remove_marks(&mut invalid.path);
             remove_marks(&mut invalid.expected);
@@ -44,39 +68,62 @@ pub(crate) fn read(bytes: &[u8], overrides: Overrides<'_>) -> Result<Record, Inv
         }
         _ => return Err(undecoded),
     };
-    let ids = record.operations.iter_mut().filter_map(|shown| shown.id.as_mut());
-    let notes = record.notes.iter_mut().map(|note| &mut note.text);
-    let headings = record.title.iter_mut().chain(&mut record.about).chain([&mut record.unit]);
-    ids.chain(notes).chain(headings).for_each(remove_marks);
+    match &mut parsed {
+        Parsed::Operations(Record { operations, title, about, unit, .. }) => {
+            let ids = operations.iter_mut().filter_map(|shown| shown.id.as_mut());
+            ids.chain(title).chain(about).chain([unit]).for_each(remove_marks);
+        }
+        Parsed::Transactions(history) => {
+            for transaction in &history.all {
+                let name = &history.processes[transaction.process as usize];
+                refuse_stray_byte(&format!("line {}", transaction.call.line), name)?;
+            }
+            history.title.iter_mut().chain(&mut history.about).for_each(remove_marks);
+        }
+    }
+    parsed.notes().iter_mut().for_each(|note| remove_marks(&mut note.text));
     let first = if undecoded.path.is_empty() {
         String::new()
     } else {
         format!(" (the first in {})", undecoded.path)
     };
-    record.notes.push(Note::skipped(format!(
+    parsed.notes().push(Note::skipped(format!(
         "Ignored bytes that are not UTF-8{first}. None stands in a process, a key or a value."
     )));
-    Ok(record)
+    Ok(parsed)
 }
 
-fn read_text(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
+fn read_text(text: Cow<'_, str>, overrides: Overrides<'_>) -> Result<Parsed, InvalidValue> {
+    let whole = without_colours(with_lf(text));
     // Pasted text may begin with a byte-order mark.
-    let text = text.trim_start_matches('\u{feff}');
-    let text = with_lf(text);
-    let text = &*without_colours(&text);
-    let initial = overrides.initial;
-    detect_and_read(text, overrides).map_err(|invalid| {
-        let mut found = shortened(&invalid.found);
-        let is_option = invalid.path == "initial" && !initial.is_null();
-        if let Some(line) = line_of(text, &invalid.path).filter(|_| !is_option) {
-            found = match found.contains("operations[") {
-                // After the name of another operation, the line would seem to be that one's.
-                true => format!("in line {line} {found}"),
-                false => format!("{found} (line {line})"),
-            };
+    let text = whole.trim_start_matches('\u{feff}');
+    if text.len() > TEXT_MAX {
+        let found = format!("{} MB of text", text.len() >> 20);
+        let expected = format!("{} MB at the most", TEXT_MAX >> 20);
+        return Err(InvalidValue::new("", found, expected));
+    }
+    let short =
+        |invalid: InvalidValue| InvalidValue { found: shortened(&invalid.found), ..invalid };
+    match detect_and_read(text, overrides).map_err(short) {
+        Ok(Content::History(parsed)) => Ok(*parsed),
+        Ok(Content::Log(log, written)) => {
+            drop(whole);
+            from_log::history(*log, written, overrides).map_err(short)
         }
-        InvalidValue { found, ..invalid }
-    })
+        Err(invalid) if invalid.path == "initial" && !overrides.initial.is_null() => Err(invalid),
+        Err(invalid) => Err(with_line(text, invalid)),
+    }
+}
+
+/// Adds the line to an error that has a JSON path.
+fn with_line(text: &str, invalid: InvalidValue) -> InvalidValue {
+    let found = match (line_of(text, &invalid.path), invalid.found) {
+        (None, found) => found,
+        // After the name of another operation, the line would seem to be that one's.
+        (Some(line), found) if found.contains("operations[") => format!("in line {line} {found}"),
+        (Some(line), found) => format!("{found} (line {line})"),
+    };
+    InvalidValue { found, ..invalid }
 }
 
 /// The line of the value at a JSON path. `None` if `path` is a line already, or names nothing in this text.
@@ -95,17 +142,27 @@ fn line_of(text: &str, path: &str) -> Option<usize> {
 }
 
 /// Converts CRLF and CR to LF.
-fn with_lf(text: &str) -> Cow<'_, str> {
-    match text.contains('\r') {
-        true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
-        false => Cow::Borrowed(text),
+fn with_lf(text: Cow<'_, str>) -> Cow<'_, str> {
+    if memchr::memchr(b'\r', text.as_bytes()).is_none() {
+        return text;
     }
+    let mut bytes = text.into_owned().into_bytes();
+    let mut follows_cr = false;
+    bytes.retain_mut(|byte| {
+        let stays = !(follows_cr && *byte == b'\n');
+        follows_cr = *byte == b'\r';
+        if follows_cr {
+            *byte = b'\n';
+        }
+        stays
+    });
+    Cow::Owned(String::from_utf8(bytes).expect("only ASCII has changed"))
 }
 
 /// Removes the colour codes of a log that was copied from a terminal.
-fn without_colours(text: &str) -> Cow<'_, str> {
-    if !text.contains('\u{1b}') {
-        return Cow::Borrowed(text);
+fn without_colours(text: Cow<'_, str>) -> Cow<'_, str> {
+    if memchr::memchr(0x1b, text.as_bytes()).is_none() {
+        return text;
     }
     let mut pieces = text.split('\u{1b}');
     let mut plain = pieces.next().unwrap_or_default().to_owned();
@@ -129,69 +186,84 @@ fn shortened(found: &str) -> String {
     short
 }
 
-fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
-    if text.len() > TEXT_MAX {
-        let found = format!("{} MB of text", text.len() >> 20);
-        let expected = format!("{} MB at the most", TEXT_MAX >> 20);
-        return Err(InvalidValue::new("", found, expected));
+/// The content of a text.
+enum Content {
+    History(Box<Parsed>),
+    /// A log, whose conversion no longer needs the text.
+    Log(Box<Log>, Written),
+}
+
+impl Content {
+    fn history(parsed: Parsed) -> Content {
+        Content::History(Box::new(parsed))
     }
+
+    fn report(record: Record) -> Content {
+        Content::history(Parsed::Operations(record))
+    }
+}
+
+fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, InvalidValue> {
+    let on_progress = |done| (overrides.on_progress)(done, text.len());
+    let read_log =
+        |written| Log::read(text, written, overrides.builder(), &on_progress).map(Box::new);
     let mut start = Reader::new(text, 1);
     let Some(first) = start.peek() else {
-        return from_log::record(Log::default(), (text, Written::Maps), overrides);
+        return Ok(Content::Log(read_log(Written::Maps)?, Written::Maps));
     };
     let is_list = matches!(first, '[' | '(');
     let names = start.first_names();
     let has = |name: &str| names.iter().any(|known| known.eq_ignore_ascii_case(name));
     // A further field of an operation may have any name.
     if start.is_json() && has("op") && has("process") && has("call") {
-        return table::read_json(text, is_list, overrides);
+        return table::read_json(text, is_list, overrides).map(Content::history);
     }
     // A log prefix such as `{n1}` looks like a map.
     if !names.is_empty()
         && !start.is_json()
         && !has("type")
-        && let Ok(log) = Log::of_lines(text)
-        && !log.operations.is_empty()
+        && let Ok(log) = read_log(Written::Lines)
+        && !log.is_empty()
     {
-        return from_log::record(log, (text, Written::Lines), overrides);
+        return Ok(Content::Log(log, Written::Lines));
     }
     if start.is_json() && !is_list && has("message") && !has("process") {
-        let log = Log::of_messages(text)?;
-        if !log.operations.is_empty() || text.contains("\"jepsen.") {
-            return from_log::record(log, (text, Written::Messages), overrides);
+        let log = read_log(Written::Messages)?;
+        if !log.is_empty() || text.contains("\"jepsen.") {
+            return Ok(Content::Log(log, Written::Messages));
         }
     }
     if !names.is_empty() && (!start.is_json() || has("type") && !has("client")) {
-        return from_log::record(Log::of_maps(text)?, (text, Written::Maps), overrides);
+        return Ok(Content::Log(read_log(Written::Maps)?, Written::Maps));
     }
     if has("op") && has("process") || has("model") && !is_list && start.peek().is_some() {
-        return table::read_json(text, is_list, overrides);
+        return table::read_json(text, is_list, overrides).map(Content::history);
     }
     if has("model") && is_list {
         let expected = "an object with `model` and `operations`, or JSON Lines without brackets";
         return Err(InvalidValue::new("", "a list that starts with a model", expected));
     }
     if has("history") {
-        return from_report::read_run(text, overrides);
+        return from_report::read_run(text, overrides).map(Content::report);
     }
     if has("protocol") {
         let expected = "a history: run the scenario, and give its report";
         return Err(InvalidValue::new("", "a scenario", expected));
     }
     if first == '{' {
-        return document::read(text, overrides);
+        return document::read(text, overrides).map(Content::history);
     }
     if let Some(record) = table::read_rows(text, overrides) {
-        return record;
+        return record.map(Content::history);
     }
-    let log = Log::of_lines(text)?;
-    if !log.operations.is_empty() || log.remarks.is_of_test() {
-        return from_log::record(log, (text, Written::Lines), overrides);
+    let log = read_log(Written::Lines)?;
+    if !log.is_empty() || log.remarks.is_of_test() {
+        return Ok(Content::Log(log, Written::Lines));
     }
     if is_list {
         let history = InvalidValue::read_text(text)
             .map_err(|invalid| InvalidValue { expected: FORMS.to_owned(), ..invalid })?;
-        return from_report::read_list(history, overrides);
+        return from_report::read_list(history, overrides).map(Content::report);
     }
     let lines = (1..).zip(text.lines().map(str::trim));
     let mut lines = lines.filter(|(_, line)| !line.is_empty());

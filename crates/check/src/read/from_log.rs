@@ -1,46 +1,37 @@
-//! Converts a parsed log to a [`Record`].
+//! Converts a parsed log to a history.
 
-use super::bad_line::BadLine;
+use super::compact::Compact;
 use super::document::OPERATIONS_MAX;
 use super::entry::{Ending, Entry};
-use super::log::{Log, Logged, Outcome, Times};
+use super::log::{Log, Logged, Times, Written};
 use super::notes::Note;
 use super::overrides::Overrides;
+use super::parsed::Parsed;
 use super::reading::Reading;
 use super::recognise::{Features, Sample, first_mismatch, recognise};
-use super::record::{Form, Moment, Ranks, Record};
+use super::record::{Form, Moment, Ranks, Record, Status};
 use crate::model::kind::Kind;
 use serde_json::{Number, Value};
 use synod_types::InvalidValue;
 
-/// How a log is written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Written {
-    /// In lines.
-    Lines,
-    /// In maps.
-    Maps,
-    /// In lines of JSON, each with a line of the log as its `message`.
-    Messages,
+pub(crate) fn history(
+    mut log: Log,
+    written: Written,
+    overrides: Overrides<'_>,
+) -> Result<Parsed, InvalidValue> {
+    let Some(builder) = log.transactions.take().filter(|builder| builder.is_chosen()) else {
+        return record(log, written, overrides).map(Parsed::Operations);
+    };
+    let form = if written == Written::Maps { Form::Operations } else { Form::Log };
+    let mut history = builder.finish(form, log.processes.names);
+    history.notes.extend(log.remarks.notes().into_iter().chain(log.clock.warning()));
+    Ok(Parsed::Transactions(history))
 }
 
-impl Written {
-    fn parse(self, text: &str) -> Result<Log, BadLine> {
-        match self {
-            Written::Lines => Log::of_lines(text),
-            Written::Maps => Log::of_maps(text),
-            Written::Messages => Log::of_messages(text),
-        }
-    }
-}
-
-/// The memory of converted operations is freed in pieces of this many.
-const FREED_AT_ONCE: usize = 1 << 14;
-
-/// Converts a log that was parsed from `text`. Infers the model unless the user has chosen one.
-pub(crate) fn record(
+/// Converts a log of operations. Infers the model unless the user has chosen one.
+fn record(
     mut parsed: Log,
-    (text, written): (&str, Written),
+    written: Written,
     overrides: Overrides<'_>,
 ) -> Result<Record, InvalidValue> {
     parsed.keep_clients(overrides.model);
@@ -61,17 +52,12 @@ pub(crate) fn record(
         Some(Times { times, unit }) => (Ranks::of(times.iter().map(Moment::of).collect()), *unit),
         None => (Ranks::Given, if in_lines { "line" } else { "" }),
     };
-    let moment = |at: usize, line: usize| match &times {
-        Some(Times { times, .. }) => times[at].clone(),
-        None => if in_lines { line } else { at + 1 }.into(),
+    let moment = |at: u32| match &times {
+        Some(Times { times, .. }) => times[at as usize].clone(),
+        None => if in_lines { log.lines[at as usize] } else { at + 1 }.into(),
     };
-    // A conversion consumes the log. The rare second one parses the text again.
-    let mut parsed = Some(parsed);
-    let reading = Reading::all(model, overrides, ranks, |reading| {
-        let mut log = parsed.take().map_or_else(|| written.parse(text), Ok)?;
-        log.keep_clients(overrides.model);
-        convert(log, keyed, &moment, reading)
-    })?;
+    let reading =
+        Reading::all(model, overrides, ranks, |reading| convert(log, keyed, &moment, reading))?;
     let form = match (written, model) {
         (Written::Lines | Written::Messages, Kind::CasRegister) if !keyed => Form::RegisterLog,
         (Written::Lines | Written::Messages, _) => Form::Log,
@@ -99,37 +85,35 @@ fn infer(
     recognise(&features, overrides.workload, notes).map_err(|invalid| {
         let odd = first_mismatch(log.operations.iter().map(|logged| sign(log, logged, keyed)));
         odd.map_or(invalid, |(place, odd)| {
-            let line = log.lines[log.operations[place].call];
+            let line = log.line(log.operations[place].call);
             InvalidValue { path: format!("line {line}"), ..odd }
         })
     })
 }
 
-/// Converts all operations, and frees their memory meanwhile. So a long history is never in memory twice. `moment` gives
-/// the time of an event from its index and its line.
+/// Converts all operations. `moment` gives the time of an event.
 fn convert(
-    mut log: Log,
+    log: &Log,
     keyed: bool,
-    moment: &dyn Fn(usize, usize) -> Number,
+    moment: &dyn Fn(u32) -> Number,
     reading: &mut Reading,
 ) -> Result<(), InvalidValue> {
-    let mut remaining = std::mem::take(&mut log.operations);
-    remaining.reverse();
-    let moment = |at: usize| moment(at, log.lines[at]);
-    let count = remaining.len();
-    while let Some(logged) = remaining.pop() {
-        let (call, end) = (logged.call, logged.end);
-        let mut entry = entry(&log, logged, keyed);
-        entry.call = moment(call);
+    // A number is faster to copy and to look up than its text.
+    let process = |name: &String| match name.parse::<i64>() {
+        Ok(number) if number.to_string() == *name => Value::from(number),
+        _ => Value::from(&**name),
+    };
+    let processes: Vec<Value> = log.processes.names.iter().map(process).collect();
+    reading.reserve(log.operations.len());
+    for (place, logged @ Logged { call, end, .. }) in log.operations.iter().enumerate() {
+        let mut entry = entry(log, logged, keyed);
+        entry.process = processes[logged.process as usize].clone();
+        entry.call = moment(*call);
         entry.end = end.map(moment);
-        let at = |invalid: InvalidValue| {
-            let event = end.filter(|_| invalid.path.starts_with("result")).unwrap_or(call);
-            InvalidValue { path: format!("line {}", log.lines[event]), ..invalid }
-        };
-        reading.take(count - remaining.len() - 1, &entry).map_err(at)?;
-        if remaining.len().is_multiple_of(FREED_AT_ONCE) {
-            remaining.shrink_to_fit();
-        }
+        reading.take(place, &entry).map_err(|invalid| {
+            let event = end.filter(|_| invalid.path.starts_with("result")).unwrap_or(*call);
+            InvalidValue { path: format!("line {}", log.line(event)), ..invalid }
+        })?;
     }
     Ok(())
 }
@@ -137,78 +121,68 @@ fn convert(
 /// Whether every argument is a pair of a key and a value, as in Jepsen's independent tests: `[7 nil]` reads key 7, and
 /// `[7 [1 2]]` is a compare-and-swap. Results then have their key too.
 fn is_keyed(log: &Log) -> Result<bool, InvalidValue> {
-    let is_pair = |value: &Value| value.as_array().is_some_and(|parts| parts.len() == 2);
-    let has_key = |Logged { argument, verb, .. }: &Logged| {
-        is_pair(argument) && (log.verbs[*verb] != "cas" || is_pair(&argument[1]))
-    };
-    if log.operations.is_empty() || !log.operations.iter().all(has_key) {
-        return Ok(false);
+    let mut first_without_key = None;
+    for logged in &log.operations {
+        let [argument, answer] = log.values(logged);
+        let is_whole =
+            |[_, value]: &[Compact<'_>; 2]| log.verb(logged) != "cas" || value.as_pair().is_some();
+        let Some([key, value]) = argument.as_pair().filter(is_whole) else {
+            return Ok(false);
+        };
+        if !answer.is_null() && answer.as_pair().is_none_or(|[repeated, _]| repeated != key) {
+            first_without_key.get_or_insert((logged.end, key, value, answer));
+        }
     }
-    let repeats_key = |Logged { argument, answer, .. }: &Logged| {
-        answer.is_null() || is_pair(answer) && answer[0] == argument[0]
-    };
-    match log.operations.iter().find(|logged| !repeats_key(logged)) {
-        None => Ok(true),
+    match first_without_key {
+        None => Ok(!log.operations.is_empty()),
         // Taking the pairs as values would report a violation that is not there.
-        Some(logged @ Logged { argument, answer, end: Some(end), .. })
-            if argument[1].is_null() && !answer.is_array() =>
-        {
-            let expected = format!("a result with its key: [{} value]", argument[0]);
-            Err(InvalidValue::new(
-                format!("line {}", log.lines[*end]),
-                logged.unpacked()[1].to_string(),
-                expected,
-            ))
+        Some((Some(end), key, value, answer)) if value.is_null() && !answer.is_list() => {
+            let expected = format!("a result with its key: [{} value]", key.to_value());
+            let line = format!("line {}", log.line(end));
+            Err(InvalidValue::new(line, answer.to_value().to_string(), expected))
         }
         Some(_) => Ok(false),
     }
 }
 
-fn sign<'a>(log: &'a Log, logged: &'a Logged, keyed: bool) -> Sample<'a> {
-    let [argument, answer] = [&logged.argument, &logged.answer].map(|value| match keyed {
-        true => value.get(1).unwrap_or(&Value::Null),
-        false => value,
-    });
-    (log.verbs[logged.verb].as_str(), argument, answer)
+/// The key, the argument and the result of an operation.
+fn parts<'a>(
+    log: &'a Log,
+    logged: &Logged,
+    keyed: bool,
+) -> (Option<Compact<'a>>, Compact<'a>, Compact<'a>) {
+    let [argument, answer] = log.values(logged);
+    let second = |pair: Compact<'a>| pair.items().nth(1).unwrap_or(Compact::NULL);
+    match keyed {
+        true => (argument.items().next(), second(argument), second(answer)),
+        false => (log.key(logged), argument, answer),
+    }
 }
 
-/// Converts an operation to an entry of a document. The caller sets its times.
-fn entry(log: &Log, mut logged: Logged, keyed: bool) -> Entry {
-    let part = |value: &mut Value, n: usize| value.get_mut(n).map(Value::take);
-    let [mut argument, mut answer] = logged.take_values();
-    let (key, argument, answer) = match keyed {
-        false => (logged.key.take(), argument, answer),
-        true => {
-            let key = part(&mut argument, 0);
-            let [argument, answer] = [&mut argument, &mut answer].map(|pair| part(pair, 1));
-            (key, argument.unwrap_or_default(), answer.unwrap_or_default())
-        }
-    };
-    let verb = log.verbs[logged.verb].as_str();
-    let mut entry = Entry {
+fn sign<'a>(log: &'a Log, logged: &Logged, keyed: bool) -> Sample<'a> {
+    let (_, argument, answer) = parts(log, logged, keyed);
+    (log.verb(logged), argument.shape(), answer.shape())
+}
+
+/// Converts an operation to an entry of a document. The caller sets its process and its times.
+fn entry(log: &Log, logged: &Logged, keyed: bool) -> Entry {
+    let (key, argument, answer) = parts(log, logged, keyed);
+    let swap = argument.as_pair().filter(|_| log.verb(logged) == "cas");
+    Entry {
         id: None,
-        process: Value::String(log.processes[logged.process].clone()),
-        op: verb.to_owned(),
-        key,
-        value: None,
-        from: None,
-        to: None,
+        process: Value::Null,
+        op: log.verb(logged).to_owned(),
+        key: key.map(Compact::to_value),
+        value: swap.is_none().then(|| argument.to_value()),
+        from: swap.map(|[from, _]| from.to_value()),
+        to: swap.map(|[_, to]| to.to_value()),
         call: 0.into(),
         end: None,
-        result: Some(answer),
-        status: Some(match logged.outcome {
-            Outcome::Done => Ending::Ok,
-            Outcome::Failed => Ending::Fail,
-            Outcome::Open => Ending::Unknown,
+        result: Some(if swap.is_some() { Value::Bool(true) } else { answer.to_value() }),
+        status: Some(match logged.status {
+            Status::Ok => Ending::Ok,
+            Status::Fail => Ending::Fail,
+            Status::Unknown => Ending::Unknown,
         }),
-    };
-    match (verb, argument) {
-        ("cas", Value::Array(mut values)) if values.len() == 2 => {
-            entry.to = values.pop();
-            entry.from = values.pop();
-            entry.result = Some(Value::Bool(true));
-        }
-        (_, argument) => entry.value = Some(argument),
     }
-    entry
 }

@@ -64,6 +64,14 @@ impl Cases {
         self.count += 1;
     }
 
+    /// Adds the cases of a later part of the file.
+    pub(crate) fn append(&mut self, later: Cases) {
+        if self.count == 0 {
+            self.first_line = later.first_line;
+        }
+        self.count += later.count;
+    }
+
     /// "1 read (line 4)", "3 reads (the first in line 4)", or `None` if there was no case.
     pub(crate) fn words(self, noun: &str) -> Option<String> {
         let first = if self.count == 1 { "" } else { "the first in " };
@@ -92,6 +100,12 @@ impl Names {
             true => self.names.push(name[..end].to_owned()),
             false => self.has_more = true,
         }
+    }
+
+    /// Adds the names of a later part of the file.
+    pub(crate) fn append(&mut self, later: &Names) {
+        later.names.iter().for_each(|name| self.add(name));
+        self.has_more |= later.has_more;
     }
 
     /// "`a`, `b` and `c`", or `None` if there is no name.

@@ -1,5 +1,6 @@
 //! The options that every reader gets.
 
+use super::transactions::{Builder, Workload};
 use crate::model::kind::Kind;
 use serde_json::Value;
 
@@ -12,6 +13,31 @@ pub(crate) struct Overrides<'a> {
     pub initial: &'a Value,
     /// The model of the test's workload, if that is known.
     pub workload: Option<Kind>,
+    /// The workload, if the history must be one of transactions.
+    pub transactions: Option<Workload>,
+    /// Called while a log is parsed, with the bytes that are done and all bytes.
+    pub on_progress: &'a dyn Fn(usize, usize),
     /// Whether the text has marks for bytes that are not UTF-8.
     pub has_stray_bytes: bool,
+}
+
+impl Default for Overrides<'_> {
+    fn default() -> Self {
+        Overrides {
+            model: None,
+            initial: &Value::Null,
+            workload: None,
+            transactions: None,
+            on_progress: &|_, _| {},
+            has_stray_bytes: false,
+        }
+    }
+}
+
+impl Overrides<'_> {
+    /// A builder for transactions, unless the options rule them out.
+    pub(crate) fn builder(&self) -> Option<Builder> {
+        let may_have_transactions = self.model.is_none() && self.initial.is_null();
+        may_have_transactions.then(|| Builder::new(self.transactions, self.has_stray_bytes))
+    }
 }

@@ -2,7 +2,9 @@
 //! as times.
 
 use super::bad_line::{BadLine, Expected};
-use super::log::{Log, Logged, Outcome};
+use super::compact::Compact;
+use super::log::{Log, Logged, Written};
+use super::record::Status;
 use crate::model::register::{KvCall, KvResult};
 use crate::model::text_store::TextCall;
 use crate::search::history::Call;
@@ -18,7 +20,7 @@ const REGISTER: &str = "the register";
 /// # Errors
 /// The first invalid line.
 pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadLine> {
-    let log = Log::of_lines(text)?;
+    let log = Log::read(text, Written::Lines, None, &|_| {})?;
     if let Some(first) = text.lines().next().filter(|_| log.operations.is_empty())
         && !text.trim().is_empty()
     {
@@ -29,9 +31,10 @@ pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadL
         });
     }
     calls(&log, |logged, verb| {
+        let [argument, answer] = log.values(logged).map(Compact::to_value);
         let key = REGISTER.to_owned();
-        let (op, answer) = match (verb, &logged.argument) {
-            ("read", _) => (KvCall::Get(key), KvResult::Value(optional_number(&logged.answer)?)),
+        let (op, answer) = match (verb, &argument) {
+            ("read", _) => (KvCall::Get(key), KvResult::Value(optional_number(&answer)?)),
             ("write", value) => (KvCall::Put(key, number(value)?), KvResult::Ok),
             ("cas", Value::Array(values)) => {
                 let [old, new] = &values[..] else {
@@ -67,20 +70,21 @@ fn number(value: &Value) -> Result<i64, Expected> {
 /// # Errors
 /// The first invalid line.
 pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>, BadLine> {
-    let log = Log::of_maps(text)?;
+    let log = Log::read(text, Written::Maps, None, &|_| {})?;
     calls(&log, |logged, verb| {
-        let key = match &logged.key {
-            Some(Value::String(key)) => key.clone(),
+        let [argument, answer] = log.values(logged).map(Compact::to_value);
+        let key = match log.key(logged).map(Compact::to_value) {
+            Some(Value::String(key)) => key,
             Some(Value::Number(key)) => key.to_string(),
             _ => return Err(":key with a text"),
         };
         let text = |value: &Value| value.as_str().map(str::to_owned).ok_or(":value with a text");
         Ok(match verb {
             // A missing key reads as an empty string.
-            "get" if logged.answer.is_null() => (TextCall::Get(key), Some(String::new())),
-            "get" => (TextCall::Get(key), Some(text(&logged.answer)?)),
-            "put" => (TextCall::Put(key, text(&logged.argument)?), None),
-            "append" => (TextCall::Append(key, text(&logged.argument)?), None),
+            "get" if answer.is_null() => (TextCall::Get(key), Some(String::new())),
+            "get" => (TextCall::Get(key), Some(text(&answer)?)),
+            "put" => (TextCall::Put(key, text(&argument)?), None),
+            "append" => (TextCall::Append(key, text(&argument)?), None),
             _ => return Err(":f with :get, :put or :append"),
         })
     })
@@ -91,20 +95,20 @@ fn calls<O, R>(
     log: &Log,
     read: impl Fn(&Logged, &str) -> Result<(O, R), Expected>,
 ) -> Result<Vec<Call<O, R>>, BadLine> {
-    let moment = |at: usize| Micros(log.lines[at] as u64);
+    let moment = |at: u32| Micros(log.line(at) as u64);
     let mut calls = Vec::with_capacity(log.operations.len());
     for logged in &log.operations {
-        let verb = &log.verbs[logged.verb];
+        let verb = log.verb(logged);
         let bad = |expected| BadLine {
-            line: log.lines[logged.call],
-            found: format!(":{verb} {}", logged.unpacked()[0]),
+            line: log.line(logged.call),
+            found: format!(":{verb} {}", log.values(logged)[0].to_value()),
             expected,
         };
         let (op, answer) = read(logged, verb).map_err(bad)?;
-        let name = &log.processes[logged.process];
+        let name = &log.processes.names[logged.process as usize];
         let client = name.parse().map_err(|_| bad("a client's number"))?;
-        let end = logged.end.filter(|_| logged.outcome == Outcome::Done);
-        if logged.outcome != Outcome::Failed {
+        let end = logged.end.filter(|_| logged.status == Status::Ok);
+        if logged.status != Status::Fail {
             calls.push(Call {
                 client,
                 op,

@@ -13,11 +13,12 @@ mod unique_ids;
 
 use super::bad_line::TRANSACTIONS;
 use super::encoding::refuse_stray_byte;
-use super::entry::{Ending, Entry};
+use super::entry::Entry;
 use super::notes::{Names, Note};
+use super::numbering::Numbering;
 use super::overrides::Overrides;
 use super::record::{Calls, Form, Moment, Ranks, Record, Shown, Status};
-use super::values::{kind_of, whole};
+use super::values::{kind_of, long_integer, named, whole};
 use crate::model::grow_only::GrowOnly;
 use crate::model::kind::Kind;
 use crate::model::mutex::Permits;
@@ -41,8 +42,7 @@ pub(crate) struct Reading {
     has_lookalike: bool,
     /// Whether descriptions include the type of a value: "the text 1", "the number 1".
     exact: bool,
-    processes: Vec<String>,
-    process_numbers: BTreeMap<String, usize>,
+    processes: Numbering,
     ids: BTreeMap<String, usize>,
     ranks: Ranks,
     operations: Vec<Shown>,
@@ -92,8 +92,7 @@ impl Reading {
             others: BTreeMap::new(),
             has_lookalike: false,
             exact,
-            processes: Vec::new(),
-            process_numbers: BTreeMap::new(),
+            processes: Numbering::default(),
             ids: BTreeMap::new(),
             ranks,
             operations: Vec::new(),
@@ -142,6 +141,15 @@ impl Reading {
         Ok(reading)
     }
 
+    /// Makes room for this many operations. A vector that grows is in memory twice for a while.
+    pub(crate) fn reserve(&mut self, operations: usize) {
+        self.operations.reserve_exact(operations);
+        self.places.reserve_exact(operations);
+        if let Calls::Registers(_, calls) = &mut self.calls {
+            calls.reserve_exact(operations);
+        }
+    }
+
     /// Whether two values look the same, such as the string "1" and the number 1.
     fn has_ambiguous_values(&self) -> bool {
         let mut values: Vec<&String> = self.values.iter().filter(|_| self.has_lookalike).collect();
@@ -156,7 +164,7 @@ impl Reading {
 
     /// The process name of the `n`-th operation.
     pub(crate) fn process_name(&self, n: usize) -> &str {
-        &self.processes[self.process(n)]
+        &self.processes.names[self.process(n)]
     }
 
     pub(crate) fn rank(&self, moment: Moment) -> Micros {
@@ -191,36 +199,17 @@ impl Reading {
         if entry.op == "txn" {
             return Err(InvalidValue::new("", "a transaction", TRANSACTIONS));
         }
-        let name = named("process", &entry.process)?;
-        let next = self.processes.len();
-        let process = *self.process_numbers.entry(name.clone()).or_insert(next);
-        if process == next {
-            self.processes.push(name);
-        }
+        let process = match entry.process.as_i64() {
+            Some(name) => self.processes.number_of_integer(name),
+            None => self.processes.number(&named("process", &entry.process)?),
+        } as usize;
         let id = entry.id.as_ref().map(|id| named("id", id)).transpose()?;
         if let Some(known) = id.clone().and_then(|id| self.ids.insert(id, n)) {
             let found = format!("the id of operations[{known}]");
             return Err(InvalidValue::new("id", found, "one that no other operation has"));
         }
-        let status = match (entry.status, &entry.end) {
-            (Some(Ending::Fail), _) => Status::Fail,
-            (Some(Ending::Unknown), _) | (None, None) => Status::Unknown,
-            (Some(Ending::Ok), None) => {
-                return Err(InvalidValue::new(
-                    "return",
-                    "nothing",
-                    "a time, because its status is ok",
-                ));
-            }
-            (Some(Ending::Ok) | None, Some(_)) => Status::Ok,
-        };
-        let call = Moment::of(&entry.call);
-        let end = entry.end.as_ref().map(Moment::of);
-        if let Some(end) = end.filter(|end| *end < call) {
-            let found = format!("{end}, before its call");
-            let expected = format!("{call} or later");
-            return Err(InvalidValue::new("return", found, expected));
-        }
+        let status = entry.outcome()?;
+        let (call, end) = (Moment::of(&entry.call), entry.end.as_ref().map(Moment::of));
         let key = match (&entry.key, self.model.only_key()) {
             (Some(key), _) => named("key", key)?,
             (None, Some(only)) => only.to_owned(),
@@ -264,7 +253,7 @@ impl Reading {
 
     fn keep(&mut self, entry: &Entry, shown: Shown) -> Result<(), InvalidValue> {
         if self.has_stray_bytes {
-            refuse_stray_byte("process", &self.processes[shown.process])?;
+            refuse_stray_byte("process", &self.processes.names[shown.process])?;
             refuse_stray_byte("key", &shown.key)?;
             refuse_stray_byte("value", &shown.op)?;
             refuse_stray_byte("result", shown.result.as_deref().unwrap_or_default())?;
@@ -334,7 +323,7 @@ impl Reading {
             title: None,
             about: None,
             unit,
-            processes: self.processes,
+            processes: self.processes.names,
             operations: self.operations,
             calls: self.calls,
             places: self.places,
@@ -363,13 +352,6 @@ impl Timing {
     }
 }
 
-/// An integer that is written as a text because JavaScript's numbers cannot hold it.
-fn long_integer(value: &Value) -> Option<i64> {
-    let text = value.as_str()?;
-    let number: i64 = text.parse().ok()?;
-    (number.unsigned_abs() >= 1 << 53 && number.to_string() == text).then_some(number)
-}
-
 /// The result of an operation. It is required if the operation completed.
 fn answer(entry: &Entry, completed: bool) -> Result<Option<&Value>, InvalidValue> {
     match &entry.result {
@@ -386,15 +368,6 @@ fn field<'a>(name: &str, value: &'a Option<Value>) -> Result<&'a Value, InvalidV
 fn boolean(value: &Value) -> Result<bool, InvalidValue> {
     let fault = || InvalidValue::new("result", kind_of(value), "true or false");
     value.as_bool().ok_or_else(fault)
-}
-
-/// A name: a text, or a number.
-fn named(path: &str, value: &Value) -> Result<String, InvalidValue> {
-    match value {
-        Value::String(text) => Ok(text.clone()),
-        Value::Number(number) => Ok(number.to_string()),
-        other => Err(InvalidValue::new(path, kind_of(other), "a text or a number")),
-    }
 }
 
 /// Describes a value.

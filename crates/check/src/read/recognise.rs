@@ -2,8 +2,8 @@
 
 use super::bad_line::TRANSACTIONS;
 use super::notes::Note;
+use super::values::Shape;
 use crate::model::kind::Kind;
-use serde_json::Value;
 use std::collections::BTreeSet;
 use synod_types::InvalidValue;
 
@@ -26,14 +26,14 @@ pub(crate) struct Features<'a> {
 
 impl<'a> Features<'a> {
     /// Records an operation with its argument and result.
-    pub(crate) fn see(&mut self, verb: &'a str, given: &Value, answer: &Value) {
+    pub(crate) fn see(&mut self, verb: &'a str, given: Shape, answer: Shape) {
         self.verbs.insert(verb);
-        self.lists |= verb == "read" && answer.is_array();
-        self.items |= verb == "read" && answer.get(0).is_some();
-        self.sums |= verb == "read" && (answer.is_number() || answer.is_string());
-        self.accounts |= verb == "read" && answer.is_object();
-        self.other_than_texts |= matches!(verb, "put" | "append") && !given.is_string();
-        self.other_than_texts |= verb == "get" && !answer.is_string() && !answer.is_null();
+        self.lists |= verb == "read" && matches!(answer, Shape::EmptyList | Shape::List);
+        self.items |= verb == "read" && answer == Shape::List;
+        self.sums |= verb == "read" && matches!(answer, Shape::Number | Shape::Text);
+        self.accounts |= verb == "read" && answer == Shape::Object;
+        self.other_than_texts |= matches!(verb, "put" | "append") && given != Shape::Text;
+        self.other_than_texts |= verb == "get" && !matches!(answer, Shape::Text | Shape::Null);
     }
 
     /// Whether a model has all the operations.
@@ -131,7 +131,7 @@ fn first_fit(features: &Features<'_>) -> Result<Kind, InvalidValue> {
 }
 
 /// The name, the argument and the result of an operation.
-pub(crate) type Sample<'a> = (&'a str, &'a Value, &'a Value);
+pub(crate) type Sample<'a> = (&'a str, Shape, Shape);
 
 /// The index of the first operation that shares no model with the earlier ones, and the error for it.
 pub(crate) fn first_mismatch<'a>(

@@ -19,6 +19,7 @@ use crate::search::history::Call;
 use crate::search::sessions::Access;
 use serde::{Serialize, Serializer};
 use serde_json::Number;
+use std::cmp::Ordering;
 use std::fmt;
 use synod_types::Micros;
 
@@ -197,17 +198,28 @@ impl Record {
 }
 
 /// A time from the input. Integers are exact, even nanoseconds since the Unix epoch.
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-pub struct Moment {
-    whole: i128,
-    part: f64,
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Moment(Time);
+
+/// Each time has the first of these forms that holds it exactly.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Time {
+    Signed(i64),
+    Unsigned(u64),
+    Float(f64),
+}
+
+impl PartialOrd for Moment {
+    fn partial_cmp(&self, other: &Moment) -> Option<Ordering> {
+        Some(self.compare(*other))
+    }
 }
 
 impl fmt::Display for Moment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.part == 0.0 {
-            true => self.whole.fmt(f),
-            false => self.as_f64().fmt(f),
+        match self.whole() {
+            Some(whole) => whole.fmt(f),
+            None => self.as_f64().fmt(f),
         }
     }
 }
@@ -215,33 +227,58 @@ impl fmt::Display for Moment {
 /// In wasm a time becomes a float, because JavaScript numbers are floats.
 impl Serialize for Moment {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let is_whole = self.part == 0.0 && !cfg!(target_arch = "wasm32");
-        match (i64::try_from(self.whole), u64::try_from(self.whole)) {
-            (Ok(whole), _) if is_whole => serializer.serialize_i64(whole),
-            (_, Ok(whole)) if is_whole => serializer.serialize_u64(whole),
+        let has_integers = !cfg!(target_arch = "wasm32");
+        match self.0 {
+            Time::Signed(whole) if has_integers => serializer.serialize_i64(whole),
+            Time::Unsigned(whole) if has_integers => serializer.serialize_u64(whole),
             _ => serializer.serialize_f64(self.as_f64()),
         }
     }
 }
 
 impl Moment {
+    #[inline]
     pub(crate) fn of(number: &Number) -> Moment {
-        if let Some(whole) = number.as_i128() {
-            return Moment { whole, part: 0.0 };
+        let float = || number.as_f64().unwrap_or_default();
+        let whole = number.as_i128().or_else(|| (float().fract() == 0.0).then(|| float() as i128));
+        Moment(match whole.map(|whole| (whole.try_into(), whole.try_into())) {
+            Some((Ok(whole), _)) => Time::Signed(whole),
+            Some((_, Ok(whole))) => Time::Unsigned(whole),
+            _ => Time::Float(float()),
+        })
+    }
+
+    #[inline]
+    pub(crate) fn compare(self, other: Moment) -> Ordering {
+        match (self.whole(), other.whole()) {
+            (Some(one), Some(other)) => one.cmp(&other),
+            // The largest integers round up to 2^64, which is a float.
+            (one, two) => self.as_f64().total_cmp(&other.as_f64()).then(two.cmp(&one)),
         }
-        let number = number.as_f64().unwrap_or_default();
-        // If the number exceeds `i128`, `part` holds the excess, which keeps the order.
-        let whole = number.floor() as i128;
-        Moment { whole, part: number - whole as f64 }
     }
 
     /// The time from an earlier moment to this one.
     pub(crate) fn since(self, earlier: Moment) -> f64 {
-        self.whole.saturating_sub(earlier.whole) as f64 + self.part - earlier.part
+        match (self.whole(), earlier.whole()) {
+            (Some(later), Some(earlier)) => (later - earlier) as f64,
+            _ => self.as_f64() - earlier.as_f64(),
+        }
+    }
+
+    fn whole(self) -> Option<i128> {
+        match self.0 {
+            Time::Signed(whole) => Some(whole.into()),
+            Time::Unsigned(whole) => Some(whole.into()),
+            Time::Float(_) => None,
+        }
     }
 
     fn as_f64(self) -> f64 {
-        self.whole as f64 + self.part
+        match self.0 {
+            Time::Signed(whole) => whole as f64,
+            Time::Unsigned(whole) => whole as f64,
+            Time::Float(float) => float,
+        }
     }
 }
 
@@ -256,10 +293,7 @@ pub(crate) enum Ranks {
 
 impl Ranks {
     pub(crate) fn of(mut moments: Vec<Moment>) -> Ranks {
-        moments.sort_unstable_by(|one, other| {
-            let parts = || one.part.total_cmp(&other.part);
-            one.whole.cmp(&other.whole).then_with(parts)
-        });
+        moments.sort_unstable_by(|one, other| one.compare(*other));
         moments.dedup();
         Ranks::Of(moments)
     }
@@ -267,7 +301,7 @@ impl Ranks {
     pub(crate) fn rank(&self, moment: Moment) -> Micros {
         Micros(match self {
             Ranks::Of(moments) => moments.partition_point(|known| *known < moment) as u64,
-            Ranks::Given => moment.whole as u64,
+            Ranks::Given => moment.whole().unwrap_or_default() as u64,
         })
     }
 }
@@ -288,6 +322,8 @@ mod tests {
             "0.5",
             "9007199254740992",
             "9007199254740993",
+            "18446744073709551615",
+            "18446744073709551616",
             "1e299",
             "1e300",
         ];
@@ -297,6 +333,6 @@ mod tests {
         let ranked: Vec<u64> = moments.iter().map(|it| ranks.rank(*it).0).collect();
         assert_eq!(ranked, (0..written.len() as u64).collect::<Vec<_>>());
         assert_eq!(moments[0].as_f64(), -1e300);
-        assert_eq!(moments[10].as_f64(), 1e300);
+        assert_eq!(moments[12].as_f64(), 1e300);
     }
 }

@@ -3,13 +3,14 @@
 mod fields;
 
 use self::fields::{Fields, is_null_word, refuse_misspelt};
-use super::document::{self, HISTORY_VERSION, PackedDocument};
+use super::document::{self, HISTORY_VERSION, PackedDocument, Subject};
+use super::edn::Reader;
 use super::entry::PackedEntry;
 use super::notes::Note;
 use super::overrides::Overrides;
+use super::parsed::Parsed;
 use super::recognise::{Features, Sample, first_mismatch, recognise};
-use super::record::Record;
-use crate::model::kind::Kind;
+use super::values::Shape;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
@@ -22,7 +23,7 @@ use synod_types::words::counted;
 #[serde(default, deny_unknown_fields)]
 struct Head {
     version: Option<u32>,
-    model: Option<Kind>,
+    model: Option<Subject>,
     initial: Value,
     title: Option<String>,
     about: Option<String>,
@@ -34,7 +35,7 @@ pub(crate) fn read_json(
     text: &str,
     is_list: bool,
     overrides: Overrides<'_>,
-) -> Result<Record, InvalidValue> {
+) -> Result<Parsed, InvalidValue> {
     let mut fields = Fields::default();
     if is_list {
         let plain = serde_json::from_str::<Vec<PackedEntry>>(text).ok();
@@ -46,7 +47,8 @@ pub(crate) fn read_json(
             },
             Ok,
         )?;
-        return judged(Head::default(), entries, fields, overrides);
+        let lines = || Reader::new(text, 1).lines_in("");
+        return judged(Head::default(), entries, &lines, fields, overrides);
     }
     let mut head = None;
     let mut entries = Vec::new();
@@ -71,7 +73,7 @@ pub(crate) fn read_json(
         entries.push(plain.map_or_else(converted, Ok).map_err(at)?);
         lines.push(number);
     }
-    judged(head.unwrap_or_default(), entries, fields, overrides)
+    judged(head.unwrap_or_default(), entries, &|| lines.clone(), fields, overrides)
         .map_err(|invalid| by_line(invalid, &lines))
 }
 
@@ -148,7 +150,7 @@ const HEADER_WITHIN: usize = 10;
 pub(crate) fn read_rows(
     text: &str,
     overrides: Overrides<'_>,
-) -> Option<Result<Record, InvalidValue>> {
+) -> Option<Result<Parsed, InvalidValue>> {
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let mut headers = lines.take(HEADER_WITHIN).enumerate();
     headers.find_map(|(above, (number, line))| {
@@ -160,7 +162,7 @@ pub(crate) fn read_rows(
         Some(read.map(|mut record| {
             let note =
                 || Note::skipped(format!("Skipped {} above the header.", counted(above, "line")));
-            record.notes.extend((above > 0).then(note));
+            record.notes().extend((above > 0).then(note));
             record
         }))
     })
@@ -189,7 +191,7 @@ fn read_below(
     delimiter: u8,
     (names, header): (&[String], u64),
     overrides: Overrides<'_>,
-) -> Result<Record, InvalidValue> {
+) -> Result<Parsed, InvalidValue> {
     let has = |name: &str| names.iter().any(|known| known == name);
     for name in names {
         refuse_misspelt(name, has).map_err(|invalid| in_line(header, invalid))?;
@@ -200,7 +202,8 @@ fn read_below(
     }
     let mut fields = Fields::default();
     let (entries, lines) = entries(reader(text, delimiter), text, (names, header), &mut fields)?;
-    judged(Head::default(), entries, fields, overrides).map_err(|invalid| by_line(invalid, &lines))
+    judged(Head::default(), entries, &|| lines.clone(), fields, overrides)
+        .map_err(|invalid| by_line(invalid, &lines))
 }
 
 fn entries(
@@ -344,16 +347,17 @@ fn has_decimal_comma(cell: &str) -> bool {
 
 fn sign(PackedEntry { entry, .. }: &PackedEntry) -> Sample<'_> {
     let [given, answer] =
-        [&entry.value, &entry.result].map(|it| it.as_ref().unwrap_or(&Value::Null));
+        [&entry.value, &entry.result].map(|it| it.as_ref().map_or(Shape::Null, Shape::of));
     (&entry.op, given, answer)
 }
 
 fn judged(
     head: Head,
     mut operations: Vec<PackedEntry>,
+    lines: &dyn Fn() -> Vec<u64>,
     fields: Fields,
     overrides: Overrides<'_>,
-) -> Result<Record, InvalidValue> {
+) -> Result<Parsed, InvalidValue> {
     let version = head.version.unwrap_or(HISTORY_VERSION);
     if version != HISTORY_VERSION {
         let expected = HISTORY_VERSION.to_string();
@@ -370,9 +374,12 @@ fn judged(
     for (verb, given, answer) in operations.iter().map(sign) {
         features.see(verb, given, answer);
     }
-    let model = match overrides.model.or(head.model) {
+    let model = match Subject::chosen(overrides).or(head.model) {
         Some(model) => model,
-        None => recognise(&features, None, &mut notes).map_err(|invalid| {
+        None if operations.first().is_some_and(|first| first.entry.op == "txn") => {
+            Subject::Transactions(None)
+        }
+        None => recognise(&features, None, &mut notes).map(Subject::Object).map_err(|invalid| {
             match first_mismatch(operations.iter().map(sign)) {
                 Some((place, odd)) => odd.under(&format!("{PLACE}{place}]")),
                 None => invalid,
@@ -388,13 +395,13 @@ fn judged(
         unit: unit.map_or(head.unit, str::to_owned),
         operations,
     };
-    let mut record = document::record(&document, model, overrides).map_err(|mut invalid| {
+    let mut record = document::history(document, lines, overrides).map_err(|mut invalid| {
         // The missing field may have another name in the file.
         if let Some(names) = ignored.filter(|_| invalid.found == "nothing") {
             invalid.expected += &format!(". Ignored these columns or fields: {names}");
         }
         invalid
     })?;
-    record.notes.append(&mut notes);
+    record.notes().append(&mut notes);
     Ok(record)
 }

@@ -1,6 +1,33 @@
 //! Reads numbers and fencing tokens from JSON values, and describes values in errors.
 
 use serde_json::Value;
+use synod_types::InvalidValue;
+
+/// The type of a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Shape {
+    Null,
+    Boolean,
+    Number,
+    Text,
+    EmptyList,
+    List,
+    Object,
+}
+
+impl Shape {
+    pub(crate) fn of(value: &Value) -> Shape {
+        match value {
+            Value::Null => Shape::Null,
+            Value::Bool(_) => Shape::Boolean,
+            Value::Number(_) => Shape::Number,
+            Value::String(_) => Shape::Text,
+            Value::Array(items) if items.is_empty() => Shape::EmptyList,
+            Value::Array(_) => Shape::List,
+            Value::Object(_) => Shape::Object,
+        }
+    }
+}
 
 /// The value as an integer. 7.0 is the same as 7.
 pub(crate) fn whole(value: &Value) -> Option<i64> {
@@ -38,4 +65,20 @@ pub(crate) fn token_in(result: &Value) -> Option<i128> {
     };
     // Hazelcast returns the fence 0 where it has none.
     (token != 0 || !name.trim_start_matches(':').eq_ignore_ascii_case("fence")).then_some(token)
+}
+
+/// An integer that is written as a text because JavaScript's numbers cannot hold it.
+pub(crate) fn long_integer(value: &Value) -> Option<i64> {
+    let text = value.as_str()?;
+    let number: i64 = text.parse().ok()?;
+    (number.unsigned_abs() >= 1 << 53 && number.to_string() == text).then_some(number)
+}
+
+/// A name: a text, or a number.
+pub(crate) fn named(path: &str, value: &Value) -> Result<String, InvalidValue> {
+    match value {
+        Value::String(text) => Ok(text.clone()),
+        Value::Number(number) => Ok(number.to_string()),
+        other => Err(InvalidValue::new(path, kind_of(other), "a text or a number")),
+    }
 }

@@ -112,7 +112,7 @@ pub fn judge_file_with(
     extras: Extras,
 ) -> Result<Judgement, InvalidValue> {
     let CheckOptions { model, initial, .. } = *options;
-    let overrides = Overrides { model, initial, workload: extras.workload, has_stray_bytes: false };
+    let overrides = Overrides { model, initial, workload: extras.workload, ..Overrides::default() };
     let mut record = formats::read(bytes, overrides)?;
     let checker = Checker { record: &record, options, extras };
     let mut found = checker.check_all();

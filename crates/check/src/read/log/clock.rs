@@ -66,7 +66,7 @@ pub(crate) struct Times {
 }
 
 impl Clock {
-    pub(super) fn see(&mut self, line: usize, process: usize, stamp: Stamp, index: Option<i64>) {
+    pub(super) fn see(&mut self, line: usize, process: usize, stamp: &Stamp, index: Option<i64>) {
         self.events += 1;
         if index.is_some() {
             match std::mem::replace(&mut self.last_index, index) < index {
@@ -77,7 +77,7 @@ impl Clock {
         let number = match stamp {
             Stamp::Missing => return,
             Stamp::Unreadable => return self.unreadable.add(line),
-            Stamp::Number(number) => number,
+            Stamp::Number(number) => number.clone(),
             Stamp::Date(date) => {
                 self.dates[usize::from(date.has_zone)] += 1;
                 date.nanos.into()
@@ -131,6 +131,14 @@ impl Clock {
             notes.push(note);
         }
         Some(Times { times: self.times, unit })
+    }
+
+    /// A warning for a history whose lines always decide, if its times suggest another order.
+    pub(crate) fn warning(&self) -> Option<Note> {
+        let late = self.late.words("event").filter(|_| self.reason_for_lines().is_none())?;
+        Some(Note::assumed(format!(
+            "Times and lines disagree: the time goes back at {late}. For transactions the lines decide. If logs were joined, sort the lines by time."
+        )))
     }
 
     fn reason_for_lines(&self) -> Option<&'static str> {

@@ -5,17 +5,11 @@ use crate::read::notes::{Cases, Names, Note};
 /// The reader's skipped input and assumptions so far.
 #[derive(Debug, Default)]
 pub(crate) struct Remarks {
-    /// The lines without an event, and those of them that look like calls.
-    lines: Cases,
-    odd_lines: Cases,
-    /// Whether Jepsen's logger wrote one of them.
-    has_logger: bool,
+    pub(super) skipped: Skipped,
     /// The events that are not of clients, with their processes and operations.
     events: Cases,
     processes: Names,
     verbs: Names,
-    /// The fields of maps that the checker does not use.
-    pub(super) fields: Names,
     /// The failures whose reason is a timeout.
     pub(super) timed_out: Cases,
     /// The `:info` events whose value differs from the argument.
@@ -25,15 +19,6 @@ pub(crate) struct Remarks {
 }
 
 impl Remarks {
-    pub(super) fn skip_line(&mut self, line: &str, number: usize, looks_like_call: bool) {
-        if looks_like_call {
-            self.odd_lines.add(number);
-        } else if !line.trim().is_empty() {
-            self.lines.add(number);
-            self.has_logger = self.has_logger || line.split_whitespace().any(is_logger);
-        }
-    }
-
     pub(super) fn skip_event(&mut self, process: &str, verb: &str, line: usize) {
         self.events.add(line);
         self.processes.add(process);
@@ -42,20 +27,21 @@ impl Remarks {
 
     /// Whether the text is the log of a test, even if it has no operations.
     pub(crate) fn is_of_test(&self) -> bool {
-        (self.has_logger || self.processes.words().is_some()) && self.odd_lines.words("").is_none()
+        (self.skipped.has_logger || self.processes.words().is_some())
+            && self.skipped.odd_lines.words("").is_none()
     }
 
     pub(crate) fn notes(&self) -> Vec<Note> {
         let events = self.events.words("event").zip(self.processes.words().zip(self.verbs.words()));
         let notes = [
-            self.odd_lines.words("line").map(|lines| {
+            self.skipped.odd_lines.words("line").map(|lines| {
                 Note::skipped(format!("Skipped {lines} with `:invoke` in a form that Synod cannot read."))
             }),
             events.map(|(events, (processes, verbs))| {
                 Note::skipped(format!("Skipped {events} of {processes}, taken for faults and not for a client’s operations: {verbs}."))
             }),
-            self.lines.words("line").map(|lines| Note::skipped(format!("Skipped {lines} without an operation."))),
-            self.fields.words().map(|fields| Note::skipped(format!("Ignored these fields: {fields}."))),
+            self.skipped.lines.words("line").map(|lines| Note::skipped(format!("Skipped {lines} without an operation."))),
+            self.skipped.fields.words().map(|fields| Note::skipped(format!("Ignored these fields: {fields}."))),
             self.timed_out.words("operation").map(|operations| {
                 Note::assumed(format!("{operations} failed with a timeout, and may have taken effect all the same."))
             }),
@@ -67,6 +53,37 @@ impl Remarks {
             }),
         ];
         notes.into_iter().flatten().collect()
+    }
+}
+
+/// What the parser skipped.
+#[derive(Debug, Default)]
+pub(super) struct Skipped {
+    /// The lines without an event, and those of them that look like calls.
+    lines: Cases,
+    odd_lines: Cases,
+    /// Whether Jepsen's logger wrote one of them.
+    has_logger: bool,
+    /// The fields of maps that the checker does not use.
+    pub(super) fields: Names,
+}
+
+impl Skipped {
+    pub(super) fn skip_line(&mut self, line: &str, number: usize, looks_like_call: bool) {
+        if looks_like_call {
+            self.odd_lines.add(number);
+        } else if !line.trim().is_empty() {
+            self.lines.add(number);
+            self.has_logger = self.has_logger || line.split_whitespace().any(is_logger);
+        }
+    }
+
+    /// Adds what was skipped in a later part of the file.
+    pub(super) fn append(&mut self, later: Skipped) {
+        self.lines.append(later.lines);
+        self.odd_lines.append(later.odd_lines);
+        self.has_logger |= later.has_logger;
+        self.fields.append(&later.fields);
     }
 }
 

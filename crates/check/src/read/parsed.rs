@@ -1,0 +1,21 @@
+//! What a file holds.
+
+use super::notes::Note;
+use super::record::Record;
+use super::transactions::Transactions;
+
+/// A history of either kind.
+#[derive(Debug)]
+pub(crate) enum Parsed {
+    Operations(Record),
+    Transactions(Transactions),
+}
+
+impl Parsed {
+    pub(crate) fn notes(&mut self) -> &mut Vec<Note> {
+        match self {
+            Parsed::Operations(record) => &mut record.notes,
+            Parsed::Transactions(history) => &mut history.notes,
+        }
+    }
+}
