@@ -4,13 +4,16 @@ mod model;
 mod read;
 mod report;
 mod search;
+pub mod transactions;
 
 // Checking a file.
 pub use model::kind::Kind;
 pub use read::document::{Document, DocumentOf, HISTORY_VERSION, OPERATIONS_MAX};
 pub use read::entry::{Ending, Entry};
 pub use read::formats::TEXT_MAX;
-pub use report::judge::{Budget, CheckOptions, Extras, judge_file, judge_file_with, judge_text};
+pub use report::judge::{
+    Budget, CheckOptions, Extras, judge_file, judge_file_with, judge_file_with_progress, judge_text,
+};
 pub use synod_types::{ClientId, InvalidValue, Micros};
 
 // The result.

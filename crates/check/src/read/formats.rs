@@ -1,6 +1,5 @@
 //! Detects the format of a history and calls its reader.
 
-use super::bad_line::TRANSACTIONS;
 use super::document;
 use super::edn::Reader;
 use super::encoding::{into_text, refuse_stray_byte, remove_marks, text_with_marks};
@@ -25,14 +24,6 @@ pub const TEXT_MAX: usize = match cfg!(target_arch = "wasm32") {
 /// The supported formats, for error messages.
 pub const FORMS: &str = "a history as JSON, JSON Lines or CSV; the history.edn, history.txt or jepsen.log of a Jepsen or \
     Maelstrom test; operations in EDN or JSON, as Knossos and elle-cli take them; or a run's report";
-
-/// Reads a file that has no transactions.
-pub(crate) fn read(bytes: &[u8], overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
-    match read_any(bytes.into(), overrides)? {
-        Parsed::Operations(record) => Ok(record),
-        Parsed::Transactions(_) => Err(InvalidValue::new("", "transactions", TRANSACTIONS)),
-    }
-}
 
 /// Reads a file in any format. If the bytes are owned, it frees them as early as it can.
 pub(crate) fn read_any(

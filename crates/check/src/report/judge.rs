@@ -1,5 +1,6 @@
 //! The checker's entry point: from a file to verdicts, orders and explanations.
 
+use super::isolation;
 use super::judgement::{
     Answer, BlameRecord, BreachRecord, GuaranteeJudgement, Judgement, KeyJudgement,
     SequentialJudgement, WorkRecord,
@@ -13,7 +14,7 @@ use crate::model::mutex::{PermitCall, Permits};
 use crate::model::queue::Queue;
 use crate::model::queue::drains;
 use crate::model::register::KeyValue;
-use crate::read::formats;
+use crate::read::formats::{self, Parsed};
 use crate::read::notes::{Note, NoteKind};
 use crate::read::overrides::Overrides;
 use crate::read::record::{Calls, Record, Status};
@@ -23,7 +24,9 @@ use crate::search::linear::{Blame, Finding, PartVerdict, Unwritten, check_parts_
 use crate::search::model::Model;
 use crate::search::sequential::{Sequential, brief_effort, check_sequential_within};
 use crate::search::sessions::{Access, Breach, Guarantee, sessions};
+use crate::transactions::{Consistency, Request, Workload};
 use serde_json::Value;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use synod_types::InvalidValue;
@@ -82,6 +85,12 @@ pub struct Extras {
     pub may_have_initial: bool,
     /// Whether the search for sequential consistency after a violation may take only about as long as the verdict.
     pub brief_sequential: bool,
+    /// What a history of transactions must satisfy.
+    pub consistency: Consistency,
+    /// The workload of transactions that the history must have. By default the checker infers it.
+    pub transactions: Option<Workload>,
+    /// Whether a very long cycle of transactions also gets its [`history`](crate::transactions::Example::history).
+    pub long_excerpts: bool,
 }
 
 /// Judges a history in any supported format. See [`judge_file`].
@@ -111,9 +120,52 @@ pub fn judge_file_with(
     options: &CheckOptions<'_>,
     extras: Extras,
 ) -> Result<Judgement, InvalidValue> {
+    judge_file_with_progress(bytes.into(), options, extras, &|_| {})
+}
+
+/// Like [`judge_file_with`], for large files. It frees owned bytes as soon as it has read them.
+///
+/// `on_progress` gets the part of the work that is done, from 0 to 1. It covers reading, and the check of transactions. The
+/// length of a search is not known before its end, so a search calls [`CheckOptions::go_on`] instead.
+///
+/// # Errors
+/// As [`judge_file`].
+pub fn judge_file_with_progress(
+    bytes: Cow<'_, [u8]>,
+    options: &CheckOptions<'_>,
+    extras: Extras,
+    on_progress: &dyn Fn(f64),
+) -> Result<Judgement, InvalidValue> {
+    /// Reading takes about this part of the time.
+    const READING: f64 = 0.7;
     let CheckOptions { model, initial, .. } = *options;
-    let overrides = Overrides { model, initial, workload: extras.workload, ..Overrides::default() };
-    let mut record = formats::read(bytes, overrides)?;
+    let Extras { workload, transactions, consistency, long_excerpts, .. } = extras;
+    let on_read =
+        |done: usize, total: usize| on_progress(READING * done as f64 / total.max(1) as f64);
+    let overrides = Overrides {
+        model,
+        initial,
+        workload,
+        transactions,
+        on_progress: &on_read,
+        ..Overrides::default()
+    };
+    let judgement = match formats::read_any(bytes, overrides)? {
+        Parsed::Operations(record) => judge_operations(record, options, extras),
+        Parsed::Transactions(history) => {
+            let on_checked = |done| on_progress(READING + (1.0 - READING) * done);
+            isolation::judgement(history, Request { consistency, long_excerpts }, &on_checked)
+        }
+    };
+    on_progress(1.0);
+    Ok(judgement)
+}
+
+fn judge_operations(mut record: Record, options: &CheckOptions<'_>, extras: Extras) -> Judgement {
+    if extras.consistency != Consistency::default() {
+        let text = "No isolation level was checked: the history has no transactions.";
+        record.notes.push(Note::unchecked(text));
+    }
     let checker = Checker { record: &record, options, extras };
     let mut found = checker.check_all();
     checker.note_coverage(&mut found);
@@ -122,7 +174,7 @@ pub fn judge_file_with(
     notes.append(&mut record.notes);
     notes.retain(|note| note.kind != NoteKind::Assumed || !record.operations.is_empty());
     notes.sort_by_key(|note| note.kind);
-    Ok(Judgement {
+    Judgement {
         version: 1,
         form: record.form,
         model: record.model.to_owned(),
@@ -138,7 +190,8 @@ pub fn judge_file_with(
         sequential,
         sessions,
         work,
-    })
+        transactions: None,
+    }
 }
 
 fn queue_words(record: &Record, (held, gone): &(Arc<[i64]>, usize)) -> String {

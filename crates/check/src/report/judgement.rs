@@ -3,6 +3,7 @@
 use crate::read::notes::Note;
 use crate::read::record::{Form, Shown};
 use crate::search::limits::Work;
+use crate::transactions::TransactionJudgement;
 use serde::Serialize;
 
 /// The result of checking a history.
@@ -40,6 +41,9 @@ pub struct Judgement {
     pub sessions: Option<Vec<GuaranteeJudgement>>,
     /// The search's work for linearizability.
     pub work: WorkRecord,
+    /// The result for a history of transactions. `operations` and `keys` are then empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub transactions: Option<TransactionJudgement>,
 }
 
 /// A verdict.

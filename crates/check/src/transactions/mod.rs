@@ -1,0 +1,48 @@
+//! Checks histories of transactions for isolation anomalies, with the names of Jepsen's Elle.
+//!
+//! [`judge_file`](crate::judge_file) recognises such a history. [`Extras`](crate::Extras) chooses the level.
+//!
+//! ```
+//! use synod_check::transactions::Level;
+//! use synod_check::{Answer, CheckOptions, Extras, judge_file_with};
+//!
+//! let history = b"
+//!     {:process 0, :type :invoke, :value [[:r :x nil] [:append :y 1]]}
+//!     {:process 1, :type :invoke, :value [[:r :y nil] [:append :x 1]]}
+//!     {:process 0, :type :ok, :value [[:r :x []] [:append :y 1]]}
+//!     {:process 1, :type :ok, :value [[:r :y []] [:append :x 1]]}";
+//! let mut extras = Extras::default();
+//! extras.consistency = Level::Serializable.into();
+//! let judgement = judge_file_with(history, &CheckOptions::default(), extras).unwrap();
+//! assert_eq!(judgement.verdict, Answer::No);
+//!
+//! let found = judgement.transactions.unwrap();
+//! assert_eq!(found.anomalies[0].common_name, "write skew");
+//! assert_eq!(found.strongest, [Level::StrongSnapshotIsolation]);
+//! ```
+
+mod anomaly;
+mod explain;
+mod find;
+mod graph;
+mod index;
+mod level;
+mod result;
+mod verdict;
+
+pub use crate::read::transactions::Workload;
+pub use anomaly::{Anomaly, Dependency};
+pub use level::{Consistency, Level};
+pub use result::{
+    AnomalyRecord, EdgeRecord, ElleResult, Example, LevelJudgement, StepRecord,
+    TransactionJudgement, TransactionRecord,
+};
+pub(crate) use verdict::judge;
+
+/// What the caller wants to know.
+#[derive(Clone, Copy)]
+pub(crate) struct Request {
+    pub consistency: Consistency,
+    /// Whether a very long cycle gets its excerpt of the history too.
+    pub long_excerpts: bool,
+}
