@@ -7,7 +7,7 @@ import { filesBelow } from "./files.js";
 
 const WORKER = "www/app/offline/worker.js";
 /** Files that the page does not need. */
-const ASIDE = /\.map$|(^|\/)sw\.js$|^synod\.html$/;
+const ASIDE = /\.map$|(^|\/)sw\.js$|^synod\.html$|^report-player\.txt$/;
 /** The name of the build in an HTML file. It is one word, so the worker finds it also after a host has rewritten the tag. */
 const markOf = (/** @type {string} */ name) => `<meta name="generator" content="synod-build-${name}" />`;
 export const MARK = new RegExp(markOf("\\w+"));

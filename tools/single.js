@@ -12,7 +12,7 @@ import { NOTICES } from "./vite/notices.js";
 const PLACE = "https://synod.invalid/";
 /** Files that are inlined, or that only a served page needs. */
 const ASIDE =
-  /\.map$|^NOTICES\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^style\.css$|^icon\.svg$/;
+  /\.map$|^(NOTICES|report-player)\.txt$|^(sw|theme|old-browser)\.js$|^(index|synod)\.html$|^style\.css$|^icon\.svg$/;
 /** This worker is bundled already, and the page reads it as text. */
 const WHOLE = "nodes-worker.js";
 /** The name of the script that `bundleWorker` generates. */

@@ -21,6 +21,7 @@ type StageState<V = unknown> = import("./types").StageState<V>;
 type OptionInfo = import("./types").OptionInfo;
 type Details = import("./types").Details;
 type View = import("./types").View;
+type StageView = import("./types").StageView;
 /** What a protocol adds to what it says of itself. */
 type OwnView = import("./types").OwnView;
 type Headline = ReturnType<OwnView["headline"]>;

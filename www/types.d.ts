@@ -133,6 +133,9 @@ export interface StageState<V = unknown> {
 /** Everything that the page knows about a protocol: its appearance and its description. */
 export type View = OwnView & Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> & Description;
 
+/** The part of a view that the stage and the kit for pictures use. */
+export type StageView = Pick<View, "protocol" | "pictures" | "label" | "message" | "node" | "wantsDetail">;
+
 /** The part of a view that comes from the protocol's `describe`. */
 export interface Description {
   protocol: string;

@@ -7,6 +7,7 @@ import { packageOf } from "../tools/modules.js";
 import { target } from "../tools/needs.js";
 import { content } from "../tools/vite/content.js";
 import { Notices } from "../tools/vite/notices.js";
+import { reportPlayer } from "../tools/vite/report-player.js";
 import { OFFLINE_COPY, serviceWorker } from "../tools/vite/service-worker.js";
 import { syntax } from "../tools/vite/syntax.js";
 import { moduleImports, wasmModules } from "../tools/vite/wasm.js";
@@ -37,6 +38,7 @@ export function pageConfig(mode, folderOf) {
       moduleImports(),
       wasmModules(folderOf ?? (async () => folder), notices.collector()),
       notices.writer(),
+      !isOfflineCopy && reportPlayer(),
       serviceWorker({ fresh: isOfflineCopy }),
     ],
     build: {

@@ -15,8 +15,13 @@ const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/;
 const RULE = "=".repeat(80);
 
 export class Notices {
-  /** The folders of the packages in the page. Pyodide is there without being bundled. */
-  #packages = new Set([PYODIDE]);
+  /** The folders of the packages in the page. */
+  #packages;
+
+  /** @param {string[]} [unbundled] the folders of packages that are in the page without being bundled */
+  constructor(unbundled = [PYODIDE]) {
+    this.#packages = new Set(unbundled);
+  }
 
   /** Returns a plugin that records the packages in a bundle. @returns {import("rolldown").Plugin} */
   collector() {
@@ -27,7 +32,7 @@ export class Notices {
   writer() {
     const textOf = (/** @type {import("rolldown").OutputBundle} */ files) => {
       this.#collect(files);
-      return this.#text();
+      return this.text(existsSync(OF_CRATES) ? [readFileSync(OF_CRATES, "utf8").trim()] : []);
     };
     return {
       name: "synod:write-notices",
@@ -46,13 +51,14 @@ export class Notices {
       }
   }
 
-  #text() {
+  /** @param {string[]} [more] other notices, which follow those of the packages */
+  text(more = []) {
     const parts = [
       "Synod is under the MIT licence or the Apache licence 2.0, as you choose.\n" +
         "This page includes the following npm packages, each under its own licence.",
       ...[...this.#packages].map(noticeOf).sort(),
+      ...more,
     ];
-    if (existsSync(OF_CRATES)) parts.push(readFileSync(OF_CRATES, "utf8").trim());
     return `${parts.join(`\n\n${RULE}\n`)}\n`;
   }
 }

@@ -51,6 +51,10 @@ const OTHERS = {
     title: "Histories",
     load: async () => (await import("../features/histories/page.js")).HistoriesPage,
   },
+  recording: {
+    title: "The recording",
+    load: async () => (await import("../features/recording/page.js")).RecordingPage,
+  },
   exercises: {
     title: "Exercises",
     load: async () => (await import("../features/exercises/page.js")).ExercisesPage,

@@ -9,6 +9,7 @@ import { TITLES } from "../run/titles.js";
 const TOOLS = {
   hunt: "Hunt for bugs",
   histories: "Check a history",
+  recording: "Replay a test",
   experiments: "Experiments",
   lab: "Text lab",
   playlist: "Playlists",

@@ -206,6 +206,12 @@ export class Player {
       this.remember();
       if (!keep && !this.isWorkedOn(this.current)) this.branches = without(this.branches, this.current);
     }
+    this.open(next, ahead_ms);
+    return { exact };
+  }
+
+  /** Makes a simulation the current run, as a new branch. @param {Simulation} next @param {number} [ahead_ms] as for `load` */
+  open(next, ahead_ms = 0) {
     const full = next.scenario();
     const name = full.title || "First run";
     this.begin({ name, scenario: full, fork_ms: 0, end_ms: next.end_ms, parent: null, touched: false });
@@ -214,7 +220,6 @@ export class Player {
     this.speed = ahead_ms > 0 ? clampSpeed(ahead_ms / AHEAD_PLAYS_MS) : this.usual;
     this.until = full.until_ms && full.until_ms > this.now ? full.until_ms : Infinity;
     this.changed();
-    return { exact };
   }
 
   /** Simulates up to `ms` to find marks and violations, then returns to the current position. @param {number} ms */

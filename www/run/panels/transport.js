@@ -7,6 +7,7 @@ import { icon } from "../../lib/icons.js";
 /** The timeline names at most this many steps at a time. */
 const NAMES_MAX = 7;
 
+/** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} Stepper */
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void }} Move */
 
 /**
@@ -29,14 +30,14 @@ export function drawTransport(player, back, next, isPrimary = true) {
     ${button(next, isPrimary ? "next primary" : "next")}`;
 }
 
-/** Returns "4 of 9", or "Recap". @param {Director} director */
+/** Returns "4 of 9", or "Recap". @param {Stepper} director */
 export function stepCount({ steps, reached, isRecap }) {
   return isRecap ? "Recap" : `${Math.max(0, reached + 1)} of ${steps.length}`;
 }
 
 /**
  * The steps as one slider: a click or an arrow key chooses a step.
- * @param {Director} director
+ * @param {Stepper} director
  * @param {(index: number) => void} goTo
  */
 export function drawSteps(director, goTo) {

@@ -14,6 +14,7 @@ import { findPlace } from "./places.js";
  * @property {boolean} [active] draws the frame in the card's colour, as for a candidate
  * @property {string} [lies] a word for a node that misbehaves, such as "Liar"
  * @property {string} [title] the default is "Node N"
+ * @property {string} [shortTitle] for a small card; the default is the node's number
  */
 
 const RADIUS = 10;
@@ -58,7 +59,7 @@ export function drawCard(drawing, node, box, look, drawBody) {
     drawing.rect(box, { fill: "panel", stroke, width: isStrong || lies ? 2.5 : 1, radius });
     if (leads) drawing.path(roofOf(head, radius), { fill: colour });
   }
-  if (box.width < NAMED) drawNumber(drawing, node, box, leads);
+  if (box.width < NAMED) drawNumber(drawing, node, box, leads, look.shortTitle);
   else drawHead(drawing, node, head, { ...look, colour, leads, lies });
   if (!hasBody || !drawBody) return;
   const body = grown({ ...box, y: box.y + head.height, height: box.height - head.height }, -PAD, -4);
@@ -71,10 +72,10 @@ const roofOf = ({ x, y, width, height }, r) =>
   `M${xy({ x, y: y + height })}v${r - height}q0 ${-r} ${r} ${-r}h${width - 2 * r}q${r} 0 ${r} ${r}v${height - r}Z`;
 
 /** @param {Drawing} drawing @param {NodeSummary} node @param {Box} box @param {boolean} leads */
-function drawNumber(drawing, { id, status }, box, leads) {
+function drawNumber(drawing, { id, status }, box, leads, text = String(id)) {
   const colour = leads ? "on" : { up: "ink", crashed: "bad", paused: "warn" }[status];
-  if (box.height >= 15 && textWidth(String(id), 13, true) < box.width)
-    drawing.text(String(id), centreOf(box), { size: 13, bold: true, colour, align: "middle" });
+  if (box.height >= 15 && textWidth(text, 13, true) < box.width)
+    drawing.text(text, centreOf(box), { size: 13, bold: true, colour, align: "middle" });
 }
 
 /** Returns the words, colour and icon of a card's role. A fault replaces the role. @param {NodeSummary} node @param {CardLook} look */
@@ -100,7 +101,7 @@ function drawHead(drawing, node, head, look) {
   const x = head.x + pad + (hasCrown ? 20 : 0);
   const colour = leads ? "on" : node.status === "crashed" ? "soft" : "ink";
   const name = drawing.text(
-    [title, String(node.id)],
+    [title, look.shortTitle ?? String(node.id)],
     { x, y },
     { size, bold: true, colour, room: right - x },
   );

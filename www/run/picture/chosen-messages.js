@@ -18,10 +18,10 @@ import { clamp } from "./geometry.js";
  */
 
 const LABELS_MAX = 8;
-/** Among more messages than this, none gets a label unless a step names it. */
+/** Among more messages than this, none gets a label unless the mark names it. */
 const FLIGHTS_MAX = 40;
 
-/** @param {Drawing} drawing @param {Moment} moment @param {View} view @returns {Chosen[]} */
+/** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @returns {Chosen[]} */
 export function chooseMessages(drawing, moment, view) {
   const { flights, mark, isStep, isStill, now } = moment;
   const flying = () => flights.map(({ id }) => moment.message(id));
@@ -53,7 +53,11 @@ export function chooseMessages(drawing, moment, view) {
     );
     return [...new Map(named)].map(([each, isWrong]) => (isWrong ? inRed(chosen(each)) : chosen(each)));
   }
-  if (flights.length > FLIGHTS_MAX) return [];
+  if (flights.length > FLIGHTS_MAX)
+    return (mark.messages ?? [])
+      .filter(({ id }) => id !== undefined)
+      .flatMap(selected)
+      .map(chosen);
   // A paused run also shows the message that has just arrived: it explains what changed.
   const last = isStill ? moment.recent().findLast(({ message }) => message != null) : undefined;
   const arrived = last?.message != null && last.at_ms === now ? [moment.message(last.message)] : [];
@@ -73,7 +77,7 @@ const inRed = (message) => ({
   label: { ...message.label, text: `✕ ${message.label.text}`, colour: "bad" },
 });
 
-/** The label of a message that the protocol does not describe. @param {MessageDetail} message @param {View} view @returns {MessageLabel} */
+/** The label of a message that the protocol does not describe. @param {MessageDetail} message @param {StageView} view @returns {MessageLabel} */
 function plainLabel({ kind, from, to, text }, view) {
   if (from.node != null && to.node != null) return { text: capital(view.message(kind).label) };
   // The text of a client's message is its kind, the request's id, and the operation or its result.

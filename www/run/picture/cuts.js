@@ -9,7 +9,7 @@ import { routeOf } from "./routes.js";
 const CROSSES_MAX = 12;
 const TARGET = { width: 26, height: 26 };
 
-/** Returns the groups of nodes between which all links are cut in both directions. @param {Pick<Moment, "nodes" | "cuts">} moment */
+/** Returns the groups of nodes between which all links are cut in both directions. @param {{ nodes: { id: number }[], cuts: Moment["cuts"] }} moment */
 export function groupsOf({ nodes, cuts }) {
   let rest = nodes.map(({ id }) => id);
   if (cuts.length === 0) return [rest];

@@ -72,6 +72,8 @@ export class Drawing {
     this.linePoints = [];
     /** The things that a step can mark. Messages travel between the parts "node N" and "client N". @type {Map<string, Box>} */
     this.parts = new Map();
+    /** What a screen reader calls a part, if the run has its own names. @type {Map<string, string>} */
+    this.names = new Map();
     /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
     this.ports = new Map();
     /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean, message: number) => [string, string]} */

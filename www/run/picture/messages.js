@@ -35,7 +35,7 @@ const LOST_AT = 0.8;
  * Draws the dots of messages. Returns a function that draws the lines and labels, after notes have taken their places.
  * @param {Drawing} drawing
  * @param {Moment} moment
- * @param {View} view
+ * @param {StageView} view
  * @param {number} entrance from 0 to 1 while the labels glide from their senders to their places
  */
 export function drawMessages(drawing, moment, view, entrance) {
@@ -72,10 +72,11 @@ export function drawMessages(drawing, moment, view, entrance) {
 /** The words on a message's label. @param {Routed} message */
 const nameOf = ({ label, isLost, isHeld }) => `${isLost ? "Lost: " : isHeld ? "Held: " : ""}${label.text}`;
 
-/** @param {Routed} message */
-const spokenOf = (message) => {
+/** @param {Drawing} drawing @param {Routed} message */
+const spokenOf = ({ names }, message) => {
+  const [from, to] = [message.from, message.to].map((part) => names.get(part) ?? part);
   const { words, cells } = measure(message);
-  return `${[words, ...cells.map(({ text }) => text)].join(" ")}, from ${message.from} to ${message.to}`;
+  return `${[words, ...cells.map(({ text }) => text)].join(" ")}, from ${from} to ${to}`;
 };
 
 /** @param {Routed} message */
@@ -97,7 +98,11 @@ function drawUnlabelled(drawing, message, { hasDots }) {
   const { colour, isHollow } = lookOf(message);
   const style = { fill: isHollow ? "panel" : colour, stroke: colour };
   if (hasDots) drawing.on("lines", () => drawing.circle(at, DOT + 1, style));
-  drawing.messages.push({ id: message.id, box: boxAround(at, DOT_TARGET), label: spokenOf(message) });
+  drawing.messages.push({
+    id: message.id,
+    box: boxAround(at, DOT_TARGET),
+    label: spokenOf(drawing, message),
+  });
 }
 
 /** How far along its route a lost message gets. @param {Drawing} drawing @param {Curve} curve */
@@ -211,6 +216,6 @@ function drawLabel(drawing, message, { isStill }, entrance) {
     });
     left += cell.width + 3;
   }
-  drawing.messages.push({ id, box, label: spokenOf(message) });
+  drawing.messages.push({ id, box, label: spokenOf(drawing, message) });
   return true;
 }

@@ -5,18 +5,18 @@ import { Drawing } from "./drawing.js";
 import { drawKey, drawMarks, drawNotes } from "./marks.js";
 import { drawMessages } from "./messages.js";
 
-/** The pictures that a run with these options offers. @param {View} view @param {ProtocolOptions} [options] */
+/** The pictures that a run with these options offers. @param {StageView} view @param {ProtocolOptions} [options] */
 export const picturesOf = (view, options = {}) =>
   Object.entries(view.pictures).filter(([, picture]) => picture.when?.(options) ?? true);
 
-/** Returns the name of a picture that the run offers: the wanted one, or else the first. @param {View} view @param {ProtocolOptions | undefined} options @param {string} [wanted] */
+/** Returns the name of a picture that the run offers: the wanted one, or else the first. @param {StageView} view @param {ProtocolOptions | undefined} options @param {string} [wanted] */
 export function pictureName(view, options, wanted) {
   const offered = picturesOf(view, options);
   return (offered.find(([name]) => name === wanted) ?? offered[0])[0];
 }
 
 /**
- * @param {View} view
+ * @param {StageView} view
  * @param {string | undefined} picture its name
  * @param {Moment} moment
  * @param {Size} size

@@ -14,6 +14,8 @@ export const WORLD = 65535;
 
 /** What the code of an event says. */
 export const KIND = {
+  /** Only a recording has this kind. In a simulation, another event sends each message. */
+  send: -1,
   boot: 0,
   deliver: 1,
   lose: 2,

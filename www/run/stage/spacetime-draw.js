@@ -25,10 +25,13 @@ import { drawMark } from "./spacetime-marks.js";
  * @property {number} focus the hovered or focused event, or -1
  * @property {number} arrow the hovered or selected message, or -1
  * @property {number} [node] the selected node
+ * @property {Shade[]} [shades]
+ * @property {number[]} [wrong] the places whose names are red
  * @property {(kind: number, id: number) => string} labelOf a message
  */
 
 /** Its times are virtual milliseconds. @typedef {import("../../lib/process-lines.js").Plot & Contents} Scene */
+/** A time in which some places have a fault. @typedef {{ from: number, to: number, places: number[], label: string }} Shade */
 /** The line of a place. @typedef {{ place: number, name: string, y: number }} Lane */
 /** Draws a part of the picture over what is there. @typedef {(pen: Pen, scene: Scene, palette: Palette) => void} Layer */
 
@@ -86,6 +89,7 @@ export function drawSpacetime(pen, scene, palette) {
   pen.fillRect(0, 0, scene.width, scene.height);
   drawTimes(pen, scene, palette);
   for (const draw of [
+    drawShades,
     drawActions,
     drawLines,
     drawParts,
@@ -96,6 +100,22 @@ export function drawSpacetime(pen, scene, palette) {
     drawNow,
   ])
     draw(pen, scene, palette);
+}
+
+/** @type {Layer} */
+function drawShades(pen, scene, { bad }) {
+  const { shades = [], lanes, laneHeight } = scene;
+  for (const { from, to, places, label } of shades) {
+    const [left, right] = [Math.max(scene.left, xOf(scene, from)), Math.min(scene.width, xOf(scene, to))];
+    if (right <= left) continue;
+    setFont(pen, `12.5px ${scene.font}`, "left");
+    for (const { y } of lanes.filter(({ place }) => places.includes(place))) {
+      setPen(pen, bad, { alpha: 0.09 });
+      pen.fillRect(left, y - laneHeight / 2, right - left, laneHeight);
+      setPen(pen, bad);
+      if (laneHeight >= 30 && right - left > 8 * label.length) pen.fillText(label, left + 6, y - 9);
+    }
+  }
 }
 
 /** What happens to the whole world at once, and a violation, have a line down through all places. @type {Layer} */
@@ -262,7 +282,11 @@ function drawAhead(pen, scene, { paper }) {
 /** Names, times and, where the lines do not all fit, a bar at the right edge for those that are seen. @type {Layer} */
 function drawNames(pen, scene, palette) {
   const { lanes, laneHeight, width, height, top } = scene;
-  const names = lanes.map((lane) => (lane.place === scene.node ? { ...lane, color: palette.accent } : lane));
+  const names = lanes.map((lane) => {
+    if (scene.wrong?.includes(lane.place)) return { ...lane, name: `✕ ${lane.name}`, color: palette.bad };
+    // -1 means that no node is selected, and is also the place of the first client.
+    return lane.place >= 0 && lane.place === scene.node ? { ...lane, color: palette.accent } : lane;
+  });
   const say = (/** @type {number} */ ms, /** @type {number} */ step) =>
     step >= 1000 ? `${ms / 1000} s` : `${ms} ms`;
   drawMargins(pen, scene, palette, say, names, Math.max(9, Math.min(12.5, laneHeight * 0.8)));

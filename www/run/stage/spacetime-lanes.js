@@ -9,11 +9,11 @@ const LANE_HEIGHT_MAX = 72;
 const WORLD_HIGH = 14;
 
 /**
- * @param {{ nodes: number, clients: number, height: number, short: boolean }} of `short`: names of few letters
+ * @param {{ nodes: number, clients: number, height: number, short: boolean, nameOf?: (place: number) => string }} of `short`: names of few letters
  * @returns {{ lanes: import("./spacetime-draw.js").Lane[], laneHeight: number, tall: number }} `tall`: all
  *   of them together
  */
-export function lanesOf({ nodes, clients, height, short }) {
+export function lanesOf({ nodes, clients, height, short, nameOf }) {
   const laneHeight = Math.max(
     LANE_HEIGHT_MIN,
     Math.min(LANE_HEIGHT_MAX, (height - WORLD_HIGH) / Math.max(1, nodes + clients)),
@@ -26,7 +26,11 @@ export function lanesOf({ nodes, clients, height, short }) {
   return {
     lanes: [
       { place: WORLD, name: short ? "all" : "world", y: WORLD_HIGH / 2 },
-      ...processes.map((process, k) => ({ ...process, y: WORLD_HIGH + (k + 0.5) * laneHeight })),
+      ...processes.map(({ place, name }, k) => ({
+        place,
+        name: nameOf?.(place) ?? name,
+        y: WORLD_HIGH + (k + 0.5) * laneHeight,
+      })),
     ],
     laneHeight,
     tall: WORLD_HIGH + processes.length * laneHeight,

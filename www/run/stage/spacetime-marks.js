@@ -82,6 +82,7 @@ const left = [4, -5, -5, 0, 4, 5];
 
 /** @type {Record<number, Shape>} */
 const SHAPES = {
+  [KIND.send]: { color: "soft", radii: [1.4] },
   [KIND.boot]: { color: "good", corners: up },
   [KIND.deliver]: { color: "soft", radii: [2.4] },
   [KIND.lose]: { color: "bad", cross: 4, width: 2 },

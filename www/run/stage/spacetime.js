@@ -41,6 +41,9 @@ const BETWEEN_CLIENTS = { [-1]: "request", [-2]: "answer" };
  * @property {string[]} kinds of the protocol's messages
  * @property {(kind: string) => { label: string }} look of a kind of message
  * @property {boolean} playing
+ * @property {(place: number) => string} [nameOf] a line, if the run has its own names
+ * @property {Scene["shades"]} [shades]
+ * @property {Scene["wrong"]} [wrong]
  */
 
 /**
@@ -236,10 +239,10 @@ export class Spacetime {
 
   /** Reads what is in sight. @param {number} width @param {number} height @returns {Scene} */
   sceneOf(width, height) {
-    const { sim, nodes, clients, kinds, look } = this.state;
+    const { sim, nodes, clients, kinds, look, nameOf, shades, wrong } = this.state;
     const { quiet } = this.store.now;
     const short = width < 500;
-    const left = short ? 46 : 72;
+    const left = short && !nameOf ? 46 : 72;
     const most = Math.min(EVENTS_MAX, Math.round(width * EVENTS_PER_PIXEL));
     this.stretch = new Stretch(sim.window(this.from, this.to, most, this.stretch.data));
     this.lives.follow(sim);
@@ -251,7 +254,7 @@ export class Spacetime {
       this.parts = new Parts(sim.bins(this.from, part, partCount, quiet, this.parts.data));
     }
     const room = height - TOP;
-    const { lanes, laneHeight, tall } = lanesOf({ nodes, clients, height: room, short });
+    const { lanes, laneHeight, tall } = lanesOf({ nodes, clients, height: room, short, nameOf });
     this.scroll = Math.max(0, Math.min(this.scroll, tall - room));
     this.surface.classList.toggle("tall", tall > room + 1);
     for (const lane of lanes) lane.y += TOP - this.scroll;
@@ -259,7 +262,7 @@ export class Spacetime {
     return {
       ...{ width, height, left, top: TOP, lanes, laneHeight },
       ...{ from, to, now: sim.now_ms, end: sim.end_ms },
-      ...{ stretch, parts: stretch.isWhole ? null : this.parts, partCount, lives, quiet },
+      ...{ stretch, parts: stretch.isWhole ? null : this.parts, partCount, lives, quiet, shades, wrong },
       ...this.looked(),
       // A message of a user's own code may have a type that is not among the kinds. It counts as the first kind.
       labelOf: (kind, id) =>

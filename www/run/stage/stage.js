@@ -18,6 +18,7 @@ import { Targets } from "./targets.js";
  * @property {(action: Action) => unknown} [act] applies a gesture; without it, the stage has no gestures
  * @property {() => void} hold pauses playback, because the user has grabbed a message
  * @property {() => void} redraw
+ * @property {boolean} [hasMenus] false if a click on a node, a client or a message opens no menu
  */
 
 /** A larger stage enlarges a picture of about this size. */
@@ -70,7 +71,7 @@ export class Stage {
   }
 
   /**
-   * @param {Director} director its player's frame must have been read
+   * @param {{ player: Player, view: StageView, picture?: string }} director its player's frame must have been read
    * @param {Pick<Story, "mark" | "isStep"> & { hasDots?: boolean }} story
    * @param {number} realNow
    * @param {{ picture?: string, node?: number, message?: number, presents?: boolean }} [how] `node` and `message` are selected

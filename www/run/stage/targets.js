@@ -40,8 +40,8 @@ export class Targets {
     root.addEventListener("keyup", ({ key }) => key === "Tab" && (this.clicked = false));
   }
 
-  /** @param {Drawing} drawing @param {Moment} moment @param {View} view @param {{ node: number, message: number }} selected */
-  draw({ parts, messages, breaks }, moment, view, selected) {
+  /** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @param {{ node: number, message: number }} selected */
+  draw({ parts, names, messages, breaks }, moment, view, selected) {
     const of = `${moment.histories} ${moment.position} ${moment.nodes.length}`;
     if (of !== this.labels.of) {
       const labelOf = (/** @type {NodeSummary} */ node) =>
@@ -62,7 +62,7 @@ export class Targets {
           kind: "client",
           id,
           box,
-          label: `Client ${id}${moment.pausedClients.has(id) ? ", paused" : ""}`,
+          label: names.get(`client ${id}`) ?? `Client ${id}${moment.pausedClients.has(id) ? ", paused" : ""}`,
         });
     }
     // Moving messages and dots have no button. The pointer finds them in the drawing, and the keyboard in a list.
@@ -98,14 +98,15 @@ export class Targets {
     const size = { width: Math.max(TARGET_MIN, box.width), height: Math.max(TARGET_MIN, box.height) };
     const { x, y, width, height } = boxAround(centreOf(box), size);
     const only = (/** @type {Target["kind"]} */ wanted) => (kind === wanted ? id : nothing);
+    const hasMenu = kind !== "break" && this.stage.callbacks.hasMenus !== false;
     const open = (/** @type {Event} */ event) => {
       event.preventDefault();
       this.open(target);
     };
     return svg`<rect class="target ${kind} ${look}" role="button" aria-label=${label} tabindex=${isStop ? 0 : -1}
-      aria-haspopup=${kind === "break" ? nothing : "menu"} data-node=${only("node")} data-client=${only("client")}
+      aria-haspopup=${hasMenu ? "menu" : nothing} data-node=${only("node")} data-client=${only("client")}
       data-message=${only("message")} data-target="${kind} ${id}" x=${x} y=${y} width=${width} height=${height} rx="10"
-      @click=${open} @contextmenu=${kind === "break" ? nothing : open} @focusin=${() => this.onFocus(target)}
+      @click=${open} @contextmenu=${hasMenu ? open : nothing} @focusin=${() => this.onFocus(target)}
       @keydown=${(/** @type {KeyboardEvent} */ event) => this.onKey(event, target)}>${kind === "break" ? svg`<title>${label}</title>` : nothing}</rect>`;
   }
 

@@ -1,0 +1,205 @@
+// The page reads, filters, plays and draws a recording of `synod test`.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { headerOf, summaryOf } from "../../www/features/recording/bodies.js";
+import { readRecording } from "../../www/features/recording/file.js";
+import { Playback } from "../../www/features/recording/playback.js";
+import { patternOf } from "../../www/features/recording/subject.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { paint } from "../../www/run/picture/paint.js";
+import { Lives, MARK, Parts, SEEN, Stretch } from "../../www/run/stage/spacetime-data.js";
+import { sample, treeBroadcast } from "./recordings.js";
+
+const SIZES = [
+  { width: 912, height: 380 },
+  { width: 366, height: 420 },
+];
+const read = (/** @type {any} */ content) => readRecording(new Blob([content]));
+
+/** @param {any} [whole] a run as the file has it @param {any} [subject] */
+async function open(whole = sample().whole, subject = whole.failure?.subject) {
+  const { whole: run } = await read(JSON.stringify({ synod_recording: 1, whole }));
+  assert.ok(run);
+  return new Playback(run, subject, () => {});
+}
+
+/** @param {Playback} playback */
+function drawn(playback, size = SIZES[0]) {
+  playback.player.frame();
+  return paint(playback.view, undefined, momentOf(playback.player, playback.story()), size);
+}
+
+/** @param {Drawing} drawing @param {number} node */
+function cardOf({ texts, parts }, node) {
+  const { x, y, width, height } = /** @type {Box} */ (parts.get(`node ${node}`));
+  const inside = texts.filter(
+    ({ box }) => box.x >= x && box.x < x + width && box.y >= y && box.y < y + height,
+  );
+  return inside.map(({ text }) => text).join(" ");
+}
+
+test("the overview shows who lacks the value, the lost message and the partition", async () => {
+  for (const size of SIZES) {
+    const drawing = drawn(await open(), size);
+    assert.deepEqual(
+      [1, 2].map((node) => cardOf(drawing, node)),
+      ["n2 got 7", "n3 lacks 7"],
+    );
+    assert.deepEqual(
+      drawing.messages.map(({ label }) => label),
+      ["Lost: gossip 7, from n1 to n3"],
+    );
+    assert.equal(drawing.walls.length, 1);
+  }
+});
+
+test("the steps are in the order of time, and each fits its picture", async () => {
+  const small = await open();
+  assert.deepEqual(
+    small.steps.map(({ name }) => name),
+    ["Overview", "Partition", "n1 gets 7", "Message lost", "Read at n3"],
+  );
+  for (const playback of [small, await open(treeBroadcast(25, 2))])
+    for (const step of playback.steps.keys()) {
+      playback.goTo(step);
+      for (const size of SIZES) assert.deepEqual(drawn(playback, size).problems, [], `step ${step}`);
+    }
+});
+
+test("a node whose read has the value does not lack it, whatever else is wrong", async () => {
+  const { whole } = sample();
+  whole.messages[6][5] = '{"type":"read_ok","messages":[7,7],"in_reply_to":1}';
+  const drawing = drawn(await open(whole));
+  assert.equal(cardOf(drawing, 2), "n3 got 7");
+});
+
+test("pauses and kills show on the card and in the diagram, and a kill takes the value away", async () => {
+  const playback = await open();
+  const cards = [250, 450, 550, 650].map((ms) => (playback.player.seek(ms), cardOf(drawn(playback), 1)));
+  assert.deepEqual(cards, ["n2 Paused got 7", "n2 got 7", "n2 Crashed", "n2"]);
+  const lives = new Lives();
+  lives.follow(playback.replay);
+  assert.deepEqual(
+    lives.within(1, 0, 1000).map(({ state }) => state),
+    ["up", "paused", "up", "down", "up"],
+  );
+});
+
+test("the filter keeps replies and the failure's read, and drops a message whose id is the value", async () => {
+  assert.deepEqual(
+    (await open()).excerpt.messages.map(({ id }) => id),
+    [0, 1, 2, 3, 5, 6],
+  );
+  const other = await open(undefined, { kind: "value", text: "(8" });
+  assert.equal(other.story().headline, "No message contains value (8");
+  assert.deepEqual(drawn(other).messages, []);
+});
+
+test("a value or key is found in the usual forms of messages", () => {
+  const cases = {
+    value: [
+      ['{"message": 7}', '{"m":[1,7]}', '{"m":[7.0]}', '{"seen":{"7":true}}', '{"m":[1…,7,…9]}'],
+      ['{"m":[17,70,-7,7.5,0.7]}', '{"msg_id": 7}', '{"in_reply_to":7}', '{"from":"n7"}', '{"term":7}'],
+    ],
+    key: [
+      [
+        '{"key": 7}',
+        '{"key":"7"}',
+        '{"key":"log-7"}',
+        '{"txn":[["r", 7, null]]}',
+        '{"offsets":{"7":0}}',
+        '{"keys":["1","7"]}',
+      ],
+      ['{"key":1,"value":7}', '{"key":70}', '{"key":"log-1-7"}', '{"key":"n7"}', '{"txn":[["w",1,7]]}'],
+    ],
+  };
+  for (const kind of /** @type {const} */ (["value", "key"])) {
+    const pattern = patternOf({ kind, text: "7" }, "");
+    assert.deepEqual(
+      cases[kind].flat().filter((body) => pattern.test(body)),
+      cases[kind][0],
+    );
+  }
+});
+
+test("a label has the outer type, and all digits of a long number", () => {
+  assert.equal(headerOf('{"op":{"type":"cas"},"type":"forward"}', "type"), "forward");
+  const body = '{"type":"generate_ok","id":9007199254740993}';
+  assert.equal(summaryOf(/** @type {any} */ ({ body })), "generate_ok 9007199254740993");
+});
+
+test("a log line stands at the message that caused it, or alone", async () => {
+  const { whole } = sample();
+  whole.logs.push([150e6, 0, "timer"]);
+  const { excerpt } = await open(whole, null);
+  const lines = excerpt.events.flatMap((event) => excerpt.linesOf(event).map((line) => [event.kind, line]));
+  assert.deepEqual(lines, [
+    ["deliver", whole.logs[0][2]],
+    ["log", "timer"],
+  ]);
+});
+
+test("the automatic speed shows every message, and reaches the end", async () => {
+  const playback = await open(undefined, null);
+  const { player } = playback;
+  for (const round of ["from the overview", "from the end"]) {
+    const seen = new Set();
+    player.play();
+    for (let frame = 0; player.playing && frame < 1000; frame++) {
+      playback.tick(player.lastTick + 16, 0);
+      for (const { id } of player.frameReader.everyFlight()) seen.add(id);
+    }
+    assert.deepEqual([seen.size, player.now, player.playing], [7, 1000, false], round);
+  }
+});
+
+test("the diagram gets arrows for a short time, and counts for a long one", async () => {
+  const { replay } = await open(treeBroadcast(25, 100), null);
+  const { flights } = new Stretch(replay.window(0, 99, 1000));
+  assert.equal(flights.length, 49);
+  assert.deepEqual(
+    flights.filter(({ flags }) => flags & MARK.lost).map(({ from, to }) => [from, to]),
+    [[11, 24]],
+  );
+  assert.equal(new Stretch(replay.window(0, 10_000, 1000)).isWhole, false);
+  const parts = new Parts(replay.bins(0, 100, 100));
+  assert.deepEqual(
+    [0, 1].map((part) => [parts.count(part, 24), parts.seen(part, 24)]),
+    [
+      [1, SEEN.lost],
+      [2, 0],
+    ],
+  );
+});
+
+test("a file may be compressed or in another encoding, and a damaged one is refused", async () => {
+  const json = JSON.stringify(sample());
+  for (const file of [gzipSync(json), `\ufeff${json}\r\n`, Buffer.from(`\ufeff${json}`, "utf16le")])
+    assert.deepEqual(await read(file), await read(json));
+  for (const file of [gzipSync(json).subarray(0, 200), json.slice(0, 200)])
+    await assert.rejects(read(file), /incomplete/);
+  for (const file of ["", "{:type :ok}"]) await assert.rejects(read(file), /not a recording/);
+  await assert.rejects(read('{"synod_recording":2}'), /version 2/);
+});
+
+test("a recording with any one wrong field is refused clearly, or plays", async () => {
+  const { whole } = sample();
+  /** @param {any} parent @returns {[any, string][]} */
+  const fieldsIn = (parent) =>
+    Object.keys(parent).flatMap((key) => [
+      [parent, key],
+      ...(parent[key] instanceof Object ? fieldsIn(parent[key]) : []),
+    ]);
+  for (const [k, [parent, key]] of fieldsIn(whole).entries()) {
+    const right = parent[key];
+    for (const wrong of [[null, 99, "x"][k % 3], Array.isArray(right) ? [] : 0]) {
+      parent[key] = wrong;
+      const playback = await open(whole).catch((error) =>
+        assert.match(error.message, /damaged: .* is missing or wrong/),
+      );
+      if (playback) drawn(playback);
+    }
+    parent[key] = right;
+  }
+});

@@ -1,0 +1,49 @@
+// Writes report-player.txt into the page: the styles and the script with which a test's HTML report plays its run.
+// `synod test` copies this piece of HTML into each report. It needs no wasm module, so it is far smaller than the single file.
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { bundle } from "../bundle.js";
+import { Notices } from "./notices.js";
+
+const STYLES = [
+  "app/base.css",
+  "run/page/page.css",
+  "run/panels/panels.css",
+  "run/panels/transport.css",
+  "run/stage/stage.css",
+  "run/stage/spacetime.css",
+  "features/recording/recording.css",
+];
+const FONT = /\.woff2\?url$/;
+
+/** Turns the address of a font into a data URL. @type {import("rolldown").Plugin} */
+const inlineFonts = {
+  name: "synod:inline-fonts",
+  resolveId: { filter: { id: FONT }, handler: (id) => resolve("node_modules", id) },
+  load: {
+    filter: { id: FONT },
+    handler: (id) => ({
+      code: `export default "data:font/woff2;base64,${readFileSync(id.replace("?url", ""), "base64")}"`,
+      moduleType: "js",
+    }),
+  },
+};
+
+/** @returns {import("vite").Plugin} */
+export const reportPlayer = () => ({
+  name: "synod:report-player",
+  async generateBundle() {
+    const notices = new Notices([]);
+    const script = await bundle("www/features/recording/report.js", "esm", {
+      plugins: [inlineFonts, notices.collector()],
+    });
+    const read = (/** @type {string} */ path) => readFileSync(`www/${path}`, "utf8");
+    const source = [
+      `<style>${STYLES.map(read).join("")}</style>`,
+      `<script>${read("app/theme.js")}</script>`,
+      `<script type="module">${script.replaceAll("</script", "<\\/script")}</script>`,
+      `<template id="licences">${notices.text().replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</template>`,
+    ].join("\n");
+    this.emitFile({ type: "asset", fileName: "report-player.txt", source });
+  },
+});

@@ -1,0 +1,102 @@
+// The controls above and below the picture of a recorded run.
+
+import { fieldOf, html, keyed, nothing, onSubmit } from "../../lib/dom.js";
+import { choice, toggle } from "../../lib/fields.js";
+import { counted } from "../../lib/format.js";
+import { drawSteps, drawTransport } from "../../run/panels/transport.js";
+import { inSeconds, VERDICTS } from "./words.js";
+
+/** @import { Viewer } from "./viewer.js" */
+
+/** @type {[speed: number, label: string][]} */
+const SPEEDS = [
+  [0, "Automatic speed"],
+  [0.01, "1/100 of real time"],
+  [0.1, "1/10 of real time"],
+  [1, "Real time"],
+];
+const HAS_KEYS = /^(lin-kv|kafka|txn-.*)$/;
+
+/** @param {Viewer} viewer */
+export function drawHead(viewer) {
+  const { recording, state } = viewer;
+  const { run } = viewer.playback.excerpt;
+  const { whole, shrunk } = recording;
+  const warnings = run.warnings.length > 0 ? `, with ${counted(run.warnings.length, "warning")}` : "";
+  const openVerdict = () => {
+    viewer.play(run);
+    state.set({ side: "details" });
+  };
+  const runs =
+    whole &&
+    shrunk &&
+    html`<div class="segments" role="group" aria-label="Which run is shown">
+      ${toggle("Shrunk run", run === shrunk, () => viewer.play(shrunk))}
+      ${toggle("Whole run", run === whole, () => viewer.play(whole))}
+    </div>`;
+  return html`<button
+      class="quiet recording-verdict"
+      data-verdict=${run.verdict}
+      title="Show the verdict with its details"
+      @click=${openVerdict}
+    >
+      ${run.workload}: <b>${VERDICTS[run.verdict]}${warnings}</b>
+    </button>
+    ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
+    <div class="segments" role="group" aria-label="How the run is shown">
+      ${toggle("Cluster", state.now.face === "cluster", () => state.set({ face: "cluster" }))}
+      ${toggle("Timeline", state.now.face === "time", () => state.set({ face: "time" }))}
+    </div>
+    ${viewer.tools}`;
+}
+
+/** @param {Viewer} viewer */
+function drawFilter(viewer) {
+  const { run, subject } = viewer.playback.excerpt;
+  const follow = (/** @type {SubmitEvent} */ event) => {
+    const text = fieldOf(event, "subject")
+      .trim()
+      .replace(/^"(.*)"$/, "$1");
+    viewer.follow(text ? { kind: fieldOf(event, "kind") === "key" ? "key" : "value", text } : null);
+  };
+  const kind = subject?.kind ?? (HAS_KEYS.test(run.workload) ? "key" : "value");
+  return html`<form class="recording-filter" aria-label="Filter" @submit=${onSubmit(follow)}>
+    ${choice(
+      "What to follow",
+      kind,
+      [
+        ["value", "Value"],
+        ["key", "Key"],
+      ],
+      () => {},
+      { name: "kind" },
+    )}
+    <input
+      name="subject"
+      aria-label="The value or key to follow"
+      placeholder="any"
+      maxlength="200"
+      autocomplete="off"
+      value=${subject?.text ?? ""}
+    />
+    <button>Follow</button>
+    ${subject ? html`<button type="button" @click=${() => viewer.follow(null)}>All messages</button>` : nothing}
+  </form>`;
+}
+
+/** @param {Viewer} viewer */
+export const drawZoom = ({ diagram }) =>
+  html`<button aria-label="Zoom in" title="Zoom in (+)" @click=${() => diagram.zoom(1 / 2)}>+</button>
+    <button aria-label="Zoom out" title="Zoom out (−)" @click=${() => diagram.zoom(2)}>−</button>
+    <button title="From the start to the end (0)" @click=${() => diagram.whole()}>Whole</button>
+    <button title="Go to the current moment (.)" @click=${() => diagram.toNow()}>Now</button>`;
+
+/** @param {Viewer} viewer */
+export function drawMoves({ playback, state }) {
+  const back = { label: "Back", ...playback.move(-1) };
+  const next = { label: playback.isGuided ? "Next step" : "Next", ...playback.move(1) };
+  return html`<div class="transport">${drawTransport(playback.player, back, next)}</div>
+    <div class="steps-host">${drawSteps(playback, (index) => playback.goTo(index))}</div>
+    <time>${inSeconds(playback.player.now)}</time>
+    ${choice("Speed", state.now.speed, SPEEDS, (speed) => state.set({ speed: Number(speed) }))}`;
+}

@@ -1,0 +1,52 @@
+// Puts a run's messages, log lines and faults into one order of events.
+
+import { isLost } from "./bodies.js";
+
+/** @import { Run, RunEvent } from "./types" */
+
+/** A log line belongs to the message that its node received at most this long before, in milliseconds. */
+const HANDLING_MS = { virtual: 2, real: 20 };
+
+/**
+ * @param {Run} run
+ * @returns {{ events: RunEvent[], logsOf: Map<number, number[]> }} `logsOf`: by message, the log lines that its receiver
+ *   wrote. All other lines are events.
+ */
+export function eventsOf(run) {
+  /** @type {RunEvent[]} */
+  const events = run.faults.map(({ at, node }, about) => ({ at, kind: "fault", actor: node, about }));
+  for (const message of run.messages) {
+    const { id: about, from, to, sent, ended, fate } = message;
+    events.push({ at: sent, kind: "send", actor: from, about });
+    if (fate !== "in_flight")
+      events.push({ at: ended, kind: isLost(message) ? "lose" : "deliver", actor: to, about });
+  }
+  run.logs.forEach(({ at, node }, about) => events.push({ at, kind: "log", actor: node, about }));
+  if (run.failure) {
+    const wrong = run.failure.operations.at(-1);
+    const actor = wrong?.node ?? run.failure.nodes[0] ?? -1;
+    events.push({ at: wrong?.end ?? run.end, kind: "failure", actor, about: -1 });
+  }
+  // The sort is stable. So at equal times, a message arrives after it was sent and before its reply is sent.
+  return attachLogs(
+    events.sort((a, b) => a.at - b.at),
+    run.isVirtual ? HANDLING_MS.virtual : HANDLING_MS.real,
+  );
+}
+
+/** @param {RunEvent[]} all @param {number} handling_ms */
+function attachLogs(all, handling_ms) {
+  /** @type {Map<number, number[]>} */
+  const logsOf = new Map();
+  /** Each actor's last delivery. @type {(RunEvent | undefined)[]} */
+  const last = [];
+  const events = all.filter((event) => {
+    if (event.kind === "deliver") last[event.actor] = event;
+    const cause = event.kind === "log" && last[event.actor];
+    if (!cause || event.at - cause.at > handling_ms) return true;
+    if (!logsOf.has(cause.about)) logsOf.set(cause.about, []);
+    logsOf.get(cause.about)?.push(event.about);
+    return false;
+  });
+  return { events, logsOf };
+}

@@ -1,0 +1,154 @@
+// Reads the file of a recording, and checks every field that the page uses.
+
+/** @import { Failure, Fault, Message, Operation, Recording, Run } from "./types" */
+
+const VERSION = 1;
+/** A string in Chromium cannot be much longer. */
+const MEGABYTES_MAX = 500;
+const NODES_MAX = 1000;
+const FATES = /** @type {const} */ (["delivered", "partitioned", "receiver_down", "in_flight"]);
+const FAULTS = /** @type {const} */ (["partition", "heal", "kill", "restart", "pause", "resume"]);
+const INCOMPLETE = "This recording is damaged or incomplete. Get a new copy of it.";
+const OTHER_FILE = "This file is not a recording. Choose recording.json.gz in the folder of a test.";
+
+/** Throws an error with a message for the user. @param {Blob} file @returns {Promise<Recording>} */
+export async function readRecording(file) {
+  const json = await textOf(file);
+  if (!json.includes('"synod_recording"')) throw new Error(OTHER_FILE);
+  let data;
+  try {
+    data = JSON.parse(json);
+  } catch {
+    throw new Error(INCOMPLETE);
+  }
+  const version = count(data.synod_recording, "the version");
+  if (version !== VERSION)
+    throw new Error(
+      `This recording has version ${version}, and this Synod reads version ${VERSION}. Update Synod.`,
+    );
+  const [whole, shrunk] = [data.whole, data.shrunk].map((run) => (run == null ? null : runOf(run)));
+  return whole || shrunk ? { whole, shrunk } : refuse("the run");
+}
+
+/** @param {Blob} file */
+async function textOf(file) {
+  const start = new Uint8Array(await file.slice(0, 2).arrayBuffer()).join();
+  const bytes =
+    start === "31,139" ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[start];
+  const reader = bytes.pipeThrough(new TextDecoderStream(encoding)).getReader();
+  for (let json = ""; json.length <= MEGABYTES_MAX * 2 ** 20;) {
+    const { done, value } = await reader.read().catch(() => Promise.reject(new Error(INCOMPLETE)));
+    if (done) return json;
+    json += value;
+  }
+  await reader.cancel();
+  throw new Error(`This file is too large. The page reads at most ${MEGABYTES_MAX} MB after unpacking.`);
+}
+
+/** @param {string} what @returns {never} */
+function refuse(what) {
+  throw new Error(`This recording is damaged: ${what} is missing or wrong.`);
+}
+
+/** @param {any} value @param {string} what @returns {string} */
+const text = (value, what) => (typeof value === "string" ? value : refuse(what));
+/** @param {any} value @param {string} what @returns {number} */
+const count = (value, what) => (Number.isSafeInteger(value) && value >= 0 ? value : refuse(what));
+/** @param {any} value @param {string} what */
+const time = (value, what) => count(value, what) / 1e6;
+/** @param {any} value @param {string} what @returns {any[]} */
+const list = (value, what) => (Array.isArray(value) && !value.includes(null) ? value : refuse(what));
+/** @param {any} value @param {string} what */
+const texts = (value, what) => list(value, what).map((each) => text(each, what));
+/** @template {string} T @param {any} value @param {readonly T[]} choices @param {string} what @returns {T} */
+const oneOf = (value, choices, what) => choices[choices.indexOf(value)] ?? refuse(what);
+/** @template T @param {any} value @param {T[]} items @param {string} what */
+const itemAt = (value, items, what) => items[count(value, what)] ?? refuse(what);
+/** @param {any} value @param {Run["actors"]} actors @param {string} what @returns {number} */
+const actor = (value, actors, what) => itemAt(value, actors, what) && value;
+/** @type {typeof actor} */
+const node = (value, actors, what) => (itemAt(value, actors, what).role === "node" ? value : refuse(what));
+
+/** @param {any} run @returns {Run} */
+function runOf(run) {
+  const actors = list(run.actors, "the list of actors").map(({ name, role }) => ({
+    name: text(name, "an actor's name"),
+    role: oneOf(role, ["node", "service", "client"], "an actor's role"),
+  }));
+  const servers = actors.filter(({ role }) => role !== "client");
+  if (!servers.some(({ role }) => role === "node")) refuse("the list of nodes");
+  if (servers.length > NODES_MAX) throw new Error(`The page cannot draw more than ${NODES_MAX} nodes.`);
+  const messages = list(run.messages, "the list of messages").map((row, id) => messageOf(row, id, actors));
+  const operations = list(run.operations, "the list of operations").map((row) => operationOf(row, actors));
+  const leftOut = (/** @type {string} */ name) => count(run.left_out?.[name], "the field left_out");
+  return {
+    ...{ actors, messages, operations },
+    workload: text(run.workload, "the workload"),
+    command: text(run.command, "the command"),
+    isVirtual: run.virtual_time === true,
+    end: time(run.end, "the end of the run"),
+    verdict: oneOf(run.verdict, ["valid", "invalid", "unknown"], "the verdict"),
+    failure: run.failure == null ? null : failureOf(run.failure, { actors, messages, operations }),
+    warnings: texts(run.warnings, "the list of warnings"),
+    leftOut: { messages: leftOut("messages"), logs: leftOut("logs"), bodies: leftOut("bodies") },
+    faults: list(run.faults, "the list of faults")
+      .map((fault) => faultOf(fault, actors))
+      .sort((a, b) => a.at - b.at),
+    logs: list(run.logs, "the log").map((row) => ({
+      at: time(row[0], "a log line's time"),
+      node: node(row[1], actors, "a log line's node"),
+      text: text(row[2], "a log line's text"),
+    })),
+  };
+}
+
+/** @param {any} row @param {number} id @param {Run["actors"]} actors @returns {Message} */
+const messageOf = (row, id, actors) => ({
+  id,
+  from: actor(row[0], actors, "a message's sender"),
+  to: actor(row[1], actors, "a message's receiver"),
+  sent: time(row[2], "a message's time"),
+  ended: time(row[2] + count(row[3], "a message's delay"), "a message's delay"),
+  fate: oneOf(row[4], FATES, "a message's fate"),
+  body: text(row[5], "a message's body"),
+});
+
+/** @param {any} row @param {Run["actors"]} actors @returns {Operation} */
+const operationOf = (row, actors) => ({
+  client: actor(row[1], actors, "an operation's client"),
+  node: node(row[2], actors, "an operation's node"),
+  name: text(row[3], "an operation's function"),
+  start: time(row[4], "an operation's start"),
+  end: time(row[5], "an operation's end"),
+  outcome: oneOf(row[6], ["ok", "fail", "info"], "an operation's outcome"),
+  value: text(row[7], "an operation's value"),
+});
+
+/** @param {any} fault @param {Run["actors"]} actors @returns {Fault} */
+function faultOf(fault, actors) {
+  const kind = oneOf(fault.kind, FAULTS, "a fault's kind");
+  const nodeOf = (/** @type {unknown} */ value) => node(value, actors, "a fault's node");
+  const links = kind === "partition" ? list(fault.of, "a partition's list of links") : [];
+  return {
+    at: time(fault.time, "a fault's time"),
+    kind,
+    node: kind === "partition" || kind === "heal" ? -1 : nodeOf(fault.of),
+    links: links.map((link) => [nodeOf(link[0]), nodeOf(link[1])]),
+  };
+}
+
+/** @param {any} failure @param {Pick<Run, "actors" | "messages" | "operations">} run @returns {Failure} */
+function failureOf({ headline, details, subject, nodes, operations, messages }, run) {
+  const what = "a part of the failure";
+  return {
+    headline: text(headline, what),
+    details: texts(details, what),
+    subject: subject
+      ? { kind: oneOf(subject.kind, ["value", "key"], what), text: text(subject.text, what) }
+      : null,
+    nodes: list(nodes, what).map((each) => node(each, run.actors, what)),
+    operations: list(operations, what).map((each) => itemAt(each, run.operations, what)),
+    messages: list(messages, what).map((each) => itemAt(each, run.messages, what)),
+  };
+}

@@ -1,0 +1,77 @@
+// The page that plays a recording of `synod test`: one that `synod open` serves, or one that the user chooses or drops.
+
+import { html, onFile, render } from "../../lib/dom.js";
+import { errorWords } from "../../lib/notices.js";
+import { routeHash } from "../../run/links/route.js";
+import { fetchServedFile } from "../../run/links/served-file.js";
+import { readRecording } from "./file.js";
+import { Viewer } from "./viewer.js";
+
+export class RecordingPage {
+  /** Counts the files that were opened. A slow one must not replace a later one. */
+  opened = 0;
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    render(
+      html`<main class="recording-start"></main>
+        <div class="recording-host" hidden></div>
+        <input type="file" hidden @change=${onFile((file) => this.openFile(file))} />`,
+      host,
+    );
+    const [start, viewer, input] = /** @type {HTMLElement[]} */ ([...host.children]);
+    this.start = start;
+    this.choose = () => input.click();
+    this.viewer = new Viewer(viewer, html`<button class="quiet" @click=${this.choose}>Open…</button>`);
+    this.drawStart({});
+    addEventListener("dragover", (event) => host.hidden || event.preventDefault());
+    addEventListener("drop", (event) => {
+      const file = event.dataTransfer?.files[0];
+      if (host.hidden || !file) return;
+      event.preventDefault();
+      this.openFile(file);
+    });
+  }
+
+  /** @param {Route} route */
+  async go({ file }) {
+    if (file) await this.open(fetchServedFile(file).then(({ content }) => content));
+    else this.viewer.playback?.player.pause();
+  }
+
+  /** @param {File} file */
+  openFile(file) {
+    history.replaceState(null, "", routeHash("recording"));
+    void this.open(file);
+  }
+
+  /** @param {Blob | Promise<Blob>} file */
+  async open(file) {
+    const turn = ++this.opened;
+    this.drawStart({ status: "Reading the recording…" });
+    try {
+      const recording = await readRecording(await file);
+      if (turn !== this.opened) return;
+      this.viewer.show(recording);
+      [this.start.hidden, this.viewer.host.hidden] = [true, false];
+    } catch (error) {
+      if (turn === this.opened) this.drawStart({ error: errorWords(error) });
+    }
+  }
+
+  /** @param {{ status?: string, error?: string }} words */
+  drawStart({ status, error }) {
+    [this.start.hidden, this.viewer.host.hidden] = [false, true];
+    render(
+      html`<h1>Replay a test of your own program</h1>
+        <p>
+          <code>synod test</code> runs a program that you wrote for Maelstrom, and records the run. Drop the
+          file <code>store/latest/recording.json.gz</code> here to play it. The file stays on your computer.
+        </p>
+        <button class="primary" @click=${this.choose}>Open a recording…</button>
+        <p role="status">${status}</p>
+        <p role="alert">${error}</p>`,
+      this.start,
+    );
+  }
+}

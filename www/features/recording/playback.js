@@ -1,0 +1,137 @@
+// Plays one recorded run through one filter, and leads through the steps of its failure. It draws nothing.
+
+import { counted } from "../../lib/format.js";
+import { Player } from "../../run/player.js";
+import { Excerpt } from "./excerpt.js";
+import { viewOf } from "./picture.js";
+import { Replay } from "./replay.js";
+import { stepsOf } from "./steps.js";
+import { trailOf } from "./trail.js";
+import { eventWords, fateWords, inSeconds, sizeWords } from "./words.js";
+
+/** @import { Run, Subject } from "./types" */
+
+/** At the automatic speed, a message and a time without messages take this long, in real milliseconds. */
+const [FLIGHT_MS, IDLE_MS] = [900, 250];
+const HEADLINES = {
+  valid: "The run is valid",
+  invalid: "The run is invalid",
+  unknown: "The test has no verdict",
+};
+const INFO = /** @type {ProtocolInfo} */ (
+  /** @type {unknown} */ ({ name: "recording", glance: [], roles: [] })
+);
+
+export class Playback {
+  picture = "cluster";
+  isRecap = false;
+
+  /** @param {Run} run @param {Subject | null} subject @param {() => void} onChange */
+  constructor(run, subject, onChange) {
+    this.excerpt = new Excerpt(run, subject);
+    this.trail = trailOf(this.excerpt);
+    this.steps = stepsOf(this.excerpt, this.trail);
+    this.isGuided = this.steps.length > 1;
+    this.view = viewOf(this.excerpt, this.trail);
+    this.replay = new Replay(this.excerpt);
+    /** The step that is shown, or -1. */
+    this.index = -1;
+    this.player = new Player(INFO, {
+      onChange,
+      onJump: () => (this.index = -1),
+      onTrouble: (_, error) => reportError(error),
+      onForgotten: () => {},
+    });
+    // A replay has only the methods for watching a simulation.
+    this.player.open(/** @type {Simulation} */ (/** @type {unknown} */ (this.replay)));
+    const from = subject ? 0 : (run.operations[0]?.start ?? 0);
+    /** The first event of the workload, or of the subject. */
+    this.first = this.excerpt.events.findIndex(({ kind, at }) => kind === "send" && at >= from);
+    this.goTo(0);
+  }
+
+  /** The last step at or before the current moment. */
+  get reached() {
+    if (this.index >= 0) return this.index;
+    return this.steps.findLastIndex(({ event }, k) => k === 0 || event < this.player.position);
+  }
+
+  /** Without steps, 0 is the opening moment. @param {number} wanted */
+  goTo(wanted) {
+    const index = Math.max(0, Math.min(wanted, this.steps.length - 1));
+    this.player.seekEvent(this.steps[index]?.event ?? this.first);
+    this.index = index;
+  }
+
+  /** @param {1 | -1} way */
+  eventMove(way) {
+    const { player } = this;
+    const isPossible = way > 0 ? player.position < player.length : player.position > 0;
+    return { isPossible, run: () => player.seekEvent(player.position - 1 + way) };
+  }
+
+  /** Moves by a step, or by an event if the run has no steps. @param {1 | -1} way */
+  move(way) {
+    if (!this.isGuided) return this.eventMove(way);
+    const to = this.reached + (way < 0 && this.index < 0 ? 0 : way);
+    return { isPossible: to in this.steps, run: () => this.goTo(to) };
+  }
+
+  /** @param {number} realNow @param {number} speed a share of real time, or 0 for the automatic speed */
+  tick(realNow, speed) {
+    const { player } = this;
+    if (player.playing) {
+      // From the overview and from the end, Play starts at the beginning.
+      if (this.index === 0 || player.goesOn) this.replay.seek_event(this.first);
+      this.index = -1;
+      Object.assign(
+        player,
+        { goesOn: false },
+        speed > 0 ? { speed, stop_ms: Infinity } : this.automaticPace(),
+      );
+    }
+    player.tick(realNow);
+  }
+
+  /** A message may take a thousandth of the time between two requests, so no fixed speed shows both. */
+  automaticPace() {
+    const { replay, excerpt } = this;
+    const delays = replay
+      .flying()
+      .map((it) => replay.dueOf(it) - it.sent)
+      .sort((a, b) => a - b);
+    if (delays.length > 0)
+      return { speed: Math.max(0.01, delays[delays.length >> 1]) / FLIGHT_MS, stop_ms: Infinity };
+    let next = replay.position;
+    while (excerpt.events[next]?.kind === "log") next++;
+    const stop_ms = excerpt.events[next]?.at ?? replay.end_ms;
+    const idle = stop_ms - (excerpt.events[replay.position - 1]?.at ?? 0);
+    return { speed: Math.max(idle, 10) / IDLE_MS, stop_ms };
+  }
+
+  /** The words and marks of the current moment. @returns {{ headline: string, why: string, mark: Mark, isStep: boolean, broken: boolean }} */
+  story() {
+    const step = this.steps[this.index];
+    if (step) return { ...step, isStep: true, broken: this.index === 0 || Boolean(step.mark.wrong?.length) };
+    const { excerpt, player } = this;
+    const event = excerpt.events[player.position - 1];
+    const plain = { mark: {}, isStep: false, broken: false };
+    if (this.index === 0 || player.playing || !event) return { ...plain, ...this.summary() };
+    const message = excerpt.messageOf(event);
+    const why = message ? fateWords(excerpt, message) : `This happens at ${inSeconds(event.at)}.`;
+    const mark = {
+      messages: message ? [{ id: message.id }] : [],
+      focus: { lacking: event.kind === "failure" },
+    };
+    return { ...plain, headline: eventWords(excerpt, event), why, mark };
+  }
+
+  summary() {
+    const { subject, carriers, run } = this.excerpt;
+    if (!subject) return { headline: HEADLINES[run.verdict], why: `It has ${sizeWords(this.excerpt)}.` };
+    const name = `${subject.kind} ${subject.text}`;
+    if (carriers.size === 0)
+      return { headline: `No message contains ${name}`, why: "Type another one, or show all messages." };
+    return { headline: `Following ${name}`, why: `It is in ${counted(carriers.size, "message")}.` };
+  }
+}

@@ -1,0 +1,108 @@
+// The panel beside the picture: the events around the current moment with their log lines, or the details of the run.
+
+import { StepBack, StepForward } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { toggle } from "../../lib/fields.js";
+import { counted } from "../../lib/format.js";
+import { icon } from "../../lib/icons.js";
+import { oneLine } from "./bodies.js";
+import { eventWords, inSeconds, leftOutWords, sizeWords } from "./words.js";
+
+/** @import { Viewer } from "./viewer.js" */
+
+/** The list has this many events before the current moment, and as many after it. */
+const AROUND = 25;
+/** How many log lines an event shows, and how many characters of each. */
+const LIMITS = { current: { lines: 200, length: 4000 }, other: { lines: 3, length: 160 } };
+
+/** @param {Viewer} viewer */
+export function drawSide(viewer) {
+  const { state, playback } = viewer;
+  const { side } = state.now;
+  const move = (/** @type {1 | -1} */ way, /** @type {string} */ label) =>
+    html`<button
+      class="quiet"
+      aria-label=${label}
+      title="${label} (${way > 0 ? "→" : "←"})"
+      @click=${() => viewer.moveByEvent(way)}
+    >
+      ${icon(way > 0 ? StepForward : StepBack)}
+    </button>`;
+  const leftOut = leftOutWords(playback.excerpt.run);
+  return html`<div class="recording-tabs">
+      <div class="segments" role="group" aria-label="What the panel shows">
+        ${toggle("Events", side === "events", () => state.set({ side: "events" }))}
+        ${toggle("Details", side === "details", () => state.set({ side: "details" }))}
+      </div>
+      ${move(-1, "Previous event")} ${move(1, "Next event")}
+    </div>
+    ${leftOut ? html`<p class="note">${leftOut}</p>` : nothing}
+    ${side === "events" ? drawEvents(viewer) : drawDetails(playback.excerpt)}`;
+}
+
+/** The nearest events in one direction from the current moment, at the selected place. @param {Viewer} viewer @param {1 | -1} way */
+export function nearEvents({ playback: { excerpt, player }, state }, way) {
+  const { only } = state.now;
+  const ids = [];
+  for (let id = player.position - Number(way < 0); id in excerpt.events && ids.length < AROUND; id += way)
+    if (only === null || excerpt.placeOf(excerpt.events[id].actor) === only) ids.push(id);
+  return ids;
+}
+
+/** @param {Viewer} viewer */
+function drawEvents(viewer) {
+  const { playback, state } = viewer;
+  const { only } = state.now;
+  const past = nearEvents(viewer, -1);
+  const ids = [...past.toReversed(), ...nearEvents(viewer, 1)];
+  const selection =
+    only !== null &&
+    html`<p class="note">
+      Only the events at ${playback.excerpt.nameAt(only)}.
+      <button class="link" @click=${() => state.set({ only: null, marked: -1 })}>Show all events</button>
+    </p>`;
+  return html`${selection || nothing}
+    <ol class="recording-events" aria-label="Events" tabindex="0">
+      ${ids.map((id) => drawEvent(viewer, id, id === past[0]))}
+    </ol>`;
+}
+
+/** @param {Viewer} viewer @param {number} id @param {boolean} isCurrent */
+function drawEvent(viewer, id, isCurrent) {
+  const { excerpt, player } = viewer.playback;
+  const event = excerpt.events[id];
+  const isOpen = isCurrent && !player.playing;
+  const most = isOpen ? LIMITS.current : LIMITS.other;
+  const lines = excerpt.linesOf(event);
+  const body = isOpen && excerpt.messageOf(event)?.body;
+  return html`<li
+    data-kind=${event.kind}
+    class=${id < player.position ? "" : "soft"}
+    aria-current=${isCurrent}
+  >
+    <button tabindex="-1" @click=${() => viewer.openEvent(id)}>
+      <time>${inSeconds(event.at)}</time> <span>${eventWords(excerpt, event)}</span>
+    </button>
+    ${body ? html`<code>${oneLine(body, most.length)}</code>` : nothing}
+    ${lines.slice(0, most.lines).map((line) => html`<samp>${oneLine(line, most.length)}</samp>`)}
+    ${lines.length > most.lines ? html`<p class="note">${counted(lines.length - most.lines, "more line")}</p>` : nothing}
+  </li>`;
+}
+
+/** @param {import("./excerpt.js").Excerpt} excerpt */
+function drawDetails(excerpt) {
+  const { failure, warnings, command, isVirtual, end } = excerpt.run;
+  return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
+    ${failure ? html`<p><b>${failure.headline}</b></p>` : nothing}
+    ${failure?.details.map((line) => html`<p>${line}</p>`)}
+    ${warnings.map((line) => html`<p><b>Warning:</b> ${line}</p>`)}
+    <p>
+      The run has ${sizeWords(excerpt)}. It takes ${(end / 1000).toFixed(1)} s of
+      ${isVirtual ? "virtual" : "real"} time.
+    </p>
+    <p>
+      ${isVirtual ? "This command repeats it:" : "This command runs the test again. The result may differ."}
+    </p>
+    <code>${command}</code>
+  </div>`;
+}

@@ -1,0 +1,133 @@
+// The steps of a failure: first one picture of all of it, then what led to it, in the order of time.
+
+import { capital } from "../../lib/format.js";
+import { oneLine, payloadOf, typeOf } from "./bodies.js";
+import { NEVER } from "./excerpt.js";
+import { messagesOf } from "./subject.js";
+import { eventWords, fateWords, faultWords, inSeconds, operationWords } from "./words.js";
+
+/** @import { Excerpt } from "./excerpt.js" */
+/** @import { Trail } from "./trail.js" */
+/** @import { Failure, FailureStep, Message, Operation } from "./types" */
+
+/** The most operations, and the most messages, that get a step or a label. */
+const SHOWN_MAX = 4;
+
+/** @param {Excerpt} excerpt @param {Trail | null} trail @returns {FailureStep[]} */
+export function stepsOf(excerpt, trail) {
+  const { failure } = excerpt;
+  if (!failure) return [];
+  const loss = trail?.lacking.length ? trail : null;
+  const operations = failure.operations.slice(loss ? -1 : -SHOWN_MAX);
+  const steps = [
+    ...(loss ? lossSteps(excerpt, loss) : []),
+    ...failure.messages.slice(-SHOWN_MAX).map((it) => messageStep(excerpt, it, typeOf(it), true)),
+    ...operations.map((it) => operationStep(excerpt, it, it === operations.at(-1), loss)),
+  ];
+  const overview = {
+    name: "Overview",
+    headline: failure.headline.replace(/\.$/, ""),
+    why: failure.details.join(" "),
+    ...(loss?.losses.length
+      ? lossOverview(excerpt, loss)
+      : resultOverview(excerpt, failure, operations, loss)),
+  };
+  return [overview, ...[...faultSteps(excerpt, steps, loss), ...steps].sort((a, b) => a.event - b.event)];
+}
+
+/** The value has spread as far as it can, and the fault that stopped it is still there. @param {Excerpt} excerpt @param {Trail} trail */
+function lossOverview({ endedBy, faults, partOf }, { losses, lacking, changes }) {
+  const { id, fate, to } = losses[0];
+  const broken = fate === "partitioned" ? -1 : to;
+  const mended = faults.find(({ node, event }) => node === broken && event > endedBy[id])?.event ?? NEVER;
+  const shown = losses.filter((it) => endedBy[it.id] < mended).slice(0, 2 * SHOWN_MAX);
+  const arrivals = [...changes.values()].flatMap(([first]) => (first?.event < mended ? [first.event] : []));
+  return {
+    event: Math.max(...arrivals, ...shown.map((it) => endedBy[it.id])),
+    mark: {
+      wrong: lacking.map(partOf),
+      messages: shown.map((it) => ({ id: it.id })),
+      focus: { lacking: true },
+    },
+  };
+}
+
+/**
+ * The moment of the wrong result, with each operation beside its node.
+ * @param {Excerpt} excerpt @param {Failure} failure @param {Operation[]} operations @param {Trail | null} loss
+ */
+function resultOverview(excerpt, failure, operations, loss) {
+  const { events, partOf } = excerpt;
+  const wrong = operations.slice(-1);
+  const nodes = loss?.lacking ?? (wrong.length > 0 ? wrong.map(({ node }) => node) : failure.nodes);
+  const messages = operations.toReversed().flatMap((operation, k) => {
+    const { request, reply } = messagesOf(excerpt.run, operation);
+    const message = reply && payloadOf(reply) ? reply : request;
+    return message ? [{ id: message.id, wrong: k === 0 }] : [];
+  });
+  messages.push(...failure.messages.slice(-2).map(({ id }) => ({ id, wrong: true })));
+  return {
+    event: events.findLastIndex(({ kind }) => kind === "failure"),
+    mark: { wrong: nodes.map(partOf), messages, focus: { lacking: true, operations } },
+  };
+}
+
+/** @param {Excerpt} excerpt @param {Trail} trail */
+const lossSteps = (excerpt, { request, value, losses }) => [
+  messageStep(excerpt, request, `${excerpt.nameOf(request.to)} gets ${value}`),
+  ...losses.slice(0, 2).map((message) => messageStep(excerpt, message, "Message lost")),
+];
+
+/** @param {Excerpt} excerpt @param {Message} message @param {string} name @returns {FailureStep} */
+function messageStep(excerpt, message, name, wrong = false) {
+  const { id, fate } = message;
+  const event = (fate === "in_flight" ? excerpt.sentBy : excerpt.endedBy)[id];
+  const headline = eventWords(excerpt, excerpt.events[event]);
+  return { name, event, headline, why: fateWords(excerpt, message), mark: { messages: [{ id, wrong }] } };
+}
+
+/** @param {Excerpt} excerpt @param {Operation} operation @param {boolean} isWrong @param {Trail | null} loss @returns {FailureStep} */
+function operationStep(excerpt, operation, isWrong, loss) {
+  const { request, reply } = messagesOf(excerpt.run, operation);
+  const { name, node, client, start, end } = operation;
+  const at = excerpt.nameOf(node);
+  const lacks = name === "read" && loss?.lacking.includes(node);
+  return {
+    name: `${capital(oneLine(name, 12))} at ${at}`,
+    event: excerpt.positionAt(end) - 1,
+    headline: lacks
+      ? `A read at ${at} does not return ${loss?.value}`
+      : `At ${at}: ${operationWords(operation)}`,
+    why: `Client ${excerpt.nameOf(client)} asks at ${inSeconds(start)}. ${reply ? `It gets the reply at ${inSeconds(end)}.` : ""}`,
+    mark: {
+      [isWrong ? "wrong" : "outline"]: [excerpt.partOf(node)],
+      messages: [reply, request].flatMap((it) => (it ? [{ id: it.id, wrong: isWrong && it === reply }] : [])),
+      focus: { lacking: isWrong, operations: [operation] },
+    },
+  };
+}
+
+/**
+ * The faults that hold during other steps, and the kills after which a node lacks the value.
+ * @param {Excerpt} excerpt @param {FailureStep[]} steps @param {Trail | null} loss @returns {FailureStep[]}
+ */
+function faultSteps(excerpt, steps, loss) {
+  const nodes = [-1, ...(excerpt.failure?.nodes ?? [])];
+  const events = new Set([
+    ...steps.flatMap(({ event }) => nodes.map((node) => excerpt.faultAt(node, event)?.event)),
+    ...(loss?.lacking.map((node) => loss.changes.get(node)?.at(-1)?.event) ?? []),
+  ]);
+  return excerpt.faults
+    .filter(
+      ({ event, kind, links }) =>
+        events.has(event) && (links.length > 0 || kind === "kill" || kind === "pause"),
+    )
+    .slice(0, SHOWN_MAX)
+    .map((fault) => ({
+      name: capital(fault.kind),
+      event: fault.event,
+      headline: faultWords(excerpt, fault),
+      why: `The test causes this fault at ${inSeconds(fault.at)}.`,
+      mark: {},
+    }));
+}

@@ -1,0 +1,80 @@
+// A recording of `synod test`, after the page has read it. docs/RECORDING.md describes the file.
+// Times are in milliseconds. An actor is an index into `Run.actors`.
+
+export type Recording = { whole: Run | null; shrunk: Run | null };
+
+export interface Run {
+  workload: string;
+  command: string;
+  isVirtual: boolean;
+  end: number;
+  verdict: "valid" | "invalid" | "unknown";
+  failure: Failure | null;
+  warnings: string[];
+  /** How many messages and log lines the file lacks, and how many bodies it has shortened. */
+  leftOut: { messages: number; logs: number; bodies: number };
+  actors: { name: string; role: "node" | "service" | "client" }[];
+  messages: Message[];
+  logs: { at: number; node: number; text: string }[];
+  faults: Fault[];
+  operations: Operation[];
+}
+
+export interface Message {
+  id: number;
+  from: number;
+  to: number;
+  sent: number;
+  ended: number;
+  fate: "in_flight" | "delivered" | "partitioned" | "receiver_down";
+  body: string;
+}
+
+export interface Fault {
+  at: number;
+  kind: "partition" | "heal" | "kill" | "restart" | "pause" | "resume";
+  /** -1 for a fault of the network. */
+  node: number;
+  links: [from: number, to: number][];
+}
+
+export interface Operation {
+  client: number;
+  node: number;
+  name: string;
+  start: number;
+  end: number;
+  outcome: "ok" | "fail" | "info";
+  value: string;
+}
+
+export interface Failure {
+  headline: string;
+  details: string[];
+  subject: Subject | null;
+  nodes: number[];
+  operations: Operation[];
+  messages: Message[];
+}
+
+/** What the filter follows. */
+export type Subject = { kind: "value" | "key"; text: string };
+
+export interface RunEvent {
+  at: number;
+  kind: "send" | "deliver" | "lose" | "log" | "fault" | "failure";
+  /** -1 for the whole network. */
+  actor: number;
+  /** An index into the run's messages, log lines or faults. */
+  about: number;
+}
+
+/** A named moment of a failure. */
+export interface FailureStep {
+  name: string;
+  /** The step shows the moment after this event. */
+  event: number;
+  headline: string;
+  why: string;
+  mark: Mark;
+}

@@ -1,0 +1,74 @@
+// Sentences for the events of a recording.
+
+import { counted, listed } from "../../lib/format.js";
+import { oneLine, summaryOf } from "./bodies.js";
+
+/** @import { Excerpt } from "./excerpt.js" */
+/** @import { Fault, Message, Operation, Run, RunEvent } from "./types" */
+
+const NAMES_MAX = 4;
+const NODE_FAULTS = { kill: "is killed", restart: "starts again", pause: "is paused", resume: "continues" };
+
+export const VERDICTS = { valid: "Valid", invalid: "Invalid", unknown: "No verdict" };
+
+/** @param {number} ms */
+export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;
+
+/** `n1 and n2`, or `12 nodes`. @param {Excerpt} excerpt @param {number[]} nodes */
+export const nodeNames = ({ nameOf }, nodes) =>
+  nodes.length > NAMES_MAX ? counted(nodes.length, "node") : listed(nodes.map(nameOf));
+
+/** @param {Excerpt} excerpt @param {Fault} fault */
+export function faultWords(excerpt, fault) {
+  if (fault.kind === "heal") return "The network heals";
+  if (fault.kind !== "partition") return `${excerpt.nameOf(fault.node)} ${NODE_FAULTS[fault.kind]}`;
+  const groups = excerpt.groupsOf(fault);
+  if (groups.length === 2) return `A partition cuts off ${nodeNames(excerpt, groups[0])}`;
+  const links = new Set(fault.links.map((link) => link.toSorted().join()));
+  return `A partition cuts ${counted(links.size, "link")}`;
+}
+
+/** @param {Excerpt} excerpt @param {Message} message */
+export function fateWords({ nameOf, isClient }, { fate, to, sent, ended }) {
+  const end = {
+    delivered: `It arrives ${(ended - sent).toFixed(1)} ms later.`,
+    partitioned: "A partition drops it.",
+    receiver_down: `It is lost, because ${nameOf(to)} ${isClient(to) ? "has stopped waiting" : "is down"}.`,
+    in_flight: "The run ends before it arrives.",
+  };
+  return `It is sent at ${inSeconds(sent)}. ${end[fate]}`;
+}
+
+/** @param {Excerpt} excerpt @param {RunEvent} event */
+export function eventWords(excerpt, { kind, actor, about }) {
+  const { run, nameOf } = excerpt;
+  if (kind === "fault") return faultWords(excerpt, run.faults[about]);
+  if (kind === "failure") return run.failure?.headline ?? "";
+  if (kind === "log") return `${nameOf(actor)} writes to its log`;
+  const message = run.messages[about];
+  const [from, to, what] = [nameOf(message.from), nameOf(message.to), oneLine(summaryOf(message), 44)];
+  if (kind === "send") return `${from} sends “${what}” to ${to}`;
+  return kind === "lose" ? `“${what}” from ${from} to ${to} is lost` : `${to} gets “${what}” from ${from}`;
+}
+
+/** @param {Operation} operation */
+export const operationWords = ({ name, value, outcome }) =>
+  oneLine(`${name} ${value}`, 60) + { ok: "", fail: " (failed)", info: " (unknown outcome)" }[outcome];
+
+/** @param {Excerpt} excerpt */
+export const sizeWords = ({ nodes, run }) =>
+  listed([
+    counted(nodes.length, "node"),
+    counted(run.operations.length, "operation"),
+    counted(run.messages.length + run.leftOut.messages, "message"),
+  ]);
+
+/** Says what the file lacks. @param {Run} run */
+export const leftOutWords = ({ leftOut: { messages, logs, bodies } }) =>
+  [
+    messages > 0 && `The recording lacks the last ${counted(messages, "message")}.`,
+    logs > 0 && `The recording lacks the last ${counted(logs, "log line")}.`,
+    bodies > 0 && `The recording has shortened ${counted(bodies, "long message")}. The filter may miss them.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
