@@ -9,6 +9,12 @@ const NO_PAGE: &str = "this program was built without the page. Install Node and
     wasm32-unknown-unknown, and run `cargo install` again. Or pass a built page with --page FOLDER: \
     the unpacked site archive of a release, or the `dist` that `./build.sh build` writes.";
 
+/// The HTML with which the report of a test plays its run. A program without the page has none.
+pub fn player() -> Option<String> {
+    let file = Page::find(None).ok()?.file("report-player.txt")?;
+    String::from_utf8(file.into_owned()).ok()
+}
+
 /// Where the files of the page come from.
 pub enum Page {
     Embedded,
