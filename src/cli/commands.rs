@@ -28,6 +28,7 @@ mod worker;
 
 // Output.
 mod console;
+mod isolation;
 mod junit;
 mod picture;
 mod text;

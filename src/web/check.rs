@@ -3,22 +3,28 @@
 use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
-use crate::check::{Budget, CheckOptions, Extras, FORMS, Kind, Limits, judge_file_with};
-use js_sys::Date;
+use crate::check::transactions::Workload;
+use crate::check::{Budget, CheckOptions, Extras, FORMS, Kind, Limits, judge_file_with_progress};
+use js_sys::{Date, Function};
 use serde::Deserialize;
+use serde::de::{IntoDeserializer, value};
 use serde_json::Value;
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use std::borrow::Cow;
+use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"import type { Judgement } from "./types.js";
 /** What judging may take: steps of each search, milliseconds of all together, and megabytes. What is left out has a
  * default. Without `sequential_steps`, the search for sequential consistency after a violation is brief.
  * `model` and `initial` are for histories that do not name them. `workload` and `may_have_initial` are what the other
- * files of a Jepsen or Maelstrom test say about its history. */
+ * files of a Jepsen or Maelstrom test say about its history.
+ * For transactions, `consistency` names the isolation levels and `anomalies` what else to forbid, each with commas.
+ * `progress` gets the part of the work that is done, from 0 to 1. */
 export interface CheckOptions {
   steps?: number; sequential_steps?: number; megabytes?: number; milliseconds?: number;
   model?: string | null; initial?: unknown; linearizable_only?: boolean;
   workload?: string | null; may_have_initial?: boolean;
+  consistency?: string | null; anomalies?: string | null; progress?: (done: number) => void;
 }"#;
 
 #[derive(Default, Deserialize)]
@@ -28,11 +34,46 @@ struct Options {
     sequential_steps: Option<u32>,
     megabytes: Option<u16>,
     milliseconds: Option<u32>,
-    model: Option<Kind>,
+    model: Option<String>,
     initial: Value,
     linearizable_only: bool,
     workload: Option<Kind>,
     may_have_initial: bool,
+    consistency: Option<String>,
+    anomalies: Option<String>,
+    #[serde(with = "serde_wasm_bindgen::preserve")]
+    progress: JsValue,
+}
+
+impl Options {
+    /// The model, unless it is a workload of transactions.
+    fn kind(&self) -> Result<Option<Kind>, InvalidValue> {
+        let name = self.model.as_deref().filter(|name| Workload::named(name).is_none());
+        let kind = name.map(|name| Kind::deserialize(name.into_deserializer()));
+        kind.transpose().map_err(|error: value::Error| invalid_options(&error))
+    }
+
+    fn extras(&self) -> Result<Extras, InvalidValue> {
+        // The crates in crates/wasm/ compile this file too, and cannot write a literal of a non-exhaustive struct.
+        let mut extras = Extras::default();
+        extras.workload = self.workload;
+        extras.may_have_initial = self.may_have_initial && self.initial.is_null();
+        extras.brief_sequential = self.sequential_steps.is_none();
+        extras.transactions = self.model.as_deref().and_then(Workload::named);
+        if let Some(levels) = &self.consistency {
+            extras.consistency = levels.parse()?;
+        }
+        if let Some(anomalies) = &self.anomalies {
+            extras.consistency = extras.consistency.forbidding(anomalies)?;
+        }
+        Ok(extras)
+    }
+}
+
+fn invalid_options(error: &dyn ToString) -> InvalidValue {
+    let expected =
+        "steps, sequential_steps, megabytes and milliseconds as whole numbers, and a model's name";
+    InvalidValue::new("options", error.to_string(), expected)
 }
 
 /// Judges a history, in any of the forms of docs/HISTORY.md.
@@ -41,10 +82,10 @@ struct Options {
 /// An `Error` whose `path`, `found` and `expected` say where the text is no history.
 #[wasm_bindgen(unchecked_return_type = "Judgement")]
 pub fn check(
-    text: &str,
+    text: String,
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    check_file(text.as_bytes(), options)
+    check_file(text.into_bytes(), options)
 }
 
 /// The same for the bytes of a file, which may be in UTF-8 or UTF-16.
@@ -53,13 +94,11 @@ pub fn check(
 /// As `check`; or the file is in another encoding.
 #[wasm_bindgen(js_name = checkFile, unchecked_return_type = "Judgement")]
 pub fn check_file(
-    bytes: &[u8],
+    bytes: Vec<u8>,
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options: Option<Options> = serde_wasm_bindgen::from_value(options).map_err(|error| {
-        let expected = "steps, sequential_steps, megabytes and milliseconds as whole numbers, and a model's name";
-        thrown(&InvalidValue::new("options", error.to_string(), expected))
-    })?;
+    let options: Option<Options> = serde_wasm_bindgen::from_value(options)
+        .map_err(|error| thrown(&invalid_options(&error)))?;
     let options = options.unwrap_or_default();
     let mut budget = Budget::default();
     let set = |limits: &mut Limits, steps: Option<u32>| {
@@ -71,18 +110,20 @@ pub fn check_file(
     set(&mut budget.sequential, options.sequential_steps);
     let until = options.milliseconds.map(|span| Date::now() + f64::from(span));
     let terms = CheckOptions {
-        model: options.model,
+        model: options.kind().map_err(|invalid| thrown(&invalid))?,
         initial: &options.initial,
         linearizable_only: options.linearizable_only,
         budget,
         go_on: &|_| until.is_none_or(|until| Date::now() < until),
     };
-    // The crates in crates/wasm/ compile this file too, and cannot write a literal of a non-exhaustive struct.
-    let mut extras = Extras::default();
-    extras.workload = options.workload;
-    extras.may_have_initial = options.may_have_initial && options.initial.is_null();
-    extras.brief_sequential = options.sequential_steps.is_none();
-    to_js(&judge_file_with(bytes, &terms, extras).map_err(|invalid| thrown(&invalid))?)
+    let on_progress = |done: f64| {
+        if let Some(progress) = options.progress.dyn_ref::<Function>() {
+            // An error in the display of progress must not cost the verdict.
+            let _ = progress.call1(&JsValue::NULL, &done.into());
+        }
+    };
+    let judge = |extras| judge_file_with_progress(Cow::Owned(bytes), &terms, extras, &on_progress);
+    to_js(&options.extras().and_then(judge).map_err(|invalid| thrown(&invalid))?)
 }
 
 /// The formats that `check` reads, as a phrase for error messages.

@@ -5,15 +5,21 @@ use super::folder::{extras_for, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
 use super::text::{self, Text};
-use super::{batch, console, junit, picture, verdict};
+use super::{batch, console, isolation, junit, picture, verdict};
+use clap::builder::PossibleValue;
 use clap::{Arg, ArgMatches, Command};
 use serde::Serialize;
 use serde_json::{Value, json};
+use std::borrow::Cow;
 use std::cell::Cell;
+use std::fmt;
 use std::path::Path;
 use std::time::{Duration, Instant};
 use synod::base::InvalidValue;
-use synod::check::{CheckOptions, Extras, FORMS, Judgement, Kind, Limits, Work, judge_file_with};
+use synod::check::transactions::ElleResult;
+use synod::check::{
+    CheckOptions, Extras, FORMS, Judgement, Kind, Limits, judge_file_with_progress,
+};
 
 /// The default limits of a search.
 const TIMEOUT_SECONDS: u64 = 60;
@@ -24,20 +30,30 @@ pub fn command() -> Command {
     Command::new("check")
         .about("Checks histories: exit code 0 good, 1 violated, 2 unreadable, 3 undecided")
         .arg(options::input("files", "FILE", files).num_args(0..))
-        .arg(flag("json", "Prints the whole judgement, a line of JSON for each file"))
+        .arg(
+            flag("json", "Prints the whole judgement, a line of JSON for each file")
+                .short_alias('v')
+                .alias("verbose"),
+        )
         .arg(options::path("html", "Writes a page with the drawing of the history"))
+        .arg(options::path(
+            "explain",
+            "Writes the smallest part of a history of transactions that shows its anomaly",
+        ))
         .arg(junit::option())
         .args(search_options())
 }
 
 /// The options that say how to check a history.
-pub fn search_options() -> [Arg; 6] {
-    let model = "The type of the object [default: inferred from the history]";
+pub fn search_options() -> [Arg; 8] {
+    let model = "The type of the object, or the workload of transactions [default: inferred from the history]";
     let initial = "The initial value of each register, the permits of a semaphore, \
         or the total or first balances of a bank, as JSON";
     let memory = "The memory limit of a search [default: 1024; 256 for sequential consistency]";
     [
-        options::text("model", "NAME", model).value_parser(Kind::ALL.map(Kind::name)),
+        options::text("model", "NAME", model).short('m').value_parser(model_names()),
+        isolation::consistency_option(),
+        isolation::anomalies_option(),
         options::text("initial", "VALUE", initial).allow_negative_numbers(true),
         number("timeout", "SECONDS", "The time limit for all searches on one file [default: 60]"),
         number("memory", "MB", memory),
@@ -47,18 +63,41 @@ pub fn search_options() -> [Arg; 6] {
     ]
 }
 
+fn model_names() -> Vec<PossibleValue> {
+    let workloads = [
+        PossibleValue::new("list-append").aliases([
+            "list_append",
+            "txn-list-append",
+            "elle-list-append",
+        ]),
+        PossibleValue::new("rw-register").aliases([
+            "rw_register",
+            "txn-rw-register",
+            "elle-rw-register",
+        ]),
+    ];
+    Kind::ALL.into_iter().map(|kind| kind.name().into()).chain(workloads).collect()
+}
+
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let mut inputs = options::paths_of(args, "files");
     if inputs.is_empty() {
         inputs.push(Path::new("-"));
     }
-    let is_stdout_taken = options::is_stdout_taken(args, &["html", "junit"])?;
+    let is_stdout_taken = options::is_stdout_taken(args, &["html", "junit", "explain"])?;
     if let Some(to) = path_of(args, "html") {
         let [input] = inputs[..] else {
             return Err("--html draws one history: name one file".to_owned());
         };
         files::protect_input(to, &history_in(input).unwrap_or_default())?;
         files::protect_other_format(to, "HTML", &["<!doctype html", "<html"])?;
+    }
+    if let Some(to) = path_of(args, "explain") {
+        let [input] = inputs[..] else {
+            return Err("--explain cuts one history: name one file".to_owned());
+        };
+        files::protect_input(to, &history_in(input).unwrap_or_default())?;
+        isolation::protect_history(to)?;
     }
     batch::for_each_file(args, "check", &inputs, |file| check_file(args, file, is_stdout_taken))
 }
@@ -67,6 +106,8 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
 #[derive(Serialize)]
 struct JsonLine<'a> {
     file: &'a str,
+    #[serde(flatten)]
+    elle: Option<&'a ElleResult>,
     judgement: &'a Judgement,
 }
 
@@ -76,7 +117,10 @@ fn check_file(args: &ArgMatches, file: &Path, is_stdout_taken: bool) -> Result<O
     let is_json = args.get_flag("json");
     let read = history_in(file).and_then(|file| Ok((files::read(&file)?, extras_for(&file))));
     let result = match read {
-        Ok((bytes, extras)) => judge(args, &bytes, extras),
+        Ok((bytes, mut extras)) => {
+            extras.long_excerpts = args.contains_id("explain");
+            judge(args, bytes.into(), extras)
+        }
         Err(message) if is_json => {
             batch::print_json_error(file, &InvalidValue::new("", &message, "a history"))?;
             return Ok(Outcome::new(Exit::Unreadable, &message, &Text::new().line(&message)));
@@ -96,12 +140,16 @@ fn check_file(args: &ArgMatches, file: &Path, is_stdout_taken: bool) -> Result<O
     };
     let text = verdict::describe(&name, &judgement);
     if is_json {
-        console::print_json_line(&JsonLine { file: &name, judgement: &judgement })?;
+        let elle = judgement.transactions.as_ref().map(|it| &it.elle);
+        console::print_json_line(&JsonLine { file: &name, elle, judgement: &judgement })?;
     } else if !is_stdout_taken {
         console::print(&text)?;
     }
     if let Some(to) = path_of(args, "html") {
         files::write(to, &picture::page(&name, &judgement))?;
+    }
+    if let Some(to) = path_of(args, "explain") {
+        isolation::write_excerpt(to, &judgement)?;
     }
     Ok(Outcome::new(verdict::exit_of(&judgement), verdict::verdict(&judgement), &text))
 }
@@ -126,7 +174,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
 /// Checks a history with the options of [`search_options`].
 pub fn judge(
     args: &ArgMatches,
-    bytes: &[u8],
+    bytes: Cow<'_, [u8]>,
     mut extras: Extras,
 ) -> Result<Judgement, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
@@ -144,7 +192,8 @@ pub fn judge(
         initial: &initial,
         linearizable_only: args.get_flag("linearizable"),
         go_on: &|work| {
-            progress.update(work);
+            let (steps, megabytes) = (work.steps / 1_000_000, work.bytes >> 20);
+            progress.update(format_args!("{steps} million steps, {megabytes} MB of memory"));
             progress.start.elapsed() < timeout
         },
         ..CheckOptions::default()
@@ -156,12 +205,14 @@ pub fn judge(
     }
     extras.may_have_initial &= !args.contains_id("initial");
     extras.brief_sequential = !args.get_flag("sequential");
-    let result = judge_file_with(bytes, &terms, extras);
+    isolation::apply(args, &mut extras)?;
+    let on_progress = |done: f64| progress.update(format_args!("{:.0} %", 100.0 * done));
+    let result = judge_file_with_progress(bytes, &terms, extras, &on_progress);
     progress.clear();
     result
 }
 
-/// Shows the progress of a long search.
+/// Shows the progress of a long check.
 struct Progress {
     start: Instant,
     /// The time of the last update, in seconds.
@@ -178,14 +229,13 @@ impl Progress {
         }
     }
 
-    fn update(&self, work: Work) {
+    fn update(&self, work: fmt::Arguments<'_>) {
         let seconds = self.start.elapsed().as_secs();
         // A terminal has one line that changes every second. A log gets a new line every ten seconds.
         let interval = if self.is_terminal { 1 } else { 10 };
         if seconds >= self.last_update.get() + interval {
             self.last_update.set(seconds);
-            let (steps, megabytes) = (work.steps / 1_000_000, work.bytes >> 20);
-            let status = format!("{seconds} s: {steps} million steps, {megabytes} MB of memory");
+            let status = format!("{seconds} s: {work}");
             match self.is_terminal {
                 true => console::show_status(&status),
                 false => console::eprint_line(&status),

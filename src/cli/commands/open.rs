@@ -70,7 +70,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let bytes = files::read(&path)?;
     let name = name_of(file);
     let extras = extras_for(&path);
-    let (page, private) = match check::judge(args, &bytes, extras) {
+    let (page, private) = match check::judge(args, bytes.as_slice().into(), extras) {
         Ok(judgement) => {
             print(&verdict::describe(&name, &judgement))?;
             let workload = extras.workload.map(Kind::name);

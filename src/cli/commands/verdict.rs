@@ -1,8 +1,9 @@
 //! Converts a judgement to text and to an exit code.
 
 use super::outcome::Exit;
-use super::text::Text;
+use super::text::{HEADING, Text};
 use synod::base::counted;
+use synod::check::transactions::TransactionJudgement;
 use synod::check::{Answer, Judgement, NoteKind};
 
 const MAY_BE_EARLIER: &str =
@@ -23,7 +24,10 @@ fn is_not_judged(judgement: &Judgement) -> bool {
 }
 
 /// The verdict in a few words.
-pub fn verdict(judgement: &Judgement) -> &'static str {
+pub fn verdict(judgement: &Judgement) -> &str {
+    if let Some(transactions) = &judgement.transactions {
+        return &transactions.summary;
+    }
     let is_tested = judgement.sessions.iter().flatten().all(|each| each.held > 0);
     match (judgement.verdict, &*judgement.model) {
         _ if judgement.operations.is_empty() => "not judged: it has no operations of clients",
@@ -46,6 +50,9 @@ pub fn verdict(judgement: &Judgement) -> &'static str {
 
 /// The judgement as text: one line for the verdict, one for each key with a violation, and one for each note.
 pub fn describe(name: &str, judgement: &Judgement) -> Text {
+    if let Some(transactions) = &judgement.transactions {
+        return describe_transactions(name, judgement, transactions);
+    }
     let operations = counted(judgement.operations.len(), "operation");
     let keys = counted(judgement.keys.len(), "key");
     let model = judgement.model.replace('_', " ");
@@ -53,9 +60,37 @@ pub fn describe(name: &str, judgement: &Judgement) -> Text {
         true => String::new(),
         false => format!(" ({model}, {operations}, {keys})"),
     };
-    let headline = Text::new().plain(&format!("{name}: "));
-    let headline = headline.styled(exit_of(judgement).style(), verdict(judgement)).line(&size);
+    let headline = headline(name, judgement, &size);
     details(judgement).iter().fold(headline, |text, line| text.plain("  ").line(line))
+}
+
+fn headline(name: &str, judgement: &Judgement, size: &str) -> Text {
+    Text::new()
+        .plain(&format!("{name}: "))
+        .styled(exit_of(judgement).style(), verdict(judgement))
+        .line(size)
+}
+
+/// The verdict, the levels and the notes, and then an example of each forbidden anomaly.
+fn describe_transactions(name: &str, judgement: &Judgement, found: &TransactionJudgement) -> Text {
+    let workload = judgement.model.replace('_', "-");
+    let size = format!(
+        " ({workload}, {}, {})",
+        counted(found.count, "transaction"),
+        counted(found.keys, "key")
+    );
+    let indented = |text: Text, line: &String| text.plain("  ").line(line);
+    let lines = found.lines();
+    let mut paragraphs = lines.split(String::is_empty);
+    let levels = paragraphs.next().unwrap_or_default();
+    let mut text =
+        levels.iter().chain(&details(judgement)).fold(headline(name, judgement, &size), indented);
+    for (title, example) in paragraphs.filter_map(<[String]>::split_first) {
+        text = example
+            .iter()
+            .fold(text.line("").plain("  ").styled(HEADING, title).line(""), indented);
+    }
+    text
 }
 
 /// The lines below the verdict.

@@ -1,0 +1,77 @@
+//! The options of `synod check` for histories of transactions.
+
+use super::options;
+use super::{console, files};
+use clap::{Arg, ArgAction, ArgMatches};
+use std::path::Path;
+use synod::base::InvalidValue;
+use synod::check::transactions::{Consistency, Workload};
+use synod::check::{Extras, Judgement};
+
+/// A field of each line that `--explain` writes.
+const EXCERPT_MARK: &str = ":original-line";
+
+pub fn consistency_option() -> Arg {
+    let help = "The isolation levels that transactions must satisfy, such as read-committed, snapshot-isolation \
+        or serializable [default: strict-serializable]";
+    let option =
+        options::text("consistency", "LEVEL", help).short('c').visible_alias("consistency-models");
+    with_names(option, str::parse)
+}
+
+pub fn anomalies_option() -> Arg {
+    let help = "Anomalies of transactions to forbid in addition, such as G1a,lost-update";
+    with_names(options::text("anomalies", "NAMES", help).short('a'), |names| {
+        Consistency::default().forbidding(names)
+    })
+}
+
+/// Lets an option repeat, and refuses its unknown names before any file is read.
+fn with_names(option: Arg, parse: fn(&str) -> Result<Consistency, InvalidValue>) -> Arg {
+    option.action(ArgAction::Append).value_parser(move |names: &str| match parse(names) {
+        Ok(_) => Ok(names.to_owned()),
+        Err(InvalidValue { found, expected, .. }) => {
+            Err(format!("found {found}, expected {expected}"))
+        }
+    })
+}
+
+/// Applies the options. They replace what the folder of a test says.
+pub fn apply(args: &ArgMatches, extras: &mut Extras) -> Result<(), InvalidValue> {
+    let names = |option| Some(Vec::from_iter(args.get_many::<String>(option)?.cloned()).join(","));
+    if let Some(levels) = names("consistency") {
+        extras.consistency = levels.parse()?;
+    }
+    if let Some(anomalies) = names("anomalies") {
+        extras.consistency = extras.consistency.forbidding(&anomalies)?;
+    }
+    if let Some(model) = args.get_one::<String>("model") {
+        extras.transactions = Workload::named(model);
+    }
+    Ok(())
+}
+
+/// Refuses to overwrite a file that `--explain` has not written: it may be the only copy of a history.
+pub fn protect_history(to: &Path) -> Result<(), String> {
+    let start = files::start_of(to, 1 << 20);
+    match files::is_stream(to) || start.trim().is_empty() || start.contains(EXCERPT_MARK) {
+        true => Ok(()),
+        false => Err(format!(
+            "{}: --explain has not written this file, so it is not overwritten",
+            to.display()
+        )),
+    }
+}
+
+/// Writes the part of the history that shows the worst forbidden anomaly, or says why there is none.
+pub fn write_excerpt(to: &Path, judgement: &Judgement) -> Result<(), String> {
+    let worst = judgement.transactions.iter().flat_map(|it| &it.anomalies).find(|it| it.forbidden);
+    if let Some(history) = worst.and_then(|it| it.example.history.as_ref()) {
+        return files::write(to, history);
+    }
+    console::eprint_line(match judgement.transactions {
+        Some(_) => "--explain wrote nothing: there is no forbidden anomaly.",
+        None => "--explain wrote nothing: it needs a history of transactions.",
+    });
+    Ok(())
+}
