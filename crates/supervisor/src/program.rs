@@ -1,0 +1,107 @@
+//! Finds the program, and prepares the command and the folder of each node.
+
+use std::io::{self, Read};
+use std::path::{self, Path, PathBuf};
+use std::{env, ffi::OsString, fs, process::Command};
+use tempfile::TempDir;
+
+/// What each node runs.
+#[derive(Clone, Debug)]
+pub struct Program {
+    path: PathBuf,
+    arguments: Vec<OsString>,
+}
+
+impl Program {
+    /// A bare name that is no file in the working folder is searched in `PATH`.
+    pub fn new(
+        path: impl Into<PathBuf>,
+        arguments: impl IntoIterator<Item: Into<OsString>>,
+    ) -> Self {
+        Self { path: path.into(), arguments: arguments.into_iter().map(Into::into).collect() }
+    }
+}
+
+pub struct Launcher {
+    program: Program,
+    folder: TempDir,
+    #[cfg(unix)]
+    _remover: crate::guard::Guard,
+}
+
+impl Launcher {
+    pub fn new(mut program: Program) -> io::Result<Self> {
+        let found = find(&program.path);
+        if let Some(problem) = problem_of(&found) {
+            return Err(io::Error::other(format!("{} {problem}", program.path.display())));
+        }
+        program.path = path::absolute(found)?;
+        let folder = TempDir::with_prefix("synod-")?;
+        Ok(Self {
+            #[cfg(unix)]
+            _remover: crate::guard::Guard::new(r#"rm -rf -- "$1""#, folder.path().as_os_str())?,
+            program,
+            folder,
+        })
+    }
+
+    pub fn command(&self, node: usize) -> io::Result<Command> {
+        let folder = self.folder.path().join(format!("{node:04}"));
+        fs::create_dir_all(&folder)?;
+        let mut command = Command::new(&self.program.path);
+        if cfg!(unix) {
+            // The shell also runs a script without `#!`. And a child in virtual time could not
+            // report that its first `exec` failed: its filter blocks `write` until tracing begins.
+            command = Command::new("/bin/sh");
+            command.args(["-c", r#"exec "$@""#, "sh"]).arg(&self.program.path);
+        }
+        command.args(&self.program.arguments);
+        command.current_dir(env::temp_dir()).env("SYNOD_NODE_DIR", folder);
+        Ok(command)
+    }
+}
+
+fn find(path: &Path) -> PathBuf {
+    let mut places = vec![path.to_owned()];
+    if path.components().count() == 1 {
+        let folders = env::var_os("PATH").unwrap_or_default();
+        places.extend(env::split_paths(&folders).map(|folder| folder.join(path)));
+    }
+    let with_suffix = |place: PathBuf| {
+        let mut longer = place.clone().into_os_string();
+        longer.push(env::consts::EXE_SUFFIX);
+        [place, longer.into()]
+    };
+    let found = places.into_iter().flat_map(with_suffix).find(|place| place.is_file());
+    found.unwrap_or_else(|| path.to_owned())
+}
+
+/// Why the file cannot be run, as the rest of a sentence.
+fn problem_of(path: &Path) -> Option<String> {
+    if !path.is_file() {
+        let problem = if path.is_dir() { "is a folder, not a program." } else { "was not found." };
+        return Some(problem.into());
+    }
+    #[cfg(unix)]
+    if nix::unistd::access(path, nix::unistd::AccessFlags::X_OK).is_err() {
+        return Some("is not executable. Change that with `chmod +x`.".into());
+    }
+    let mut start = Vec::new();
+    fs::File::open(path).ok()?.take(256).read_to_end(&mut start).ok()?;
+    problem_of_first_line(String::from_utf8_lossy(&start).split('\n').next()?)
+}
+
+fn problem_of_first_line(line: &str) -> Option<String> {
+    if line.starts_with("\u{feff}#!") {
+        return Some("has a byte order mark before `#!`. Save it as UTF-8 without one.".into());
+    }
+    let interpreter = line.strip_prefix("#!")?.split_whitespace().next()?;
+    if cfg!(windows) {
+        return Some("is a script. Run its interpreter, with the script as an argument.".into());
+    }
+    if line.ends_with('\r') {
+        return Some("has Windows line ends (CRLF), which break `#!`. Save it with LF.".into());
+    }
+    let is_missing = !Path::new(interpreter).exists();
+    is_missing.then(|| format!("needs the interpreter {interpreter:?}, which was not found."))
+}
