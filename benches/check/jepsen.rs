@@ -17,7 +17,8 @@ pub fn histories() -> Vec<(String, History, bool)> {
         let terms = CheckOptions { linearizable_only: true, ..CheckOptions::default() };
         let judged = judge_file(text.as_bytes(), &terms);
         let judged = judged.inspect_err(|why| println!("Left out: {name}: {why}")).ok()?;
-        Some((name.to_owned(), history(&judged), listed.verdict == "yes"))
+        let has_operations = judged.transactions.is_none();
+        has_operations.then(|| (name.to_owned(), history(&judged), listed.verdict == "yes"))
     };
     public_data::histories().into_iter().filter_map(read).collect()
 }

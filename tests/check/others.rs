@@ -193,8 +193,8 @@ fn what_cannot_be_read_is_refused_by_name() {
     for (text, said) in [
         ("nonsense", format!("line 1: found nonsense, expected {FORMS}")),
         (
-            "{:process 0, :type :invoke, :f :txn, :value [[:w :x 1]]}",
-            "line 1: found a transaction, expected operations on one key each: transactions are not judged yet".into(),
+            "{:process 0, :type :invoke, :f :txn, :value [[:w :x 1] [:w :x 1]]}",
+            "line 1: found `[:w :x 1]`, which repeats a write in the same transaction".into(),
         ),
         (
             "[{:process 0, :type :invoke, :f :read}\n {:process 0, :type :done, :f :read}]",
@@ -264,13 +264,12 @@ pub fn assert_verdict(name: &str, text: &str, expected: &str) {
 
 fn verdict(bytes: &[u8]) -> String {
     match judge(bytes, &CheckOptions::default()) {
-        Ok(judged) => match judged.linearizable {
+        Ok(judged) => match judged.transactions.map(|_| judged.verdict).or(judged.linearizable) {
             Some(Answer::Yes) => "yes".to_owned(),
             Some(Answer::No) => "no".to_owned(),
             other => format!("{other:?}"),
         },
-        Err(invalid) if invalid.found == "a transaction" => "transactions".to_owned(),
-        Err(invalid) => invalid.to_string(),
+        Err(invalid) => format!("refused: {}", invalid.found),
     }
 }
 
@@ -322,8 +321,8 @@ fn input_that_could_be_misread_is_refused() {
             "line 2: found 5, expected a result with its key",
         ),
         ("process,op,call,value\n0,write,0,1,500", "line 2: found 5 cells, expected 4"),
-        ("process,op,call\n0,txn,0", "transactions are not judged yet"),
-        ("0 :invoke :write [7 [[:w 1 2] [:w 3 4]]]", "transactions are not judged yet"),
+        ("process,op,call\n0,txn,0", "expected the steps of the transaction"),
+        ("0 :invoke :write [7 [[:w 1 2] [:w 3 4]]]", "without a key before it"),
     ] {
         assert!(refused(text).contains(error), "{}", refused(text));
     }

@@ -7,7 +7,7 @@ use serde::Deserialize;
 pub struct History {
     /// The path below `../shared`.
     pub file: String,
-    /// `yes` or `no` for linearizability, or `transactions` for a history that Synod refuses for them.
+    /// `yes` or `no` for linearizability or strict serializability, or why Synod refuses the file.
     #[serde(default)]
     pub verdict: String,
     /// The number of operations. Only porcupine's histories have it.

@@ -12,6 +12,7 @@ pub fn check(input: &[u8]) {
     // The input's length chooses a model, as the option `--model` would.
     judge(input, Some(Kind::ALL[input.len() % Kind::ALL.len()])).ok();
     let Ok(judgement) = judge(input, None) else { return };
+    check_transactions(&judgement);
     if let Ok(text) = std::str::from_utf8(input)
         && !text.contains(['\0', '\u{feff}'])
     {
@@ -65,5 +66,16 @@ fn check_real_time(judgement: &Judgement, order: &[usize]) {
             assert!(end >= latest_call, "the order {order:?} contradicts real time");
         }
         latest_call = latest_call.max(json!(operation.call).as_f64().expect("a time is a number"));
+    }
+}
+
+/// A forbidden anomaly means a violation, and the excerpt that shows it is a violating history too.
+fn check_transactions(judgement: &Judgement) {
+    let Some(transactions) = &judgement.transactions else { return };
+    let mut forbidden = transactions.anomalies.iter().filter(|it| it.forbidden).peekable();
+    assert_eq!(forbidden.peek().is_some(), judgement.verdict == Answer::No);
+    for excerpt in forbidden.filter_map(|anomaly| anomaly.example.history.as_ref()) {
+        let verdict = judge(excerpt.as_bytes(), None).map(|again| again.verdict);
+        assert!(matches!(verdict, Ok(Answer::No)), "{verdict:?} for the excerpt\n{excerpt}");
     }
 }

@@ -18,7 +18,7 @@ const TEXT: u8 = 247;
 const LIST: u8 = 248;
 const OBJECT: u8 = 249;
 
-/// The bytes of a tag and a size.
+/// The bytes of a tag and a size of 40 bits.
 const HEADER: usize = 6;
 
 /// The position of a value in a [`Store`]. The default is null.
@@ -128,9 +128,8 @@ impl<'a> Compact<'a> {
             I32 => 5,
             I64 | U64 | F64 => 9,
             TEXT.. => {
-                let mut size = [0; 8];
-                size[..HEADER - 1].copy_from_slice(&bytes[1..HEADER]);
-                HEADER + u64::from_le_bytes(size) as usize
+                let low = u32::from_le_bytes(bytes[1..5].try_into().expect("four bytes"));
+                HEADER + (u64::from(low) | u64::from(bytes[5]) << 32) as usize
             }
         };
         Compact(&bytes[..size])

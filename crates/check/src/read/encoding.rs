@@ -45,13 +45,17 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
 pub(crate) fn into_text(
     bytes: Cow<'_, [u8]>,
 ) -> Result<Cow<'_, str>, (Cow<'_, [u8]>, InvalidValue)> {
+    let decode = |bytes: Vec<u8>| match text_of(&bytes) {
+        Ok(text) => Ok(Cow::Owned(text.into_owned())),
+        Err(invalid) => Err((Cow::Owned(bytes), invalid)),
+    };
     match bytes {
         Cow::Borrowed(borrowed) => text_of(borrowed).map_err(|invalid| (bytes, invalid)),
-        Cow::Owned(bytes) => match text_of(&bytes) {
-            Ok(Cow::Owned(text)) => Ok(text.into()),
-            Ok(Cow::Borrowed(_)) => Ok(String::from_utf8(bytes).expect("it was decoded").into()),
-            Err(invalid) => Err((bytes.into(), invalid)),
-        },
+        // Other encodings and packed files have an early control character, or are not valid UTF-8.
+        Cow::Owned(bytes) if bytes.iter().take(SAMPLE_BYTES).all(|byte| *byte >= b'\t') => {
+            String::from_utf8(bytes).map(Cow::Owned).or_else(|error| decode(error.into_bytes()))
+        }
+        Cow::Owned(bytes) => decode(bytes),
     }
 }
 

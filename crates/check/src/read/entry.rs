@@ -132,8 +132,12 @@ pub(crate) struct PackedEntry {
 
 impl From<Entry> for PackedEntry {
     fn from(mut entry: Entry) -> PackedEntry {
+        let take = |value: &mut Value| match entry.op == "txn" && value.is_array() {
+            true => Packed::take_whole(value),
+            false => Packed::take(value),
+        };
         let values = [&mut entry.value, &mut entry.result];
-        let packed = values.map(|value| value.as_mut().map(Packed::take).unwrap_or_default());
+        let packed = values.map(|value| value.as_mut().map(take).unwrap_or_default());
         PackedEntry { entry, packed }
     }
 }

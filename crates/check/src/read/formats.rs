@@ -1,5 +1,6 @@
 //! Detects the format of a history and calls its reader.
 
+use super::bad_line::ONLY_TRANSACTIONS;
 use super::document;
 use super::edn::Reader;
 use super::encoding::{into_text, refuse_stray_byte, remove_marks, text_with_marks};
@@ -233,6 +234,9 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, Inva
     if has("model") && is_list {
         let expected = "an object with `model` and `operations`, or JSON Lines without brackets";
         return Err(InvalidValue::new("", "a list that starts with a model", expected));
+    }
+    if has("history") && overrides.transactions.is_some() {
+        return Err(InvalidValue::new("", "a run's report", ONLY_TRANSACTIONS));
     }
     if has("history") {
         return from_report::read_run(text, overrides).map(Content::report);

@@ -7,6 +7,8 @@ mod event;
 mod lines;
 mod maps;
 mod remarks;
+#[cfg(test)]
+mod tests;
 
 use self::clock::Clock;
 use self::completion::{matches_value, repeats, status};

@@ -2,14 +2,32 @@
 
 use std::collections::BTreeMap;
 
-/// The names that are integers below this one are found in a table, without a search.
-const SMALL: usize = 1 << 16;
+/// A map from integers to numbers. Tests count their processes and values from 0, and those need no search.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct ByInteger {
+    small: Vec<Option<u32>>,
+    others: BTreeMap<i64, Option<u32>>,
+}
+
+impl ByInteger {
+    const SMALL: usize = 1 << 20;
+
+    pub(crate) fn entry(&mut self, integer: i64) -> &mut Option<u32> {
+        let Ok(small @ ..ByInteger::SMALL) = usize::try_from(integer) else {
+            return self.others.entry(integer).or_default();
+        };
+        if self.small.len() <= small {
+            self.small.resize(small + 1, None);
+        }
+        &mut self.small[small]
+    }
+}
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Numbering {
     pub names: Vec<String>,
     numbers: BTreeMap<String, u32>,
-    of_small_integers: Vec<Option<u32>>,
+    of_integers: ByInteger,
 }
 
 impl Numbering {
@@ -29,14 +47,10 @@ impl Numbering {
 
     /// The number of an integer's text.
     pub(crate) fn number_of_integer(&mut self, name: i64) -> u32 {
-        let Ok(small @ ..SMALL) = usize::try_from(name) else {
-            return self.number(&name.to_string());
-        };
-        if self.of_small_integers.len() <= small {
-            self.of_small_integers.resize(small + 1, None);
-        }
-        let number =
-            self.of_small_integers[small].unwrap_or_else(|| self.number(&name.to_string()));
-        *self.of_small_integers[small].insert(number)
+        let known = *self.of_integers.entry(name);
+        known.unwrap_or_else(|| {
+            let number = self.number(&name.to_string());
+            *self.of_integers.entry(name).insert(number)
+        })
     }
 }

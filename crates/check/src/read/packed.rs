@@ -1,5 +1,5 @@
 //! Keeps the objects of a long history as JSON text until the checker needs them. A parsed object takes at least 600
-//! bytes, and each operation on a bank has one.
+//! bytes, and each operation on a bank has one. The steps of a transaction are as large.
 
 use serde_json::{Map, Value};
 
@@ -16,7 +16,12 @@ impl Packed {
         if !object.as_object().is_some_and(|fields| fields.values().all(is_plain)) {
             return Packed(None);
         }
-        let object = std::mem::replace(object, Value::Object(Map::new()));
+        Packed::take_whole(object)
+    }
+
+    /// Packs any value.
+    pub(crate) fn take_whole(value: &mut Value) -> Packed {
+        let object = std::mem::replace(value, Value::Object(Map::new()));
         Packed(serde_json::to_string(&object).ok().map(|text| text.as_str().into()))
     }
 

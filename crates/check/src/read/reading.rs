@@ -15,7 +15,7 @@ use super::bad_line::TRANSACTIONS;
 use super::encoding::refuse_stray_byte;
 use super::entry::Entry;
 use super::notes::{Names, Note};
-use super::numbering::Numbering;
+use super::numbering::{ByInteger, Numbering};
 use super::overrides::Overrides;
 use super::record::{Calls, Form, Moment, Ranks, Record, Shown, Status};
 use super::values::{kind_of, long_integer, named, whole};
@@ -36,8 +36,8 @@ pub(crate) struct Reading {
     calls: Calls,
     values: Vec<String>,
     /// The index of each value in `values`. Integers are the most common values and have their own map.
-    integers: BTreeMap<i64, i64>,
-    others: BTreeMap<String, i64>,
+    integers: ByInteger,
+    others: BTreeMap<String, u32>,
     /// Whether some string looks like another value, such as a number.
     has_lookalike: bool,
     /// Whether descriptions include the type of a value: "the text 1", "the number 1".
@@ -88,7 +88,7 @@ impl Reading {
             model,
             calls: Calls::Locks(Vec::new()),
             values: Vec::new(),
-            integers: BTreeMap::new(),
+            integers: ByInteger::default(),
             others: BTreeMap::new(),
             has_lookalike: false,
             exact,
@@ -182,16 +182,16 @@ impl Reading {
 
     /// Interns a JSON value and returns its index.
     fn value(&mut self, value: &Value) -> i64 {
-        let next = self.values.len() as i64;
+        let next = self.values.len() as u32;
         let number = *match whole(value).or_else(|| long_integer(value)) {
-            Some(whole) => self.integers.entry(whole).or_insert(next),
+            Some(whole) => self.integers.entry(whole).get_or_insert(next),
             None => self.others.entry(value.to_string()).or_insert(next),
         };
         if number == next {
             self.has_lookalike |= is_lookalike(value);
             self.values.push(self.words(value));
         }
-        number
+        number.into()
     }
 
     /// Reads the `n`-th operation.

@@ -158,4 +158,4 @@ pub(crate) fn first_mismatch<'a>(
 }
 
 const KNOWN: &str = "the operations of one model: read, write and cas; get, put, append, delete and cas; join, enter, try and leave; \
-    append and read; acquire and release; add and read; enqueue, dequeue and drain; generate; echo; or transfer and read";
+    append and read; acquire and release; add and read; enqueue, dequeue and drain; generate; echo; txn; or transfer and read";

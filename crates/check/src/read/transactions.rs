@@ -6,6 +6,8 @@ mod history;
 mod lists;
 mod rows;
 mod steps;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use self::atoms::edn_text;
 pub(crate) use self::builder::Builder;

@@ -1,5 +1,6 @@
 //! An invocation or a completion, as the parsers of all logs produce it.
 
+use super::blocks::BLOCK_BYTES;
 use super::clock::Stamp;
 use super::remarks::Skipped;
 use crate::read::bad_line::{BadLine, Expected};
@@ -82,6 +83,13 @@ pub(super) struct Batch<'a> {
     pub skipped: Skipped,
     /// The error that follows the events.
     pub error: Option<BadLine>,
+}
+
+impl Batch<'_> {
+    /// A batch with room for the events that this many bytes usually have.
+    pub(super) fn for_bytes(bytes: usize) -> Self {
+        Batch { events: Vec::with_capacity(bytes.min(BLOCK_BYTES) / 64), ..Batch::default() }
+    }
 }
 
 /// Receives each batch in the order of the text, with the offset at which it ends.

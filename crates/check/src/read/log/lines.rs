@@ -24,7 +24,7 @@ pub(super) fn parse(
 ) -> Result<(), BadLine> {
     let next_line = |bytes: &[u8], from| Some(from + memchr::memchr(b'\n', &bytes[from..])? + 1);
     let batch = |block: &Block| {
-        let mut batch = Batch::default();
+        let mut batch = Batch::for_bytes(block.end - block.start);
         let mut lines = (block.line..).zip(text[block.start..block.end].lines());
         batch.error = lines.try_for_each(|(number, line)| add(line, number, &mut batch)).err();
         batch

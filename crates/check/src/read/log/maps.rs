@@ -47,7 +47,7 @@ fn likely_start(bytes: &[u8], from: usize) -> Option<usize> {
 
 /// Reads the events that start before the offset `end`. Also returns whether the reader stands before a further one.
 fn batch<'a>(reader: &mut Reader<'a>, end: usize, closing: Option<char>) -> (Batch<'a>, bool) {
-    let mut batch = Batch::default();
+    let mut batch = Batch::for_bytes(end.saturating_sub(reader.offset()));
     let mut fill = || {
         while has_event(reader, closing)? {
             if reader.offset() >= end {

@@ -5,7 +5,7 @@ use super::history::Transactions;
 use crate::read::bad_line::ONLY_TRANSACTIONS;
 use crate::read::compact::{Slot, Store};
 use crate::read::edn::Reader;
-use crate::read::entry::{Entry, PackedEntry};
+use crate::read::entry::{Ending, Entry, PackedEntry};
 use crate::read::numbering::Numbering;
 use crate::read::record::{Form, Moment, Status};
 use crate::read::values::named;
@@ -52,7 +52,9 @@ fn events(rows: &[PackedEntry]) -> Vec<(Moment, bool, usize)> {
     let mut events = Vec::with_capacity(2 * rows.len());
     for (row, PackedEntry { entry, .. }) in rows.iter().enumerate() {
         events.push((Moment::of(&entry.call), false, row));
-        events.extend(entry.end.as_ref().map(|end| (Moment::of(end), true, row)));
+        // A failure counts even without its time.
+        let failed = (entry.status == Some(Ending::Fail)).then_some(&entry.call);
+        events.extend(entry.end.as_ref().or(failed).map(|end| (Moment::of(end), true, row)));
     }
     events.sort_by(|one, other| one.0.compare(other.0).then(one.1.cmp(&other.1)));
     events
