@@ -5,6 +5,7 @@ mod read;
 mod report;
 mod search;
 pub mod transactions;
+pub mod workloads;
 
 // Checking a file.
 pub use model::kind::Kind;

@@ -1,5 +1,6 @@
 //! Runs the checks on a history that has been read, and explains their results.
 
+pub(crate) mod convergence;
 mod isolation;
 pub(crate) mod judge;
 pub(crate) mod judgement;

@@ -32,6 +32,7 @@ mod verdict;
 
 pub use crate::read::transactions::Workload;
 pub use anomaly::{Anomaly, Dependency};
+pub(crate) use explain::text::example_lines;
 pub use level::{Consistency, Level};
 pub use result::{
     AnomalyRecord, EdgeRecord, ElleResult, Example, LevelJudgement, StepRecord,

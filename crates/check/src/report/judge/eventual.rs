@@ -1,17 +1,16 @@
-//! Checks counters and sets that promise only eventual consistency, as Maelstrom's workloads do
-//! (`maelstrom.workload.pn-counter` and `jepsen.checker/set-full`).
+//! Checks and explains the models that promise only eventual consistency.
 
 use super::{Checker, Found};
 use crate::model::counter::CounterCall;
 use crate::model::grow_only::{GrowOnly, ListCall};
 use crate::read::notes::Note;
 use crate::read::record::Calls;
+use crate::report::convergence::{Fate, Known, SetHistory, SetRead, Sums};
 use crate::report::judgement::{Answer, BlameRecord, KeyJudgement};
 use crate::search::history::Call;
-use crate::search::limits::Work;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use synod_types::Micros;
-use synod_types::words::{counted, listed};
+use synod_types::words::counted;
 
 type CounterCalls = [Call<CounterCall, Option<i64>>];
 type SetCalls = [Call<ListCall, Option<Vec<i64>>>];
@@ -29,17 +28,6 @@ enum Outcome {
     OutOfBudget,
 }
 
-/// Sorted ranges of whole numbers, each with its first and last number.
-type Ranges = Vec<[i128; 2]>;
-
-/// A read of a set that has a response. Its elements are sorted.
-struct Read<'a> {
-    place: usize,
-    called: Micros,
-    returned: Micros,
-    elements: &'a [i64],
-}
-
 /// Anomalies in the reads of sets, other than lost elements.
 #[derive(Default)]
 struct Oddities {
@@ -49,7 +37,7 @@ struct Oddities {
     reads_with_repeats: usize,
     /// The elements that no read could show, and those that nobody added.
     unread: usize,
-    unknown: Vec<i64>,
+    unknown: BTreeSet<i64>,
 }
 
 impl Checker<'_> {
@@ -186,17 +174,13 @@ impl Checker<'_> {
         let Some(possible) = self.possible_sums(calls, places) else {
             return Outcome::OutOfBudget;
         };
-        let is_wrong = |(_, sum): &&(usize, i64)| {
-            let at = possible.partition_point(|[_, last]| *last < i128::from(*sum));
-            possible.get(at).is_none_or(|[first, _]| *first > i128::from(*sum))
-        };
+        let is_wrong = |(_, sum): &&(usize, i64)| !possible.contains(*sum);
         let Some((read, _)) = sums.iter().find(is_wrong) else {
             return Outcome::Holds;
         };
         let text = format!(
-            "In the end {}, but the additions sum to {}. Wrong final reads: {} of {}.",
+            "In the end {}, but the additions sum to {possible}. Wrong final reads: {} of {}.",
             self.describe(self.record.places[*read]),
-            ranges_in_words(&possible),
             sums.iter().filter(is_wrong).count(),
             sums.len(),
         );
@@ -204,80 +188,29 @@ impl Checker<'_> {
     }
 
     /// All sums that the additions can have. `None` if they are too many for the limits.
-    fn possible_sums(&self, calls: &CounterCalls, places: &[usize]) -> Option<Ranges> {
+    fn possible_sums(&self, calls: &CounterCalls, places: &[usize]) -> Option<Sums> {
         let additions = places.iter().filter_map(|place| match &calls[*place] {
             Call { op: CounterCall::Add(_, value), returned, .. } => {
                 Some((i128::from(*value), returned.is_some()))
             }
             _ => None,
         });
-        let certain: i128 =
-            additions.clone().filter(|(_, is_done)| *is_done).map(|(value, _)| value).sum();
-        let mut ranges = vec![[certain; 2]];
-        let (limits, mut work) = (self.options.budget.linear, Work::default());
-        for (value, _) in additions.filter(|(_, is_done)| !is_done) {
-            work.steps += ranges.len() as u64;
-            work.bytes = 4 * size_of_val(&*ranges);
-            if work.steps > limits.steps || work.bytes > limits.bytes || !(self.options.go_on)(work)
-            {
-                return None;
-            }
-            let moved: Ranges = ranges.iter().map(|range| range.map(|end| end + value)).collect();
-            ranges.extend(moved);
-            ranges.sort();
-            ranges.dedup_by(|[first, last], [_, end]| {
-                let joins = *first <= *end + 1;
-                *end = if joins { (*last).max(*end) } else { *end };
-                joins
-            });
-        }
-        Some(ranges)
+        Sums::of(&additions.collect::<Vec<_>>(), self.options.budget.linear, self.options.go_on)
     }
 
     /// An element is lost if the read that began last lacks it, although it was acknowledged or read before.
     fn lost_elements(&self, calls: &SetCalls, places: &[usize], odd: &mut Oddities) -> Outcome {
-        // For each element: the time from which it is known to be in the set, and the operation that shows that.
-        let mut known: BTreeMap<i64, (Micros, usize)> = BTreeMap::new();
-        let mut reads = Vec::new();
-        for place in places.iter().copied() {
-            let Call { op, called, returned, .. } = &calls[place];
-            match (op, returned) {
-                (ListCall::Append(_, element), _) => {
-                    let since = (returned.as_ref().map_or(Micros::NEVER, |(at, _)| *at), place);
-                    known
-                        .entry(*element)
-                        .and_modify(|first| *first = since.min(*first))
-                        .or_insert(since);
-                }
-                (_, Some((at, Some(elements)))) => {
-                    reads.push(Read { place, called: *called, returned: *at, elements })
-                }
-                _ => {}
-            }
-        }
-        for read in &reads {
-            for element in read.elements {
-                match known.get_mut(element) {
-                    Some(since) => *since = (read.returned, read.place).min(*since),
-                    None => odd.unknown.push(*element),
-                }
-            }
-            odd.unknown.sort_unstable();
-            odd.unknown.dedup();
-        }
-        let Some(last) = reads.iter().max_by_key(|read| read.called) else {
+        let set = set_history(calls, places);
+        odd.unknown.extend(set.invented.iter().copied());
+        let Some(last) = set.reads.last() else {
             return Outcome::Untested("no read succeeded");
         };
-        count_stale(calls, &reads, &known, odd);
-        let absent =
-            known.iter().filter(|(element, _)| last.elements.binary_search(element).is_err());
-        let lost = absent.clone().filter(|(_, (since, _))| *since < last.called);
-        odd.unread += absent
-            .clone()
-            .filter(|(_, (since, _))| (last.called..Micros::NEVER).contains(since))
-            .count();
-        let Some((names, is)) = self.name_values(lost.clone().map(|(element, _)| *element)) else {
-            return match absent.count() < known.len() {
+        count_stale(calls, &set, odd);
+        let unread = set.with_fate(Fate::NeverRead);
+        odd.unread += unread.iter().filter(|(_, known)| known.since < Micros::NEVER).count();
+        let lost = set.with_fate(Fate::Lost);
+        let Some((names, is)) = self.name_values(lost.iter().map(|(element, _)| **element)) else {
+            return match unread.len() < set.added.len() {
                 true => Outcome::Holds,
                 false => Outcome::Untested("the last read has no element that a client added"),
             };
@@ -286,7 +219,7 @@ impl Checker<'_> {
         let text = format!(
             "{names} had been acknowledged or read, and {is} lost: missing from the last read, by {who}."
         );
-        let against = lost.take(1).map(|(_, (_, place))| *place).collect();
+        let against = lost.iter().take(1).map(|(_, known)| known.place).collect();
         Outcome::Violated { read: last.place, against, text }
     }
 
@@ -322,20 +255,15 @@ fn last_reads(calls: &CounterCalls, places: &[usize]) -> Vec<usize> {
 }
 
 /// Counts the reads that lack an element which was known before they began, and those with an element twice.
-fn count_stale(
-    calls: &SetCalls,
-    reads: &[Read<'_>],
-    known: &BTreeMap<i64, (Micros, usize)>,
-    odd: &mut Oddities,
-) {
-    let mut times: Vec<Micros> = known.values().map(|(since, _)| *since).collect();
+fn count_stale(calls: &SetCalls, set: &SetHistory<'_, i64>, odd: &mut Oddities) {
+    let mut times: Vec<Micros> = set.added.values().map(|known| known.since).collect();
     times.sort_unstable();
     let mut last: BTreeMap<u32, (Micros, bool)> = BTreeMap::new();
-    for read in reads {
+    for read in &set.reads {
         let different = read.elements.chunk_by(|one, next| one == next);
         odd.reads_with_repeats += usize::from(different.clone().count() < read.elements.len());
         let old = different
-            .filter(|same| known.get(&same[0]).is_some_and(|(since, _)| *since < read.called));
+            .filter(|same| set.added.get(&same[0]).is_some_and(|known| known.since < read.called));
         let is_stale = old.count() < times.partition_point(|since| *since < read.called);
         odd.stale_reads += usize::from(is_stale);
         let latest = last.entry(calls[read.place].client).or_insert((read.called, is_stale));
@@ -344,19 +272,20 @@ fn count_stale(
     odd.stale_last_reads += last.values().filter(|(_, is_stale)| *is_stale).count();
 }
 
-/// "5", "one of 5 to 7 and 9".
-fn ranges_in_words(ranges: &Ranges) -> String {
-    const NAMED: usize = 6;
-    let words = |[first, last]: &[i128; 2]| match first == last {
-        true => first.to_string(),
-        false => format!("{first} to {last}"),
-    };
-    match ranges[..] {
-        [[first, last]] if first == last => first.to_string(),
-        _ => {
-            let more = (ranges.len() > NAMED).then(|| "some higher sums".to_owned());
-            let all = listed(ranges.iter().take(NAMED).map(words).chain(more));
-            format!("one of {all}, depending on those without a response")
+fn set_history<'a>(calls: &'a SetCalls, places: &[usize]) -> SetHistory<'a, i64> {
+    let (mut additions, mut reads) = (Vec::new(), Vec::new());
+    for place in places.iter().copied() {
+        let Call { op, called, returned, .. } = &calls[place];
+        match (op, returned) {
+            (ListCall::Append(_, element), _) => {
+                let since = returned.as_ref().map_or(Micros::NEVER, |(at, _)| *at);
+                additions.push((*element, Known { since, place }));
+            }
+            (_, Some((at, Some(elements)))) => {
+                reads.push(SetRead { place, called: *called, returned: *at, elements })
+            }
+            _ => {}
         }
     }
+    SetHistory::new(additions, reads)
 }

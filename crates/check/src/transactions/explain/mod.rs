@@ -4,7 +4,7 @@ pub(super) mod elle;
 mod evidence;
 mod excerpt;
 mod sentences;
-mod text;
+pub(super) mod text;
 
 use super::Request;
 use super::anomaly::{Anomaly, Source};

@@ -48,7 +48,7 @@ fn title(anomaly: &AnomalyRecord) -> String {
     format!("{}, {}", anomaly.common_name, anomaly.name)
 }
 
-fn example_lines(AnomalyRecord { example, .. }: &AnomalyRecord) -> Vec<String> {
+pub(crate) fn example_lines(AnomalyRecord { example, .. }: &AnomalyRecord) -> Vec<String> {
     let mut lines: Vec<String> = example.transactions.iter().map(transaction_line).collect();
     for edge in example.edges.iter().filter(|_| example.cycle) {
         let [from, to] = [edge.from, edge.to].map(|place| &example.transactions[place].name);

@@ -1,0 +1,81 @@
+//! Checks committed offsets, which Maelstrom does not record. A node may keep the highest commit or the latest one.
+
+use super::cases::{Anomaly, Cases};
+use super::logs::polled;
+use crate::workloads::history::{History, Operation};
+use crate::workloads::values::{elements, key_name};
+use std::collections::BTreeMap;
+
+/// A client commits the highest offsets of a poll before that operation ends.
+struct Commit<'a> {
+    offset: i64,
+    poll: &'a Operation,
+}
+
+pub(super) fn check(history: &History<'_>, cases: &mut Cases) {
+    let mut commits: BTreeMap<&str, Vec<Commit<'_>>> = BTreeMap::new();
+    for poll in history.all("poll") {
+        let done =
+            polled(poll).map(|(key, records)| (key, records.iter().map(|it| it.offset).max()));
+        let tried = poll
+            .offsets
+            .as_object()
+            .into_iter()
+            .flatten()
+            .map(|(key, offset)| (key.as_str(), offset.as_i64()));
+        for (key, offset) in done.chain(tried) {
+            commits.entry(key).or_default().extend(offset.map(|offset| Commit { offset, poll }));
+        }
+    }
+    for assign in history.ok("assign").filter(|it| it.offsets.is_object()) {
+        for key in elements(&assign.request).iter().map(key_name) {
+            check_key(history, assign, &key, commits.get(&*key).map_or(&[], Vec::as_slice), cases);
+        }
+    }
+}
+
+fn check_key(
+    history: &History<'_>,
+    assign: &Operation,
+    key: &str,
+    commits: &[Commit<'_>],
+    cases: &mut Cases,
+) {
+    let listed = assign.offsets[key].as_i64();
+    let reply = || {
+        let offset = listed.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
+        format!(
+            "At {}, {} listed {offset} as committed for key {key}",
+            assign.end,
+            history.node(assign)
+        )
+    };
+    let sources: Vec<_> = commits
+        .iter()
+        .filter(|it| Some(it.offset) == listed && it.poll.call < assign.end)
+        .collect();
+    // Many programs list 0 or -1 for a key without a commit.
+    if sources.is_empty() && listed > Some(0) {
+        return cases.add(Anomaly::InventedCommit, key, &[assign], || {
+            format!("{}, but no client had committed that.", reply())
+        });
+    }
+    let precedes = |commit: &Commit<'_>, later: &Operation| {
+        commit.poll.is_ok() && commit.poll.end < later.call
+    };
+    let is_lost = |commit: &&Commit<'_>| {
+        Some(commit.offset) > listed
+            && precedes(commit, assign)
+            && sources.iter().all(|source| precedes(source, commit.poll))
+    };
+    if let Some(Commit { offset, poll }) = commits.iter().rfind(is_lost) {
+        cases.add(Anomaly::LostCommit, key, &[poll, assign], || {
+            format!(
+                "{}, but {} had acknowledged a commit of offset {offset} at {}.",
+                reply(),
+                history.node(poll),
+                poll.end
+            )
+        });
+    }
+}

@@ -1,0 +1,24 @@
+//! The workload `kafka`. The anomalies and their names are those of `jepsen.tests.kafka`.
+
+mod cases;
+mod clients;
+mod commits;
+mod logs;
+mod messages;
+
+use super::history::History;
+use super::problem::Findings;
+use cases::Cases;
+
+pub(super) fn check(history: &History<'_>) -> Findings {
+    let logs = logs::of(history);
+    let mut cases = Cases::default();
+    for (key, log) in &logs {
+        messages::check_offsets(history, key, log, &mut cases);
+        messages::check_polled(history, key, log, &mut cases);
+        messages::check_unpolled(history, key, log, &mut cases);
+    }
+    clients::check(history, &logs, &mut cases);
+    commits::check(history, &mut cases);
+    cases.into_findings()
+}
