@@ -1,0 +1,37 @@
+#!/usr/bin/env -S python3 -BS
+"""The workload broadcast. The first node relays all values in batches, which meets the limits of 3d and 3e."""
+
+import node
+
+values: set[int] = set()
+outbox = node.Outbox()
+
+
+@node.on
+def topology(_: dict) -> dict:
+    return {}
+
+
+@node.on
+def broadcast(body: dict) -> dict:
+    if node.name != node.names[0]:
+        outbox.add(node.names[:1], [body["message"]])
+    return gossip({"values": [body["message"]]})
+
+
+@node.on
+def gossip(body: dict) -> dict:
+    if node.name == node.names[0]:
+        dests = node.peers()[1:] if node.BUG == "skips-a-node" else node.peers()
+        outbox.add(dests, sorted(set(body["values"]) - values))
+    values.update(body["values"])
+    return {}
+
+
+@node.on
+def read(_: dict) -> dict:
+    extra = {"repeats": sorted(values)[:1], "invents": [-1]}.get(node.BUG, [])
+    return {"messages": sorted(values) + extra}
+
+
+node.run("no-retry", "skips-a-node", "repeats", "invents")
