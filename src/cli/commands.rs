@@ -11,6 +11,7 @@ mod notices;
 mod open;
 mod run;
 mod serve;
+mod test;
 
 // Input.
 mod files;
@@ -57,6 +58,7 @@ pub fn main() -> ExitCode {
     }
     let result = match name {
         "check" => check::run(args),
+        "test" => return test::run(args),
         "run" => run::run(args),
         "hunt" => hunt::run(args),
         "merge" => merge::run(args),
@@ -92,6 +94,7 @@ fn synod() -> Command {
         .arg_required_else_help(true)
         .arg(color)
         .subcommand(check::command())
+        .subcommand(test::command())
         .subcommand(run::command())
         .subcommand(hunt::command())
         .subcommand(merge::command())
@@ -109,6 +112,13 @@ fn parse(arguments: &[OsString]) -> ArgMatches {
     synod().try_get_matches_from(arguments).unwrap_or_else(|error| {
         // clap quotes the wrong argument, which may be a file name with control characters.
         let escaped = arguments.iter().map(|it| printable(&it.to_string_lossy()).into_owned());
-        synod().try_get_matches_from(escaped).err().unwrap_or(error).exit()
+        let error = synod().try_get_matches_from(escaped).err().unwrap_or(error);
+        let subcommand =
+            arguments.iter().skip(1).find(|word| synod().find_subcommand(word).is_some());
+        if error.use_stderr() && subcommand.is_some_and(|name| name == "test") {
+            let _ = error.print();
+            std::process::exit(synod_harness::Exit::BadArguments as i32);
+        }
+        error.exit()
     })
 }

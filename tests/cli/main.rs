@@ -8,6 +8,7 @@ mod list;
 mod node;
 mod open;
 mod runs;
+mod test;
 #[cfg(target_os = "linux")]
 mod worker;
 

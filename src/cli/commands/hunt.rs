@@ -46,17 +46,8 @@ pub fn command() -> Command {
         .arg(count("seeds", "The number of random seeds to try [default: 16]"))
         .arg(count("events", "The event limit for each seed [default: 2000000]"))
         .arg(count("jobs", "The number of threads [default: one for each core]"))
-        .arg(options::text("shard", "N/COUNT", shard).value_parser(parse_shard))
+        .arg(options::text("shard", "N/COUNT", shard).value_parser(synod_harness::parse_shard))
         .arg(options::path("out", out))
-}
-
-/// Parses a text such as `3/16`.
-fn parse_shard(text: &str) -> Result<(u64, u64), String> {
-    let parts = text.split_once('/');
-    let parts = parts.and_then(|(n, count)| Some((n.parse().ok()?, count.parse().ok()?)));
-    parts
-        .filter(|(n, count)| (1..=*count).contains(n))
-        .ok_or("a part and their count are expected, such as 3/16".to_owned())
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {

@@ -1,0 +1,280 @@
+//! The command from start to end: it tries the seeds, reports, shrinks and stores.
+
+mod options;
+mod store;
+mod summary;
+
+pub use options::{command, parse_shard};
+
+use self::options::Options;
+use self::summary::{Line, plain};
+use crate::plan::Plan;
+use crate::recording::Verdict;
+use crate::run::{self, Watch};
+use crate::text::quoted;
+use crate::time::in_seconds;
+use crate::verdict::{self, Tested};
+use crate::{parallel, report, shrink};
+use clap::ArgMatches;
+use serde_json::json;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io};
+
+/// The time for judging one history, as in `synod check`.
+const CHECK_LIMIT: Duration = Duration::from_secs(60);
+
+/// Maelstrom's exit codes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Exit {
+    /// The program passed.
+    Valid = 0,
+    /// The program failed.
+    Invalid = 1,
+    /// The checkers could not decide.
+    Unknown = 2,
+    /// The command line is wrong.
+    BadArguments = 254,
+    /// The test could not run to its end.
+    Broke = 255,
+}
+
+/// What kind of line the command prints.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Tone {
+    /// Ordinary text.
+    Plain,
+    /// The first line of a section.
+    Heading,
+    /// A command that the user can type.
+    Command,
+    /// A success.
+    Good,
+    /// Something that deserves a look.
+    Warning,
+    /// A failure of the program.
+    Bad,
+    /// Why the command cannot do its work. It belongs on standard error.
+    Error,
+}
+
+/// Prints a line. The line may quote the program, so this function must escape control characters.
+pub type Print<'a> = &'a (dyn Fn(Tone, &str) + Sync);
+
+/// Runs the test that the arguments of [`command`] describe. [`report::write`] explains `player`.
+pub fn test(arguments: &ArgMatches, print: Print, player: Option<&str>) -> Exit {
+    let result = match Options::read(arguments) {
+        Ok(options) => {
+            Test { options, print, player, warnings: 0 }.run().map_err(|error| (Exit::Broke, error))
+        }
+        Err(error) => Err((Exit::BadArguments, error)),
+    };
+    result.unwrap_or_else(|(exit, error)| {
+        print(Tone::Error, &error);
+        exit
+    })
+}
+
+struct Test<'a> {
+    options: Options<'a>,
+    print: Print<'a>,
+    player: Option<&'a str>,
+    /// The warnings of all runs so far.
+    warnings: usize,
+}
+
+impl Test<'_> {
+    fn run(mut self) -> Result<Exit, String> {
+        fs::create_dir_all(store::ROOT).map_err(cannot_store)?;
+        self.prepare();
+        let mut tested = self.try_plans()?;
+        self.say(summary::result(&tested));
+        self.conclude(&mut tested).map_err(cannot_store)?;
+        let exit = exit_for(&tested);
+        self.say([plain(""), summary::last_line(exit, self.warnings)]);
+        Ok(exit)
+    }
+
+    fn prepare(&mut self) {
+        if self.options.launch.is_virtual
+            && let Err(reason) = synod_supervisor::virtual_time_support()
+        {
+            self.options.launch.is_virtual = false;
+            self.say([(Tone::Warning, format!("This test runs in real time, because {reason}."))]);
+        }
+        let words = self.options.launch.arguments.iter().map(|word| word.to_string_lossy());
+        for word in words.filter(|word| word.starts_with(['–', '—'])) {
+            self.say([(Tone::Warning, format!("Warning: {word} starts with a long dash, so it is no flag and goes to the program."))]);
+        }
+        self.say(
+            self.options
+                .plans()
+                .next()
+                .map(|plan| summary::title(&plan, self.options.launch.is_virtual)),
+        );
+    }
+
+    /// Returns the first run that is not valid, or else the last run.
+    fn try_plans(&mut self) -> Result<Tested, String> {
+        let logs @ [logs_stderr, logs_sends, logs_receives] =
+            ["log-stderr", "log-net-send", "log-net-recv"]
+                .map(|name| self.options.arguments.get_flag(name));
+        // The lines of several runs would mix.
+        let jobs = if logs.contains(&true) { 1 } else { self.options.jobs };
+        let has_several = self.options.plans().nth(1).is_some();
+        let mut plans = self.options.plans().peekable();
+        loop {
+            let print =
+                |time, line: &str| self.say([plain(format!("{:9.4} s  {line}", in_seconds(time)))]);
+            let watch =
+                Watch { stop: &|| false, print: &print, logs_stderr, logs_sends, logs_receives };
+            let batch: Vec<Plan> = plans.by_ref().take(jobs).collect();
+            for (index, tested) in
+                parallel::map(&batch, |plan| self.test(plan, watch)).into_iter().enumerate()
+            {
+                let tested = tested?;
+                self.warnings += tested.warnings.len();
+                if exit_for(&tested) != Exit::Valid {
+                    self.say(has_several.then(|| {
+                        plain(format!("Seed {}: not valid.", tested.run.plan.settings.seed))
+                    }));
+                    return Ok(tested);
+                }
+                self.say(has_several.then(|| summary::passed(&tested)));
+                if index + 1 == batch.len() && plans.peek().is_none() {
+                    return Ok(tested);
+                }
+                self.store(&tested).map_err(cannot_store)?;
+            }
+        }
+    }
+
+    fn test(&self, plan: &Plan, watch: Watch) -> Result<Tested, String> {
+        let run = run::run(plan, &self.options.launch, watch)?;
+        let is_late = timer(CHECK_LIMIT);
+        Ok(verdict::judge(run, &|| is_late() || (watch.stop)()))
+    }
+
+    /// Stores the run, shrinks it, and says how to see it again. The whole run is safe before the search begins.
+    fn conclude(&self, tested: &mut Tested) -> io::Result<()> {
+        let folder = self.store(tested)?;
+        tested.run.recording.command =
+            self.options.repeat_command(tested.run.plan.settings.seed, &folder);
+        report::write(&folder, &tested.run.recording, None, self.player)?;
+        let shortcut = store::link(&folder).unwrap_or_else(|error| {
+            self.say([(
+                Tone::Warning,
+                format!("Warning: Synod cannot link store/latest to this run: {error}"),
+            )]);
+            folder.clone()
+        });
+        let mut commands = Vec::new();
+        if let Some(mut small) = self.shrink(tested) {
+            let small_folder = folder.join("shrunk");
+            small.run.recording.command = self.options.replay_command(&small_folder);
+            self.write(&small_folder, &small)?;
+            report::write(&folder, &tested.run.recording, Some(&small.run.recording), self.player)?;
+            commands.push(("Replay the small run:", small.run.recording.command));
+        }
+        if self.options.launch.is_virtual
+            && (exit_for(tested) != Exit::Valid || !tested.warnings.is_empty())
+        {
+            commands.push(("Repeat the whole run:", tested.run.recording.command.clone()));
+        }
+        commands.push((
+            "Watch the run:",
+            format!("synod open {}", quoted(&shortcut.display().to_string())),
+        ));
+        self.say([plain("")]);
+        self.say(
+            commands
+                .into_iter()
+                .flat_map(|(what, command)| [plain(what), (Tone::Command, format!("  {command}"))]),
+        );
+        Ok(())
+    }
+
+    fn shrink(&self, tested: &Tested) -> Option<Tested> {
+        let Options { arguments, launch, shrink_limit, jobs, .. } = &self.options;
+        let only_replays = arguments.contains_id("replay")
+            && arguments.value_source("shrink-limit")
+                != Some(clap::parser::ValueSource::CommandLine);
+        if !launch.is_virtual || shrink_limit.is_zero() || only_replays || !tested.can_shrink() {
+            return None;
+        }
+        self.say([plain(""), plain(format!("Shrinking {}…", summary::size(&tested.run.plan)))]);
+        let stop = timer(*shrink_limit);
+        let shrunk =
+            shrink::shrink(tested, &|plan| self.test(plan, Watch::quiet(&stop)), *jobs, &stop);
+        self.say(summary::shrunk(&shrunk));
+        shrunk.smallest
+    }
+
+    fn store(&self, tested: &Tested) -> io::Result<PathBuf> {
+        let folder = store::create_folder(&tested.run.recording.workload)?;
+        self.write(&folder, tested).map(|()| folder)
+    }
+
+    /// `synod check` reads the flags from the command line in the log.
+    fn write(&self, folder: &Path, tested: &Tested) -> io::Result<()> {
+        let command = self.options.command_with(tested.run.plan.settings.clone().into());
+        let history = tested.run.history.iter().map(|entry| plain(entry.text()));
+        let last = summary::last_line(exit_for(tested), tested.warnings.len());
+        let end = tested
+            .results
+            .lines()
+            .map(plain)
+            .chain(summary::result(tested))
+            .chain([plain(""), last]);
+        let log = [plain("Command line:"), plain(command)].into_iter().chain(history).chain(end);
+        let is_unsafe = |it: char| it.is_control() && it != '\t';
+        store::write(
+            folder,
+            tested,
+            log.filter_map(|line| self.format(line))
+                .map(|(_, text)| text.replace(is_unsafe, "\u{fffd}")),
+        )
+    }
+
+    fn say(&self, lines: impl IntoIterator<Item = Line>) {
+        lines
+            .into_iter()
+            .filter_map(|line| self.format(line))
+            .for_each(|(tone, text)| (self.print)(tone, &text));
+    }
+
+    /// Applies `--logging-json`.
+    fn format(&self, (tone, text): Line) -> Option<Line> {
+        if !self.options.arguments.get_flag("logging-json") {
+            return Some((tone, text));
+        }
+        let level = match tone {
+            Tone::Bad => "ERROR",
+            Tone::Warning => "WARN",
+            _ => "INFO",
+        };
+        (!text.is_empty()).then(|| plain(json!({"level": level, "message": text}).to_string()))
+    }
+}
+
+fn exit_for(tested: &Tested) -> Exit {
+    match tested.run.recording.verdict {
+        Verdict::Valid => Exit::Valid,
+        Verdict::Invalid => Exit::Invalid,
+        Verdict::Unknown if tested.run.abort.is_some() => Exit::Broke,
+        Verdict::Unknown => Exit::Unknown,
+    }
+}
+
+/// A function that says whether `limit` has passed.
+#[allow(clippy::disallowed_types)] // The user waits in real time.
+fn timer(limit: Duration) -> impl Fn() -> bool {
+    let start = std::time::Instant::now();
+    move || start.elapsed() >= limit
+}
+
+fn cannot_store(error: io::Error) -> String {
+    format!("cannot write to the folder {}: {error}", store::ROOT)
+}

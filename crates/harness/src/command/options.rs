@@ -1,0 +1,201 @@
+//! The command line.
+
+use crate::plan::flags::{self, flag, switch};
+use crate::plan::{Plan, Settings};
+use crate::run::Launch;
+use crate::text::quoted;
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, Command, value_parser};
+use std::ffi::OsString;
+use std::hash::{BuildHasher, RandomState};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, thread};
+use synod_types::words::{counted, joined};
+
+pub const PLAN_FILE: &str = "plan.json";
+
+const AFTER_HELP: &str = "\
+Examples:
+  synod test --challenge 3c --bin ./broadcast.py
+  synod test -w lin-kv --nemesis partition --bin synod -- node raft
+
+Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the test broke.
+This is no sandbox: the program runs with your rights.";
+
+/// The arguments of `synod test`.
+pub fn command() -> Command {
+    let arguments = Arg::new("arguments")
+        .value_name("ARGUMENT")
+        .num_args(1..)
+        .value_parser(value_parser!(OsString))
+        .action(clap::ArgAction::Append);
+    let in_plan = flags::all().map(|flag| flag.get_id().clone()).filter(|id| id != "strict");
+    let replay = flag("replay", "FOLDER", "Repeats the requests and faults of a stored run")
+        .value_parser(value_parser!(PathBuf));
+    let seconds = |text: &str| flags::parse_number(text, 0.0, 1e6).map(Duration::from_secs_f64);
+    Command::new("test")
+        .about("Tests your own program as Maelstrom does, then replays and shrinks a failure")
+        .after_help(AFTER_HELP)
+        .args_override_self(true)
+        .arg(
+            arguments
+                .help("Arguments for the program; put -- before them if one starts with a dash"),
+        )
+        .arg(
+            flag("bin", "PROGRAM", "The program that runs one node")
+                .required(true)
+                .value_parser(value_parser!(PathBuf)),
+        )
+        .args(flags::all())
+        .next_help_heading("How to run")
+        .arg(replay.conflicts_with_all(in_plan))
+        .arg(switch("real-time", "Uses the real clock; such a run cannot be repeated or shrunk"))
+        .arg(
+            flag("test-count", "N", "Tries this many seeds, until one fails")
+                .value_parser(value_parser!(u64).range(1..))
+                .default_value("1"),
+        )
+        .arg(
+            flag("shard", "N/COUNT", "Takes the N-th of COUNT parts of the seeds")
+                .value_parser(parse_shard),
+        )
+        .arg(
+            flag("jobs", "N", "The number of runs at once [default: one for each core]")
+                .value_parser(value_parser!(u16).range(1..=1024)),
+        )
+        .arg(
+            flag(
+                "shrink-limit",
+                "SECONDS",
+                "How long to search for a smaller run; 0 turns that off",
+            )
+            .value_parser(seconds)
+            .default_value("25"),
+        )
+        .next_help_heading("Logging")
+        .arg(switch("log-stderr", "Prints what the nodes write to standard error"))
+        .arg(switch("log-net-send", "Prints each message when it is sent"))
+        .arg(switch("log-net-recv", "Prints each message when it arrives"))
+        .arg(switch("logging-json", "Prints each line as a JSON object"))
+        // Maelstrom inherits these from Jepsen, and has no use for them either.
+        .args(
+            ["username", "password", "ssh-private-key"]
+                .map(|name| flag(name, "TEXT", "").hide(true)),
+        )
+        .args(
+            ["strict-host-key-checking", "no-ssh", "leave-db-running"]
+                .map(|name| switch(name, "").hide(true)),
+        )
+}
+
+/// Parses a part and the number of parts, such as `3/16`.
+pub fn parse_shard(text: &str) -> Result<(u64, u64), String> {
+    let parts = text.split_once('/');
+    let parts = parts.and_then(|(n, count)| Some((n.parse().ok()?, count.parse().ok()?)));
+    parts
+        .filter(|(n, count)| (1..=*count).contains(n))
+        .ok_or("a part and their count are expected, such as 3/16".to_owned())
+}
+
+/// What the user asked for.
+pub struct Options<'a> {
+    pub arguments: &'a ArgMatches,
+    pub launch: Launch,
+    pub jobs: usize,
+    pub shrink_limit: Duration,
+    /// The plans for the first seed of all shards.
+    first: Vec<Plan>,
+    test_count: u64,
+    shard: (u64, u64),
+}
+
+impl<'a> Options<'a> {
+    pub fn read(arguments: &'a ArgMatches) -> Result<Options<'a>, String> {
+        let test_count = arguments.get_one("test-count").copied().unwrap_or(1);
+        let shard @ (part, parts) = arguments.get_one("shard").copied().unwrap_or((1, 1));
+        if part > test_count {
+            return Err(format!(
+                "part {part} of {parts} has nothing to do: --test-count gives only {}",
+                counted(test_count, "seed")
+            ));
+        }
+        // The shards must agree on their seeds.
+        let seed = if arguments.contains_id("shard") {
+            0
+        } else {
+            RandomState::new().hash_one(()) % 1_000_000
+        };
+        let mut first = match arguments.get_one::<PathBuf>("replay") {
+            Some(path) => vec![read_plan(path)?],
+            None => flags::read(arguments, seed)?.into_iter().map(Plan::new).collect(),
+        };
+        first[0].settings.is_strict |= arguments.get_flag("strict");
+        let launch = Launch {
+            bin: arguments.get_one("bin").cloned().unwrap_or_default(),
+            arguments: arguments.get_many("arguments").into_iter().flatten().cloned().collect(),
+            is_virtual: !arguments.get_flag("real-time"),
+        };
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        let jobs = arguments.get_one::<u16>("jobs").map_or(cores, |&jobs| jobs.into());
+        let shrink_limit = arguments.get_one("shrink-limit").copied().unwrap_or_default();
+        Ok(Options { arguments, launch, jobs, shrink_limit, first, test_count, shard })
+    }
+
+    /// The plans that this shard tries, in order. There is at least one.
+    pub fn plans(&self) -> impl Iterator<Item = Plan> {
+        let (part, parts) = self.shard;
+        (part - 1..self.test_count).step_by(parts as usize).flat_map(move |offset| {
+            self.first.iter().map(move |plan| {
+                let settings = Settings {
+                    seed: plan.settings.seed.wrapping_add(offset),
+                    ..plan.settings.clone()
+                };
+                if self.arguments.contains_id("replay") {
+                    Plan { settings, ..plan.clone() }
+                } else {
+                    Plan::new(settings)
+                }
+            })
+        })
+    }
+
+    /// The command that repeats the run in `folder`, with the user's own flags where there are any.
+    pub fn repeat_command(&self, seed: u64, folder: &Path) -> String {
+        if self.arguments.contains_id("replay") {
+            return self.replay_command(folder);
+        }
+        let mut words = Vec::new();
+        for flag in flags::all().filter(|flag| flag.get_id() != "seed") {
+            let name = flag.get_id().as_str();
+            let is_given = self.arguments.value_source(name) == Some(ValueSource::CommandLine);
+            for value in self.arguments.get_raw(name).filter(|_| is_given).into_iter().flatten() {
+                words.push(format!("--{name}"));
+                words.extend(flag.get_action().takes_values().then(|| value.display().to_string()));
+            }
+        }
+        words.extend(["--seed".to_owned(), seed.to_string()]);
+        self.command_with(words)
+    }
+
+    pub fn replay_command(&self, folder: &Path) -> String {
+        self.command_with(vec!["--replay".to_owned(), folder.display().to_string()])
+    }
+
+    /// A command that tests the same program with these flags.
+    pub fn command_with(&self, mut words: Vec<String>) -> String {
+        let Launch { bin, arguments, is_virtual } = &self.launch;
+        words.extend((!is_virtual).then(|| "--real-time".to_owned()));
+        words.extend(["--bin".to_owned(), bin.display().to_string()]);
+        words.extend((!arguments.is_empty()).then(|| "--".to_owned()));
+        words.extend(arguments.iter().map(|argument| argument.display().to_string()));
+        format!("synod test {}", joined(words.iter().map(|word| quoted(word)), " "))
+    }
+}
+
+fn read_plan(path: &Path) -> Result<Plan, String> {
+    let path = if path.is_dir() { path.join(PLAN_FILE) } else { path.to_owned() };
+    let text = fs::read_to_string(&path).map_err(|error| error.to_string());
+    text.and_then(|text| Plan::parse(&text))
+        .map_err(|error| format!("cannot replay {}: {error}", path.display()))
+}

@@ -1,0 +1,75 @@
+//! The folder `store/`, with Maelstrom's text files.
+
+use super::options::PLAN_FILE;
+use crate::verdict::Tested;
+use jiff::{SignedDuration, Timestamp};
+use std::fmt::Display;
+use std::fs::{self, File};
+use std::io::{self, BufWriter, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+pub const ROOT: &str = "store";
+
+/// Creates `store/WORKLOAD/TIMESTAMP`.
+pub fn create_folder(workload: &str) -> io::Result<PathBuf> {
+    let parent = Path::new(ROOT).join(workload);
+    fs::create_dir_all(&parent)?;
+    let mut time = Timestamp::now();
+    loop {
+        let folder = parent.join(time.strftime("%Y%m%dT%H%M%S%.3fZ").to_string());
+        match fs::create_dir(&folder) {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => {
+                time += SignedDuration::from_millis(1)
+            }
+            result => return result.map(|()| folder),
+        }
+    }
+}
+
+/// Lets `store/latest`, `store/current` and `store/WORKLOAD/latest` lead to the folder. Returns the first of them.
+pub fn link(folder: &Path) -> io::Result<PathBuf> {
+    let root = Path::new(ROOT);
+    for (parent, name) in
+        [(root, "latest"), (root, "current"), (folder.parent().unwrap_or(root), "latest")]
+    {
+        replace_link(&parent.join(name), folder.strip_prefix(parent).unwrap_or(folder))?;
+    }
+    Ok(root.join("latest"))
+}
+
+#[cfg(unix)]
+fn replace_link(link: &Path, target: &Path) -> io::Result<()> {
+    // Renaming is atomic, so several tests can share a store.
+    let new = link.with_extension(std::process::id().to_string());
+    std::os::unix::fs::symlink(target, &new)?;
+    fs::rename(&new, link).inspect_err(|_| drop(fs::remove_file(&new)))
+}
+
+#[cfg(windows)]
+fn replace_link(link: &Path, target: &Path) -> io::Result<()> {
+    if link.is_symlink() {
+        fs::remove_dir(link)?;
+    }
+    std::os::windows::fs::symlink_dir(target, link)
+}
+
+/// Writes the text files of a run. `log` has the lines of `jepsen.log`.
+pub fn write(folder: &Path, tested: &Tested, log: impl Iterator<Item = String>) -> io::Result<()> {
+    let run = &tested.run;
+    fs::create_dir_all(folder.join("node-logs"))?;
+    fs::write(folder.join("history.edn"), &tested.history)?;
+    fs::write(folder.join("results.edn"), &tested.results)?;
+    write_lines(&folder.join(PLAN_FILE), [serde_json::to_string(&run.plan)?])?;
+    write_lines(&folder.join("history.txt"), run.history.iter().map(|entry| entry.text()))?;
+    for (name, node) in run.plan.settings.nodes.iter().zip(0..) {
+        let lines = run.recording.logs.iter().filter(|line| line.node == node);
+        write_lines(&folder.join(format!("node-logs/{name}.log")), lines.map(|line| &line.text))?;
+    }
+    write_lines(&folder.join("jepsen.log"), log)
+}
+
+fn write_lines(path: &Path, lines: impl IntoIterator<Item = impl Display>) -> io::Result<()> {
+    let mut file = BufWriter::new(File::create(path)?);
+    lines.into_iter().try_for_each(|line| writeln!(file, "{line}"))?;
+    file.flush()
+}

@@ -1,0 +1,152 @@
+//! The result of a test as lines for a person.
+
+use super::{Exit, Tone};
+use crate::plan::Plan;
+use crate::recording::{Failure, Operation, Outcome};
+use crate::shrink::Shrunk;
+use crate::text::shortened;
+use crate::time::{in_seconds, seconds};
+use crate::verdict::Tested;
+use synod_types::words::{counted, listed};
+
+pub type Line = (Tone, String);
+
+const PROBLEMS_SHOWN: usize = 3;
+/// A run with more steps is not listed.
+const STEPS_MAX: usize = 24;
+
+pub fn plain(text: impl Into<String>) -> Line {
+    (Tone::Plain, text.into())
+}
+
+pub fn title(plan: &Plan, is_virtual: bool) -> Line {
+    let settings = &plan.settings;
+    let (workload, nodes) = (settings.workload.name(), counted(settings.nodes.len(), "node"));
+    let clock = if is_virtual { "virtual" } else { "real" };
+    plain(format!(
+        "Testing {workload} on {nodes} for {} of {clock} time, with seed {}.",
+        seconds(settings.time_limit_ns),
+        settings.seed
+    ))
+}
+
+/// The problems, the warnings and the figures.
+pub fn result(tested: &Tested) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for problem in tested.problems.iter().take(PROBLEMS_SHOWN) {
+        lines.extend(paragraph(Tone::Bad, "", &problem.failure));
+    }
+    for problem in tested.problems.iter().skip(PROBLEMS_SHOWN) {
+        lines.push(plain(format!("Also: {}", problem.failure.headline)));
+    }
+    for warning in &tested.warnings {
+        lines.extend(paragraph(Tone::Warning, "Warning: ", warning));
+    }
+    if !tested.figures.is_empty() {
+        lines.push(plain(""));
+        lines.extend(tested.figures.iter().map(plain));
+    }
+    lines
+}
+
+/// One line for one of many runs that passed.
+pub fn passed(tested: &Tested) -> Line {
+    let operations = counted(tested.run.recording.operations.len(), "operation");
+    let valid = format!("Seed {}: valid, {operations}.", tested.run.plan.settings.seed);
+    match tested.warnings.first() {
+        Some(warning) => (Tone::Warning, format!("{valid} Warning: {}", warning.headline)),
+        None => plain(valid),
+    }
+}
+
+pub fn size(plan: &Plan) -> String {
+    listed([
+        counted(plan.requests().len(), "request"),
+        counted(plan.faults.len(), "fault"),
+        counted(plan.settings.nodes.len(), "node"),
+    ])
+}
+
+pub fn shrunk(shrunk: &Shrunk) -> Vec<Line> {
+    let runs = counted(shrunk.runs, "run");
+    let mut lines = Vec::new();
+    if let Some(smallest) = &shrunk.smallest {
+        lines.push((Tone::Heading, format!("Shrunk to {}, in {runs}:", size(&smallest.run.plan))));
+        lines.extend(steps(smallest));
+        let problem = &smallest.problems[0];
+        lines.extend(
+            [&problem.failure.headline]
+                .into_iter()
+                .chain(&problem.causes)
+                .map(|it| plain(format!("  {it}"))),
+        );
+    } else {
+        lines.push(plain(format!("No smaller run failed in the same way, in {runs}.")));
+    }
+    if !shrunk.is_complete {
+        lines.push(plain(
+            "The search ran out of time. A higher --shrink-limit may find a smaller run.",
+        ));
+    }
+    lines
+}
+
+/// Scripts that were written for Maelstrom look for these words.
+pub fn last_line(exit: Exit, warnings: usize) -> Line {
+    match exit {
+        Exit::Valid if warnings > 0 => (
+            Tone::Warning,
+            format!(
+                "Everything looks good! That is Maelstrom's verdict, but Synod has {}.",
+                counted(warnings, "warning")
+            ),
+        ),
+        Exit::Valid => (Tone::Good, "Everything looks good!".to_owned()),
+        Exit::Invalid => (Tone::Bad, "Analysis invalid!".to_owned()),
+        Exit::Unknown => (Tone::Warning, "The verdict is unknown.".to_owned()),
+        Exit::BadArguments | Exit::Broke => {
+            (Tone::Bad, "The test broke, so there is no verdict.".to_owned())
+        }
+    }
+}
+
+fn paragraph(tone: Tone, prefix: &str, failure: &Failure) -> impl Iterator<Item = Line> {
+    let details = failure.details.iter().map(|detail| plain(format!("  {detail}")));
+    [plain(""), (tone, format!("{prefix}{}", failure.headline))].into_iter().chain(details)
+}
+
+/// The faults and operations of a small run. Of the final phase, it lists those that show the failure.
+fn steps(tested: &Tested) -> Vec<Line> {
+    let run = &tested.run;
+    let describe = |operation: &Operation| {
+        let outcome = match operation.outcome {
+            Outcome::Ok => "",
+            Outcome::Fail => " (failed)",
+            Outcome::Info => " (outcome unknown)",
+        };
+        let node = &run.plan.settings.nodes[operation.node as usize];
+        (
+            operation.start,
+            format!("{node}: {} {}{outcome}", operation.function, shortened(&operation.value, 80)),
+        )
+    };
+    let is_shown = |index: &usize| {
+        run.request_ids[*index].is_some() || tested.problems[0].failure.operations.contains(index)
+    };
+    let mut steps = run.fault_sentences.clone();
+    steps.extend(
+        (0..run.request_ids.len())
+            .filter(is_shown)
+            .map(|index| describe(&run.recording.operations[index])),
+    );
+    if steps.len() > STEPS_MAX {
+        return Vec::new();
+    }
+    steps.sort_by_key(|(time, _)| *time);
+    steps
+        .iter()
+        .map(|(time, text)| {
+            plain(format!("  {:7.3} s  {}", in_seconds(*time), shortened(text, 200)))
+        })
+        .collect()
+}

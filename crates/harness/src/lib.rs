@@ -1,0 +1,39 @@
+//! The command `synod test`. It tests programs that speak the protocol of Jepsen's Maelstrom, replays their runs, and
+//! shrinks their failures. docs/MAELSTROM.md is its manual.
+//!
+//! A test goes through these modules, each of which uses only those before it:
+//!
+//! | module | what it does |
+//! |---|---|
+//! | `plan` | holds the flags, faults and requests that decide a run |
+//! | `net` | carries messages, and provides the services |
+//! | `clients` | generates requests, and writes the history |
+//! | `run` | connects those with the nodes' processes, and fills a [`recording`] |
+//! | `verdict` | judges the run, and explains a failure from its messages |
+//! | `shrink` | searches for a smaller plan with the same failure |
+//! | `command` | reads the command line, prints the result, and writes `store/` with the [`report`] |
+//!
+//! ```no_run
+//! let arguments = synod_harness::command().get_matches();
+//! let exit = synod_harness::test(&arguments, &|_, line| println!("{}", line.escape_debug()), None);
+//! std::process::exit(exit as i32);
+//! ```
+
+mod clients;
+mod command;
+mod edn;
+mod net;
+mod parallel;
+mod plan;
+mod random;
+pub mod recording;
+pub mod report;
+mod run;
+mod shrink;
+mod text;
+mod time;
+mod verdict;
+
+pub use command::{Exit, Print, Tone, command, parse_shard, test};
+
+use synod_check::workloads::Workload;

@@ -1,0 +1,47 @@
+//! The reasons for which a run ends early.
+
+use std::io;
+use std::process::ExitStatus;
+
+#[derive(Clone, Debug)]
+pub struct Abort {
+    pub kind: AbortKind,
+    pub node: Option<usize>,
+    /// Whether the program failed the test. Otherwise the test broke, and there is no verdict.
+    pub is_invalid: bool,
+    pub headline: String,
+    pub details: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum AbortKind {
+    Exit(ExitStatus),
+    BadLine,
+    /// No `init_ok` or `topology_ok`.
+    Setup,
+    /// Too much output, memory or computing.
+    Excess,
+    /// The program is not to blame.
+    Other,
+}
+
+impl Abort {
+    pub fn new(kind: AbortKind, node: Option<usize>, headline: String) -> Abort {
+        Abort { kind, node, is_invalid: false, headline, details: Vec::new() }
+    }
+
+    pub fn with(mut self, detail: impl Into<String>) -> Abort {
+        self.details.push(detail.into());
+        self
+    }
+
+    pub fn invalid_if(self, is_invalid: bool) -> Abort {
+        Abort { is_invalid, ..self }
+    }
+}
+
+impl From<io::Error> for Abort {
+    fn from(error: io::Error) -> Abort {
+        Abort::new(AbortKind::Other, None, format!("Synod cannot run the program: {error}"))
+    }
+}

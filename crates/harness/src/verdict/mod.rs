@@ -1,0 +1,219 @@
+//! Judges a run. `synod_check` judges the history; this module adds what only the messages show.
+
+mod causes;
+mod figures;
+mod trail;
+
+use self::figures::Figures;
+use crate::clients::{Remark, history};
+use crate::net::wire;
+use crate::recording::{ActorId, Failure, Subject, Verdict};
+use crate::run::{Abort, AbortKind, Run, Stop};
+use crate::text::{excerpt, times};
+use std::collections::BTreeSet;
+use synod_check::workloads::{self, Analysis, Severity, Test};
+use synod_check::{Answer, CheckOptions};
+
+const LOG_LINES_SHOWN: usize = 20;
+
+/// A run with its verdict, which is in its recording.
+pub struct Tested {
+    pub run: Run,
+    /// Why the run is not valid. The most telling problem comes first.
+    pub problems: Vec<Problem>,
+    pub warnings: Vec<Failure>,
+    /// Sentences with the numbers of operations and messages.
+    pub figures: Vec<String>,
+    /// The contents of `history.edn` and `results.edn`.
+    pub history: String,
+    pub results: String,
+}
+
+#[derive(Default)]
+pub struct Problem {
+    /// What a smaller run must keep. Problems that a smaller run cannot show have none.
+    kind: Option<String>,
+    pub failure: Failure,
+    /// The sentences of `failure` that are not about the promise.
+    pub causes: Vec<String>,
+}
+
+/// If `stop` ends the search for an order of the operations, the verdict is unknown.
+pub fn judge(run: Run, stop: Stop) -> Tested {
+    let history = history::to_edn(&run.history);
+    let warnings = run.remarks.iter().map(warning).collect();
+    let mut tested = Tested {
+        run,
+        problems: Vec::new(),
+        warnings,
+        figures: Vec::new(),
+        history,
+        results: String::new(),
+    };
+    let analysis = tested.analyse(stop);
+    let figures = Figures::of(&tested.run, analysis.as_ref().ok());
+    tested.run.recording.verdict = match &analysis {
+        Ok(analysis) => tested.add_analysis(analysis, &figures),
+        Err(abort) => tested.add_abort(abort),
+    };
+    tested.results = figures.results(&tested.run, analysis.as_ref().ok());
+    tested.run.recording.warnings =
+        tested.warnings.iter().map(|warning| warning.headline.clone()).collect();
+    tested.record_first_problem();
+    tested
+}
+
+impl Tested {
+    pub fn can_shrink(&self) -> bool {
+        // Each run with a spinning node takes seconds.
+        self.kind().is_some() && !self.run.has_spun && self.run.plan.requests.is_some()
+    }
+
+    /// Whether this run fails in the same way as the other. If so, that problem becomes its first.
+    pub fn focus_on_failure_of(&mut self, other: &Tested) -> bool {
+        let found = self.problems.iter().position(|problem| problem.kind.as_ref() == other.kind());
+        let Some(index) = found else { return false };
+        self.problems[..=index].rotate_right(1);
+        self.record_first_problem();
+        true
+    }
+
+    /// The ids of the requests that show the first problem.
+    pub fn suspects(&self) -> BTreeSet<u64> {
+        let operations =
+            self.problems.iter().take(1).flat_map(|problem| &problem.failure.operations);
+        operations.filter_map(|&operation| self.run.request_ids[operation]).collect()
+    }
+
+    fn kind(&self) -> Option<&String> {
+        self.problems.first()?.kind.as_ref()
+    }
+
+    fn analyse(&self, stop: Stop) -> Result<Analysis, Abort> {
+        if let Some(abort) = &self.run.abort {
+            return Err(abort.clone());
+        }
+        let broke = |error| {
+            Abort::new(AbortKind::Other, None, format!("Synod cannot judge the history: {error}"))
+        };
+        let settings = &self.run.plan.settings;
+        let mut test = Test::new(settings.workload);
+        test.nodes = settings.nodes.clone();
+        test.concurrency = settings.concurrency;
+        test.availability = settings.availability;
+        test.consistency = settings.consistency_models.parse().map_err(broke)?;
+        test.strict = settings.is_strict;
+        let options = CheckOptions { go_on: &|_| !stop(), ..CheckOptions::default() };
+        workloads::analyse(&self.history, &test, &options).map_err(broke)
+    }
+
+    fn add_analysis(&mut self, analysis: &Analysis, figures: &Figures) -> Verdict {
+        for found in &analysis.problems {
+            let mut problem = self.explain(found);
+            if found.severity == Severity::Warning {
+                problem.failure.details.push(
+                    "Maelstrom does not notice this. With --strict, it fails the test.".to_owned(),
+                );
+                self.warnings.push(problem.failure);
+            } else {
+                self.problems.push(problem);
+            }
+        }
+        self.figures = figures.sentences(&self.run);
+        let missed =
+            self.run.plan.settings.limits.map(|limits| figures.beyond(limits)).unwrap_or_default();
+        let verdict = match analysis.valid {
+            _ if !missed.is_empty() => Verdict::Invalid,
+            Answer::Yes => Verdict::Valid,
+            Answer::No => Verdict::Invalid,
+            Answer::Unknown => Verdict::Unknown,
+        };
+        self.problems
+            .extend(missed.into_iter().map(|failure| Problem { failure, ..Problem::default() }));
+        verdict
+    }
+
+    fn explain(&self, found: &workloads::Problem) -> Problem {
+        let run = &self.run;
+        let key = found.key.as_deref().map(|key| Subject::Key(wire::value(key)));
+        let mut failure = Failure {
+            headline: found.text.clone(),
+            details: found.details.clone(),
+            subject: key.or(found.value.as_deref().map(|value| Subject::Value(wire::value(value)))),
+            nodes: found.nodes.iter().map(|&node| node as ActorId).collect(),
+            operations: found
+                .operations
+                .iter()
+                .filter_map(|&index| run.history.get(index)?.operation)
+                .collect(),
+            messages: Vec::new(),
+        };
+        if ["lost", "missing-on-node"].contains(&found.kind.as_str()) {
+            causes::add_trail(&mut failure, &run.recording);
+        }
+        let advice = causes::add_stale_read(&mut failure, run);
+        let causes = failure.details.clone();
+        failure.details.insert(0, format!("Promised: {}", found.promise));
+        failure.details.extend(advice.iter().map(|&sentence| sentence.to_owned()));
+
+        // One failed request would be enough for these, and would say nothing about the whole run.
+        let is_share = found.kind == "availability" && run.plan.settings.availability < Some(1.0);
+        let can_shrink =
+            found.severity == Severity::Failure && !is_share && !found.kind.starts_with("never-ok");
+        Problem { kind: can_shrink.then(|| found.kind.clone()), failure, causes }
+    }
+
+    fn add_abort(&mut self, abort: &Abort) -> Verdict {
+        let recording = &self.run.recording;
+        let node = abort.node.map(|node| node as ActorId);
+        let mut details = abort.details.clone();
+        let log: Vec<_> = recording
+            .logs
+            .iter()
+            .rev()
+            .filter(|line| Some(line.node) == node)
+            .take(LOG_LINES_SHOWN)
+            .collect();
+        if !log.is_empty() && abort.kind != AbortKind::BadLine {
+            details.push("Its standard error ends with:".to_owned());
+            details.extend(log.iter().rev().map(|line| format!("| {}", excerpt(&line.text))));
+        }
+        let last_operation =
+            recording.operations.iter().rposition(|operation| Some(operation.node) == node);
+        let failure = Failure {
+            headline: abort.headline.clone(),
+            details,
+            nodes: Vec::from_iter(node),
+            operations: Vec::from_iter(last_operation),
+            ..Failure::default()
+        };
+        let kind = match abort.kind {
+            _ if recording.operations.is_empty() => None,
+            // The last line tells one exception from another. Its numbers may differ between runs.
+            AbortKind::Exit(status) => Some(format!(
+                "{status} {}",
+                log.first().map_or("", |line| &line.text).replace(char::is_numeric, "")
+            )),
+            AbortKind::BadLine => abort.details.last().cloned(),
+            _ => None,
+        };
+        self.problems.push(Problem { kind, failure, causes: Vec::new() });
+        self.run.abort = Some(abort.clone());
+        if abort.is_invalid { Verdict::Invalid } else { Verdict::Unknown }
+    }
+
+    fn record_first_problem(&mut self) {
+        let first = self.problems.first().map(|problem| &problem.failure);
+        self.run.recording.failure = first.or(self.warnings.first()).cloned();
+    }
+}
+
+fn warning(remark: &Remark) -> Failure {
+    let example = (!remark.example.is_empty())
+        .then(|| format!("This happened {}. First, {}", times(remark.count), remark.example));
+    Failure {
+        headline: remark.fault.clone(),
+        details: Vec::from_iter(example),
+        ..Failure::default()
+    }
+}

@@ -1,0 +1,48 @@
+//! Programs that break the protocol, and wrong command lines.
+
+use crate::{Folder, is_long};
+
+#[test]
+fn a_bad_program_gets_a_message_and_its_exit_code() {
+    for (mode, code, parts) in [
+        ("no-init", 255, ["n0 did not answer init", "Flush"]),
+        ("no-topology", 255, ["n0 did not answer topology", "Flush"]),
+        ("no-newline", 255, ["n0 did not answer init", "without a line break"]),
+        ("exit", 255, ["exit status: 1", "| my last words"]),
+        ("banner", 255, ["not a message", "starting"]),
+        ("print", 1, ["not a message", "hello there"]),
+        ("stranger", 1, ["unknown node", "n99"]),
+        ("extra", 1, ["has the extra key \"more\"", "0 ok"]),
+        ("unanswered", 1, ["ignored a message whose \"in_reply_to\"", "0 ok"]),
+    ] {
+        Folder::new().test_node(mode, "").expect(code, &parts);
+    }
+    Folder::new().test("--bin ./absent", &[]).expect(255, &["absent"]);
+}
+
+#[test]
+fn a_program_that_never_rests_is_stopped() {
+    Folder::new().test_node("storm", "").expect(1, &["flood the network", "storm"]);
+    if is_long() {
+        Folder::new().test_node("spin", "").expect(1, &["Node n0 spins"]);
+    }
+}
+
+#[test]
+fn wrong_arguments_give_254() {
+    for (flags, part) in [
+        ("-w queue", "g-counter"),
+        ("--rate -1", "from 0"),
+        ("--time-limit NaN", "expected a number"),
+        ("--nemesis clock", "partition, kill, pause"),
+        ("--concurrency 3", "multiple of 2n"),
+        ("--nodes a,../b", "cannot name a node"),
+        ("--nodes a,seq-kv", "already the name"),
+        ("--consistency-models nice", "serializable"),
+        ("--challenge 3d -w echo", "another workload"),
+        ("--shard 2/2", "nothing to do"),
+        ("--replay nowhere", "cannot replay nowhere"),
+    ] {
+        Folder::new().test(flags, &["--bin", "true"]).expect(254, &[part]);
+    }
+}

@@ -1,0 +1,50 @@
+//! Failures are explained and shrunk.
+
+use crate::{CRATE, Folder};
+use std::fs;
+
+#[test]
+fn the_example_fails_and_is_fixed_as_the_manual_says() {
+    let folder = Folder::new();
+    let node = folder.0.join("broadcast.py");
+    fs::write(&node, include_str!("../../../../examples/broadcast.py")).unwrap();
+    let failed = folder
+        .test("--challenge 3c --seed 1 --shrink-limit 600 --bin python3 -- -S broadcast.py", &[]);
+    failed.expect(
+        1,
+        &[
+            "never got value",
+            "sent it once",
+            "during a partition",
+            "Shrunk to 1 request, 1 fault and 2 nodes",
+        ],
+    );
+    let manual = fs::read_to_string(format!("{CRATE}/../../docs/MAELSTROM.md")).unwrap();
+    let headline = failed.output.lines().nth(2).unwrap();
+    assert!(manual.contains(headline.split(", at ").next().unwrap()), "{headline}");
+
+    let small = folder.read("shrunk/history.edn");
+    let replay = failed.output.lines().find_map(|line| line.strip_prefix("  synod test")).unwrap();
+    folder.test(replay, &[]).expect(1, &["never got value"]);
+    assert_eq!(folder.read("history.edn"), small);
+
+    fs::write(&node, fs::read_to_string(&node).unwrap().replace("values.clear()", "")).unwrap();
+    folder.test(&format!("--strict {replay}"), &[]).expect(0, &[]);
+}
+
+#[test]
+fn a_stale_read_is_explained() {
+    let ended =
+        Folder::new().test_node("counter", "-w g-counter --node-count 3 --rate 30 --test-count 20");
+    ended.expect(
+        1,
+        &["got a stale read from seq-kv", "for key \"sum\"", "Waiting makes no read fresher"],
+    );
+}
+
+#[test]
+fn a_challenge_has_its_limits() {
+    let test = |mode| Folder::new().test_node(mode, "--challenge 3d --rate 5");
+    test("good").expect(0, &["within the limits of challenge 3d"]);
+    test("chatty").expect(1, &["below 30 messages for each operation"]);
+}

@@ -1,0 +1,88 @@
+//! Seeds, clients, faults and the store.
+
+use crate::{Folder, is_long};
+
+#[test]
+fn a_seed_decides_the_history_and_the_stored_plan_repeats_it() {
+    let folder = Folder::new();
+    let history = |seed: u64| {
+        let flags = "-w g-counter --node-count 2 --rate 30 --latency 5 --latency-dist exponential";
+        folder.test_node(
+            "counter",
+            &format!("{flags} --nemesis partition,pause --nemesis-interval 0.5 --seed {seed}"),
+        );
+        folder.read("history.edn")
+    };
+    let (other, first) = (history(2), history(1));
+    assert_ne!(other, first);
+    for _ in 1..if is_long() { 20 } else { 2 } {
+        assert_eq!(history(1), first);
+    }
+    let node = format!("{}/tests/harness/node.py", crate::CRATE);
+    let replay = folder.test("--replay store/latest --bin python3 -- -S", &[&node, "counter"]);
+    assert!(replay.output.contains("the partitions tested nothing"), "{}", replay.output);
+    assert_eq!(folder.read("history.edn"), first);
+}
+
+#[test]
+fn a_run_in_real_time_fills_the_store() {
+    let folder = Folder::new();
+    let flags = "-w echo --real-time --time-limit=0.3 --no-ssh --username me --log-net-send --log-net-recv –-nemesis";
+    let (flags, dash) = flags.rsplit_once(' ').unwrap();
+    let init = r#"{"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#;
+    folder
+        .test_node(dash, flags)
+        .expect(0, &["real time", "long dash", &format!("send {init}"), &format!("recv {init}")]);
+    assert!(folder.read("results.edn").ends_with(":valid? true}\n"));
+    assert!(folder.read("history.txt").starts_with("0\t:invoke\t:echo\t\"Please echo "));
+    assert!(folder.read("jepsen.log").ends_with("Everything looks good!\n"));
+    assert!(folder.0.join("store/current/node-logs/n0.log").exists());
+}
+
+#[test]
+fn an_error_ends_an_operation_as_its_code_and_workload_say() {
+    for (code, workload, lines) in [
+        (
+            "11",
+            "broadcast",
+            ["0\t:fail\t:broadcast\t1\t[:temporarily-unavailable nil]", ":fail\t:read"],
+        ),
+        ("13", "broadcast", ["1\t:info\t:broadcast\t1\t[:crash nil]", ":fail\t:read"]),
+        ("11", "g-set", [":info\t:add", ":info\t:read"]),
+    ] {
+        let folder = Folder::new();
+        folder.test_node(code, &format!("-w {workload}")).expect(1, &[]);
+        let history = folder.read("history.txt");
+        assert!(lines.iter().all(|line| history.contains(line)), "{history}");
+    }
+}
+
+#[test]
+fn a_kill_erases_the_memory_but_not_the_disk_and_a_pause_erases_nothing() {
+    let test = |mode, fault| {
+        Folder::new().test_node(mode, &format!("--rate 50 --nemesis-interval 1 --nemesis {fault}"))
+    };
+    test("memory", "kill").expect(1, &["Synod killed n0 at"]);
+    test("disk", "kill").expect(0, &[]);
+    test("memory", "pause").expect(0, &[" 0 failed, 0 unknown"]);
+    Folder::new()
+        .test_node(
+            "memory",
+            "--time-limit 20 --nemesis pause --nemesis-interval 1000 --availability total",
+        )
+        .expect(1, &[]);
+}
+
+#[test]
+fn shards_share_the_seeds_and_the_first_failure_ends_the_test() {
+    let seeds = |mode, flags| {
+        let output = Folder::new().test_node(mode, flags).output;
+        output
+            .lines()
+            .filter_map(|line| line.strip_prefix("Seed ")?.chars().next())
+            .collect::<String>()
+    };
+    assert_eq!(seeds("good", "--test-count 5 --shard 1/2"), "135");
+    assert_eq!(seeds("good", "--test-count 5 --shard 2/2"), "24");
+    assert_eq!(seeds("extra", "--test-count 5"), "1");
+}
