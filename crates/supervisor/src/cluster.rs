@@ -37,6 +37,7 @@ impl Cluster {
         limits: Limits,
     ) -> io::Result<Self> {
         let launcher = Launcher::new(program)?;
+        let limits = limits.fit_to_machine(node_count);
         Ok(Self(match time {
             Time::Virtual { seed } => virtual_time::new(seed, launcher, node_count, limits)?,
             Time::Real => Box::new(RealTime::new(launcher, node_count, limits)),
@@ -67,6 +68,12 @@ impl Cluster {
     /// Adds a line and a line end to a node's input, unless the node is down. It never blocks.
     pub fn send(&mut self, node: usize, line: &str) {
         self.0.send(node, line);
+    }
+
+    /// Says that the node should print a line soon. Until it does, [`Limits::spin`] applies.
+    /// At other times a node may wait in a busy loop.
+    pub fn expect_output(&mut self, node: usize) {
+        self.0.expect_output(node);
     }
 
     /// Runs the nodes until the next event. Returns `None` if the deadline comes first.

@@ -27,7 +27,7 @@ mod lines;
 mod mode;
 mod program;
 mod real_time;
-#[path = "unsupported.rs"]
+#[cfg_attr(not(all(target_os = "linux", target_arch = "x86_64")), path = "unsupported.rs")]
 mod virtual_time;
 
 pub use cluster::{Cluster, Time, virtual_time_support};

@@ -5,13 +5,13 @@ use std::time::Duration;
 /// A node that exceeds one of these is killed, and an event says why.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// The CPU time that a node may use after an input without printing anything.
+    /// The CPU time that a node may use while a line of output is expected.
     pub spin: Duration,
     /// The longest line of standard output. Longer lines of the log are split.
     pub line_bytes: usize,
     /// How much a node may print at once. Time and input let it print more.
     pub burst_bytes: usize,
-    /// The resident memory of each process.
+    /// The resident memory of each process. A cluster lowers it if its nodes would fill the machine.
     pub memory_bytes: u64,
 }
 
@@ -26,5 +26,16 @@ impl Default for Limits {
     }
 }
 
+impl Limits {
+    pub(crate) fn fit_to_machine(self, node_count: usize) -> Self {
+        let mut system = sysinfo::System::new();
+        system.refresh_memory();
+        let share = system.total_memory() / 2 / node_count.max(1) as u64;
+        Self { memory_bytes: self.memory_bytes.min(share.max(MEMORY_SHARE_MIN)), ..self }
+    }
+}
+
+/// A correct Java program can need this much.
+const MEMORY_SHARE_MIN: u64 = 768 << 20;
 /// The most tasks of one node: threads in virtual time, processes in real time.
 pub const TASKS_MAX: usize = 4000;

@@ -9,6 +9,7 @@ pub trait Mode {
     fn kill(&mut self, node: usize);
     fn set_paused(&mut self, node: usize, is_paused: bool);
     fn send(&mut self, node: usize, line: &str);
+    fn expect_output(&mut self, node: usize);
     fn advance(&mut self, deadline: Duration) -> io::Result<Option<Event>>;
     fn now(&self) -> Duration;
     fn unfinished_output(&self, node: usize) -> Option<String>;

@@ -102,6 +102,12 @@ impl Mode for RealTime {
         }
     }
 
+    fn expect_output(&mut self, node: usize) {
+        if let Some(node) = &mut self.nodes[node] {
+            node.expect_output();
+        }
+    }
+
     fn advance(&mut self, deadline: Duration) -> io::Result<Option<Event>> {
         while self.events.is_empty() {
             if self.now() >= self.next_check {

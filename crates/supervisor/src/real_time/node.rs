@@ -31,7 +31,7 @@ pub struct Node {
     exited_at: Option<Duration>,
     /// The time and the used CPU time at the last check.
     checked: (Duration, Duration),
-    /// How long it has computed since the first input after its last output.
+    /// How long it has computed since output was expected.
     busy: Option<Duration>,
     has_printed: bool,
 }
@@ -69,12 +69,15 @@ impl Node {
 
     pub fn send(&mut self, text: String) {
         self.lines.on_input();
-        self.busy.get_or_insert_default();
         match &mut self.held_input {
             Some(held) => held.push_str(&text),
             // This fails if the node has closed its input.
             None => drop(self.input.send(text)),
         }
+    }
+
+    pub fn expect_output(&mut self) {
+        self.busy.get_or_insert_default();
     }
 
     /// Windows cannot stop a process, so there only the input waits.
