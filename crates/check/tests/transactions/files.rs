@@ -1,0 +1,60 @@
+//! Histories with known verdicts, from the folder beside the checkout.
+
+use crate::{assert_excerpts, forbidden, judge};
+use serde::Deserialize;
+use std::path::{Path, PathBuf};
+
+fn path(file: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/histories").join(file)
+}
+
+fn read(file: &str) -> String {
+    std::fs::read_to_string(path(file)).expect(file)
+}
+
+#[derive(Deserialize)]
+struct Row {
+    file: String,
+    level: String,
+    valid: bool,
+    anomalies: Vec<String>,
+}
+
+#[test]
+#[ignore = "needs the public histories: see docs/TESTING.md"]
+fn each_labelled_history_has_its_verdict_at_each_level() {
+    // These files cannot be downloaded, so only CI insists on them.
+    if !path("transactions").exists() && std::env::var_os("CI").is_none() {
+        return eprintln!("skipped: {} is missing", path("transactions").display());
+    }
+    let rows: Vec<Row> = serde_json::from_str(&read("transactions/expected.json")).expect("rows");
+    assert!(rows.len() > 300);
+    for Row { file, level, valid, anomalies } in rows {
+        let found = judge(&read(&format!("transactions/{file}")), &level);
+        let names = forbidden(&found);
+        assert_eq!(found.elle.valid, valid, "{file} at {level}: {names:?}");
+        assert!(anomalies.iter().all(|name| names.contains(name)), "{file} at {level}: {names:?}");
+        assert_excerpts(&file, &found, &level);
+    }
+}
+
+#[test]
+#[ignore = "needs the public histories: see docs/TESTING.md"]
+fn the_histories_of_elle_and_elle_cli_have_their_anomalies() {
+    for (file, level, expected) in [
+        ("rw-register.edn", "read-uncommitted", "garbage-read"),
+        ("rw-register.json", "read-uncommitted", "garbage-read"),
+        ("paper-example.edn", "serializable", "G-single-item"),
+        ("paper-example.json", "serializable", "G-single-item"),
+        ("list-append-gh-30.edn", "serializable", "G2-item"),
+        ("si-without-g-single.edn", "snapshot-isolation", ""),
+        ("si-without-g-single.edn", "repeatable-read", "G2-item"),
+        ("si-without-g-single.edn", "serializable", "G2-item"),
+    ] {
+        assert_eq!(
+            forbidden(&judge(&read(&format!("jepsen/{file}")), level)).join(" "),
+            expected,
+            "{file} at {level}"
+        );
+    }
+}
