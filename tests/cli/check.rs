@@ -47,6 +47,29 @@ fn a_folder_is_judged_as_its_workload() {
 }
 
 #[test]
+fn a_folder_is_judged_with_the_settings_of_its_test() {
+    let event = |kind, function, value| {
+        format!("{{:process 0, :type :{kind}, :f :{function}, :value [{value}]}}\n")
+    };
+    let ok = |function, request, reply| {
+        event("invoke", function, request) + &event("ok", function, reply)
+    };
+    let sent = ok("send", r#"[:send "k" 7]"#, r#"[:send "k" [0 7]]"#);
+    let polled = sent.clone() + &ok("poll", "[:poll]", r#"[:poll {"k" [[0 7]]}]"#);
+    let stale = ok("txn", "[:w 1 2]", "[:w 1 2]") + &ok("txn", "[:r 1 nil]", "[:r 1 nil]");
+    for (history, flags, code, words) in [
+        (&sent, "-w kafka", 1, "No poll returned it"),
+        (&polled, "-w kafka", 0, ": valid (kafka, 2 operations)"),
+        (&stale, "-w txn-rw-register", 1, "not strict-serializable"),
+        (&stale, "-w txn-rw-register --consistency-models read-committed", 0, "read-committed"),
+    ] {
+        let log = format!("Command line:\nlein run test --bin a.rb {flags}\n");
+        let (ended, text) = check(&[("t/history.edn", history), ("t/jepsen.log", &log)], "t", &[]);
+        assert_eq!((ended, text.contains(words)), (code, true), "{flags}: {text}");
+    }
+}
+
+#[test]
 fn only_a_jepsen_test_may_have_an_initial_value() {
     let code = |folder: &str, args: &[&str]| {
         let [history, results] =

@@ -1,7 +1,7 @@
 //! `synod check`: checks histories and explains violations.
 
 use super::files::{self, name_of};
-use super::folder::{extras_for, history_in};
+use super::folder::{Context, context_of, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
 use super::text::{self, Text};
@@ -17,9 +17,8 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 use synod::base::InvalidValue;
 use synod::check::transactions::ElleResult;
-use synod::check::{
-    CheckOptions, Extras, FORMS, Judgement, Kind, Limits, judge_file_with_progress,
-};
+use synod::check::workloads::judge_test;
+use synod::check::{CheckOptions, FORMS, Judgement, Kind, Limits, judge_file_with_progress};
 
 /// The default limits of a search.
 const TIMEOUT_SECONDS: u64 = 60;
@@ -115,11 +114,11 @@ struct JsonLine<'a> {
 fn check_file(args: &ArgMatches, file: &Path, is_stdout_taken: bool) -> Result<Outcome, String> {
     let name = name_of(file);
     let is_json = args.get_flag("json");
-    let read = history_in(file).and_then(|file| Ok((files::read(&file)?, extras_for(&file))));
+    let read = history_in(file).and_then(|file| Ok((files::read(&file)?, context_of(&file))));
     let result = match read {
-        Ok((bytes, mut extras)) => {
-            extras.long_excerpts = args.contains_id("explain");
-            judge(args, bytes.into(), extras)
+        Ok((bytes, mut context)) => {
+            context.extras.long_excerpts = args.contains_id("explain");
+            judge(args, bytes.into(), context)
         }
         Err(message) if is_json => {
             batch::print_json_error(file, &InvalidValue::new("", &message, "a history"))?;
@@ -175,7 +174,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
 pub fn judge(
     args: &ArgMatches,
     bytes: Cow<'_, [u8]>,
-    mut extras: Extras,
+    Context { mut extras, test }: Context,
 ) -> Result<Judgement, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
         None => Value::Null,
@@ -207,7 +206,12 @@ pub fn judge(
     extras.brief_sequential = !args.get_flag("sequential");
     isolation::apply(args, &mut extras)?;
     let on_progress = |done: f64| progress.update(format_args!("{:.0} %", 100.0 * done));
-    let result = judge_file_with_progress(bytes, &terms, extras, &on_progress);
+    let result = match test
+        .filter(|_| model.is_none() && initial.is_null() && extras.transactions.is_none())
+    {
+        Some(test) => judge_test(bytes, &test, &terms, extras, &on_progress),
+        None => judge_file_with_progress(bytes, &terms, extras, &on_progress),
+    };
     progress.clear();
     result
 }

@@ -5,7 +5,7 @@
 
 use super::console::{eprint, eprint_line, print};
 use super::files::{self, in_file, name_of};
-use super::folder::{extras_for, history_in};
+use super::folder::{context_of, history_in};
 use super::options::{self, flag, path_of};
 use super::outcome::Exit;
 use super::server::{self, Private, Server, UNCACHED};
@@ -69,8 +69,9 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     refuse_large(file, path.metadata().map_or(0, |it| it.len() as usize))?;
     let bytes = files::read(&path)?;
     let name = name_of(file);
-    let extras = extras_for(&path);
-    let (page, private) = match check::judge(args, bytes.as_slice().into(), extras) {
+    let context = context_of(&path);
+    let extras = context.extras;
+    let (page, private) = match check::judge(args, bytes.as_slice().into(), context) {
         Ok(judgement) => {
             print(&verdict::describe(&name, &judgement))?;
             let workload = extras.workload.map(Kind::name);

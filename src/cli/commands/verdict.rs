@@ -38,6 +38,8 @@ pub fn verdict(judgement: &Judgement) -> &str {
         (Answer::Yes, "bank") => "balances are consistent",
         (Answer::Yes, "eventual_counter" | "eventual_set") => "eventually consistent",
         (Answer::No, "eventual_counter" | "eventual_set") => "not eventually consistent",
+        (Answer::Yes, "workload") => "valid",
+        (Answer::No, "workload") => "not valid",
         (Answer::Yes, "echo") => "every echo is right",
         (Answer::No, "echo") => "an echo is wrong",
         (Answer::Yes, "siblings") if is_tested => "all session guarantees held",
@@ -58,6 +60,7 @@ pub fn describe(name: &str, judgement: &Judgement) -> Text {
     let model = judgement.model.replace('_', " ");
     let size = match judgement.operations.is_empty() {
         true => String::new(),
+        false if model == "workload" => format!(" ({}, {operations})", judgement.operations[0].key),
         false => format!(" ({model}, {operations}, {keys})"),
     };
     let headline = headline(name, judgement, &size);

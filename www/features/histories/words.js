@@ -33,6 +33,7 @@ export const MODEL_CHOICES = {
 export const MODELS = {
   ...MODEL_CHOICES,
 
+  workload: "a workload of Maelstrom",
   consensus: "a single decision",
   fenced_locks: "locks, their tokens and what they guard",
   siblings: "a store that keeps siblings",
@@ -59,6 +60,11 @@ const OTHER_GUARANTEES = {
     yes: "Eventually consistent",
     no: "Not eventually consistent",
     means: "No acknowledged element is lost. Reads may lag.",
+  },
+  workload: {
+    yes: "Valid",
+    no: "Not valid",
+    means: "The history keeps the promises of its workload.",
   },
   echo: {
     yes: "Every echo is right",

@@ -16,6 +16,7 @@
 //! # Ok::<(), synod_check::InvalidValue>(())
 //! ```
 
+mod command_line;
 mod counters;
 mod echo;
 mod history;
@@ -24,6 +25,7 @@ mod lin_kv;
 mod problem;
 mod sets;
 mod stats;
+mod stored;
 mod test;
 #[cfg(test)]
 mod tests;
@@ -32,6 +34,7 @@ mod unique_ids;
 mod values;
 
 pub use problem::{Problem, Severity};
+pub use stored::judge_test;
 pub use test::{Test, Workload};
 
 use crate::report::judge::CheckOptions;

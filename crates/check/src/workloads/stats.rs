@@ -61,7 +61,9 @@ pub(super) fn availability(history: &History<'_>) -> Findings {
         let text = format!("{} {}.", history.name(first), first.failure());
         let total = format!("{} of {} did not succeed.", failed.len(), counted(all, "request"));
         found.problems.push(
-            Problem::failure("availability", &promise, text).shown_by([first]).with_details([total]),
+            Problem::failure("availability", &promise, text)
+                .shown_by([first])
+                .with_details([total]),
         );
     }
     found

@@ -103,6 +103,8 @@ pub struct Test {
     pub consistency: Consistency,
     /// Whether the faults that Maelstrom does not notice are failures too.
     pub strict: bool,
+    /// Whether the log shows that `synod test` ran it.
+    pub(super) is_by_synod: bool,
 }
 
 impl Test {
@@ -115,6 +117,7 @@ impl Test {
             availability: None,
             consistency: Consistency::default(),
             strict: false,
+            is_by_synod: false,
         }
     }
 

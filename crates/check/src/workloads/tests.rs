@@ -305,3 +305,51 @@ fn another_history_is_refused_with_its_line() {
         assert_eq!(error.path, "line 1");
     }
 }
+
+#[test]
+fn the_log_has_the_settings() {
+    let read = |command: &str| {
+        Test::from_log(&format!("INFO jepsen.core: Command line:\r\n{command}\r\n"))
+    };
+    let flags = r#"--workload=txn-rw-register --bin a --node-count 3 --concurrency 2n --availability total --consistency-models "read-committed , serializable" word"#;
+    let test = read(&format!("lein run test {flags}")).expect("a test");
+    assert_eq!(
+        (test.workload, &*test.nodes[2], test.concurrency, test.availability),
+        (TxnRwRegister, "n2", 6, Some(1.0))
+    );
+    assert_eq!(
+        (Ok(test.consistency), test.is_by_synod),
+        ("read-committed,serializable".parse(), false)
+    );
+    let test = read(r#"{"message":"synod test --strict --bin a -- -w echo"}"#).expect("a test");
+    assert_eq!(
+        (test.workload, &*test.nodes[4], test.strict, test.is_by_synod),
+        (LinKv, "n5", true, true)
+    );
+    assert!(read("lein run test -w kafka").is_none(), "a test of Jepsen has no program");
+}
+
+#[test]
+fn a_stored_test_has_its_own_verdict_where_no_model_shows_the_failure() {
+    let judge = |test: Test, script: &str| {
+        let (bytes, options) =
+            (format!("\u{feff}{}", history(script)).into_bytes(), CheckOptions::default());
+        let judgement =
+            judge_test(bytes.into(), &test, &options, Default::default(), &|_| {}).expect(script);
+        let is_noted = judgement.notes.iter().any(|note| note.text.contains("Every request"));
+        format!(
+            "{} {:?}{}",
+            judgement.model,
+            judgement.verdict,
+            if is_noted { ", noted" } else { "" }
+        )
+    };
+    assert_eq!(judge(Test::new(Kafka), &send(0, 1, 1)), "workload No");
+    assert_eq!(judge(Test::new(Kafka), &(send(0, 1, 1) + &poll(0, "[1 1]"))), "workload Yes");
+    assert!(judge(Test::new(Kafka), "").ends_with("Unknown"));
+    assert_eq!(judge(Test::new(TxnRwRegister), "0 txn [[:w 1 2]] -> ok []"), "workload No");
+    let total = |is_by_synod| Test { availability: Some(1.0), is_by_synod, ..two_nodes(UniqueIds) };
+    let script = "0 generate nil -> ok 1; 1 generate nil -> info";
+    assert_eq!(judge(total(true), script), "workload No");
+    assert_eq!(judge(total(false), script), "unique_ids Yes, noted");
+}

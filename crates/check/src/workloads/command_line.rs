@@ -1,0 +1,78 @@
+//! Reads a test's settings from the command line in its `jepsen.log`.
+
+use super::test::{Test, Workload};
+use crate::transactions::Consistency;
+use synod_types::words::joined;
+
+/// A command line with more nodes cannot have run.
+const NODES_MAX: usize = 10_000;
+
+impl Test {
+    /// The test that wrote this log. `None` if the log has no command line of `maelstrom test` or `synod test`.
+    pub fn from_log(log: &str) -> Option<Test> {
+        let flags = Flags::in_log(log)?;
+        let workload = Workload::named(flags.last(&["-w", "--workload"]).unwrap_or("lin-kv"))?;
+        let nodes = flags.nodes();
+        let workers = flags.last(&["--concurrency"]).unwrap_or("1n");
+        let (number, factor) =
+            workers.strip_suffix('n').map_or((workers, 1), |number| (number, nodes.len()));
+        let share = |share: &str| if share == "total" { Some(1.0) } else { share.parse().ok() };
+        let has_transactions = workload.functions() == ["txn"];
+        Some(Test {
+            workload,
+            nodes,
+            concurrency: factor.saturating_mul(number.parse().unwrap_or(0)),
+            availability: flags.last(&["--availability"]).and_then(share),
+            consistency: flags.consistency().filter(|_| has_transactions).unwrap_or_default(),
+            strict: flags.0.contains(&"--strict"),
+            is_by_synod: flags.0.starts_with(&["synod", "test"]),
+        })
+    }
+}
+
+/// The words of a command line, without quotes.
+struct Flags<'a>(Vec<&'a str>);
+
+impl<'a> Flags<'a> {
+    fn in_log(log: &'a str) -> Option<Flags<'a>> {
+        // A log in JSON may have the command in the same line.
+        let line = log
+            .split_once("Command line:")?
+            .1
+            .lines()
+            .take(3)
+            .find(|line| line.contains("--bin"))?;
+        let line = line.split_once(r#""message":"#).map_or(line, |(_, message)| message);
+        let words = line.split([' ', '=', '"', '\'', '\\']).filter(|word| !word.is_empty());
+        Some(Flags(words.take_while(|word| *word != "--").collect()))
+    }
+
+    fn all(&self, names: &[&str]) -> Vec<&'a str> {
+        self.0.windows(2).filter(|pair| names.contains(&pair[0])).map(|pair| pair[1]).collect()
+    }
+
+    fn last(&self, names: &[&str]) -> Option<&'a str> {
+        self.all(names).pop()
+    }
+
+    fn nodes(&self) -> Vec<String> {
+        let name = |number: usize| format!("n{number}");
+        let named = [self.all(&["--nodes"]), self.all(&["-n", "--node"])].concat();
+        match self.last(&["--node-count"]).and_then(|count| count.parse().ok()) {
+            Some(count) => (0..NODES_MAX.min(count)).map(name).collect(),
+            None if self.0.contains(&"--nodes-file") => Vec::new(),
+            None if named.is_empty() => (1..=5).map(name).collect(),
+            None => named.iter().flat_map(|list| list.split(',')).map(str::to_owned).collect(),
+        }
+    }
+
+    /// The list may have spaces around its commas.
+    fn consistency(&self) -> Option<Consistency> {
+        let flag = self.0.iter().rposition(|word| *word == "--consistency-models")?;
+        let names = self.0[flag + 1..]
+            .iter()
+            .flat_map(|word| word.split(','))
+            .filter(|name| !name.is_empty());
+        joined(names.take_while(|name| name.parse::<Consistency>().is_ok()), ",").parse().ok()
+    }
+}
