@@ -9,6 +9,7 @@ mod node;
 mod open;
 mod runs;
 mod test;
+mod transactions;
 #[cfg(target_os = "linux")]
 mod worker;
 

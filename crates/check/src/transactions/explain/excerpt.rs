@@ -12,6 +12,7 @@ use crate::transactions::anomaly::{Anomaly, Dependency, Source};
 use crate::transactions::find::find;
 use crate::transactions::index::{Index, StepId};
 use crate::transactions::level::Consistency;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use synod_types::words::joined;
 
@@ -53,7 +54,12 @@ impl Excerpt<'_> {
         steps.extend(evidence.values.iter().filter_map(|value| index.write_of(*value)));
         if index.has_lists() {
             let ordered = evidence.links.iter().filter(|link| link.kind == Dependency::Ww);
-            steps.extend(ordered.filter_map(|link| link.steps).flatten().filter_map(reader));
+            let mut reads: Vec<StepId> =
+                ordered.filter_map(|link| link.steps).flatten().filter_map(reader).collect();
+            // The longest of these reads of a key shows all that the others show.
+            reads.sort_by_key(|read| (index.step(*read).key, Reverse(index.values(*read).len())));
+            reads.dedup_by_key(|read| index.step(*read).key);
+            steps.extend(reads);
         } else {
             steps.extend(
                 evidence.steps.iter().filter_map(|id| index.write_of(index.last_value(*id)?)),

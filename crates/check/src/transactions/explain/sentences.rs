@@ -35,7 +35,7 @@ impl Narrator<'_> {
             (Class::G1c, _) if is_timed => "read from the future",
             (Class::GSingle, _) if is_timed => "stale read",
             (Class::GSingle, _) if is_on_one_key && has_wr => "non-repeatable read",
-            (Class::GSingle, _) if is_on_one_key => "lost update",
+            (Class::GSingle | Class::G2, _) if is_on_one_key => "lost update",
             (_, Case::Internal { since, .. })
                 if !index.is_write(*since) && self.evidence.steps.len() == 2 =>
             {

@@ -1,0 +1,113 @@
+//! `synod check` on histories of transactions.
+
+use crate::{GOOD, folder, synod, write};
+use serde_json::{Value, json};
+use std::fs::read_to_string;
+
+const MANUAL: &str = include_str!("../../docs/TRANSACTIONS.md");
+
+/// The rest of the manual's code block that has `start`.
+fn block(start: &str) -> &'static str {
+    let rest = MANUAL.split_once(start).expect("the block exists").1;
+    rest.split_once("```").expect("the block ends").0
+}
+
+fn write_skew() -> &'static str {
+    block("```edn\n")
+}
+
+#[test]
+fn the_output_is_that_of_the_manual() {
+    let expected = block("--consistency serializable\n").replace("history.edn", "standard input");
+    let (code, out, _) = synod(&["check", "--consistency", "serializable"], write_skew());
+    assert_eq!((code, out), (1, expected));
+}
+
+#[test]
+fn the_options_choose_the_verdict() {
+    let file = write(&folder("levels"), "skew.edn", write_skew());
+    for (options, expected, words) in [
+        ("", 1, "not strict-serializable"),
+        ("--timeout 0", 1, "not strict-serializable"),
+        ("--consistency snapshot-isolation", 0, "no anomaly found for snapshot-isolation"),
+        (
+            "--model list-append --consistency-models read-committed,serializable",
+            1,
+            "not serializable",
+        ),
+        ("-m txn-list-append -c serializable -c read-committed", 1, "not serializable"),
+        ("-c read-committed -a G2", 1, "has G2-item"),
+        ("-c read-committed -v", 0, "\"valid?\":true"),
+        ("-c read-atomic", 2, "unsupported level `read-atomic`"),
+        ("-a G9", 2, "unsupported anomaly `G9`"),
+        ("-m rw-register", 2, "line 1"),
+    ] {
+        let args: Vec<&str> =
+            ["check", &file].into_iter().chain(options.split_whitespace()).collect();
+        let (code, out, err) = synod(&args, "");
+        assert!(
+            code == expected && format!("{out}{err}").contains(words),
+            "{options}: {code} {out}{err}"
+        );
+    }
+    assert!(
+        synod(&["check", "-c", "serializable"], GOOD).1.contains("No isolation level was checked")
+    );
+}
+
+#[test]
+fn json_has_the_fields_of_elle_beside_the_judgement() {
+    let line: Value =
+        serde_json::from_str(&synod(&["check", "--json"], write_skew()).1).expect("JSON");
+    assert_eq!(
+        json!([line["valid?"], line["anomaly-types"], line["not"]]),
+        json!([false, ["G2-item"], ["repeatable-read"]])
+    );
+    assert_eq!(line["judgement"]["transactions"]["anomalies"][0]["common_name"], "write skew");
+}
+
+#[test]
+fn explain_writes_a_history_with_the_anomaly_and_overwrites_no_other() {
+    let folder = folder("explain");
+    let longer =
+        format!("{}{}", write_skew(), write_skew().replace(":x", ":a").replace(":y", ":b"));
+    let [input, other] = ["long.edn", "other.edn"].map(|name| write(&folder, name, &longer));
+    let small = write(&folder, "small.edn", "");
+    let (code, _, err) = synod(&["check", &input, "-c", "read-committed", "--explain", &small], "");
+    assert!(code == 0 && err.contains("wrote nothing"), "{err}");
+    for _ in 0..2 {
+        assert_eq!(synod(&["check", &input, "--explain", &small], "").0, 1);
+    }
+    let out = synod(&["check", &small], "").1;
+    assert!(out.contains("2 transactions") && out.contains("G2-item"), "{out}");
+    assert_eq!(
+        synod(&["check", &input, "--explain", "-"], "").1,
+        read_to_string(&small).expect("it exists")
+    );
+    for kept in [&input, &other] {
+        assert_eq!(synod(&["check", &input, "--explain", kept], "").0, 2);
+        assert_eq!(read_to_string(kept).expect("it exists"), longer);
+    }
+}
+
+#[test]
+fn a_batch_may_mix_folders_of_transactions_with_other_histories() {
+    let folder = folder("transaction-batch");
+    write(&folder, "latest/history.edn", write_skew());
+    let register = write(&folder, "register.txt", GOOD);
+    let (code, xml, _) =
+        synod(&["check", &folder.to_string_lossy(), &register, "--junit", "-"], "");
+    assert_eq!(code, 1);
+    for part in ["tests=\"2\"", "failures=\"1\"", "not strict-serializable", "T1 before T2"] {
+        assert!(xml.contains(part), "{part}: {xml}");
+    }
+}
+
+#[test]
+fn a_key_stays_text_in_the_terminal_and_in_the_excerpt() {
+    let history = write_skew().replace(":x", r#""\u001b[2J\n\"]""#);
+    let out = synod(&["check"], &history).1;
+    assert!(!out.contains('\u{1b}') && out.lines().count() == 10, "{out}");
+    let excerpt = synod(&["check", "--explain", "-"], &history).1;
+    assert_eq!(synod(&["check"], &excerpt).1, out);
+}
