@@ -8,6 +8,7 @@ mod node;
 mod pipe;
 mod sys;
 mod tracee;
+mod vdso;
 mod watchdog;
 
 use crate::event::{Event, EventKind};
@@ -89,7 +90,7 @@ impl Mode for VirtualTime {
     }
 
     fn advance(&mut self, deadline: Duration) -> io::Result<Option<Event>> {
-        let deadline = deadline.as_nanos().min(node::TIME_MAX.into()) as Nanos;
+        let deadline = deadline.as_nanos().min(vdso::CLOCK_MAX.into()) as Nanos;
         while self.events.is_empty() {
             let turns =
                 self.nodes.iter_mut().filter_map(|slot| Some((slot.as_ref()?.due()?, slot)));

@@ -86,6 +86,12 @@ impl Tracee {
         self.write(address, words.map(u64::to_ne_bytes).as_flattened())
     }
 
+    /// Writes whole words, even to memory that is read-only. The process gets its own copy of it.
+    pub fn write_code(self, address: u64, bytes: &[u8]) -> Result<()> {
+        let mut words = (address..).step_by(8).zip(bytes.as_chunks().0);
+        words.try_for_each(|(at, word)| ptrace::write(self.0, at as _, i64::from_ne_bytes(*word)))
+    }
+
     /// The other threads of its process.
     pub fn siblings(self) -> Vec<Self> {
         let entries = fs::read_dir(self.path("task")).into_iter().flatten().flatten();
@@ -182,6 +188,12 @@ impl Call {
 
     pub fn result(&self) -> i64 {
         self.registers.rax as i64
+    }
+
+    /// Moves the start of the buffer of a `write`, in this copy of the registers.
+    pub fn skip_bytes(&mut self, count: i64) {
+        self.registers.rsi = self.registers.rsi.wrapping_add_signed(count);
+        self.registers.rdx = self.registers.rdx.wrapping_add_signed(-count);
     }
 
     /// Makes the kernel run another call instead.

@@ -43,7 +43,7 @@ func gossip() {
 func main() {
 	bytes := make([]byte, 8)
 	secure.Read(bytes)
-	fmt.Println("ready", os.Getpid(), bytes, rand.Int())
+	fmt.Println("ready", os.Getpid(), rand.Int(), bytes)
 	go gossip()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		go learn(lines.Text())

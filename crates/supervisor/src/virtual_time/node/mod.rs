@@ -10,7 +10,7 @@ mod threads;
 use super::{tracee::Tracee, watchdog::Watchdog};
 use crate::event::{Event, EventKind};
 use crate::{limits::Limits, lines::Lines};
-use calls::{Files, Timers};
+use calls::{Files, Leases, Timers};
 use fastrand::Rng;
 use std::{cell::Cell, collections::VecDeque, io, mem, ops::ControlFlow};
 use std::{process::Command, rc::Rc, time::Duration};
@@ -51,6 +51,7 @@ pub struct Node {
     threads: Threads,
     files: Files,
     timers: Timers,
+    leases: Leases,
     lines: Lines,
     load: busy::Load,
     /// The cluster's time.
@@ -82,6 +83,7 @@ impl Node {
             threads: Threads::new(root, number, random.fork()),
             files,
             timers: Timers::default(),
+            leases: Leases::default(),
             lines: Lines::new(number, shared.limits),
             load: busy::Load::default(),
             now,
@@ -160,7 +162,7 @@ const MICROSECOND: Nanos = 1000;
 const MILLISECOND: Nanos = 1_000_000;
 const SECOND: Nanos = 1_000_000_000;
 /// About 146 years. Sums of a few such times do not overflow.
-pub const TIME_MAX: Nanos = 1 << 62;
+const TIME_MAX: Nanos = 1 << 62;
 const YEAR_2030: Nanos = 1_893_456_000 * SECOND;
 /// Nodes start in different milliseconds, because programs take their seed from the clock.
 const START_GAP: Nanos = 2 * MILLISECOND;

@@ -34,6 +34,7 @@ impl Node {
             let reason = "this system does not let Synod turn off address randomisation";
             self.shared.why_not_repeatable.set(Some(reason));
         }
+        self.threads.choose();
         self.edit_auxiliary_vector(self.root)
     }
 
@@ -45,7 +46,8 @@ impl Node {
         if process.leader.path(&format!("task/{}", child.0)).exists() {
             self.threads.add(child, process);
         } else {
-            self.threads.add_process(child, process.id);
+            let id = self.threads.add_process(child, process.id);
+            self.leases.inherit(process.id, id);
         }
         if is_vfork {
             self.threads.block(Wait::Vfork(child), None);
@@ -60,6 +62,7 @@ impl Node {
         let process = self.threads.current().process;
         self.forget_program(process);
         self.threads.insert(process.id, process.leader, process);
+        self.threads.prefer(process.id);
         self.edit_auxiliary_vector(process.leader)
     }
 
@@ -99,9 +102,10 @@ impl Node {
         self.threads
             .wake_all(|wait| matches!(wait, Wait::Vfork(child) if *child == process.leader));
         self.files.forget(process);
+        self.leases.remove(process.id);
     }
 
-    /// Hides the vDSO, which would read the real clock, and replaces the kernel's random bytes.
+    /// Replaces the vDSO and the random bytes that the kernel gives to a new program.
     fn edit_auxiliary_vector(&mut self, tracee: Tracee) -> Result<()> {
         // The stack holds a count, the arguments, a null, the environment, a null, and the vector.
         let mut address = tracee.call()?.registers.rsp + 8;
@@ -111,10 +115,11 @@ impl Node {
             }
             address += 8;
         }
+        let mut vdso = None;
         loop {
             match tracee.read_words(address)? {
-                [libc::AT_NULL, _] => return Ok(()),
-                [libc::AT_SYSINFO_EHDR, _] => tracee.write_words(address, [libc::AT_IGNORE, 0])?,
+                [libc::AT_NULL, _] => break,
+                [libc::AT_SYSINFO_EHDR, image] => vdso = Some((address, image)),
                 [libc::AT_RANDOM, bytes] => {
                     tracee.write(bytes, &self.random.u128(..).to_ne_bytes())?
                 }
@@ -122,6 +127,13 @@ impl Node {
             }
             address += 16;
         }
+        // The value of the last entry is unused, so it can hold the lease.
+        if let Some((entry, image)) = vdso
+            && self.replace_vdso(image, address + 8).is_err()
+        {
+            tracee.write_words(entry, [libc::AT_IGNORE, 0])?;
+        }
+        Ok(())
     }
 }
 

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 
 impl Node {
     pub(super) fn on_signal(&mut self, signal: i32) -> Result<()> {
+        let mut call = self.threads.current().tracee.call()?;
+        self.end_write(&mut call)?;
         let thread = self.threads.current();
         thread.next = Next::Deliver { signal };
         // After a handler, the call fails with EINTR instead of starting again.

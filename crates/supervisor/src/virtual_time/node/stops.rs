@@ -24,6 +24,7 @@ impl Node {
     }
 
     fn run_to_stop(&mut self, next: Next) -> Result<()> {
+        self.renew_lease();
         let turn = self.turn();
         let thread = self.threads.current();
         let (tracee, process) = (thread.tracee, thread.process);

@@ -18,6 +18,8 @@ pub struct Thread {
     pub wake_at: Option<Nanos>,
     /// The deadline of a call that the kernel is about to restart.
     pub kept_deadline: Option<Nanos>,
+    /// The bytes that such a call has written so far.
+    pub written: i64,
     pub habits: busy::Habits,
 }
 
@@ -85,8 +87,10 @@ impl Threads {
         threads
     }
 
-    pub fn add_process(&mut self, leader: Tracee, parent: ThreadId) {
-        self.add(leader, Process { id: self.next_id, parent, leader });
+    pub fn add_process(&mut self, leader: Tracee, parent: ThreadId) -> ThreadId {
+        let id = self.next_id;
+        self.add(leader, Process { id, parent, leader });
+        id
     }
 
     pub fn add(&mut self, tracee: Tracee, process: Process) {
@@ -96,7 +100,8 @@ impl Threads {
 
     pub fn insert(&mut self, id: ThreadId, tracee: Tracee, process: Process) {
         let (next, wait, wake_at, kept_deadline, habits) = Default::default();
-        let thread = Thread { tracee, process, next, wait, wake_at, kept_deadline, habits };
+        let thread =
+            Thread { tracee, process, next, wait, wake_at, kept_deadline, written: 0, habits };
         self.all.insert(id, Box::new(thread));
         self.ready.push(id);
     }

@@ -36,7 +36,10 @@ pub(super) fn transfer(_: &mut Node, call: &Call) -> Result<Action> {
 impl Node {
     /// The call has returned. The thread stands at the SIGSTOP, or at a signal that came first.
     pub fn on_attempted(&mut self, attempt: Attempt, signal: i32) -> Result<()> {
-        let call = attempt.call.tracee.call()?;
+        let mut call = attempt.call.tracee.call()?;
+        if call.number() == libc::SYS_write && self.continue_write(&mut call, signal)? {
+            return Ok(());
+        }
         let would_block = match -call.result() {
             RESTART_IF_ASKED | RESTART_IF_NO_HANDLER => true,
             EINTR | RESTART_WITH_REAL_DEADLINE => call.set_result(-RESTART_IF_NO_HANDLER).is_ok(),
@@ -62,6 +65,33 @@ impl Node {
             self.threads.block(Wait::Files(attempt), attempt.deadline);
         }
         Ok(())
+    }
+
+    /// A blocking `write` returns only when all is written, but the SIGSTOP cuts it short.
+    /// Returns whether the call starts again with the rest.
+    fn continue_write(&mut self, call: &mut Call, signal: i32) -> Result<bool> {
+        let (count, length) = (call.result(), call.registers.rdx as i64);
+        if signal == libc::SIGSTOP && 0 < count && count < length {
+            self.threads.current().written += count;
+            self.files.have_changed = true;
+            call.skip_bytes(count);
+            return call.set_result(-RESTART_IF_ASKED).map(|()| true);
+        }
+        if signal != libc::SIGSTOP || count != -RESTART_IF_ASKED {
+            self.end_write(call)?;
+        }
+        Ok(false)
+    }
+
+    /// Gives a continued `write` its first arguments back, and the whole count as its result.
+    pub fn end_write(&mut self, call: &mut Call) -> Result<()> {
+        let written = std::mem::take(&mut self.threads.current().written);
+        if written == 0 {
+            return Ok(());
+        }
+        call.skip_bytes(-written);
+        call.registers.rax = (written + call.result().max(0)) as u64;
+        call.set_result(call.result())
     }
 }
 

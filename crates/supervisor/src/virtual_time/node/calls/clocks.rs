@@ -1,9 +1,12 @@
 //! Reading clocks, and sleeping.
 
 use super::Action;
-use crate::virtual_time::node::{MILLISECOND, Nanos, Node, SECOND, TIME_MAX, threads::Wait};
+use crate::virtual_time::node::threads::{ThreadId, Wait};
+use crate::virtual_time::node::{MILLISECOND, Nanos, Node, SECOND, TIME_MAX};
 use crate::virtual_time::tracee::{Call, Tracee};
+use crate::virtual_time::vdso;
 use nix::{Result, errno::Errno, libc};
+use std::collections::BTreeMap;
 
 /// The unit of the second field in a `timespec` or a `timeval`.
 #[derive(Clone, Copy)]
@@ -36,7 +39,57 @@ impl Unit {
     }
 }
 
+/// The leases through which processes read the clock without a stop. See the module `vdso`.
+#[derive(Default)]
+pub struct Leases {
+    /// By process.
+    addresses: BTreeMap<ThreadId, u64>,
+    /// The process and the start of the latest lease.
+    latest: (ThreadId, Nanos),
+}
+
+impl Leases {
+    pub fn inherit(&mut self, parent: ThreadId, child: ThreadId) {
+        self.addresses.extend(self.addresses.get(&parent).map(|address| (child, *address)));
+    }
+
+    pub fn remove(&mut self, process: ThreadId) {
+        self.addresses.remove(&process);
+    }
+}
+
+impl Node {
+    /// Overwrites the vDSO of the current process, which has not run yet.
+    pub fn replace_vdso(&mut self, address: u64, lease_address: u64) -> Result<()> {
+        let origins = std::array::from_fn(|clock| origin(self, clock as i32));
+        let process = self.threads.current().process;
+        process.leader.write_code(address, &vdso::image(lease_address, origins))?;
+        self.leases.addresses.insert(process.id, lease_address);
+        Ok(())
+    }
+
+    /// Lets the current process see the node's clock.
+    pub fn renew_lease(&mut self) {
+        let thread = self.threads.current();
+        let (tracee, process) = (thread.tracee, thread.process.id);
+        if self.leases.latest != (process, self.clock) {
+            self.end_lease();
+            self.leases.latest = (process, self.clock);
+            if let Some(address) = self.leases.addresses.get(&process) {
+                // If the thread was killed, resuming it notices that.
+                let _ = tracee.write_words(*address, [vdso::lease(self.clock)]);
+            }
+        }
+    }
+
+    /// Moves the clock past all that the program may have read.
+    fn end_lease(&mut self) {
+        self.clock = self.clock.max(self.leases.latest.1 + vdso::LEASE_NANOS);
+    }
+}
+
 pub(super) fn read(node: &mut Node, call: &Call) -> Result<Action> {
+    node.end_lease();
     node.on_poll();
     let [first, second, ..] = call.arguments();
     let wall = node.shared.epoch + node.clock;

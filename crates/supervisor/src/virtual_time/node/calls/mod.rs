@@ -7,7 +7,13 @@ mod futexes;
 mod identity;
 mod timers;
 
-pub use {blocking::Attempt, clocks::Unit, files::Files, futexes::Futex, timers::Timers};
+pub use {
+    blocking::Attempt,
+    clocks::{Leases, Unit},
+    files::Files,
+    futexes::Futex,
+    timers::Timers,
+};
 
 use super::threads::{Next, Wait};
 use super::{MICROSECOND, Nanos, Node};

@@ -1,0 +1,11 @@
+//! Runs real programs under the supervisor. The tests need `cc`, `python3` and `node`.
+//! With `SYNOD_LONG` they also need `go`, `ruby`, `javac` and `cargo`.
+#![cfg(unix)]
+
+mod bad_programs;
+mod both_modes;
+#[cfg(target_os = "linux")]
+mod cleanup;
+mod common;
+#[cfg(all(target_os = "linux", target_arch = "x86_64"))]
+mod runtimes;

@@ -1,0 +1,127 @@
+//! In virtual time, each runtime keeps its timers, and one seed gives one trace.
+
+use crate::common::{BUILT, NODES, build, build_c, one_node};
+use std::{collections::BTreeSet, env, iter, thread, time::Duration};
+use synod_supervisor::{Cluster, Event, EventKind, Limits, Program, Time, virtual_time_support};
+
+#[test]
+fn system_calls_take_virtual_time() {
+    assert_eq!(virtual_time_support(), Ok(()));
+    let program = Program::new(build_c("calls"), [""; 0]);
+    let mut cluster = one_node(Time::Virtual { seed: 1 }, program, Limits::default());
+    let events: Vec<_> = iter::from_fn(|| cluster.advance(Duration::MAX).unwrap()).collect();
+    assert_eq!(events.last().unwrap().kind, EventKind::Exit(Default::default()), "{events:?}");
+}
+
+#[test]
+fn c_alone_and_behind_a_script() {
+    let path = build_c("gossip");
+    check(&path, &[]);
+    check("bash", &["-c", r#"cd "$(dirname "$0")" && cat | "$0" | tee /dev/null"#, &path]);
+}
+
+#[test]
+fn python_with_threads() {
+    check("python3", &[&format!("{NODES}/gossip.py")]);
+}
+
+#[test]
+fn python_with_asyncio() {
+    check("python3", &[&format!("{NODES}/gossip_asyncio.py")]);
+}
+
+#[test]
+fn node() {
+    check("node", &[&format!("{NODES}/gossip.mjs")]);
+}
+
+#[test]
+fn long_go() {
+    if is_long() {
+        let path = format!("{BUILT}/gossip-go");
+        build("go", &["build", "-o", &path, "gossip.go"]);
+        check(&path, &[]);
+    }
+}
+
+#[test]
+fn long_rust_with_threads_and_with_tokio() {
+    if is_long() {
+        let target = format!("{BUILT}/rust");
+        build("cargo", &["build", "--manifest-path", "rust/Cargo.toml", "--target-dir", &target]);
+        for runtime in ["threads", "tokio"] {
+            check(&format!("{target}/debug/gossip"), &[runtime]);
+        }
+    }
+}
+
+#[test]
+fn long_ruby() {
+    if is_long() {
+        check("ruby", &[&format!("{NODES}/gossip.rb")]);
+    }
+}
+
+#[test]
+fn long_java() {
+    if is_long() {
+        build("javac", &["-d", BUILT, "Gossip.java"]);
+        check("java", &["-cp", BUILT, "Gossip"]);
+    }
+}
+
+fn is_long() -> bool {
+    env::var_os("SYNOD_LONG").is_some()
+}
+
+/// The runs take place side by side, so they also keep the machine busy for each other.
+fn check(path: &str, arguments: &[&str]) {
+    let program = &Program::new(path, arguments);
+    let seeds = iter::repeat_n(1, if is_long() { 20 } else { 2 }).chain([2]);
+    let mut traces: Vec<_> = thread::scope(|scope| {
+        let runs: Vec<_> = seeds.map(|seed| scope.spawn(move || trace(program, seed))).collect();
+        runs.into_iter().map(|run| run.join().unwrap()).collect()
+    });
+    let (other_seed, first) = (traces.pop().unwrap(), &traces[0]);
+    for trace in &traces {
+        assert_eq!(iter::zip(trace, first).find(|(one, other)| one != other), None);
+        assert_eq!(trace.len(), first.len());
+    }
+    assert_eq!(lines(first, "got ").count(), NODE_COUNT * NODE_COUNT, "{first:?}");
+    let ticks = first.iter().filter(|it| it.node == 0 && matches!(it.kind, EventKind::Log(_)));
+    assert!((45..50).contains(&ticks.count()), "ten ticks a second: {first:?}");
+    let greetings: Vec<_> = lines(first, "ready ").chain(lines(&other_seed, "ready ")).collect();
+    for (place, name) in ["process ids", "random numbers"].iter().enumerate() {
+        let values: BTreeSet<_> = greetings.iter().map(|line| line.split(' ').nth(place)).collect();
+        assert_eq!(values.len(), 2 * NODE_COUNT, "{name} repeat: {greetings:?}");
+    }
+}
+
+/// Gives each node a number, and passes on their gossip for five seconds.
+fn trace(program: &Program, seed: u64) -> Vec<Event> {
+    let time = Time::Virtual { seed };
+    let mut cluster = Cluster::new(time, program.clone(), NODE_COUNT, Limits::default()).unwrap();
+    for node in 0..NODE_COUNT {
+        cluster.start(node).unwrap();
+        cluster.send(node, &node.to_string());
+    }
+    let mut trace = Vec::new();
+    while let Some(event) = cluster.advance(Duration::from_secs(5)).unwrap() {
+        if let Some((random, value)) = line(&event, "tell ").and_then(|it| it.split_once(' ')) {
+            cluster.send(random.parse::<usize>().unwrap() % NODE_COUNT, value);
+        }
+        trace.push(event);
+    }
+    assert_eq!(cluster.why_not_repeatable(), None);
+    trace
+}
+
+fn lines<'a>(trace: &'a [Event], prefix: &str) -> impl Iterator<Item = &'a str> {
+    trace.iter().filter_map(move |event| line(event, prefix))
+}
+
+fn line<'a>(event: &'a Event, prefix: &str) -> Option<&'a str> {
+    if let EventKind::Output(line) = &event.kind { line.strip_prefix(prefix) } else { None }
+}
+
+const NODE_COUNT: usize = 2;
