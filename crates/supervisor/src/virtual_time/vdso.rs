@@ -29,11 +29,15 @@ pub fn image(lease_address: u64, origins: [u64; 8]) -> Vec<u8> {
         (SEGMENTS, [segment(libc::PT_LOAD, 0, 4096), segment(libc::PT_DYNAMIC, DYNAMIC, HASH - DYNAMIC)].concat()),
         // DT_HASH, DT_STRTAB, DT_SYMTAB, DT_STRSZ, DT_SYMENT, DT_SONAME
         (DYNAMIC, words(&[4, HASH, 5, NAMES, 6, SYMBOLS, 10, CODE - NAMES, 11, 24, 14, 22])),
+        // DT_VERSYM, DT_VERDEF, DT_VERDEFNUM. Go needs versions.
+        (DYNAMIC + 6 * 16, words(&[0x6fff_fff0, VERSIONS, 0x6fff_fffc, VERSIONS + 8, 0x6fff_fffd, 1])),
         // One bucket and two symbols. The bucket holds symbol 1.
         (HASH, words(&[pair(1, 2), 1])),
         // Symbol 0 is empty. Symbol 1 has the name at 1, and is a global function in section 1.
         (SYMBOLS + 24, words(&[pair(1, 0x12 | 1 << 16), CODE, DATA - CODE])),
-        (NAMES, b"\0__vdso_clock_gettime\0linux-vdso.so.1".to_vec()),
+        // Symbol 1 has version 2. Its definition follows, with the hash of its name, which is at 38.
+        (VERSIONS, words(&[2 << 16, pair(1, 2 | 1 << 16), pair(0x03ae_75f6, 20), pair(0, 38)])),
+        (NAMES, b"\0__vdso_clock_gettime\0linux-vdso.so.1\0LINUX_2.6".to_vec()),
         (CODE, CLOCK_GETTIME.concat()),
         (DATA, [words(&[lease_address]), words(&origins)].concat()),
     ];
@@ -52,10 +56,11 @@ pub const CLOCK_MAX: u64 = 1 << 59;
 // Where the parts of the image start.
 const SEGMENTS: u64 = 64;
 const DYNAMIC: u64 = SEGMENTS + 2 * 56;
-const HASH: u64 = DYNAMIC + 7 * 16;
+const HASH: u64 = DYNAMIC + 10 * 16;
 const SYMBOLS: u64 = HASH + 24;
-const NAMES: u64 = SYMBOLS + 2 * 24;
-const CODE: u64 = NAMES + 40;
+const VERSIONS: u64 = SYMBOLS + 2 * 24;
+const NAMES: u64 = VERSIONS + 40;
+const CODE: u64 = NAMES + 48;
 const DATA: u64 = CODE + 72;
 
 /// The clock's id is in edi, and the address of the result in rsi.
