@@ -190,6 +190,9 @@ impl World<'_> {
         }
         node.has_got_init = true;
         self.cluster.send(to as usize, &self.network.line(id));
+        if self.network.role(from) == Role::Client {
+            self.cluster.expect_output(to as usize);
+        }
         self.settle(id, Fate::Delivered);
         if is_greeting {
             self.deliver_held(to as usize);
