@@ -12,6 +12,8 @@ const BENCHES = [
   "hunt",
   "text",
   "check",
+  "histories",
+  "challenges",
   "exercises",
   "experiments",
   "frames",

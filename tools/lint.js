@@ -1,14 +1,11 @@
 // `./build.sh lint`: formatting, clippy, docs, the types of the page, and shell scripts.
 import { join } from "node:path";
+import { PACKAGES } from "./crates.js";
 import { needShellcheck, target } from "./needs.js";
 import { Steps, say } from "./run.js";
 
 /** @typedef {[what: string, command: string, args: string[], env?: Record<string, string>]} Check */
 
-const LIBRARIES = ["synod", "synod-check", "synod-macros", "synod-python", "synod-types"].flatMap((name) => [
-  "--package",
-  name,
-]);
 /** Warnings fail only here, so that a new compiler's warning cannot break a user's build. @param {string[]} args */
 const clippy = (...args) => ["clippy", "--quiet", ...args, "--", "--deny", "warnings"];
 /** Prettier skips the files whose content it has accepted before. */
@@ -20,9 +17,9 @@ const PRETTIER_CACHE = [
 /** @type {Check[]} */
 const OF_RUST = [
   ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
-  ["Clippy", "cargo", clippy(...LIBRARIES, "--all-targets", "--all-features")],
+  ["Clippy", "cargo", clippy(...PACKAGES, "--all-targets", "--all-features")],
   ["Clippy, for wasm", "cargo", clippy("--lib", "--test", "web", "--target", "wasm32-unknown-unknown")],
-  ["Docs", "cargo", ["doc", "--quiet", "--no-deps", ...LIBRARIES], { RUSTDOCFLAGS: "-D warnings" }],
+  ["Docs", "cargo", ["doc", "--quiet", "--no-deps", ...PACKAGES], { RUSTDOCFLAGS: "-D warnings" }],
 ];
 /** @type {Check[]} */
 const OF_PAGE = [

@@ -13,6 +13,7 @@ import {
 } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { build } from "./build.js";
+import { CRATES, PACKAGES } from "./crates.js";
 import { target } from "./needs.js";
 import { hostTarget } from "./notices.js";
 import { Failure, Steps, say } from "./run.js";
@@ -22,7 +23,6 @@ import { Failure, Steps, say } from "./run.js";
 const OUT = "release";
 /** The folders that the archives are made from. `cargo publish` runs in the one named `crates`. */
 const STAGE = resolve(target, "stage");
-const CRATES = ["synod-types", "synod-macros", "synod-check", "synod-python", "synod"];
 /** The size limit of the crate registry. */
 const CRATE_BYTES_MAX = 10_000_000;
 /** The files that Cargo needs to load the workspace, and those that `include` in Cargo.toml names. */
@@ -91,9 +91,8 @@ async function packCrates(step, version) {
   renameSync(join(workspace, "page/python"), join(python, "page/python"));
   cpSync("tools/vite/pyodide-notices.txt", join(python, "NOTICES.txt"));
   const where = ["--manifest-path", join(workspace, "Cargo.toml"), "--target-dir", join(workspace, "target")];
-  const packages = CRATES.flatMap((crate) => ["--package", crate]);
   // `./build.sh test packages` builds the packed crates.
-  await step.run("cargo", ["package", "--no-verify", "--allow-dirty", ...where, ...packages]);
+  await step.run("cargo", ["package", "--no-verify", "--allow-dirty", ...where, ...PACKAGES]);
   for (const file of CRATES.map((crate) => `${crate}-${version}.crate`)) {
     const packed = join(workspace, "target", "package", file);
     const { size } = statSync(packed);

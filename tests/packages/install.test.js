@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { after, test } from "node:test";
+import { PARTS } from "../../tools/crates.js";
 import { chromium } from "@playwright/test";
 import config from "../playwright.config.js";
 import { cache, needChromium } from "../../tools/needs.js";
@@ -184,7 +185,7 @@ function unpacked(ending, folder) {
 test(
   "the packed crate installs without Node, and serves the page",
   inEmptyFolder(async (folder) => {
-    const patches = ["synod-check", "synod-macros", "synod-python", "synod-types"].flatMap((name) => [
+    const patches = PARTS.flatMap((name) => [
       "--config",
       `patch.crates-io.${name}.path=${JSON.stringify(unpacked(`${name}-${version}.crate`, folder))}`,
     ]);
