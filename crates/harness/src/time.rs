@@ -4,10 +4,9 @@ pub const MICROSECOND: u64 = 1000;
 pub const MILLISECOND: u64 = 1000 * MICROSECOND;
 pub const SECOND: u64 = 1000 * MILLISECOND;
 
-/// A time for a sentence: `4.2 s`, or `0.03 s` for one below a second.
+/// A time for a sentence, to the millisecond: `4.2 s`, `0.031 s`.
 pub fn seconds(time: u64) -> String {
-    let steps = if time < SECOND { 1000.0 } else { 10.0 };
-    format!("{} s", (in_seconds(time) * steps).round() / steps)
+    format!("{} s", (in_seconds(time) * 1000.0).round() / 1000.0)
 }
 
 pub fn in_seconds(time: u64) -> f64 {

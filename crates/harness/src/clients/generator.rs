@@ -155,3 +155,54 @@ impl<'a> Generator<'a> {
         self.keys.len() - 1 - random.of("key").bits().trailing_zeros() as usize % self.keys.len()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// About 6000 requests, for workers that are always free.
+    fn requests(flags: &str) -> Vec<Request> {
+        let settings = Settings::of(&format!("--rate 100 {flags}"));
+        let workers: Vec<_> =
+            (0..settings.concurrency).map(|it| Worker::new(it as u64, 0, 0)).collect();
+        let mut generator = Generator::new(&settings);
+        std::iter::from_fn(|| {
+            generator.generate(generator.next_due(0)?, &workers, &Progress::default())
+        })
+        .collect()
+    }
+
+    #[test]
+    fn requests_come_at_their_rate_and_in_their_shares() {
+        for (workload, action, expected) in [
+            ("echo", "Echo", 6000),
+            ("broadcast", "Read", 3000),
+            ("g-counter", "Add", 2000),
+            ("g-counter", "(-", 0),
+            ("pn-counter", "(-", 1500),
+            ("lin-kv", "Cas", 2000),
+            ("kafka", "Assign", 94),
+        ] {
+            let requests = requests(&format!("-w {workload}"));
+            let count =
+                requests.iter().filter(|it| format!("{:?}", it.action).contains(action)).count();
+            assert!(
+                count.abs_diff(expected) <= 3 * expected.isqrt(),
+                "{workload}: {count} of {action}"
+            );
+        }
+    }
+
+    #[test]
+    fn each_key_gets_the_values_from_1_up_to_its_limit() {
+        let mut written = BTreeMap::new();
+        for request in requests("-w txn-list-append --max-writes-per-key 5 --max-txn-length 3") {
+            let Action::Txn(steps) = request.action else { panic!("not a transaction") };
+            assert!((1..=3).contains(&steps.len()));
+            for (key, value) in steps.into_iter().filter_map(|(key, value)| Some((key, value?))) {
+                assert_eq!(written.insert(key, value).unwrap_or(0), value - 1);
+            }
+        }
+        assert_eq!(written.into_values().max(), Some(5));
+    }
+}

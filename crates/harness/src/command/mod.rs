@@ -91,6 +91,7 @@ impl Test<'_> {
         self.prepare();
         let mut tested = self.try_plans()?;
         self.say(summary::result(&tested));
+        self.say(summary::relative_path(&tested, &self.options.launch));
         self.conclude(&mut tested).map_err(cannot_store)?;
         let exit = exit_for(&tested);
         self.say([plain(""), summary::last_line(exit, self.warnings)]);

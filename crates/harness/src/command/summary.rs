@@ -3,10 +3,12 @@
 use super::{Exit, Tone};
 use crate::plan::Plan;
 use crate::recording::{Failure, Operation, Outcome};
+use crate::run::{AbortKind, Launch};
 use crate::shrink::Shrunk;
 use crate::text::shortened;
 use crate::time::{in_seconds, seconds};
 use crate::verdict::Tested;
+use std::path::Path;
 use synod_types::words::{counted, listed};
 
 pub type Line = (Tone, String);
@@ -47,6 +49,16 @@ pub fn result(tested: &Tested) -> Vec<Line> {
         lines.extend(tested.figures.iter().map(plain));
     }
     lines
+}
+
+/// A likely reason why `--bin python3 node.py` ended at once.
+pub fn relative_path(tested: &Tested, launch: &Launch) -> Option<Line> {
+    let abort = tested.run.abort.as_ref().filter(|_| tested.run.history.is_empty())?;
+    let path =
+        launch.arguments.iter().map(Path::new).find(|path| path.is_relative() && path.exists())?;
+    let hint =
+        format!("  Nodes start in the temporary folder. Give the full path of {}.", path.display());
+    matches!(abort.kind, AbortKind::Exit(_)).then(|| plain(hint))
 }
 
 /// One line for one of many runs that passed.
@@ -118,6 +130,10 @@ fn paragraph(tone: Tone, prefix: &str, failure: &Failure) -> impl Iterator<Item 
 /// The faults and operations of a small run. Of the final phase, it lists those that show the failure.
 fn steps(tested: &Tested) -> Vec<Line> {
     let run = &tested.run;
+    if run.plan.requests().len() + run.fault_sentences.len() > STEPS_MAX {
+        return Vec::new();
+    }
+    let requests = &run.recording.operations[..run.request_ids.iter().flatten().count()];
     let describe = |operation: &Operation| {
         let outcome = match operation.outcome {
             Outcome::Ok => "",
@@ -125,10 +141,12 @@ fn steps(tested: &Tested) -> Vec<Line> {
             Outcome::Info => " (outcome unknown)",
         };
         let node = &run.plan.settings.nodes[operation.node as usize];
-        (
-            operation.start,
-            format!("{node}: {} {}{outcome}", operation.function, shortened(&operation.value, 80)),
-        )
+        let (function, value) = (&operation.function, shortened(&operation.value, 80));
+        let overlaps =
+            |other: &Operation| other.start < operation.start && operation.start < other.end;
+        let overlap =
+            if requests.iter().any(overlaps) { ", while an earlier request is open" } else { "" };
+        (operation.start, format!("{node}: {function} {value}{outcome}{overlap}"))
     };
     let is_shown = |index: &usize| {
         run.request_ids[*index].is_some() || tested.problems[0].failure.operations.contains(index)
@@ -139,9 +157,7 @@ fn steps(tested: &Tested) -> Vec<Line> {
             .filter(is_shown)
             .map(|index| describe(&run.recording.operations[index])),
     );
-    if steps.len() > STEPS_MAX {
-        return Vec::new();
-    }
+
     steps.sort_by_key(|(time, _)| *time);
     steps
         .iter()

@@ -56,6 +56,12 @@ impl Figures {
             "{}: {ok} ok, {failed} failed, {unknown} unknown.",
             counted(self.operations, "operation")
         )];
+        let crashes = run.recording.operations.iter().filter(|it| it.function == "crash").count();
+        if crashes > 0 {
+            sentences[0] += &format!(
+                " Of the unknown ones, the test itself caused {crashes} by crashing a client."
+            );
+        }
         if let Some(share) = self.per_operation(&self.servers).filter(|&share| share > 0.0) {
             sentences.push(format!(
                 "{} between servers: {share:.2} for each operation.",

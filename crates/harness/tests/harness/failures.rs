@@ -1,6 +1,6 @@
 //! Failures are explained and shrunk.
 
-use crate::{CRATE, Folder};
+use crate::{CRATE, Folder, PYTHON};
 use std::fs;
 
 #[test]
@@ -8,8 +8,11 @@ fn the_example_fails_and_is_fixed_as_the_manual_says() {
     let folder = Folder::new();
     let node = folder.0.join("broadcast.py");
     fs::write(&node, include_str!("../../../../examples/broadcast.py")).unwrap();
-    let failed = folder
-        .test("--challenge 3c --seed 1 --shrink-limit 600 --bin python3 -- -S broadcast.py", &[]);
+    folder
+        .test("--node-count 1 broadcast.py --bin", &[&PYTHON])
+        .expect(255, &["Give the full path of broadcast.py"]);
+    let program = ["--bin", &PYTHON, "--", "-S", node.to_str().unwrap()];
+    let failed = folder.test("--challenge 3c --seed 1 --shrink-limit 600", &program);
     failed.expect(
         1,
         &[
@@ -25,11 +28,12 @@ fn the_example_fails_and_is_fixed_as_the_manual_says() {
 
     let small = folder.read("shrunk/history.edn");
     let replay = failed.output.lines().find_map(|line| line.strip_prefix("  synod test")).unwrap();
-    folder.test(replay, &[]).expect(1, &["never got value"]);
+    let (replay, _) = replay.split_once("--bin").unwrap();
+    folder.test(replay, &program).expect(1, &["never got value"]);
     assert_eq!(folder.read("history.edn"), small);
 
     fs::write(&node, fs::read_to_string(&node).unwrap().replace("values.clear()", "")).unwrap();
-    folder.test(&format!("--strict {replay}"), &[]).expect(0, &[]);
+    folder.test(&format!("--strict {replay}"), &program).expect(0, &[]);
 }
 
 #[test]

@@ -8,9 +8,17 @@ mod runs;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
+
+/// The interpreter itself. `python3` may be a version manager's script, which starts slowly.
+static PYTHON: LazyLock<String> = LazyLock::new(|| {
+    let asked =
+        Command::new("python3").args(["-c", "import sys; print(sys.executable, end='')"]).output();
+    String::from_utf8(asked.expect("the tests need python3").stdout).unwrap()
+});
 
 /// An empty working folder for tests.
 struct Folder(PathBuf);
@@ -45,10 +53,12 @@ impl Folder {
 
     /// Runs a short test of `node.py`. The flags can override each default.
     fn test_node(&self, mode: &str, flags: &str) -> Ended {
-        let flags = format!(
-            "-w broadcast --node-count 1 --time-limit 2 --seed 1 --shrink-limit 0 {flags} --bin python3 -- -S"
-        );
-        self.test(&flags, &[&format!("{CRATE}/tests/harness/node.py"), mode])
+        let flags =
+            format!("-w broadcast --node-count 1 --time-limit 2 --seed 1 --shrink-limit 0 {flags}");
+        self.test(
+            &flags,
+            &["--bin", &PYTHON, "--", "-S", &format!("{CRATE}/tests/harness/node.py"), mode],
+        )
     }
 
     /// A file of the latest run.

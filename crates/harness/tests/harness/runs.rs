@@ -19,7 +19,8 @@ fn a_seed_decides_the_history_and_the_stored_plan_repeats_it() {
         assert_eq!(history(1), first);
     }
     let node = format!("{}/tests/harness/node.py", crate::CRATE);
-    let replay = folder.test("--replay store/latest --bin python3 -- -S", &[&node, "counter"]);
+    let replay =
+        folder.test("--replay store/latest --bin", &[&crate::PYTHON, "--", "-S", &node, "counter"]);
     assert!(replay.output.contains("the partitions tested nothing"), "{}", replay.output);
     assert_eq!(folder.read("history.edn"), first);
 }
@@ -27,11 +28,11 @@ fn a_seed_decides_the_history_and_the_stored_plan_repeats_it() {
 #[test]
 fn a_run_in_real_time_fills_the_store() {
     let folder = Folder::new();
-    let flags = "-w echo --real-time --time-limit=0.3 --no-ssh --username me --log-net-send --log-net-recv –-nemesis";
-    let (flags, dash) = flags.rsplit_once(' ').unwrap();
+    let flags =
+        "-w echo --real-time --time-limit=0.3 --no-ssh --username me --log-net-send --log-net-recv";
     let init = r#"{"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#;
     folder
-        .test_node(dash, flags)
+        .test_node("–-nemesis", flags)
         .expect(0, &["real time", "long dash", &format!("send {init}"), &format!("recv {init}")]);
     assert!(folder.read("results.edn").ends_with(":valid? true}\n"));
     assert!(folder.read("history.txt").starts_with("0\t:invoke\t:echo\t\"Please echo "));
@@ -64,13 +65,13 @@ fn a_kill_erases_the_memory_but_not_the_disk_and_a_pause_erases_nothing() {
     };
     test("memory", "kill").expect(1, &["Synod killed n0 at"]);
     test("disk", "kill").expect(0, &[]);
-    test("memory", "pause").expect(0, &[" 0 failed, 0 unknown"]);
-    Folder::new()
-        .test_node(
-            "memory",
-            "--time-limit 20 --nemesis pause --nemesis-interval 1000 --availability total",
-        )
-        .expect(1, &[]);
+
+    let folder = Folder::new();
+    folder.test_node("memory", "--rate 200 --nemesis pause --nemesis-interval 0.3").expect(0, &[]);
+    let history = folder.read("history.txt");
+    let paused = history.split(":pause").nth(2).unwrap().split(":resume").collect::<Vec<_>>();
+    assert!(paused[0].matches(":invoke").count() <= 1, "the client waits: {history}");
+    assert!(paused[2].lines().nth(1).unwrap().contains(":ok"), "and gets its reply: {history}");
 }
 
 #[test]
