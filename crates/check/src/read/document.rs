@@ -32,6 +32,7 @@ pub struct DocumentOf<E> {
     /// The format version: 1.
     pub version: u32,
     /// The type of the object.
+    #[cfg_attr(feature = "schemas", schemars(with = "Subject"))]
     pub model: Kind,
     /// The initial value of each register (default: empty), the number of permits of a semaphore, or the total or the first balances of a bank.
     #[serde(default)]
@@ -66,10 +67,11 @@ pub(crate) struct PackedDocument {
 
 /// What the field `model` names.
 #[derive(Clone, Copy)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(untagged, inline))]
 pub(crate) enum Subject {
     Object(Kind),
-    /// Without a workload, the steps decide.
-    Transactions(Option<Workload>),
+    // Without a workload, the steps decide.
+    Transactions(#[cfg_attr(feature = "schemas", schemars(with = "Workload"))] Option<Workload>),
 }
 
 impl Subject {

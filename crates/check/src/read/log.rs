@@ -166,12 +166,18 @@ impl Log {
         let Some(process) = self.client(event, store)? else {
             return Ok(());
         };
+        if self.remarks.has_no_processes && process > 0 {
+            return Err(event.wrong("a :process in every event, or in none"));
+        }
         self.open.resize(self.processes.names.len(), None);
         self.clock.see(event.line, process as usize, &event.time, event.index);
         match (event.stage, self.open[process as usize].take()) {
             (Stage::Invoke, None) => {
                 self.open[process as usize] = Some(self.invoke(process, event, store)?);
                 Ok(())
+            }
+            (Stage::Invoke, Some(_)) if self.remarks.has_no_processes => {
+                Err(event.wrong("a :process, because the calls overlap"))
             }
             (Stage::Invoke, Some(_)) => {
                 Err(event.wrong("the completion of this client’s previous operation"))
@@ -191,8 +197,7 @@ impl Log {
             return Ok(Some(self.processes.number(&process.to_value().to_string())));
         }
         let Some(name) = process.as_str() else {
-            let found = "an operation without its process".to_owned();
-            return Err(BadLine { line: event.line, found, expected: "a :process" });
+            return self.unnamed_client(event, store).map(Some);
         };
         let is_waiting =
             || self.processes.find(name).is_some_and(|it| self.open[it as usize].is_some());
@@ -203,6 +208,17 @@ impl Log {
             return Ok(None);
         }
         Ok(Some(self.processes.number(name)))
+    }
+
+    /// The client of an event without a process. Only transactions may lack it, as in some of Elle's examples.
+    fn unnamed_client(&mut self, event: &Event<'_>, store: &Store) -> Result<u32, BadLine> {
+        self.remarks.has_no_processes |=
+            self.is_empty() && is_transaction(&event.verb, store.get(event.value));
+        if self.remarks.has_no_processes && store.get(event.process).is_null() {
+            return Ok(self.processes.number("unnamed"));
+        }
+        let found = "an operation without its process".to_owned();
+        Err(BadLine { line: event.line, found, expected: "a :process" })
     }
 
     /// Adds an operation or a transaction, and returns its index.

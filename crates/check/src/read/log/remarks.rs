@@ -10,6 +10,8 @@ pub(crate) struct Remarks {
     events: Cases,
     processes: Names,
     verbs: Names,
+    /// Whether the events name no process.
+    pub(super) has_no_processes: bool,
     /// The failures whose reason is a timeout.
     pub(super) timed_out: Cases,
     /// The `:info` events whose value differs from the argument.
@@ -42,6 +44,9 @@ impl Remarks {
             }),
             self.skipped.lines.words("line").map(|lines| Note::skipped(format!("Skipped {lines} without an operation."))),
             self.skipped.fields.words().map(|fields| Note::skipped(format!("Ignored these fields: {fields}."))),
+            self.has_no_processes.then(|| {
+                Note::assumed("No event has a :process. All transactions count as those of one client.")
+            }),
             self.timed_out.words("operation").map(|operations| {
                 Note::assumed(format!("{operations} failed with a timeout, and may have taken effect all the same."))
             }),

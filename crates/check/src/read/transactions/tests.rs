@@ -243,3 +243,15 @@ fn a_row_can_fail_without_a_time() {
     let history = read("process,op,value,call,status\n0,txn,[[:w 1 2]],1,fail");
     assert_eq!(summary(&history), ["0 0-1 Fail 1<2"]);
 }
+
+#[test]
+fn transactions_without_any_process_are_those_of_one_client() {
+    let named = log("invoke [:r 1]|fail ");
+    let (unnamed, none) = (named.replace(":process 0", ""), Overrides::default());
+    let history = read(&unnamed);
+    assert_eq!(summary(&history), ["unnamed 0-1 Fail 1?"]);
+    assert!(history.notes[0].text.contains("one client"));
+    assert_refused(format!("{named}{unnamed}"), none, "line 3: found an operation without its");
+    assert_refused(format!("{unnamed}{named}"), none, "in every event, or in none");
+    assert_refused(unnamed.replace("fail", "invoke"), none, "the calls overlap");
+}
