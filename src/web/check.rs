@@ -3,7 +3,7 @@
 use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
-use crate::check::transactions::Workload;
+use crate::check::transactions::{Example, Workload};
 use crate::check::{Budget, CheckOptions, Extras, FORMS, Kind, Limits, judge_file_with_progress};
 use js_sys::{Date, Function};
 use serde::Deserialize;
@@ -13,7 +13,7 @@ use std::borrow::Cow;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"import type { Judgement } from "./types.js";
+const TYPES: &str = r#"import type { AnomalyExample, Judgement } from "./types.js";
 /** What judging may take: steps of each search, milliseconds of all together, and megabytes. What is left out has a
  * default. Without `sequential_steps`, the search for sequential consistency after a violation is brief.
  * `model` and `initial` are for histories that do not name them. `workload` and `may_have_initial` are what the other
@@ -137,4 +137,17 @@ impl ErrorParts for InvalidValue {
         let (found, expected) = (self.found.clone(), self.expected.clone());
         ("HistoryError", &self.path, found, expected)
     }
+}
+
+/// Draws the example of an anomaly of transactions as SVG. A narrow drawing fits a phone.
+///
+/// # Errors
+/// If `example` is not the `example` of an anomaly in a judgement.
+#[wasm_bindgen(js_name = drawAnomaly)]
+pub fn draw_anomaly(
+    #[wasm_bindgen(unchecked_param_type = "AnomalyExample")] example: JsValue,
+    narrow: Option<bool>,
+) -> Result<String, JsValue> {
+    let example: Example = serde_wasm_bindgen::from_value(example)?;
+    Ok(example.to_svg(narrow.unwrap_or_default()))
 }

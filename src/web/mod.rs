@@ -27,7 +27,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 #[cfg(feature = "check")]
-pub use check::{check, check_file};
+pub use check::{check, check_file, draw_anomaly};
 #[cfg(feature = "custom")]
 pub use custom::{JsProgram, set_program_from_js};
 #[cfg(feature = "hunt")]

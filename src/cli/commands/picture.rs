@@ -1,4 +1,6 @@
-//! A self-contained HTML page with the verdict, the explanation, and a drawing with a row for each process.
+//! A self-contained HTML page with the verdict, the explanation, and a drawing. Operations get a row for each process.
+
+mod transactions;
 
 use super::text::printable;
 use super::verdict::{noun, position_text, verdict};
@@ -42,6 +44,11 @@ rect { fill: #8ab4d855; stroke: #5a87ad; }
 
 /// Returns the HTML for the history in the file `name`.
 pub fn page(name: &str, judgement: &Judgement) -> String {
+    if let Some(found) = &judgement.transactions {
+        let size = [counted(found.count, "transaction"), counted(found.keys, "key")];
+        let body = transactions::body(found, judgement.verdict != Answer::Unknown);
+        return document(name, judgement, size, transactions::STYLE, &body);
+    }
     let mut violated = judgement.keys.iter().filter(|key| key.blame.is_some());
     let undecided = judgement.keys.iter().find(|key| key.linearizable == Some(Answer::Unknown));
     let key = violated.next().or(undecided).or(judgement.keys.first());
@@ -55,6 +62,19 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
         let more = counted(others.len() - KEYS_MAX, "more key");
         rest += &format!("<p>There is no order for {more} either.</p>\n");
     }
+    let size =
+        [counted(judgement.operations.len(), "operation"), counted(judgement.keys.len(), "key")];
+    document(name, judgement, size, STYLE, &(drawing + &rest))
+}
+
+/// Puts the verdict, the size of the history and the notes above `body`.
+fn document(
+    name: &str,
+    judgement: &Judgement,
+    [operations, keys]: [String; 2],
+    style: &str,
+    body: &str,
+) -> String {
     let breaches = judgement.sessions.iter().flatten().filter_map(|each| each.breaches.first());
     let notes =
         breaches.map(|breach| &breach.text).chain(judgement.notes.iter().map(|note| &note.text));
@@ -64,9 +84,7 @@ pub fn page(name: &str, judgement: &Judgement) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{verdict}: {name}</title>\n\
-         <style>\n{STYLE}</style>\n<h1>{verdict}</h1>\n<p>{name}: {} on {}, judged as: {}.</p>\n{notes}{drawing}{rest}</html>\n",
-        counted(judgement.operations.len(), "operation"),
-        counted(judgement.keys.len(), "key"),
+         <style>\n{style}</style>\n<h1>{verdict}</h1>\n<p>{name}: {operations} on {keys}, judged as: {}.</p>\n{notes}{body}</html>\n",
         judgement.model.replace('_', " "),
     )
 }

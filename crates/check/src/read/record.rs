@@ -17,7 +17,7 @@ use crate::model::text_store::{TextCall, TextStore};
 use crate::model::unique_ids::{Issued, UniqueIds};
 use crate::search::history::Call;
 use crate::search::sessions::Access;
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
 use serde_json::Number;
 use std::cmp::Ordering;
 use std::fmt;
@@ -44,7 +44,7 @@ pub enum Form {
 }
 
 /// The outcome of an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryStatus"))]
 #[serde(rename_all = "snake_case")]

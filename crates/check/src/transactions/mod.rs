@@ -27,6 +27,7 @@ mod find;
 mod graph;
 mod index;
 mod level;
+mod picture;
 mod result;
 mod verdict;
 

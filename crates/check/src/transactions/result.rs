@@ -3,7 +3,7 @@
 use super::anomaly::{Anomaly, Dependency};
 use super::level::Level;
 use crate::read::record::Status;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -71,7 +71,7 @@ pub struct AnomalyRecord {
 }
 
 /// One case of an anomaly.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "AnomalyExample"))]
 #[non_exhaustive]
@@ -93,7 +93,7 @@ pub struct Example {
 }
 
 /// A transaction of an example.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct TransactionRecord {
@@ -114,7 +114,7 @@ pub struct TransactionRecord {
 }
 
 /// A step of a transaction.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionStep"))]
 #[non_exhaustive]
@@ -130,7 +130,7 @@ pub struct StepRecord {
 }
 
 /// Why one transaction must come before another.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionEdge"))]
 #[non_exhaustive]
