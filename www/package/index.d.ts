@@ -1,9 +1,10 @@
 /// <reference lib="esnext.disposable" />
 import type { Report, Scenario } from "../pkg/types.js";
 
-export { check, checkFile } from "../pkg/check.js";
+export { check, checkFile, drawAnomaly } from "../pkg/check.js";
 export type { CheckOptions } from "../pkg/check.js";
 export { TextReplica } from "../pkg/text.js";
+export type { AnomalyExample, AnomalyRecord, LevelJudgement, TransactionJudgement } from "../pkg/types.js";
 export type { Judgement, Report, Scenario } from "../pkg/types.js";
 
 /** Runs a scenario (docs/SCENARIO.md) to its end. */

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { built } from "./built.js";
 
 const pkg = built("../pkg/");
-const { check, checkFile, initSync: startCheck } = await import("../pkg/check.js");
+const { check, checkFile, drawAnomaly, initSync: startCheck } = await import("../pkg/check.js");
 const { TextReplica, initSync: startText } = await import("../pkg/text.js");
 const { runner } = await import("./runs.js");
 
@@ -12,4 +12,4 @@ startCheck(wasm("check"));
 startText(wasm("text"));
 
 export const run = runner((module, name) => module.initSync(wasm(name)));
-export { TextReplica, check, checkFile };
+export { TextReplica, check, checkFile, drawAnomaly };

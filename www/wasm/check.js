@@ -1,9 +1,9 @@
 // The only file that imports the history checker's wasm module.
 
 import { once } from "../lib/once.js";
-import start, { check, checkFile, historyFormats } from "../pkg/check.js";
+import start, { check, checkFile, drawAnomaly, historyFormats } from "../pkg/check.js";
 
-export { historyFormats };
+export { drawAnomaly, historyFormats };
 
 export const started = once(start);
 

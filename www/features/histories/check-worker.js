@@ -13,6 +13,9 @@ import { simulate, startRuns } from "../../wasm/simulator.js";
 
 const NOTES_MAX = 20;
 
+/** Tells the page how much of the work is done. @param {number} done from 0 to 1 */
+const progress = (done) => postMessage({ done });
+
 addEventListener("message", async (/** @type {MessageEvent<Question>} */ { data }) => {
   try {
     await started();
@@ -26,7 +29,7 @@ addEventListener("message", async (/** @type {MessageEvent<Question>} */ { data 
       : { text: "text" in data ? data.text : "" };
     // Give the checker the file's bytes, so that its messages can name the encoding.
     const bytes = "text" in data && text === data.text ? data.bytes : undefined;
-    const judgement = judge(bytes ?? text, "text" in data ? data.options : {});
+    const judgement = judge(bytes ?? text, { ...("text" in data && data.options), progress });
     judgement.notes.push(
       ...notes.map((note) => ({ kind: /** @type {const} */ ("skipped"), text: `${note}.` })),
     );

@@ -17,7 +17,9 @@ const history = (model, rows, more = {}) => ({
   })),
 });
 
-/** @type {{ name: string, title: string, about: string, document: object }[]} */
+/** @typedef {{ name: string, title: string, about: string, document: object | string, level?: string }} Example */
+
+/** @type {Example[]} */
 export const EXAMPLES = [
   {
     name: "overlap",

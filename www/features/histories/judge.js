@@ -12,13 +12,20 @@ import { loadAdvice } from "../../lib/single-file.js";
  */
 
 /** @type {CheckError} */
-const NOT_LOADED = {
+export const NOT_LOADED = {
   message: `The checker could not be loaded. ${loadAdvice("try again")}`,
   missing: true,
 };
 
 export class Judge {
   busy = false;
+  /** The part of the running check that is done, from 0 to 1. */
+  done = 0;
+
+  /** @param {() => void} onProgress */
+  constructor(onProgress) {
+    this.onProgress = onProgress;
+  }
 
   /** Cancels the running check. */
   stop = () => {};
@@ -32,6 +39,7 @@ export class Judge {
     this.stop();
     const worker = new Worker(new URL("./check-worker.js", import.meta.url), { type: "module" });
     this.busy = true;
+    this.done = 0;
     return new Promise((resolve) => {
       const end = (/** @type {Parameters<typeof resolve>[0]} */ answer) => {
         worker.terminate();
@@ -40,6 +48,10 @@ export class Judge {
       };
       this.stop = () => end(null);
       worker.onmessage = ({ data }) => {
+        if (data && "done" in data) {
+          this.done = data.done;
+          return this.onProgress();
+        }
         // Do not escape the text: it goes into the text field unchanged.
         const { judgement, scenario, text, error } = data ?? { error: NOT_LOADED };
         end({ ...printable({ judgement, error }), scenario, text });

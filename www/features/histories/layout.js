@@ -1,11 +1,15 @@
 // The layout of the histories page: the menus, the verdict, the drawing, and the form for the user's own history.
 
 import { html, nothing, onFile, onSubmit, valueOf } from "../../lib/dom.js";
+import { capital } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
 import { EXAMPLES } from "./examples.js";
+import { chooseFolder } from "./folder.js";
 import { drawOptions } from "./options.js";
 import { drawTools } from "./tools.js";
+import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
+import { drawLevelChoice, drawTransactions, strongestWords } from "./transactions.js";
 import { drawVerdicts } from "./verdicts.js";
 import { headline, summary } from "./words.js";
 
@@ -14,9 +18,14 @@ import { headline, summary } from "./words.js";
 /** @param {{ name: string }} example */
 const addressOf = ({ name }) => routeHash("histories", { lesson: name });
 
+/** The result for transactions, unless the history was not judged. @param {HistoriesPage} page */
+const transactionsOf = ({ judgement, wrong }) =>
+  wrong || judgement?.verdict === "unknown" ? null : judgement?.transactions;
+
 /** @param {HistoriesPage} page */
 export function drawPage(page) {
   const { judgement, wrong } = page;
+  const found = transactionsOf(page);
   const [title, sentence, tone = ""] = headlineOf(page);
   return html`<main class="histories">
     ${drawMenus(page)}
@@ -25,7 +34,10 @@ export function drawPage(page) {
       <p id="history-sentence">${sentence}</p>
     </header>
     ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
-    <section class=${`history-view ${page.judge.busy ? "old" : ""}`} ?hidden=${!judgement || wrong !== null}>
+    <section
+      class=${`history-view ${page.judge.busy ? "old" : ""}`}
+      ?hidden=${!judgement || wrong !== null || Boolean(judgement.transactions)}
+    >
       <div
         class="history-drawing"
         tabindex="0"
@@ -35,7 +47,8 @@ export function drawPage(page) {
       ></div>
       ${drawTools(page)}
     </section>
-    ${wrong ? nothing : drawVerdicts(page)} ${drawForm(page)}
+    ${found ? drawTransactions(page, found) : nothing} ${wrong ? nothing : drawVerdicts(page)}
+    ${drawForm(page)}
   </main>`;
 }
 
@@ -44,7 +57,7 @@ function headlineOf({ judge, judgement, wrong, stopped }) {
   if (judge.busy)
     return [
       "Judging …",
-      "The checker searches for an order that explains every response. By default it gives up after half a minute.",
+      "The checker searches for an order that explains every response. By default, a search for linearizability gives up after half a minute.",
     ];
   if (wrong) {
     const where = `${wrong.path || "The text"}: found ${wrong.found}, expected ${wrong.expected}.`;
@@ -53,28 +66,43 @@ function headlineOf({ judge, judgement, wrong, stopped }) {
   }
   if (stopped) return ["Stopped", "You stopped the search. The drawing shows the previous history."];
   if (!judgement) return ["Histories", ""];
-  return [
-    headline(judgement),
-    summary(judgement),
-    { yes: "good", no: "bad", unknown: "" }[judgement.verdict],
-  ];
+  const { transactions, verdict } = judgement;
+  const tone = { yes: "good", no: "bad", unknown: "" }[verdict];
+  if (transactions && verdict !== "unknown")
+    return [
+      capital(transactions.summary.replaceAll(/(?<=[a-z])-(?=[a-z])/g, " ")),
+      strongestWords(transactions),
+      tone,
+    ];
+  return [headline(judgement), summary(judgement), tone];
 }
 
 /** @param {HistoriesPage} page */
 function drawMenus(page) {
-  const at = EXAMPLES.findIndex(({ name }) => name === page.example);
-  const examples = () =>
-    EXAMPLES.map((example) => ({ label: example.title, run: () => location.assign(addressOf(example)) }));
+  const all = [...EXAMPLES, ...TRANSACTION_EXAMPLES];
+  const at = all.findIndex(({ name }) => name === page.example);
+  /** @param {string} title @param {typeof all} examples @param {string} id */
+  const menu = (title, examples, id) => {
+    const items = () =>
+      examples.map((each) => ({ label: each.title, run: () => location.assign(addressOf(each)) }));
+    return menuButton(examples.includes(all[at]) ? all[at].title : title, items, { id, title });
+  };
+  const found = transactionsOf(page);
+  const { busy, done } = page.judge;
   const own = () => [
     { label: "Open a file…", run: () => partOf(page, "input[type=file]").click() },
+    { label: "Open the folder of a test…", run: () => chooseFolder((folder) => page.openFolder(folder)) },
     { label: "Paste or edit text", run: () => openForm(page) },
   ];
-  const next = EXAMPLES[(at + 1) % EXAMPLES.length];
+  const next = all[(at + 1) % all.length];
   return html`<div class="history-menus">
-    ${menuButton(EXAMPLES[at]?.title ?? "Examples", examples, { id: "history-examples", title: "Examples" })}
+    ${menu("Examples", EXAMPLES, "history-examples")}
+    ${menu("Transactions", TRANSACTION_EXAMPLES, "transaction-examples")}
     ${menuButton("Your history", own, { kind: "quiet" })}
     <input type="file" hidden @change=${onFile((file) => page.openFile(file))} />
-    ${page.judge.busy ? html`<button @click=${() => page.stop()}>Stop</button>` : nothing}
+    ${found ? drawLevelChoice(page, found) : nothing}
+    ${busy ? html`<progress aria-label="Judging" value=${done > 0 && done < 1 ? done : nothing}></progress>` : nothing}
+    ${busy ? html`<button @click=${() => page.stop()}>Stop</button>` : nothing}
     ${at >= 0 ? html`<a class="button" href=${addressOf(next)}>Next example</a>` : nothing}
   </div>`;
 }
@@ -107,8 +135,8 @@ const drawForm = (page) =>
       ${drawOptions()}
       <p class="soft">
         The page reads JSON, JSON Lines and CSV (see docs/HISTORY.md), a run’s report and a scenario. It also
-        reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You can drop a file
-        anywhere on this page.
+        reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You can drop a file or
+        the folder of a test anywhere on this page.
       </p>
     </form>
   </details>`;

@@ -7,16 +7,19 @@ import { fieldsOf } from "../../lib/unchecked.js";
 import { customHistory, customScenarioIn } from "./custom.js";
 import { Drawing } from "./drawing.js";
 import { EXAMPLES } from "./examples.js";
-import { Judge } from "./judge.js";
+import { droppedFolder, readFolder } from "./folder.js";
+import { Judge, NOT_LOADED } from "./judge.js";
 import { drawPage } from "./layout.js";
 import { optionNotes, readOptions } from "./options.js";
 import { printable } from "./printable.js";
 import { openServedHistory } from "./served.js";
 import { ALL_KEYS } from "./tools.js";
+import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
 import { offerOtherDefault, withdrawOffer } from "../../run/panels/earlier-default.js";
 import { notice } from "../../lib/notices.js";
 import { routeHash } from "../../run/links/route.js";
 import { SCENARIO_VERSION, unpackRun } from "../../run/links/share.js";
+import { started } from "../../wasm/check.js";
 import { startRuns } from "../../wasm/simulator.js";
 
 /** @typedef {NonNullable<Judgement["sessions"]>[number]["breaches"][number]} Breach */
@@ -27,7 +30,7 @@ const SHOWN_MAX = 200_000;
 const DRAFT = "synod-history-draft";
 
 export class HistoriesPage {
-  judge = new Judge();
+  judge = new Judge(() => this.redraw());
   /** @type {Judgement | null} */
   judgement = null;
   /** @type {import("./judge.js").CheckError | null} */
@@ -52,6 +55,12 @@ export class HistoriesPage {
   file = null;
   /** What the other files of a test say about the history. @type {import("../../pkg/check").CheckOptions | null} */
   folder = null;
+  /** The isolation level for transactions, unless it is the default. @type {string | null} */
+  level = null;
+  /** The index of the anomaly that is shown. */
+  anomaly = 0;
+  /** The question that the judgement answers. @type {import("./judge.js").Question | null} */
+  question = null;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -69,7 +78,8 @@ export class HistoriesPage {
     addEventListener("drop", (event) => {
       if (host.hidden) return;
       event.preventDefault();
-      void this.openFile(event.dataTransfer?.files[0]);
+      const folder = droppedFolder(event);
+      void (folder ? this.openFolder(folder) : this.openFile(event.dataTransfer?.files[0]));
     });
   }
 
@@ -79,6 +89,11 @@ export class HistoriesPage {
     if ("text" in draft && (route.query === "" || draft.address === location.hash)) {
       this.pasted = String(draft.text);
       return this.judgeInput();
+    }
+    const linked = new URLSearchParams(route.query).get("history");
+    if (linked !== null) {
+      this.hold(linked);
+      return this.ask({ text: linked }, { title: "The history in the link", about: "" });
     }
     if (route.file !== null) return openServedHistory(this, route.file);
     if (route.run !== null) {
@@ -96,7 +111,7 @@ export class HistoriesPage {
       }
       return;
     }
-    const example = EXAMPLES.find(({ name }) => name === route.lesson);
+    const example = [...EXAMPLES, ...TRANSACTION_EXAMPLES].find(({ name }) => name === route.lesson);
     if (!example && route.lesson !== null) {
       notice(`There is no example “${route.lesson}” here.`, { bad: true, stays: true });
       history.replaceState(null, "", routeHash("histories", this.example ? { lesson: this.example } : {}));
@@ -105,9 +120,44 @@ export class HistoriesPage {
   }
 
   /** @param {typeof EXAMPLES[number]} example */
-  async show({ name, title, about, document }) {
-    this.hold(JSON.stringify(document, null, 1));
-    await this.ask({ text: this.pasted }, { title, about, example: name });
+  async show({ name, title, about, document, level }) {
+    this.hold(typeof document === "string" ? document : JSON.stringify(document, null, 1));
+    this.level = level ?? null;
+    await this.ask(
+      { text: this.pasted, options: { consistency: this.level } },
+      { title, about, example: name },
+    );
+  }
+
+  /** @param {import("./folder.js").Folder} folder */
+  async openFolder(folder) {
+    try {
+      const { file, level } = await readFolder(folder);
+      await this.openFile(file, () => {
+        this.level = level;
+        return this.judgeInput();
+      });
+    } catch (error) {
+      this.judge.stop();
+      this.fail(/** @type {Error} */ (error));
+    }
+  }
+
+  /** Judges the history that is shown at another isolation level. @param {string} level */
+  chooseLevel(level) {
+    const { question, title, about, example } = this;
+    if (!question || !("text" in question)) return;
+    this.level = level;
+    void this.ask(
+      { ...question, options: { ...question.options, consistency: level } },
+      { title, about, example },
+    );
+  }
+
+  /** @param {number} index */
+  showAnomaly(index) {
+    this.anomaly = index;
+    this.redraw();
   }
 
   /** @param {File | undefined} file @param {() => Promise<void>} [check] gets the verdict and shows it */
@@ -123,7 +173,7 @@ export class HistoriesPage {
   /** Puts a text into the text field. @param {string} text */
   hold(text) {
     remember(DRAFT, null);
-    this.file = this.folder = null;
+    this.file = this.folder = this.level = null;
     this.tooLong = text.length > SHOWN_MAX;
     this.pasted = this.tooLong ? "" : text;
   }
@@ -146,7 +196,7 @@ export class HistoriesPage {
   async judgeInput() {
     this.leaveExample();
     const form = /** @type {HTMLFormElement} */ (this.host.querySelector("form"));
-    const options = { ...readOptions(form), ...this.folder };
+    const options = { ...readOptions(form), ...this.folder, consistency: this.level };
     const { name = "Your history", text = this.pasted, bytes } = this.file ?? {};
     const heading = { title: name, about: "" };
     const scenario = customScenarioIn(text);
@@ -173,7 +223,7 @@ export class HistoriesPage {
    * @param {ReturnType<Judge["ask"]>} [asking] the result, if the check runs elsewhere
    */
   async ask(question, { title, about, example }, asking = this.judge.ask(question)) {
-    this.requests++;
+    const request = ++this.requests;
     withdrawOffer();
     this.stopped = false;
     this.wrong = null;
@@ -184,8 +234,16 @@ export class HistoriesPage {
     if ("scenario" in question) this.hold(answer.text ?? "");
     const { judgement, error } = answer;
     if (!judgement) return this.fail(error);
+    if (judgement.transactions) {
+      // The checker's module also draws the anomalies.
+      const isLoaded = await started().catch(() => false);
+      if (request !== this.requests) return;
+      if (!isLoaded) return this.fail(NOT_LOADED);
+    }
     if ("text" in question) judgement.notes.unshift(...optionNotes(question.options));
     this.judgement = judgement;
+    this.question = question;
+    this.anomaly = 0;
     this.title = judgement.title || printable(title);
     this.about = judgement.about || about;
     this.example = example;
@@ -274,7 +332,7 @@ export class HistoriesPage {
     this.redraw();
     drawNow();
     const { judgement, keyed, breach, order } = this;
-    if (!judgement) return;
+    if (!judgement || judgement.transactions) return;
     const blame = keyed?.blame;
     this.drawing.show(
       {

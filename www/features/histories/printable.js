@@ -17,7 +17,8 @@ export function printable(value) {
   if (Array.isArray(value)) {
     if (typeof value[0] !== "number") value.forEach((item, at) => (value[at] = printable(item)));
   } else if (typeof value === "object" && value !== null) {
-    for (const name in value) value[name] = printable(value[name]);
+    // The history of an anomaly is saved as a file, and never shown.
+    for (const name in value) if (name !== "history") value[name] = printable(value[name]);
   }
   return value;
 }

@@ -17,6 +17,9 @@ export async function openServedHistory(page, id) {
   const result = Promise.resolve(printable({ judgement }));
   await page.openFile(new File([content], name), () => {
     page.folder = folder;
-    return page.ask({ text: "" }, { title: name, about: "" }, result);
+    /** @type {LevelJudgement[]} */
+    const levels = judgement.transactions?.levels ?? [];
+    page.level = levels.flatMap(({ level, asked }) => (asked ? [level] : [])).join() || null;
+    return page.ask({ text: "", bytes: page.file?.bytes }, { title: name, about: "" }, result);
   });
 }

@@ -22,13 +22,15 @@ const SEQUENTIAL = {
 export function drawVerdicts(page) {
   const { judgement } = page;
   if (!judgement) return nothing;
-  const { sequential, sessions, operations, processes, model } = judgement;
+  const { sequential, sessions, operations, processes, model, transactions } = judgement;
   // The summary already says why a history was not checked.
   const notes = judgement.notes.filter(({ kind }) => kind !== "not_judged" || judgement.verdict === "no");
   const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
   return html`<div class=${`history-verdicts ${page.judge.busy ? "old" : ""}`}>
     <p>
-      <b>${page.title}</b>: ${counted(operations.length, "operation")} by
+      <b>${page.title}</b>:
+      ${transactions ? counted(transactions.count, "transaction") : counted(operations.length, "operation")}
+      by
       ${judgement.form === "report" ? counted(processes.length, "client") : counted(processes.length, "process", "processes")}
       on ${MODELS[model] ?? model}. ${page.about}
     </p>

@@ -27,6 +27,8 @@ export const MODEL_CHOICES = {
   eventual_counter: "an eventually consistent counter",
   eventual_set: "an eventually consistent set",
   echo: "an echo server",
+  list_append: "lists (list-append)",
+  rw_register: "registers (rw-register)",
 };
 
 /** @type {Record<string, string>} */
@@ -85,7 +87,7 @@ function whyNotJudged({ notes }) {
 /** @param {Judgement} judgement */
 export function headline(judgement) {
   const { verdict, linearizable, sessions, operations, model } = judgement;
-  if (operations.length === 0) return "No operations";
+  if (operations.length === 0 && !judgement.transactions) return "No operations";
   if (model === NOTHING_PROMISED) return "No single copy is promised";
   if (verdict === "unknown" && !sessions) return whyNotJudged(judgement) ? "Not judged" : "Undecided";
   const promise = OTHER_GUARANTEES[model];
