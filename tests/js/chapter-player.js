@@ -8,6 +8,7 @@ import { laterTerms, mentions } from "../../www/features/course/article/terms.js
 import { SIZES, paintFigure, verifyChapter } from "../../www/features/course/article/verify.js";
 import { DataFile } from "../../www/features/course/data/file.js";
 import { experimentOf } from "../../www/features/experiments/index.js";
+import { TRANSACTION_EXAMPLES } from "../../www/features/histories/transaction-examples.js";
 import { parseRoute } from "../../www/run/links/route.js";
 import { viewOf } from "../../www/protocols/index.js";
 import { startRuns } from "../../www/wasm/simulator.js";
@@ -26,6 +27,7 @@ export async function sourceOf(file) {
     await started(protocol);
     await startRuns(protocol);
   }
+  if (chapter.steps.some(({ story }) => story)) await started("check");
   return { chapter, viewOf };
 }
 
@@ -68,6 +70,7 @@ export function assertThere(href) {
   if (counterexample !== null) return assert.ok(stored(page, counterexample), href);
   if (page === "exercises")
     return assert.ok(existsSync(`www/content/exercises/${lesson}/exercise.json`), href);
+  if (page === "histories" && TRANSACTION_EXAMPLES.some(({ name }) => name === lesson)) return;
   if (lesson !== null) return assert.ok(existsSync(`www/content/scenarios/${page}/${lesson}.json`), href);
   assert.ok(["editor", "histories"].includes(page), href);
 }

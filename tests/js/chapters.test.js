@@ -39,6 +39,9 @@ for (const { name, chapter } of listed) {
   });
 
   test(`${name}: the reader attacks, chooses and points, and is led on`, () => {
+    for (const { href } of chapter.next) assertThere(href);
+    // Stories have no runs. transactions.test.js tests their tasks.
+    if (chapter.steps.every(({ story }) => story)) return;
     for (const kind of ["attack", "choice", "predict", "puzzle"])
       assert.ok(
         chapter.steps.some((step) => step[kind]),
@@ -53,7 +56,6 @@ for (const { name, chapter } of listed) {
       for (const { say } of [figure.stops, figure.after, figure.start].flat().filter(Boolean))
         assert.ok(say.split(" ").length <= CAPTION_WORDS_MAX, say);
     assert.ok(chapter.next.some(({ href }) => /^#\/(exercises|experiments)/.test(href)));
-    for (const { href } of chapter.next) assertThere(href);
     for (const { puzzle } of chapter.steps.filter((step) => typeof step.puzzle === "string"))
       assert.ok(existsSync(`www/content/puzzles/${puzzle}.json`), puzzle);
   });

@@ -54,7 +54,9 @@ async function numberOf(section, node) {
   return Number(await section.getByRole("button", { name: role }).first().getAttribute("data-node"));
 }
 
-async function answer(page, hand, section, { attack, choice, predict, puzzle }) {
+async function answer(page, hand, section, { attack, choice, predict, puzzle, story }) {
+  for (const [name, value] of Object.entries(story?.way ?? {}))
+    await hand.press(page, button(section.getByRole("group", { name }), String(value)));
   if (puzzle) {
     const data = puzzle.run ? puzzle : JSON.parse(readFileSync(`www/content/puzzles/${puzzle}.json`, "utf8"));
     // puzzles.spec.js tests a puzzle's own keys.
@@ -77,7 +79,8 @@ async function answer(page, hand, section, { attack, choice, predict, puzzle }) 
 const SAMPLE = { mouse: "one-server", clicks: "paxos" };
 
 /** Presses the buttons that lead on, and gives no answer. */
-async function clickThrough(page, section, { watch, predict, puzzle }) {
+async function clickThrough(page, section, { watch, predict, puzzle, story }) {
+  if (story) return button(section, "Show me").click();
   if (puzzle) {
     await section.locator(".puzzle-task").waitFor();
     await section.locator(".puzzle").focus();
@@ -113,7 +116,7 @@ for (const name of read("index")) {
       test.slow();
       for (const step of steps.filter((each) => each.watch ?? required.includes(each)))
         await clickThrough(page, await visit(page, name, step.name), step);
-      const attack = await visit(page, name, steps.find((step) => step.attack).name);
+      const attack = await visit(page, name, steps.find((step) => step.attack ?? step.story?.goal).name);
       await button(attack, "Show me").click();
       await attack.getByText("That is one way.").waitFor();
       expect(await page.evaluate(() => localStorage.getItem("synod.chapters"))).toBe(null);
@@ -125,7 +128,7 @@ for (const name of read("index")) {
 test("the list shows a small picture of each chapter", async ({ page }) => {
   await page.goto("./#/learn");
   const thumbnails = page.locator("#learn li .thumbnail");
-  await expect(thumbnails).toContainText(read("index").map(() => /Node \d/));
+  await expect(thumbnails).toContainText(read("index").map(() => /Node \d|does not see/));
   expect(await thumbnails.first().boundingBox()).toMatchObject({ width: 160, height: 90 });
 });
 

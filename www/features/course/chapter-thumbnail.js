@@ -3,9 +3,11 @@
 import { markupOf } from "../../run/picture/slide.js";
 import { SIZE as THUMBNAIL_SIZE, thumbnail } from "../../run/thumbnail.js";
 import { loadProtocol, viewOf } from "../../run/views.js";
+import { drawAnomaly, started } from "../../wasm/check.js";
 import { scenarioOf } from "./article/parts.js";
 import { Tour } from "./article/tour.js";
 import { paintFigure } from "./article/verify.js";
+import { judgeStory } from "./story/verdict.js";
 
 /** @type {WeakMap<Article, unknown>} */
 const known = new WeakMap();
@@ -21,6 +23,7 @@ async function lastStopOf(chapter) {
   const step = chapter.steps.find(({ name, watch }) =>
     chapter.thumbnail ? name === chapter.thumbnail : watch,
   );
+  if (step?.story) return anomalyOf(step.story);
   const figure = step?.watch ?? step?.predict;
   if (!figure) return "";
   await loadProtocol(scenarioOf(chapter, figure.run).protocol ?? "");
@@ -29,4 +32,12 @@ async function lastStopOf(chapter) {
   const markup = markupOf(paintFigure(tour, THUMBNAIL_SIZE));
   tour.close();
   return markup;
+}
+
+/** @param {import("./article/types").Story} story */
+async function anomalyOf(story) {
+  await started();
+  const { anomaly } = judgeStory(story, {});
+  // Without a size of its own, the drawing fills the frame.
+  return anomaly ? drawAnomaly(anomaly.example).replace(/ width="\d+" height="\d+"/, "") : "";
 }

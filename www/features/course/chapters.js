@@ -2,6 +2,7 @@
 
 import { routeHash } from "../../run/links/route.js";
 import { loadProtocol } from "../../run/views.js";
+import { started } from "../../wasm/check.js";
 import { chapterShape } from "./article/format.js";
 import { scenariosOf } from "./article/parts.js";
 import { fetchData } from "./data/file.js";
@@ -23,8 +24,9 @@ export async function readChapters() {
   return Promise.all(names.map(read));
 }
 
-/** @param {Article} chapter */
+/** For a story, it also loads the checker. @param {Article} chapter */
 export async function loadProtocolsOf(chapter) {
+  if (chapter.steps.some(({ story }) => story)) await started();
   await Promise.all(
     [...new Set(scenariosOf(chapter).map(({ protocol = "" }) => protocol))].map(loadProtocol),
   );

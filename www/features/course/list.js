@@ -2,6 +2,7 @@
 
 import { html, nothing, onFile } from "../../lib/dom.js";
 import { mayBeDeleted } from "../../lib/persistence.js";
+import { requiredSteps } from "./article/parts.js";
 import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { addressOf } from "./chapters.js";
 import { answersOf, stepsDone } from "./progress.js";
@@ -16,8 +17,7 @@ function progressOf({ name, chapter }) {
   const answers = answersOf(name);
   const earlier = earlierWords(chapter, stepsDone);
   const last = chapter.steps.findLastIndex((step) => answers[step.name]?.done);
-  const open = chapter.steps.filter((step) => !step.watch && !answers[step.name]?.done);
-  const next = chapter.steps[last + 1] ?? open.find(({ predict, puzzle }) => predict ?? puzzle);
+  const next = chapter.steps[last + 1] ?? requiredSteps(chapter).find((step) => !answers[step.name]?.done);
   return {
     words: [standingWords(chapter, answers), earlier].filter(Boolean).join(" · "),
     isBegun: Object.keys(answers).length > 0 || earlier !== "",

@@ -5,7 +5,7 @@ import { requiredSteps } from "./article/parts.js";
 
 /** @typedef {import("./progress.js").Answers} Answers */
 
-/** A chapter is done when its predictions and its puzzles are. @param {Article} chapter @param {Answers} answers */
+/** A chapter is done when its predictions, puzzles and tasks are. @param {Article} chapter @param {Answers} answers */
 export function isFinished(chapter, answers) {
   const required = requiredSteps(chapter);
   return required.length > 0 && required.every(({ name }) => answers[name]?.done);
@@ -17,9 +17,10 @@ export function standingWords(chapter, answers) {
   const kinds = /** @type {const} */ ([
     ["predict", "prediction"],
     ["puzzle", "puzzle"],
+    ["story", "task"],
   ]);
   const counts = kinds.flatMap(([kind, noun]) => {
-    const all = chapter.steps.filter((step) => step[kind]);
+    const all = requiredSteps(chapter).filter((step) => step[kind]);
     const done = all.filter(({ name }) => answers[name]?.done);
     return all.length > 0 ? [`${isNew ? "" : `${done.length} of `}${counted(all.length, noun)}`] : [];
   });

@@ -13,11 +13,13 @@ import { AttackStep } from "./step-attack.js";
 import { ChoiceStep } from "./step-choice.js";
 import { PredictStep } from "./step-predict.js";
 import { PuzzleStep } from "./step-puzzle.js";
+import { StoryStep } from "./step-story.js";
 import { WatchStep } from "./step-watch.js";
 import { ProseStep } from "./step.js";
 
 /** @param {import("./types").Step} step */
-function classOf({ watch, attack, choice, predict, puzzle }) {
+function classOf({ watch, attack, choice, predict, puzzle, story }) {
+  if (story) return StoryStep;
   if (puzzle) return PuzzleStep;
   if (watch) return WatchStep;
   if (attack) return AttackStep;

@@ -39,6 +39,12 @@ function drawTerms({ source: { chapter }, addressOf }) {
     </dl>`;
 }
 
+/** @param {import("./types").Step} step */
+function nounOf({ puzzle, story }) {
+  if (story) return "task";
+  return puzzle ? "puzzle" : "prediction";
+}
+
 /** @param {StepContext} context */
 function drawStanding({ name, source: { chapter }, addressOf }) {
   const answers = answersOf(name);
@@ -50,7 +56,7 @@ function drawStanding({ name, source: { chapter }, addressOf }) {
   return html`<div class="article-standing">
     <p>To finish this chapter, answer:</p>
     <ul>
-      ${open.map((step) => html`<li><a href=${addressOf(step.name)}>${step.puzzle ? "The puzzle" : "The prediction"} in “${sectionOf(chapter, step)}”</a></li>`)}
+      ${open.map((step) => html`<li><a href=${addressOf(step.name)}>The ${nounOf(step)} in “${sectionOf(chapter, step)}”</a></li>`)}
     </ul>
   </div>`;
 }

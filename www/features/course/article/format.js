@@ -5,6 +5,7 @@ import { TITLES } from "../../../run/titles.js";
 import { Mistake, amount, anything, fields, flag, listOf, mapOf, object, oneOf } from "../data/shapes.js";
 import { oneOrMore, requireKnown, requireUnique, shape, slug, text, whole } from "../data/shapes.js";
 import { puzzleShape } from "../puzzle/format.js";
+import { storyShape } from "../story/format.js";
 import { KINDS, figuresOf, scenarioOf } from "./parts.js";
 
 /** @typedef {import("../data/shapes.js").Shape} Shape */
@@ -105,7 +106,16 @@ function step(value, path) {
   /** @type {Shape} */
   const puzzle = (each, place) => (typeof each === "string" ? slug : puzzleShape)(each, place);
   const watch = fields({ run: slug, stops }, FIGURE);
-  const optional = { title: text, watch, attack, choice, predict, puzzle, then: listOf(text) };
+  const optional = {
+    title: text,
+    watch,
+    attack,
+    choice,
+    predict,
+    puzzle,
+    story: storyShape,
+    then: listOf(text),
+  };
   fields({ name: slug, text: listOf(text) }, optional)(value, path);
   const [, second] = KINDS.filter((kind) => kind in value);
   if (second) throw new Mistake([...path, second], "A step has at most one figure. Begin another step.");
@@ -162,8 +172,10 @@ function checkStepNames({ steps, thumbnail, earlier = {}, terms = [], rules = []
   const names = steps.map(({ name }) => name);
   const check = (/** @type {unknown} */ name, /** @type {(string | number)[]} */ ...path) =>
     name == null || requireKnown(name, names, "step", path);
-  const watched = steps.filter(({ watch, predict }) => watch ?? predict).map(({ name }) => name);
-  if (thumbnail) requireKnown(thumbnail, watched, "step with “watch” or “predict”", ["thumbnail"]);
+  const watched = steps
+    .filter(({ watch, predict, story }) => watch ?? predict ?? story)
+    .map(({ name }) => name);
+  if (thumbnail) requireKnown(thumbnail, watched, "step with “watch”, “predict” or “story”", ["thumbnail"]);
   for (const [old, list] of Object.entries(earlier))
     list.forEach((name, k) => check(name, "earlier", old, k));
   terms.forEach((term, k) => check(term.step, "terms", k, "step"));

@@ -5,10 +5,11 @@
 /** @typedef {import("../data/shapes.js").Path} Path */
 
 /** The fields of a step that hold a figure. */
-export const KINDS = /** @type {const} */ (["watch", "attack", "choice", "predict", "puzzle"]);
+export const KINDS = /** @type {const} */ (["watch", "attack", "choice", "predict", "puzzle", "story"]);
 
 /** The steps that a reader must answer to finish a chapter. @param {Article} chapter */
-export const requiredSteps = ({ steps }) => steps.filter(({ predict, puzzle }) => predict ?? puzzle);
+export const requiredSteps = ({ steps }) =>
+  steps.filter(({ predict, puzzle, story }) => predict ?? puzzle ?? story?.goal);
 
 /** A run takes over the fields of the run that it is `like`, and adds to its options and script. @param {Article} chapter @param {string} name @returns {Scenario} */
 export function scenarioOf(chapter, name) {

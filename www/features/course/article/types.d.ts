@@ -99,6 +99,30 @@ export interface Prediction extends Watch {
   after: Stop[];
 }
 
+export type StoryValue = string | number;
+
+export interface StoryTransaction {
+  name: string;
+  steps: {
+    read?: string;
+    values?: StoryValue[];
+    write?: string;
+    value?: StoryValue;
+    by_read?: Record<string, StoryValue>;
+  }[];
+  starts?: string[];
+  ends?: string[];
+}
+
+export interface Story {
+  task: string;
+  initial: Record<string, StoryValue>;
+  transactions: StoryTransaction[];
+  goal?: { holds?: string; violates?: string; keeps?: string[] };
+  won?: string;
+  way?: Record<string, StoryValue>;
+}
+
 export interface Step {
   name: string;
   title?: string;
@@ -108,6 +132,7 @@ export interface Step {
   choice?: Choice;
   predict?: Prediction;
   puzzle?: string | Puzzle;
+  story?: Story;
   then?: string[];
 }
 

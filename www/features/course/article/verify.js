@@ -4,6 +4,7 @@ import { momentOf } from "../../../run/picture/moment.js";
 import { paint, picturesOf } from "../../../run/picture/paint.js";
 import { withSimulation } from "../../../wasm/simulator.js";
 import { Mistake, requireKnown, within } from "../data/shapes.js";
+import { verifyStory } from "../story/verify.js";
 import { Attack } from "./attack.js";
 import { isReached, usersOf, violationsOf } from "./events.js";
 import { figuresOf, rulesAt, scenarioOf } from "./parts.js";
@@ -28,6 +29,7 @@ export function verifyChapter(source, inspect = () => {}) {
   const { chapter } = source;
   checkTerms(chapter);
   for (const name of Object.keys(chapter.runs)) verifyRun(chapter, name);
+  for (const [k, { story }] of chapter.steps.entries()) if (story) verifyStory(story, ["steps", k, "story"]);
   /** @type {Set<import("./types").Line>} */
   const lit = new Set();
   /** @type {Inspect} */
