@@ -114,6 +114,25 @@ fn a_scenario_is_served_as_utf8_to_the_page_of_its_protocol() {
 }
 
 #[test]
+fn a_folder_with_a_recording_plays_it_unless_it_is_damaged() {
+    let folder = folder("open-recording");
+    let recording = std::fs::read("tests/data/recording.json").expect("it exists");
+    write(&folder, "store/latest/history.txt", GOOD);
+    write(&folder, "store/latest/recording.json.gz", &recording);
+    write(&folder, "renamed", &recording);
+    for path in ["store", "store/latest", "renamed"] {
+        let open = Open::start(&folder, &[path]);
+        assert!(open.address.contains("#/recording?file="), "{}", open.address);
+        assert_eq!(open.get(&open.path_of("content")), recording);
+    }
+    assert!(Open::start(&folder, &["store", "--initial", "2"]).address.contains("#/histories"));
+    write(&folder, "store/latest/recording.json.gz", &recording[..100]);
+    let output = open_command(&folder, &["store"]).output().expect("it starts");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("damaged or incomplete"));
+}
+
+#[test]
 fn only_the_page_can_read_the_file() {
     let folder = folder("open-private");
     write(&folder, "history", GOOD);

@@ -1,9 +1,11 @@
 // The page shows the file that the real `synod open` serves.
 import { expect, test } from "@playwright/test";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
+import { pathToFileURL } from "node:url";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 import { installed } from "./service-worker.js";
 
@@ -101,4 +103,21 @@ test("the code of a scenario runs only after the user agrees", async ({ page }) 
   await page.getByRole("button", { name: "Show the code again" }).click();
   await page.getByRole("button", { name: "Run the code" }).click();
   await expect.poll(() => page.evaluate(() => window.synod.simulation?.scenario().options.code)).toBe(code);
+});
+
+test("a failed test plays from its folder, and from its report without a server", async ({ page }) => {
+  const cwd = dirname(write("node.sh", "read init; echo '<b>broken</b>' >&2; exit 3"));
+  spawnSync(
+    resolve(synod),
+    ["test", "-w", "echo", "--node-count", "1", "--bin", "sh", join(cwd, "node.sh")],
+    { cwd },
+  );
+  const folder = join(cwd, "store/latest");
+  for (const address of [await open(folder), pathToFileURL(join(folder, "report.html")).href]) {
+    await page.goto(address);
+    await expect(page.locator("#recording .story h1")).toContainText("n0");
+    await expect(page.locator("samp")).toHaveText("<b>broken</b>");
+  }
+  await expect(page.locator(".test-report").getByRole("img")).toHaveCount(5);
+  expect(await barriersIn(page)).toEqual([]);
 });

@@ -68,3 +68,7 @@ export function freeName(named, wanted) {
   for (let k = 2; taken.has(name); k++) name = `${wanted} (${k})`;
   return name;
 }
+
+/** Whether the user has changed a branch, or another one of the same tree. @param {(Fork & { touched: boolean })[]} branches @param {number} id */
+export const isWorkedOn = (branches, id) =>
+  branches.some((branch) => branch.touched && divergedAt(branches, branch.id, id) !== null);

@@ -2,7 +2,7 @@
 
 import { Ahead } from "./ahead.js";
 import { Frame } from "./stage/frame.js";
-import { freeName, divergedAt, without } from "./branches.js";
+import { freeName, isWorkedOn, without } from "./branches.js";
 import { LONG_WAIT_MS } from "./clients.js";
 import { actionWords } from "../lib/format.js";
 import { responseEvent, seekToPosition } from "./places.js";
@@ -204,7 +204,8 @@ export class Player {
     });
     if (this.sim) {
       this.remember();
-      if (!keep && !this.isWorkedOn(this.current)) this.branches = without(this.branches, this.current);
+      if (!keep && !isWorkedOn(this.branches, this.current))
+        this.branches = without(this.branches, this.current);
     }
     this.open(next, ahead_ms);
     return { exact };
@@ -239,11 +240,6 @@ export class Player {
   adopt(kept) {
     this.branches = kept;
     this.nextBranch = Math.max(-1, ...kept.map((branch) => branch.id)) + 1;
-  }
-
-  /** Whether the user has changed this run or another branch of the same tree. @param {number} id */
-  isWorkedOn(id) {
-    return this.branches.some((b) => b.touched && divergedAt(this.branches, b.id, id) !== null);
   }
 
   /** @param {Simulation} next */

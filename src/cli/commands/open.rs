@@ -1,4 +1,4 @@
-//! `synod open`: shows a scenario, a counterexample or a history in the page.
+//! `synod open`: shows a scenario, a counterexample, a history or a recording of `synod test` in the page.
 //!
 //! This program checks a history itself, and the page draws the result. So the page shows the verdict of `synod check`, which
 //! also depends on the other files in the folder of a test.
@@ -16,11 +16,12 @@ use clap::{ArgMatches, Command};
 use serde::Serialize;
 use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::thread;
 use synod::base::{InvalidValue, Micros};
 use synod::check::{Judgement, Kind};
 use synod::scenario::{self, Scenario, Verdict};
+use synod_harness::recording;
 
 /// The maximum size of a file, and of its judgement as JSON. A string in Chromium cannot be much longer.
 const MEGABYTES_MAX: usize = 500;
@@ -29,10 +30,10 @@ const MEGABYTES_MAX: usize = 500;
 const AHEAD_EVENTS_MAX: u32 = 200_000;
 
 pub fn command() -> Command {
-    let file = "A scenario, a counterexample, a history, the folder of a test, \
+    let file = "A scenario, a counterexample, a history, a recording, the folder of a test, \
         a name from `synod list scenarios`, or - for standard input";
     Command::new("open")
-        .about("Shows a scenario, a counterexample or a history in the browser")
+        .about("Shows a scenario, a counterexample, a history or a recorded test in the browser")
         .arg(options::input("file", "FILE", file).required(true))
         .arg(flag("no-browser", "Only prints the address"))
         .args(server::options())
@@ -61,13 +62,18 @@ struct Folder {
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let file = path_of(args, "file").expect("clap requires the file");
     if let Some(ready) = ready::find(file)? {
-        refuse_search_options(args, file)?;
+        refuse_search_options(args, file, "a scenario")?;
         let route = format!("#/{}?lesson={}", ready.protocol, ready.name);
         return show(args, file, &route, None);
     }
-    let path = history_in(file)?;
+    // An option of the checker asks for the history.
+    let recorded = recording_in(file).filter(|_| search_option(args).is_none());
+    let path = recorded.map_or_else(|| history_in(file), Ok)?;
     refuse_large(file, path.metadata().map_or(0, |it| it.len() as usize))?;
     let bytes = files::read(&path)?;
+    if path.ends_with(recording::FILE_NAME) || recording::is_recording(&bytes) {
+        return show_recording(args, &path, bytes);
+    }
     let name = name_of(file);
     let context = context_of(&path);
     let extras = context.extras;
@@ -80,7 +86,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
             ("histories".to_owned(), private(file, bytes, &about)?)
         }
         Err(invalid) if is_scenario(file, &bytes, &invalid) => {
-            refuse_search_options(args, file)?;
+            refuse_search_options(args, file, "a scenario")?;
             scenario_page(file, &bytes)?
         }
         Err(invalid) => {
@@ -89,6 +95,20 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         }
     };
     show(args, file, &format!("{UNCACHED}#/{page}?file={}", private.id), Some(&private))
+}
+
+/// The recording in the folder of a test, or in its `latest`. Maelstrom's own folders have none.
+fn recording_in(folder: &Path) -> Option<PathBuf> {
+    let places = [folder.to_owned(), folder.join("latest")];
+    places.into_iter().map(|place| place.join(recording::FILE_NAME)).find(|file| file.is_file())
+}
+
+fn show_recording(args: &ArgMatches, file: &Path, bytes: Vec<u8>) -> Result<Exit, String> {
+    refuse_search_options(args, file, "a recording")?;
+    recording::verify(&bytes).map_err(|error| in_file(file, error))?;
+    let about = About { name: name_of(file), judgement: None, folder: None, ahead_ms: None };
+    let private = private(file, bytes, &about)?;
+    show(args, file, &format!("{UNCACHED}#/recording?file={}", private.id), Some(&private))
 }
 
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.
@@ -134,17 +154,17 @@ fn refuse_large(file: &Path, bytes: usize) -> Result<(), String> {
     Err(in_file(file, format!("{size}, and its limit is {MEGABYTES_MAX} MB. {advice}.")))
 }
 
-fn refuse_search_options(args: &ArgMatches, file: &Path) -> Result<(), String> {
-    for option in check::search_options() {
-        let name = option.get_id().as_str();
-        if args.value_source(name) == Some(ValueSource::CommandLine) {
-            return Err(in_file(
-                file,
-                format!("this is a scenario, and --{name} is for histories"),
-            ));
-        }
+/// The name of an option for histories that the user has given.
+fn search_option(args: &ArgMatches) -> Option<String> {
+    let mut names = check::search_options().into_iter().map(|option| option.get_id().to_string());
+    names.find(|name| args.value_source(name) == Some(ValueSource::CommandLine))
+}
+
+fn refuse_search_options(args: &ArgMatches, file: &Path, kind: &str) -> Result<(), String> {
+    match search_option(args) {
+        Some(name) => Err(in_file(file, format!("this is {kind}, and --{name} is for histories"))),
+        None => Ok(()),
     }
-    Ok(())
 }
 
 /// Prints the address, opens it in the browser, and serves the page until the user ends the program.

@@ -12,6 +12,8 @@ import { eventWords, fateWords, faultWords, inSeconds, operationWords } from "./
 
 /** The most operations, and the most messages, that get a step or a label. */
 const SHOWN_MAX = 4;
+/** About two lines, in characters. */
+const WHY_MAX = 240;
 
 /** @param {Excerpt} excerpt @param {Trail | null} trail @returns {FailureStep[]} */
 export function stepsOf(excerpt, trail) {
@@ -26,13 +28,22 @@ export function stepsOf(excerpt, trail) {
   ];
   const overview = {
     name: "Overview",
-    headline: failure.headline.replace(/\.$/, ""),
-    why: failure.details.join(" "),
+    ...overviewWords(failure),
     ...(loss?.losses.length
       ? lossOverview(excerpt, loss)
       : resultOverview(excerpt, failure, operations, loss)),
   };
   return [overview, ...[...faultSteps(excerpt, steps, loss), ...steps].sort((a, b) => a.event - b.event)];
+}
+
+/** One sentence as the headline, and a few below it. The panel "Details" has them all. @param {Failure} failure */
+function overviewWords({ headline, details }) {
+  const [first, ...rest] = headline.split(/(?<=\.) /);
+  const sentences = rest.length > 0 ? rest : details;
+  const fitting = sentences.filter(
+    (_, k) => k === 0 || sentences.slice(0, k + 1).join(" ").length <= WHY_MAX,
+  );
+  return { headline: first.replace(/\.$/, ""), why: fitting.join(" ") };
 }
 
 /** The value has spread as far as it can, and the fault that stopped it is still there. @param {Excerpt} excerpt @param {Trail} trail */
