@@ -58,7 +58,7 @@ test("the steps are in the order of time, and each fits its picture", async () =
   const small = await open();
   assert.deepEqual(
     small.steps.map(({ name }) => name),
-    ["Overview", "Partition", "n1 gets 7", "Message lost", "Read at n3"],
+    ["Overview", "Partition", "n1 gets 7", "Lost to n3", "Read at n3"],
   );
   for (const playback of [small, await open(treeBroadcast(25, 2))])
     for (const step of playback.steps.keys()) {
@@ -84,6 +84,12 @@ test("pauses and kills show on the card and in the diagram, and a kill takes the
     lives.within(1, 0, 1000).map(({ state }) => state),
     ["up", "paused", "up", "down", "up"],
   );
+});
+
+test("the overview names the kill after which a node lacks the value", async () => {
+  const { whole } = sample();
+  whole.failure.nodes.push(1);
+  assert.match(drawn(await open(whole)).spoken, /Got 7 at 0.1020 s.*killed at 0.5000 s/);
 });
 
 test("the filter keeps replies and the failure's read, and drops a message whose id is the value", async () => {
@@ -141,7 +147,9 @@ test("a log line stands at the message that caused it, or alone", async () => {
 });
 
 test("the automatic speed shows every message, and reaches the end", async () => {
-  const playback = await open(undefined, null);
+  const { whole } = sample();
+  whole.messages[2][3] = 0; // The partition drops this one at once.
+  const playback = await open(whole, null);
   const { player } = playback;
   for (const round of ["from the overview", "from the end"]) {
     const seen = new Set();

@@ -5,8 +5,9 @@ import { isLost, oneLine, summaryOf } from "./bodies.js";
 
 /** @import { Playback } from "./playback.js" */
 
-/** The first window is this many times as long as a message takes. */
-const FLIGHTS_IN_SIGHT = 5;
+/** The first window is this many times as long as a message takes. In a longer one, arrows are too steep for labels. */
+const [FLIGHTS_MIN, FLIGHTS_MAX] = [5, 20];
+const DELAY_MS_MIN = 0.01;
 
 export class RecordingDiagram extends Spacetime {
   /** @type {Playback} */
@@ -49,15 +50,19 @@ export class RecordingDiagram extends Spacetime {
 
   /** Shows the messages of the step, or else the time around the last message. @override */
   open() {
-    const { excerpt, player, trail, index } = this.playback;
+    const { excerpt, player, replay, trail, index } = this.playback;
     const named = (this.playback.story().mark.messages ?? []).map(({ id = 0 }) => excerpt.run.messages[id]);
     if (index === 0 && trail?.losses.length) named.push(trail.request);
-    const next = excerpt.messages.findLastIndex(({ sent }) => sent <= player.now);
-    const near = excerpt.messages.slice(Math.max(0, next - 4), next + 5);
-    const delay = near.map(({ sent, ended }) => ended - sent).sort((a, b) => a - b)[near.length >> 1] ?? 0;
-    const from = Math.min(player.now, ...named.map(({ sent }) => sent));
-    const span = Math.max(1, 1.4 * (player.now - from), FLIGHTS_IN_SIGHT * delay);
-    this.show((from + player.now - span) / 2, span);
+    const last = excerpt.messages.findLast(({ sent }) => sent <= player.now);
+    const main = named.at(0) ?? last;
+    const delay = Math.max(DELAY_MS_MIN, main ? replay.dueOf(main) - main.sent : 0);
+    const anchor = named.at(0)?.sent ?? player.now;
+    const times = [anchor, player.now, ...named.flatMap((it) => [it.sent, replay.dueOf(it)])].filter(
+      (ms) => Math.abs(ms - anchor) < FLIGHTS_MAX * delay,
+    );
+    const [from, to] = [Math.min(...times), Math.max(...times)];
+    const span = Math.max(1.3 * (to - from), FLIGHTS_MIN * delay);
+    this.show((from + to - span) / 2, span);
     this.store.set({ follows: true });
   }
 }

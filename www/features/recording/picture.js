@@ -50,7 +50,19 @@ function draw(drawing, moment, excerpt, trail) {
   for (const [place, box] of services) drawOther(drawing, place, excerpt.nameAt(place), box, Database);
   if (!trail) return;
   drawSpread(drawing, moment, trail);
+  drawMissedWays(drawing, moment, trail);
   explainColours(drawing, moment, trail);
+}
+
+/** A lost message stops at the partition. A faint arrow shows where it should have gone. @param {Drawing} drawing @param {Moment} moment @param {Trail} trail */
+function drawMissedWays(drawing, { mark }, { excerpt, losses }) {
+  for (const { from, to } of losses.filter((loss) => mark.messages?.some(({ id }) => id === loss.id))) {
+    const curve = routeOf(drawing, excerpt.partOf(from), excerpt.partOf(to));
+    if (curve)
+      drawing.on("lines", () =>
+        drawing.curve(curve, { stroke: "bad", dash: "5 4", arrow: true, opacity: 0.35 }),
+      );
+  }
 }
 
 /** The cards of a large cluster have no room for words. @param {Drawing} drawing @param {Moment} moment @param {Trail} trail */
@@ -116,7 +128,8 @@ function drawNode(drawing, moment, excerpt, trail, id, box) {
   const node = excerpt.nodes[id];
   const holding = trail && holdingOf(trail, node, moment);
   const isSmall = box.width < CARDS[2].width;
-  const role = holding && isSmall ? [`${holding.word} ${trail.value}`, holding.word] : "";
+  const role =
+    holding && isSmall && box.height >= HEAD_TALL ? [`${holding.word} ${trail.value}`, holding.word] : "";
   const name = excerpt.nameOf(node);
   const look = { title: name, shortTitle: name, role, colour: holding?.colour, active: Boolean(holding) };
   drawCard(drawing, moment.nodes[id], box, look, (body) => {

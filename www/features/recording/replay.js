@@ -36,6 +36,14 @@ const KINDS = {
 /** @param {number} place @returns {Peer} */
 const peerAt = (place) => (place === WORLD ? {} : place < 0 ? { client: -place - 1 } : { node: place });
 
+/** The median delay of the first messages between servers, or else of any messages. @param {Excerpt} excerpt */
+function usualDelay({ run, isClient }) {
+  const delivered = run.messages.slice(0, 2000).filter(({ fate }) => fate === "delivered");
+  const inner = delivered.filter(({ from, to }) => !isClient(from) && !isClient(to));
+  const delays = (inner.length > 0 ? inner : delivered).map(({ sent, ended }) => ended - sent);
+  return delays.sort((a, b) => a - b)[delays.length >> 1] ?? 0;
+}
+
 export class Replay {
   now_ms = 0;
   position = 0;
@@ -45,6 +53,8 @@ export class Replay {
     this.excerpt = excerpt;
     this.length = excerpt.events.length;
     this.end_ms = Math.max(excerpt.run.end, excerpt.events.at(-1)?.at ?? 0);
+    this.lost = excerpt.messages.filter(isLost);
+    this.usual_ms = usualDelay(excerpt);
   }
 
   free() {}
@@ -79,12 +89,14 @@ export class Replay {
     this.now_ms = this.excerpt.events[this.position - 1]?.at ?? 0;
   }
 
-  /** The messages that are in flight at some position in a range. */
-  flying(from = this.position, to = from) {
+  /** The messages that are in flight at some position in a range, which begins at `from_ms`. */
+  flying(from = this.position, to = from, from_ms = this.now_ms) {
     const { sentBy, endedBy, run } = this.excerpt;
     const found = [];
     for (let id = 0; id < sentBy.length; id++)
       if (sentBy[id] < to && endedBy[id] >= from) found.push(run.messages[id]);
+    for (const message of this.lost)
+      if (endedBy[message.id] < from && this.dueOf(message) > from_ms) found.push(message);
     return found;
   }
 
@@ -112,8 +124,14 @@ export class Replay {
     return Float64Array.from(data.concat(cuts.flat().map(placeOf)));
   }
 
-  /** @param {Message} message */
-  dueOf({ fate, ended }) {
+  /**
+   * When a message's flight ends in the pictures. The network may drop a message as soon as it is sent. Such a message is
+   * drawn for as long as others take, so that the user can see it.
+   * @param {Message} message
+   */
+  dueOf(message) {
+    const { fate, sent, ended } = message;
+    if (isLost(message)) return Math.max(ended, sent + this.usual_ms);
     return fate === "in_flight" ? this.end_ms : ended;
   }
 
@@ -190,7 +208,7 @@ export class Replay {
     const [first, end] = this.rangeOf(from_ms, to_ms);
     const total = end - first;
     if (total > most) return Float64Array.of(total, 0, 0, nodes.length, others.length, 0);
-    const all = this.flying(first, end);
+    const all = this.flying(first, end, from_ms);
     const flights = all.slice(-most);
     const data = [total, total, flights.length, nodes.length, others.length, all.length - flights.length];
     for (let id = first; id < end; id++) {
@@ -200,9 +218,9 @@ export class Replay {
       data.push(id, at, placeOf(actor), code, sentBy[message] ?? -1, message, 0);
     }
     for (const message of flights) {
-      const { id, from, to, sent, ended } = message;
+      const { id, from, to, sent } = message;
       const flags = (isReply(message) ? MARK.reply : 0) | (isLost(message) ? MARK.lost | MARK.atDoor : 0);
-      const ending = endedBy[id] === NEVER ? [-1, -1] : [endedBy[id], ended];
+      const ending = endedBy[id] === NEVER ? [-1, -1] : [endedBy[id], this.dueOf(message)];
       data.push(id, placeOf(from), placeOf(to), sentBy[id], sent, ...ending, 0, this.epochOf(message), flags);
     }
     return Float64Array.from(data);

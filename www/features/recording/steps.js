@@ -1,7 +1,7 @@
 // The steps of a failure: first one picture of all of it, then what led to it, in the order of time.
 
 import { capital } from "../../lib/format.js";
-import { oneLine, payloadOf, typeOf } from "./bodies.js";
+import { oneLine, payloadOf } from "./bodies.js";
 import { NEVER } from "./excerpt.js";
 import { messagesOf } from "./subject.js";
 import { eventWords, fateWords, faultWords, inSeconds, operationWords } from "./words.js";
@@ -20,12 +20,16 @@ export function stepsOf(excerpt, trail) {
   const { failure } = excerpt;
   if (!failure) return [];
   const loss = trail?.lacking.length ? trail : null;
-  const operations = failure.operations.slice(loss ? -1 : -SHOWN_MAX);
+  const read = failure.operations.findLast(({ node }) => node === loss?.losses[0]?.to);
+  const operations = read ? [read] : failure.operations.slice(loss ? -1 : -SHOWN_MAX);
   const steps = [
     ...(loss ? lossSteps(excerpt, loss) : []),
-    ...failure.messages.slice(-SHOWN_MAX).map((it) => messageStep(excerpt, it, typeOf(it), true)),
+    ...failure.messages
+      .slice(-SHOWN_MAX)
+      .map((it) => messageStep(excerpt, it, `From ${excerpt.nameOf(it.from)}`, true)),
     ...operations.map((it) => operationStep(excerpt, it, it === operations.at(-1), loss)),
   ];
+  /** @type {FailureStep} */
   const overview = {
     name: "Overview",
     ...overviewWords(failure),
@@ -33,17 +37,29 @@ export function stepsOf(excerpt, trail) {
       ? lossOverview(excerpt, loss)
       : resultOverview(excerpt, failure, operations, loss)),
   };
+  if (loss) overview.mark.notes = forgettingNotes(loss);
   return [overview, ...[...faultSteps(excerpt, steps, loss), ...steps].sort((a, b) => a.event - b.event)];
 }
 
 /** One sentence as the headline, and a few below it. The panel "Details" has them all. @param {Failure} failure */
 function overviewWords({ headline, details }) {
   const [first, ...rest] = headline.split(/(?<=\.) /);
-  const sentences = rest.length > 0 ? rest : details;
+  // Other lines are rows of a list, or a node's output.
+  const sentences = rest.length > 0 ? rest : details.filter((line) => /^\S.*\.$/.test(line));
   const fitting = sentences.filter(
     (_, k) => k === 0 || sentences.slice(0, k + 1).join(" ").length <= WHY_MAX,
   );
   return { headline: first.replace(/\.$/, ""), why: fitting.join(" ") };
+}
+
+/** Notes beside the nodes that lack a value although they got it. @param {Trail} trail */
+function forgettingNotes({ excerpt, lacking, changes, value }) {
+  const notes = lacking.flatMap((node) => {
+    const [got, killed] = (changes.get(node) ?? []).map(({ event }) => inSeconds(excerpt.events[event].at));
+    const then = killed ? `was killed at ${killed}` : "a later read lacks it";
+    return got ? [[excerpt.partOf(node), `Got ${value} at ${got}\nbut ${then}`]] : [];
+  });
+  return Object.fromEntries(notes.slice(0, 2));
 }
 
 /** The value has spread as far as it can, and the fault that stopped it is still there. @param {Excerpt} excerpt @param {Trail} trail */
@@ -86,7 +102,9 @@ function resultOverview(excerpt, failure, operations, loss) {
 /** @param {Excerpt} excerpt @param {Trail} trail */
 const lossSteps = (excerpt, { request, value, losses }) => [
   messageStep(excerpt, request, `${excerpt.nameOf(request.to)} gets ${value}`),
-  ...losses.slice(0, 2).map((message) => messageStep(excerpt, message, "Message lost")),
+  ...losses
+    .slice(0, 2)
+    .map((message) => messageStep(excerpt, message, `Lost to ${excerpt.nameOf(message.to)}`)),
 ];
 
 /** @param {Excerpt} excerpt @param {Message} message @param {string} name @returns {FailureStep} */
@@ -135,7 +153,7 @@ function faultSteps(excerpt, steps, loss) {
     )
     .slice(0, SHOWN_MAX)
     .map((fault) => ({
-      name: capital(fault.kind),
+      name: capital(fault.node < 0 ? fault.kind : `${fault.kind} ${excerpt.nameOf(fault.node)}`),
       event: fault.event,
       headline: faultWords(excerpt, fault),
       why: `The test causes this fault at ${inSeconds(fault.at)}.`,

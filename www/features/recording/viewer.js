@@ -16,6 +16,8 @@ import { drawSide, nearEvents } from "./side.js";
 
 /** The interval between updates of the words during playback, in real milliseconds. */
 const WORDS_MS = 200;
+/** A headline with more characters gets a smaller font. */
+const HEADLINE_MAX = 64;
 /** `only`: the place whose events the list shows. The diagram reads the other fields. */
 const NO_SELECTION = { only: /** @type {number | null} */ (null), marked: -1, message: -1, cursor: -1 };
 
@@ -83,6 +85,9 @@ export class Viewer {
   show(recording) {
     this.recording = recording;
     this.play(/** @type {Run} */ (recording.shrunk ?? recording.whole));
+    // No single message explains an anomaly of transactions.
+    const { workload, failure } = this.playback.excerpt.run;
+    this.state.set({ side: failure && workload.startsWith("txn") ? "details" : "events" });
   }
 
   /** @param {Run} run @param {Subject | null} [subject] */
@@ -162,7 +167,7 @@ export class Viewer {
     this.part(".recording-diagram").hidden = face !== "time";
     render(drawHead(this), this.part(".recording-head"));
     render(
-      html`<h1 class=${broken ? "broken" : ""}>${headline}</h1>
+      html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>${headline}</h1>
         <p>${why}</p>`,
       this.part(".story"),
     );
