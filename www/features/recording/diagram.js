@@ -41,6 +41,7 @@ export class RecordingDiagram extends Spacetime {
   sceneOf(width, height) {
     const scene = super.sceneOf(width, height);
     if (scene.arrow < 0) scene.arrow = this.playback.story().mark.messages?.[0]?.id ?? -1;
+    scene.showsAhead = true;
     scene.labelOf = (_, id) => {
       const message = this.playback.excerpt.run.messages[id];
       return `${isLost(message) ? "Lost: " : ""}${oneLine(summaryOf(message), 30)}`;

@@ -55,7 +55,10 @@ function overviewWords({ headline, details }) {
 /** Notes beside the nodes that lack a value although they got it. @param {Trail} trail */
 function forgettingNotes({ excerpt, lacking, changes, value }) {
   const notes = lacking.flatMap((node) => {
-    const [got, killed] = (changes.get(node) ?? []).map(({ event }) => inSeconds(excerpt.events[event].at));
+    const all = changes.get(node) ?? [];
+    const [got, killed] = all
+      .slice(all.findLastIndex(({ message }) => message))
+      .map(({ event }) => inSeconds(excerpt.events[event].at));
     const then = killed ? `was killed at ${killed}` : "a later read lacks it";
     return got ? [[excerpt.partOf(node), `Got ${value} at ${got}\nbut ${then}`]] : [];
   });

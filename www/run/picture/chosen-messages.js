@@ -61,7 +61,7 @@ export function chooseMessages(drawing, moment, view) {
   // A paused run also shows the message that has just arrived: it explains what changed.
   const last = isStill ? moment.recent().findLast(({ message }) => message != null) : undefined;
   const arrived = last?.message != null && last.at_ms === now ? [moment.message(last.message)] : [];
-  const notable = [...arrived, ...flying()]
+  const notable = [...new Set([...arrived, ...flying()])]
     .map(chosen)
     .filter(({ label, isHeld }) => isHeld || !label.routine);
   const isDrawn = (/** @type {string} */ name) => drawing.parts.has(name);

@@ -25,6 +25,7 @@ import { drawMark } from "./spacetime-marks.js";
  * @property {number} focus the hovered or focused event, or -1
  * @property {number} arrow the hovered or selected message, or -1
  * @property {number} [node] the selected node
+ * @property {boolean} [showsAhead] whether the time after now is drawn without a veil
  * @property {Shade[]} [shades]
  * @property {number[]} [wrong] the places whose names are red
  * @property {(kind: number, id: number) => string} labelOf a message
@@ -217,7 +218,10 @@ function drawArrows(pen, scene, palette) {
     if (flags & MARK.reply) pen.stroke();
   }
   setFont(pen, `12.5px ${scene.font}`, "center");
-  for (const { text, x, y, alpha } of placeLabels(labels, left, width)) {
+  for (const { text, x, y, alpha, half } of placeLabels(labels, left, width)) {
+    // The arrow would strike through its label.
+    setPen(pen, palette.paper, { alpha: 0.85 * alpha });
+    pen.fillRect(x - half, y - 6, 2 * half, 12);
     setPen(pen, palette.soft, { alpha });
     pen.fillText(text, x, y);
   }
@@ -274,6 +278,7 @@ function drawFocus(pen, { ink }, x, y) {
 
 /** What is recorded and not shown yet lies under a veil; where nothing is recorded, there is nothing. @type {Layer} */
 function drawAhead(pen, scene, { paper }) {
+  if (scene.showsAhead) return;
   const x = Math.max(scene.left, xOf(scene, scene.now));
   setPen(pen, paper, { alpha: 0.45 });
   pen.fillRect(x, scene.top, Math.max(0, scene.width - x), scene.height - scene.top);
