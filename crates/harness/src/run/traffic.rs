@@ -44,7 +44,7 @@ impl Traffic {
                 seconds(now)
             );
             Abort::new(AbortKind::Excess, None, headline).invalid_if(operations > 0).with(
-                "This happens if nodes pass on what they have already seen, or reply to replies.",
+                "Look for a loop that sends without end, or for nodes that pass on what they have already seen.",
             )
         } else if self.message_bytes > MESSAGE_BYTES_MAX {
             let headline = format!(
