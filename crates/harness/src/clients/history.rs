@@ -2,6 +2,9 @@
 
 use std::fmt::Write;
 
+/// The error of an operation that got no reply in time.
+pub const TIMEOUT: &str = ":net-timeout";
+
 /// The start or the end of an operation, or a step of the nemesis. Its value and its error are EDN.
 #[derive(Clone, Debug, Default)]
 pub struct Entry {

@@ -2,7 +2,7 @@
 
 use super::Context;
 use super::actions::{self, Call};
-use super::history::Entry;
+use super::history::{Entry, TIMEOUT};
 use super::kafka::{self, Offsets};
 use super::reply::{self, Field};
 use crate::Workload;
@@ -74,7 +74,7 @@ impl Worker {
     /// Gives up on the open operation, or starts the next one.
     pub fn on_due(&mut self, is_final: bool, context: &mut Context) {
         if let Some((open, _)) = self.open.take() {
-            self.fail(open, false, ":net-timeout".to_owned(), context);
+            self.fail(open, false, TIMEOUT.to_owned(), context);
         } else if let Some(request) = self.queue.pop_front() {
             self.start(request, is_final, context);
         }

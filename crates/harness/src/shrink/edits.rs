@@ -23,10 +23,16 @@ pub fn around(plan: &Plan, suspects: &BTreeSet<u64>) -> Vec<Plan> {
     vec![
         alone,
         keeping(&|request| keys(request).iter().any(|key| used.contains(key))),
+        keeping(&|request| request.id >= first.saturating_sub(16) && !is_read(request)),
         keeping(&|request| request.id >= first.saturating_sub(16)),
         keeping(&|request| request.id >= first.saturating_sub(512)),
         keeping(&|_| true),
     ]
+}
+
+fn is_read(request: &Request) -> bool {
+    use Action::{Poll, Read, ReadCounter, ReadMessages, ReadSet};
+    matches!(request.action, Read { .. } | ReadCounter | ReadMessages | ReadSet | Poll)
 }
 
 fn keys(request: &Request) -> Vec<String> {

@@ -1,12 +1,14 @@
 //! Adds to a failure what the messages say about its cause.
 
 use super::trail::Trail;
+use crate::clients::history::TIMEOUT;
 use crate::net::services::Stale;
 use crate::recording::{Failure, Recording, Subject};
 use crate::run::Run;
 use crate::text::shortened;
 use crate::time::seconds;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use synod_types::words::counted;
 
 const ABOUT_STALE_READS: &[&str] = &[
     "seq-kv may do that: it is sequentially consistent, so it can answer from any state that is not older than the caller's last one.",
@@ -31,6 +33,39 @@ pub fn add_trail(failure: &mut Failure, run: &Recording) {
         format!("Node {name} {verb} value {value}. {}", sentences.next().unwrap_or_default());
     let observed = std::mem::replace(&mut failure.headline, headline);
     failure.details.splice(..0, [observed].into_iter().chain(sentences));
+}
+
+/// Names the nodes that once answered, but whose last requests all timed out. That often means a deadlock.
+pub fn silence(run: &Run) -> Option<String> {
+    // Without a final phase, a fault that lasts until the end is reason enough.
+    if !run.plan.settings.has_final_phase() && !run.plan.faults.is_empty() {
+        return None;
+    }
+    let mut has_answered = BTreeSet::new();
+    let mut silent_since = BTreeMap::new();
+    for end in run.history.iter().filter(|entry| entry.kind != "invoke") {
+        let Some(operation) = end.operation.map(|index| &run.recording.operations[index]) else {
+            continue;
+        };
+        if end.error.as_deref() == Some(TIMEOUT) {
+            silent_since.entry(operation.node).or_insert(operation.start);
+        } else if operation.end > operation.start {
+            // An operation that takes no time has not asked the node.
+            has_answered.insert(operation.node);
+            silent_since.remove(&operation.node);
+        }
+    }
+    silent_since.retain(|node, _| has_answered.contains(node));
+    let (&first, &since) = silent_since.iter().min_by_key(|(_, since)| **since)?;
+    let others = match silent_since.len() - 1 {
+        0 => String::new(),
+        count => format!(" Later, so did {}.", counted(count, "other node")),
+    };
+    Some(format!(
+        "{} stopped answering its clients at {}.{others}",
+        run.recording.actors[first as usize].name,
+        seconds(since)
+    ))
 }
 
 /// Names a stale read of `seq-kv` on which one of the failure's operations may rest, and returns advice about it.

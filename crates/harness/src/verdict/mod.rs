@@ -119,6 +119,12 @@ impl Tested {
                 self.problems.push(problem);
             }
         }
+        if let Some(first) = self.problems.first_mut()
+            && let Some(silence) = causes::silence(&self.run)
+        {
+            first.failure.details.push(silence.clone());
+            first.causes.push(silence);
+        }
         self.figures = figures.sentences(&self.run);
         let missed =
             self.run.plan.settings.limits.map(|limits| figures.beyond(limits)).unwrap_or_default();

@@ -52,3 +52,8 @@ fn a_challenge_has_its_limits() {
     test("good").expect(0, &["within the limits of challenge 3d"]);
     test("chatty").expect(1, &["below 30 messages for each operation"]);
 }
+
+#[test]
+fn a_node_that_hangs_is_named() {
+    Folder::new().test_node("hang", "--strict").expect(1, &["n0 stopped answering its clients at"]);
+}

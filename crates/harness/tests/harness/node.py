@@ -46,6 +46,8 @@ def misbehave() -> Json:
         send("n99", type="hello")
     while mode == "spin":
         pass
+    if mode == "hang" and len(values) == 2:
+        sys.stdin.read()
     if mode == "storm":
         send(name, type="storm")
     if mode.isdigit():
