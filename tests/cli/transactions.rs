@@ -111,3 +111,19 @@ fn a_key_stays_text_in_the_terminal_and_in_the_excerpt() {
     let excerpt = synod(&["check", "--explain", "-"], &history).1;
     assert_eq!(synod(&["check"], &excerpt).1, out);
 }
+
+#[test]
+fn the_html_draws_the_cycle_and_the_levels() {
+    let history = write_skew().replace(":x", "\"<script>\"");
+    let (code, page, _) = synod(&["check", "-c", "serializable", "--html", "-"], &history);
+    assert_eq!(code, 1);
+    for part in [
+        "<h2>Write skew",
+        ">does not see<",
+        "asked\" title=\"serializable: violated",
+        "&lt;script&gt;",
+    ] {
+        assert!(page.contains(part), "{part}: {page}");
+    }
+    assert!(!page.contains("<script"), "{page}");
+}

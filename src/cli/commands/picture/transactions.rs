@@ -44,7 +44,7 @@ fn anomaly(
     });
     format!(
         "<section id=\"{name}\">\n<h2>{} <small>{name}</small></h2>\n<p>{about}</p>\n\
-         <div class=\"wide\">{}</div>\n<div class=\"narrow\">{}</div>\n<ol>\n{reasons}</ol>\n<p><b>{}</b></p>\n{history}</section>\n",
+         <div class=\"wide\">{}</div>\n<div class=\"narrow\">{}</div>\n<ol type=\"a\">\n{reasons}</ol>\n<p><b>{}</b></p>\n{history}</section>\n",
         escaped(&capitalised(common_name)),
         example.to_svg(false),
         example.to_svg(true),

@@ -57,13 +57,12 @@ export class StoryStep extends StepView {
     const open = () => location.assign(routeHash("histories", { history: verdict.history }));
     return html`${this.drawTask(data.goal ? kind : "Try it", data.task)}
       <div class="figure story-figure">
-        ${drawEditor(data, this)} ${drawVerdict(data, verdict)}
+        ${drawEditor(data, this)} ${drawVerdict(data, verdict, this.drawStanding())}
         <div class="figure-bar">
           <div class="figure-transport">
             ${control(icon(RotateCcw), Object.keys(changes).length > 0, () => this.change({}), { name: "Start again" })}
             ${data.goal ? control("Show me", true, () => this.showWay(), { kind: "quiet" }) : nothing}
           </div>
-          <p class="story-standing" role="status">${this.drawStanding()}</p>
           ${control("Open with all tools", true, open, { kind: "quiet" })}
         </div>
       </div>`;

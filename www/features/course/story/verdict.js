@@ -47,6 +47,7 @@ function retold(example, { initial }, played) {
   const names = new Map(example.transactions.map(({ name }, k) => [name, transactions[k].name]));
   const text = plain(example.text)
     .replaceAll(/ \(line \d+\)/g, "")
+    .replace(/, failed\.$/, ", aborted.")
     .replaceAll(/\bT\d+\b/g, (name) => names.get(name) ?? name)
     .replaceAll(/read (.+?) as nil/g, (all, key) =>
       key in initial ? `read ${key} as ${initial[key]}` : all,
@@ -58,10 +59,11 @@ function retold(example, { initial }, played) {
 /** @param {AnomalyExample["edges"][number]} edge @param {AnomalyExample["transactions"]} transactions */
 function reasonOf({ kind, from, from_step, to, to_step }, transactions) {
   const [first, second] = [transactions[from], transactions[to]];
-  const order = `${first.name} comes before ${second.name}:`;
-  if (from_step == null || to_step == null) return `${order} it had ended when ${second.name} started.`;
+  const order = `So ${first.name} comes before ${second.name}.`;
+  if (from_step == null || to_step == null)
+    return `${first.name} had ended when ${second.name} started. ${order}`;
   const [{ key, value }, later] = [first.steps[from_step], second.steps[to_step].value];
-  if (kind === "rw") return `${order} ${first.name} still read ${key} = ${value}, not ${later}.`;
-  if (kind === "wr") return `${order} ${second.name} already read ${key} = ${value}.`;
-  return `${order} ${second.name} replaced ${key} = ${value} with ${later}.`;
+  if (kind === "rw") return `${first.name} still read ${key} = ${value}, not ${later}. ${order}`;
+  if (kind === "wr") return `${second.name} already read ${key} = ${value}. ${order}`;
+  return `${second.name} replaced ${key} = ${value} with ${later}. ${order}`;
 }

@@ -67,7 +67,7 @@ function drawOrder({ initial }, order) {
     return html`<li><b class="story-turn">${each.name}</b> ${drawState(state, before)}</li>`;
   });
   return html`<p class="soft">
-      ${order.length > 0 ? "Run one at a time in this order, the committed transactions read the same values." : "No transaction commits, so nothing changes."}
+      ${order.length > 0 ? "This order of the committed transactions explains every read." : "No transaction commits, so nothing changes."}
     </p>
     <ol class="story-order">
       <li>${drawState(initial)}</li>
@@ -85,12 +85,13 @@ function drawRung({ level, holds }, goal) {
   </li>`;
 }
 
-/** @param {Story} story @param {import("./verdict.js").Verdict} verdict */
-export const drawVerdict = (story, { anomaly, order, levels }) =>
+/** @param {Story} story @param {import("./verdict.js").Verdict} verdict @param {unknown} standing says whether the task is solved */
+export const drawVerdict = (story, { anomaly, order, levels }, standing) =>
   html`<div class="story-result">
       <p class="story-verdict ${anomaly ? "is-wrong" : "is-right"}" role="status">
         ${anomaly ? html`${capital(anomaly.common_name)} <small>${anomaly.name}</small>` : "No anomaly"}
       </p>
+      <p class="story-standing" role="status">${standing}</p>
       ${anomaly ? drawExample(anomaly.example) : order && drawOrder(story, order)}
     </div>
     <div class="story-ladder">

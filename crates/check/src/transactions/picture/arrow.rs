@@ -14,7 +14,7 @@ type End = (usize, Option<usize>);
 pub(super) struct Arrow<'a> {
     pub ends: [End; 2],
     pub colour: &'static str,
-    /// The number of the sentence that explains it, or a symbol.
+    /// The letter of the sentence that explains it, or a symbol.
     badge: String,
     words: &'static str,
     tooltip: &'a str,
@@ -38,14 +38,7 @@ impl<'a> Arrow<'a> {
             Dependency::Realtime => ("ends before", BROWN),
         };
         let ends = [(from, edge.from_step), (to, edge.to_step)];
-        Arrow {
-            ends,
-            colour,
-            badge: number.to_string(),
-            words,
-            tooltip: &edge.text,
-            has_head: true,
-        }
+        Arrow { ends, colour, badge: letters(number), words, tooltip: &edge.text, has_head: true }
     }
 
     /// Leads to or from the part of a cycle that is left out.
@@ -95,4 +88,10 @@ impl<'a> Arrow<'a> {
         svg.text((x + width / 2 + 10, *y), self.words, TEXT_SIZE, colour, CENTRED);
         svg.close();
     }
+}
+
+/// Counts from 1 as a list in HTML does: a to z, then aa. A digit would look like a value.
+fn letters(number: usize) -> String {
+    let Some(index) = number.checked_sub(1) else { return String::new() };
+    format!("{}{}", letters(index / 26), char::from(b'a' + (index % 26) as u8))
 }

@@ -123,7 +123,7 @@ fn draw_step(svg: &mut Svg, row: Frame, step: &StepRecord, verb_width: i32, colo
     };
     let x = row.x + row.width - PADDING - width;
     svg.rect(Frame { x, y: middle - 12, width, height: 24 }, 6, paint, "");
-    let value = fitted(&step.value, STEP_SIZE, width - PADDING);
+    let value = fitted(value(step), STEP_SIZE, width - PADDING);
     svg.text((x + width / 2, middle), &value, STEP_SIZE, ink, CENTRED);
     svg.close();
 }
@@ -141,8 +141,13 @@ fn key(StepRecord { key, .. }: &StepRecord) -> String {
     if key.parse::<i128>().is_ok() { format!("key {key}") } else { key.clone() }
 }
 
+/// Without a space, an empty list looks like a missing character.
+fn value(step: &StepRecord) -> &str {
+    if step.value == "[]" { "[ ]" } else { &step.value }
+}
+
 fn value_width(step: &StepRecord) -> i32 {
-    width_of(&step.value, STEP_SIZE) + PADDING
+    width_of(value(step), STEP_SIZE) + PADDING
 }
 
 fn outcome(it: &TransactionRecord) -> &'static str {

@@ -12,7 +12,7 @@ use ring::Ring;
 use svg::Svg;
 
 impl Example {
-    /// Draws the transactions as boxes, and the edges as numbered arrows from step to step.
+    /// Draws the transactions as boxes, and the edges as labelled arrows from step to step.
     ///
     /// A narrow drawing has one column of boxes, and fits a phone. Each colour is a CSS variable with a default for a
     /// light background: `--panel`, `--ink`, `--soft`, `--mark`, `--grid`, `--bad`, `--t1`, `--t2` and `--t3`.
@@ -79,19 +79,24 @@ impl<'a> Chain<'a> {
         order
     }
 
-    /// A step has the colour of its arrow.
+    /// A step has the colour of the arrow that leaves it, or else enters it. A single arrow ends at the wrong read, which stays red.
     fn colour_of(&self, place: usize, step: usize) -> Option<&'static str> {
-        let arrow = self.arrows.iter().find(|arrow| arrow.ends.contains(&(place, Some(step))));
-        arrow.map(|arrow| arrow.colour)
+        let with_end =
+            |end: usize| self.arrows.iter().find(|it| it.ends[end] == (place, Some(step)));
+        with_end(0).or(with_end(1).filter(|_| self.arrows.len() > 1)).map(|arrow| arrow.colour)
     }
 }
 
-/// Joins the first and the last marked step of an anomaly without edges.
+/// In an anomaly without edges, joins the two steps or the two transactions that do not fit together.
 fn contradiction(transactions: &[TransactionRecord]) -> Option<Arrow<'static>> {
     let mut marked = transactions.iter().enumerate().flat_map(|(place, transaction)| {
         let steps = transaction.steps.iter().enumerate();
         steps.filter(|(_, step)| step.marked).map(move |(step, _)| (place, Some(step)))
     });
     let ends = [marked.next()?, marked.next_back()?];
-    (transactions.len() <= 2).then(|| Arrow::contradiction(ends))
+    match (transactions.len(), marked.next()) {
+        (1, _) | (2, None) => Some(Arrow::contradiction(ends)),
+        (2, Some(_)) => Some(Arrow::contradiction([(0, None), (1, None)])),
+        _ => None,
+    }
 }
