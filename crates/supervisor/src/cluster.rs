@@ -36,6 +36,8 @@ impl Cluster {
         node_count: usize,
         limits: Limits,
     ) -> io::Result<Self> {
+        #[cfg(unix)]
+        crate::limits::allow_more_open_files();
         let launcher = Launcher::new(program)?;
         let limits = limits.fit_to_machine(node_count);
         Ok(Self(match time {

@@ -35,6 +35,16 @@ impl Limits {
     }
 }
 
+/// Each node needs four open files. The usual limit is too low for a large cluster on each core.
+#[cfg(unix)]
+pub fn allow_more_open_files() {
+    use nix::sys::resource::{Resource, getrlimit, setrlimit};
+    if let Ok((soft, hard)) = getrlimit(Resource::RLIMIT_NOFILE) {
+        // macOS refuses more than 10,240. If this fails, starting a node reports the lack of files.
+        let _ = setrlimit(Resource::RLIMIT_NOFILE, soft.max(hard.min(10_240)), hard);
+    }
+}
+
 /// A correct Java program can need this much.
 const MEMORY_SHARE_MIN: u64 = 768 << 20;
 /// The most tasks of one node: threads in virtual time, processes in real time.

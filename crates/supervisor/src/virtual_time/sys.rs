@@ -1,4 +1,4 @@
-//! All unsafe code of Synod. It exists for two reasons:
+//! All unsafe code of this crate. It exists for two reasons:
 //!
 //! 1. A child must ask for tracing between `fork` and `exec`, and `pre_exec` is unsafe.
 //! 2. `nix` cannot name real-time signals, which glibc and Java use, or signal one thread of
