@@ -2,8 +2,8 @@
 
 use super::isolation;
 use super::judgement::{
-    Answer, BlameRecord, BreachRecord, GuaranteeJudgement, Judgement, KeyJudgement,
-    SequentialJudgement, WorkRecord,
+    Answer, BlameRecord, GuaranteeJudgement, Judgement, KeyJudgement, SequentialJudgement,
+    WorkRecord,
 };
 use crate::model::bank::Bank;
 use crate::model::echo::Echo;
@@ -17,17 +17,15 @@ use crate::model::register::KeyValue;
 use crate::read::formats::{self, Parsed};
 use crate::read::notes::{Note, NoteKind};
 use crate::read::overrides::Overrides;
-use crate::read::record::{Calls, Record, Status};
+use crate::read::record::{Calls, Record};
 use crate::search::history::{Call, History};
 use crate::search::limits::{Limits, OnProgress, Work};
 use crate::search::linear::{Blame, Finding, PartVerdict, Unwritten, check_parts_while};
 use crate::search::model::Model;
 use crate::search::sequential::{Sequential, brief_effort, check_sequential_within};
-use crate::search::sessions::{Access, Breach, Guarantee, sessions};
 use crate::transactions::{Consistency, Request, Workload};
 use serde_json::Value;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use synod_types::InvalidValue;
 
@@ -518,71 +516,6 @@ impl Checker<'_> {
         };
         SequentialJudgement { verdict, order, text, work: work.into() }
     }
-
-    /// Checks the session guarantees of a store with causal contexts, which has no sequential model.
-    fn accesses(&self, accesses: &[Access]) -> Found {
-        let mut keys: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (place, shown) in self.record.operations.iter().enumerate() {
-            if shown.status != Status::Fail {
-                keys.entry(&shown.key).or_default().push(place);
-            }
-        }
-        let keys = keys.into_iter().map(|(key, operations)| KeyJudgement {
-            key: key.to_owned(),
-            operations,
-            linearizable: None,
-            order: None,
-            blame: None,
-        });
-        let kept = sessions(accesses, self.options.budget.linear);
-        let guarantees = kept.map(|kept| {
-            let each = Guarantee::ALL.into_iter().zip(kept);
-            each.map(|(guarantee, kept)| GuaranteeJudgement {
-                name: guarantee.name().to_owned(),
-                held: kept.held,
-                broken: kept.broken,
-                breaches: kept
-                    .breaches
-                    .iter()
-                    .map(|breach| self.breach(guarantee, breach))
-                    .collect(),
-            })
-            .collect()
-        });
-        Found { keys: keys.collect(), sessions: guarantees, ..Found::default() }
-    }
-
-    fn breach(&self, guarantee: Guarantee, breach: &Breach) -> BreachRecord {
-        let place = |access: usize| self.record.places[access];
-        let (read, missed) = (place(breach.read), place(breach.missed));
-        let write = breach.write.map(place);
-        let places: Vec<usize> = [Some(read), Some(missed), write].into_iter().flatten().collect();
-        let mut described = self.describe_each(&places).into_iter();
-        let [reads, misses, wrote] = [(); 3].map(|()| described.next().unwrap_or_default());
-        let text = match guarantee {
-            Guarantee::ReadYourWrites => {
-                format!("After {misses}, {reads}, which misses that write.")
-            }
-            Guarantee::MonotonicReads => {
-                format!("After {misses}, {reads}, which misses a write that the earlier read saw.")
-            }
-            Guarantee::MonotonicWrites => {
-                format!(
-                    "After {misses}, {wrote}; but {reads}, which has the second write without the first before it."
-                )
-            }
-            Guarantee::WritesFollowReads => {
-                format!(
-                    "After {misses}, {wrote}; but {reads}, which has the write without what its client had read before it."
-                )
-            }
-        };
-        BreachRecord {
-            operation: read,
-            against: [Some(missed), write].into_iter().flatten().collect(),
-            text,
-        }
-    }
 }
 
 fn answer<S>(finding: &Finding<S>) -> Answer {
@@ -595,6 +528,7 @@ fn answer<S>(finding: &Finding<S>) -> Answer {
 
 mod coverage;
 mod eventual;
+mod guarantees;
 mod mismatch;
 mod sentences;
 #[cfg(test)]

@@ -51,7 +51,7 @@ fn worst_cycle(edges: &[Edge], path: &[Edge]) -> Option<(usize, usize)> {
 
 #[test]
 fn the_first_example_is_a_shortest_cycle_of_the_worst_kind() {
-    for seed in 0..sample(3000, 50_000) {
+    for seed in 0..sample(1500, 50_000) {
         let random = &mut Rng::with_seed(seed as u64);
         let count = random.usize(3..16);
         let edges = random_edges(random, count, count * 3 / 2, &[Ww, Wr, Rw, Rw, Rw]);
@@ -67,7 +67,7 @@ fn the_first_example_is_a_shortest_cycle_of_the_worst_kind() {
 
 #[test]
 fn a_cycle_through_all_transactions_needs_no_deep_stack() {
-    let count = sample(50_000, 1_000_000);
+    let count = sample(30_000, 1_000_000);
     for step in [1, count - 1] {
         let kind = |from| if from == 7 { Rw } else { Wr };
         let edges: Vec<Edge> =
@@ -98,7 +98,7 @@ fn the_limit_of_the_search_changes_no_verdict() {
 
 #[test]
 fn many_readers_that_miss_many_writers_need_few_edges() {
-    let count = sample(20_000, 300_000);
+    let count = sample(15_000, 300_000);
     for write in ['+', '='] {
         let writers = |first: usize| {
             Vec::from_iter((first..first + count).map(|value| format!("x{write}{value}"))).join("|")

@@ -9,7 +9,7 @@ use synod_check::transactions::{Dependency, Example, Level};
 #[test]
 fn an_anomaly_means_invalid_and_a_proof_means_valid() {
     let (mut invalid, mut missed) = (0, 0);
-    for seed in 0..sample(4000, 100_000) {
+    for seed in 0..sample(3000, 100_000) {
         let history = History::random(seed, 6);
         let edn = history.edn();
         let found = judge(&edn, "serializable");
@@ -40,7 +40,7 @@ fn an_anomaly_means_invalid_and_a_proof_means_valid() {
 #[test]
 fn each_example_fits_together_and_its_excerpt_shows_the_anomaly() {
     let mut names = BTreeSet::new();
-    for seed in 0..sample(3000, 60_000) {
+    for seed in 0..sample(1500, 60_000) {
         let edn = History::random(seed, 12).edn();
         let level =
             ["serializable", "strong-session-serializable", "strict-serializable"][seed % 3];

@@ -200,7 +200,7 @@ impl<'a> Versions<'a> {
         self.link_to_later(&mut graph, &origins, sources, Some);
         let graph = graph.finish();
         let pattern = Pattern { anomaly: Class::G0.into(), source: Source::Realtime };
-        let components = &Components::find(&graph, pattern, None);
+        let components = &Components::find(&graph, pattern, |_| true);
         if components.count == 0 {
             return None;
         }

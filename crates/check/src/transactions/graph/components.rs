@@ -25,19 +25,18 @@ struct Frame {
 }
 
 impl Components {
-    /// Finds the components for a pattern. With `within`, it visits only the nodes of those components.
-    pub(crate) fn find(graph: &Graph, pattern: Pattern, within: Option<&Components>) -> Components {
-        let marks = match within {
-            None => vec![NEW; graph.state_count()],
-            Some(outer) => {
-                let has_cycle = |mark: &u32| (FINISHED..ALONE).contains(mark);
-                outer
-                    .marks
-                    .chunks_exact(2)
-                    .flat_map(|both| [if both.iter().any(has_cycle) { NEW } else { ALONE }; 2])
-                    .collect()
+    /// Finds the components for a pattern, among the nodes that `is_included` accepts.
+    pub(crate) fn find(
+        graph: &Graph,
+        pattern: Pattern,
+        is_included: impl Fn(Node) -> bool,
+    ) -> Components {
+        let mut marks = vec![ALONE; graph.state_count()];
+        for (node, both) in (0..).zip(marks.chunks_exact_mut(2)) {
+            if is_included(node) {
+                both.fill(NEW);
             }
-        };
+        }
         let mut found = Components { marks, count: 0 };
         let (mut path, mut open) = (Vec::new(), Vec::new());
         // Most edges lead to later transactions. So the path stays short if the search begins with the last one.
@@ -67,6 +66,11 @@ impl Components {
     pub(crate) fn of(&self, state: State) -> Option<u32> {
         let mark = self.marks[state.index()];
         (FINISHED..ALONE).contains(&mark).then(|| mark - FINISHED)
+    }
+
+    /// The component of a node that was not entered by `rw`. Most patterns have no other state.
+    pub(crate) fn of_node(&self, node: Node) -> Option<u32> {
+        self.of(State::new(node, false))
     }
 
     /// The states of the real nodes of each component, in ascending order.
