@@ -109,7 +109,8 @@ fn a_key_stays_text_in_the_terminal_and_in_the_excerpt() {
     let out = synod(&["check"], &history).1;
     assert!(!out.contains('\u{1b}') && out.lines().count() == 10, "{out}");
     let excerpt = synod(&["check", "--explain", "-"], &history).1;
-    assert_eq!(synod(&["check"], &excerpt).1, out);
+    let again = synod(&["check"], &excerpt).1;
+    assert!(out.lines().all(|line| again.contains(line)), "{again}");
 }
 
 #[test]

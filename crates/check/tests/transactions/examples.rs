@@ -1,6 +1,6 @@
 //! What the result says: sentences, levels, excerpts and Elle's fields.
 
-use crate::{history, judge, judgement};
+use crate::{assert_excerpts, forbidden, history, judge, judgement};
 use serde_json::json;
 use std::cell::RefCell;
 use synod_check::transactions::{Consistency, Level};
@@ -35,6 +35,19 @@ fn an_excerpt_has_a_witness_only_if_it_needs_one() {
     {
         let example = &judge(&history(short), "serializable").anomalies[0].example;
         assert_eq!(example.history.as_ref().map(|it| it.lines().count()), Some(2 * transactions));
+    }
+}
+
+#[test]
+fn an_excerpt_survives_reads_that_disagree_and_a_call_at_the_time_of_a_return() {
+    let disagreeing = history("info x+0 x+1; p2 x?[1]; p2 x+2 x+3 x?[2,3]");
+    let table = "process,op,value,result,call,return\n\
+        A,txn,[[:append 1 1]],[[:append 1 1]],0,5\n\
+        A,txn,[[:r 1]],[[:r 1 nil]],5,9\n";
+    for text in [&disagreeing, table] {
+        let found = judge(text, "strict-serializable");
+        assert!(forbidden(&found).iter().any(|name| name.ends_with("-process")), "{text}");
+        assert_excerpts(text, &found, "strict-serializable");
     }
 }
 

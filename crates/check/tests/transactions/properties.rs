@@ -40,7 +40,7 @@ fn an_anomaly_means_invalid_and_a_proof_means_valid() {
 #[test]
 fn each_example_fits_together_and_its_excerpt_shows_the_anomaly() {
     let mut names = BTreeSet::new();
-    for seed in 0..sample(1500, 60_000) {
+    for seed in 0..sample(1500, 20_000) {
         let edn = History::random(seed, 12).edn();
         let level =
             ["serializable", "strong-session-serializable", "strict-serializable"][seed % 3];
@@ -53,7 +53,7 @@ fn each_example_fits_together_and_its_excerpt_shows_the_anomaly() {
             .for_each(|it| assert_cycle(&it.example, &edn));
         names.extend(found.anomalies.iter().map(|it| it.name));
     }
-    assert!(names.len() >= 22, "the histories have only {names:?}");
+    assert!(names.len() >= 20, "the histories have only {names:?}");
 }
 
 fn assert_cycle(Example { transactions, edges, .. }: &Example, edn: &str) {

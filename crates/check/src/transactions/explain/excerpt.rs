@@ -13,7 +13,7 @@ use crate::transactions::find::find;
 use crate::transactions::index::{Index, StepId};
 use crate::transactions::level::Consistency;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use synod_types::words::joined;
 
 /// Shrinking takes quadratic time, so it is only for excerpts of at most this many steps.
@@ -27,6 +27,8 @@ pub(super) struct Excerpt<'a> {
     pub anomaly: Anomaly,
     pub source: Source,
     pub consistency: Consistency,
+    /// Whether values that nobody wrote stay, even if the case is not about them.
+    pub keeps_garbage: bool,
 }
 
 impl Excerpt<'_> {
@@ -40,10 +42,22 @@ impl Excerpt<'_> {
         generous.extend(
             own.filter(|id| self.index.is_prefix(*id) && keys.contains(&self.index.step(*id).key)),
         );
-        let start = [&generous, &needed]
-            .into_iter()
-            .find(|steps| steps.len() <= SHRUNK_STEPS_MAX && self.shows_anomaly(steps));
-        self.edn(&start.map(|steps| self.shrink(steps.clone())).unwrap_or(needed))
+        if let Some(start) = [&generous, &needed].into_iter().find(|steps| self.can_shrink(steps)) {
+            return self.edn(&self.shrink(start.clone()));
+        }
+        if self.shows_anomaly(&needed) {
+            return self.edn(&needed);
+        }
+        // If the reads of a list disagree, cutting can make another one the longest. Whole keys keep their edges.
+        let keys = BTreeSet::from_iter(needed.iter().map(|id| self.index.step(*id).key));
+        let whole: Steps =
+            keys.into_iter().flat_map(|key| self.index.steps_on(key)).copied().collect();
+        let exact = Excerpt { keeps_garbage: true, ..*self };
+        exact.edn(&if exact.can_shrink(&whole) { exact.shrink(whole) } else { whole })
+    }
+
+    fn can_shrink(&self, steps: &Steps) -> bool {
+        steps.len() <= SHRUNK_STEPS_MAX && self.shows_anomaly(steps)
     }
 
     /// The steps of the case, the writes of its values, and the reads that prove an order or a commit.
@@ -112,7 +126,8 @@ impl Excerpt<'_> {
         steps.iter().map(|id| id.txn).chain(self.evidence.transactions.iter().copied()).collect()
     }
 
-    fn edn(&self, steps: &Steps) -> String {
+    /// The calls and ends in their order, each with its `:type`.
+    fn events(&self, steps: &Steps) -> Vec<(Place, TxnId, &'static str)> {
         let history = self.index.history;
         let mut events: Vec<(Place, TxnId, &str)> = Vec::new();
         for txn in self.transactions(steps) {
@@ -126,7 +141,30 @@ impl Excerpt<'_> {
             events.push((transaction.end.unwrap_or(transaction.call), txn, ending));
         }
         events.sort_by_key(|(place, ..)| place.order);
-        let lines = events.into_iter().enumerate().map(|(number, (place, txn, stage))| {
+        // In a table, a process may call at the very time of its last return, and the call then has the lower rank. A log
+        // needs the return first. So both events move behind the other calls of that time.
+        let (mut latest, mut early) = (BTreeMap::new(), Vec::new());
+        let (mut ordered, mut moved_ends) = (Vec::new(), BTreeSet::new());
+        let ends = BTreeMap::from_iter(events.iter().map(|event| (event.1, *event)));
+        for event @ (place, txn, stage) in events {
+            if stage != "invoke" {
+                ordered.append(&mut early);
+                ordered.extend((!moved_ends.contains(&txn)).then_some(event));
+            } else if let Some(before) = latest.insert(history.all[txn as usize].process, txn)
+                && ends[&before].0.order > place.order
+            {
+                moved_ends.insert(before);
+                early.extend([ends[&before], event]);
+            } else {
+                ordered.push(event);
+            }
+        }
+        ordered
+    }
+
+    fn edn(&self, steps: &Steps) -> String {
+        let history = self.index.history;
+        let lines = self.events(steps).into_iter().enumerate().map(|(number, (place, txn, stage))| {
             let process = &history.processes[history.all[txn as usize].process as usize];
             let process = if process.parse::<i64>().is_ok() { process.clone() } else { edn_text(&process.as_str().into()) };
             let own = steps.range(StepId { txn, step: 0 }..StepId { txn, step: u32::MAX });
@@ -141,7 +179,7 @@ impl Excerpt<'_> {
         let (index, history) = (self.index, self.index.history);
         let is_kept = |value: &ValueId| match index.write_of(*value) {
             Some(write) => steps.contains(&write),
-            None => !index.has_lists() || self.evidence.values.contains(value),
+            None => self.keeps_garbage || self.evidence.values.contains(value),
         };
         let (verb, value) = match index.step(id).action {
             Action::Write(value) => {

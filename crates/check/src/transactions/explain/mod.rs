@@ -41,14 +41,9 @@ pub(super) fn record(
     };
     let omitted = length.saturating_sub(CYCLE_MAX);
     let history = (omitted == 0 || long_excerpts).then(|| {
-        Excerpt {
-            index,
-            evidence: &Evidence::of(index, case, usize::MAX),
-            anomaly,
-            source,
-            consistency,
-        }
-        .smallest()
+        let (evidence, keeps_garbage) =
+            (&Evidence::of(index, case, usize::MAX), !index.has_lists());
+        Excerpt { index, evidence, anomaly, source, consistency, keeps_garbage }.smallest()
     });
     let shown: Vec<(TxnId, Vec<StepId>)> = evidence
         .transactions
