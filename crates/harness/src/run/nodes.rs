@@ -255,6 +255,9 @@ impl World<'_> {
         // A node may pass on a request under the name of the client.
         let (from, to) = (find("src", &message.src)?, find("dest", &message.dest)?);
         self.traffic.count(self.now, node, line, &self.plan.settings, self.log.operations.len())?;
+        if let Some(warning) = self.traffic.early_warning(self.log.operations.len(), line) {
+            (self.watch.print)(self.now, &warning);
+        }
         self.network.send(self.now, from, to, message.body);
         Ok(())
     }

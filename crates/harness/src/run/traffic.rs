@@ -19,6 +19,7 @@ pub struct Traffic {
     message_bytes: usize,
     second: u64,
     messages_this_second: usize,
+    has_warned: bool,
 }
 
 impl Traffic {
@@ -61,6 +62,19 @@ impl Traffic {
             settings.nodes[node],
             excerpt(line)
         )))
+    }
+
+    /// Says once that a flood may have begun. It can take a slow program a while to reach the limit.
+    pub fn early_warning(&mut self, operations: usize, line: &str) -> Option<String> {
+        let count = self.messages_this_second;
+        if self.has_warned || count < MESSAGES_A_SECOND_MAX / 10 || count < 500 * operations {
+            return None;
+        }
+        self.has_warned = true;
+        Some(format!(
+            "Warning: the nodes sent {count} messages within a second, which makes this run slow. They may be passing messages round in a circle, such as {}",
+            excerpt(line)
+        ))
     }
 
     /// Keeps a line of standard error. Returns whether older lines had to make room for it.

@@ -22,7 +22,7 @@ fn a_bad_program_gets_a_message_and_its_exit_code() {
 
 #[test]
 fn a_program_that_never_rests_is_stopped() {
-    Folder::new().test_node("storm", "").expect(1, &["flood the network", "storm"]);
+    Folder::new().test_node("storm", "").expect(1, &["in a circle", "flood the network", "storm"]);
     if is_long() {
         Folder::new().test_node("spin", "").expect(1, &["Node n0 spins"]);
     }
