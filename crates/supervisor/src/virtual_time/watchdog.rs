@@ -101,6 +101,7 @@ fn lock(watch: &Mutex<Watch>) -> MutexGuard<'_, Watch> {
     watch.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-const INTERVAL: Duration = Duration::from_millis(10);
+/// Samples cost CPU time even while a busy machine lets the cluster wait, so they must be rare.
+const INTERVAL: Duration = Duration::from_millis(50);
 const SHORT_INTERVAL: Duration = Duration::from_micros(300);
 const GROWTH_BYTES: u64 = 16 << 20;

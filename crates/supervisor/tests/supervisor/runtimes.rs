@@ -77,11 +77,15 @@ fn is_long() -> bool {
 /// The runs take place side by side, so they also keep the machine busy for each other.
 fn check(path: &str, arguments: &[&str]) {
     let program = &Program::new(path, arguments);
-    let seeds = iter::repeat_n(1, if is_long() { 20 } else { 2 }).chain([2]);
-    let mut traces: Vec<_> = thread::scope(|scope| {
-        let runs: Vec<_> = seeds.map(|seed| scope.spawn(move || trace(program, seed))).collect();
-        runs.into_iter().map(|run| run.join().unwrap()).collect()
-    });
+    let seeds: Vec<_> = iter::repeat_n(1, if is_long() { 20 } else { 2 }).chain([2]).collect();
+    let mut traces = Vec::new();
+    for seeds in seeds.chunks(3) {
+        thread::scope(|scope| {
+            let runs: Vec<_> =
+                seeds.iter().map(|seed| scope.spawn(|| trace(program, *seed))).collect();
+            traces.extend(runs.into_iter().map(|run| run.join().unwrap()));
+        });
+    }
     let (other_seed, first) = (traces.pop().unwrap(), &traces[0]);
     for trace in &traces {
         assert_eq!(iter::zip(trace, first).find(|(one, other)| one != other), None);
