@@ -140,7 +140,12 @@ impl<'a> History<'a> {
 
     /// "the read on n1 at 4.200 s".
     pub(super) fn name(&self, operation: &Operation) -> String {
-        format!("the {} on {} at {}", operation.function, self.node(operation), operation.call)
+        let noun = match operation.function {
+            "txn" => "transaction",
+            "generate" => "request for an id",
+            function => function,
+        };
+        format!("the {noun} on {} at {}", self.node(operation), operation.call)
     }
 }
 

@@ -262,7 +262,7 @@ fn each_message_has_one_offset_and_is_polled() {
     check_kafka(&[all, r#"0 send [[:send "k" 4]] -> fail;"#, &poll(1, "[40 4]")], "G1a");
     check_kafka(&[all, r#"0 send [[:send "k" 4]] -> info;"#, &poll(1, "[40 4]")], "");
     check_kafka(&[&poll(1, "[10 1] [20 2]")], "unseen");
-    check_kafka(&[&poll(1, "[20 2] [30 3]")], "lost-write unseen");
+    check_kafka(&[&poll(1, "[20 2] [30 3]")], "lost-write");
 }
 
 #[test]

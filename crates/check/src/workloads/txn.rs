@@ -85,7 +85,8 @@ fn explain(history: &History<'_>, anomaly: &AnomalyRecord, promise: &str) -> Pro
         .take(NAMED)
         .map(|(name, it)| format!("{name} on {} at {}", history.node(it), it.call));
     let places = listed(places.chain((involved.len() > NAMED).then(|| "others".to_owned())));
-    let text = format!("The anomaly “{common_name}” ({name}) occurred in {places}.");
+    let verb = if involved.len() == 1 { "shows" } else { "show" };
+    let text = format!("{places} {verb} the anomaly “{common_name}” ({name}).");
     let marked = example.transactions.iter().flat_map(|it| &it.steps).find(|step| step.marked);
     let problem = Problem::failure(&name.to_string(), promise, text)
         .shown_by(involved.iter().map(|(_, it)| *it));

@@ -94,10 +94,14 @@ impl Cases {
         for figure in ["bad-error-types", "error-types"] {
             found.figure(figure, format!("({})", keywords(&names)));
         }
-        for (count, problem) in self.0.into_values() {
+        let has_lost_write = self.0.contains_key(&Anomaly::LostWrite);
+        for (anomaly, (count, problem)) in self.0 {
             let example = edn(&problem.text.as_str().into());
             found.figure(&problem.kind, format!("{{:count {count}, :example {example}}}"));
-            found.problems.push(problem.one_of(count, "cases"));
+            // A lost write is always unseen too. One explanation is enough.
+            if !(anomaly == Anomaly::Unseen && has_lost_write) {
+                found.problems.push(problem.one_of(count, "cases"));
+            }
         }
         found
     }

@@ -1,0 +1,152 @@
+//! Runs the correct and the wrong nodes of `tests/nodes` with each workload.
+
+use super::{CRATE, Ended, Folder, is_long};
+
+/// A node, with the flags of a short test.
+struct Node(&'static str, &'static str);
+
+impl Node {
+    fn run(&self, bug: &str, more: &str) -> Ended {
+        let Node(name, flags) = self;
+        let flags = format!(
+            "--node-count 2 --time-limit 1 --rate 30 --seed 1 --shrink-limit 0 {flags} {more} --bin"
+        );
+        Folder::new().test(&flags, &[&path(name), bug])
+    }
+
+    #[track_caller]
+    fn passes(&self) {
+        self.run("", "--strict").expect(0, &[]);
+    }
+
+    #[track_caller]
+    fn fails(&self, bug: &str, words: &str) {
+        self.run(bug, "").expect(1, &[words]);
+    }
+
+    /// Maelstrom passes this bug.
+    #[track_caller]
+    fn warns(&self, bug: &str, words: &str) {
+        self.run(bug, "").expect(0, &["Warning", words]);
+        if is_long() {
+            self.run(bug, "--strict").expect(1, &[words]);
+        }
+    }
+}
+
+fn path(name: &str) -> String {
+    format!("{CRATE}/tests/nodes/{name}.py")
+}
+
+#[test]
+fn echo() {
+    let node = Node("echo", "-w echo --node-count 1");
+    node.passes();
+    node.fails("upper-case", "but returned \"PLEASE ECHO");
+    node.fails("skips-one", "got no reply in time");
+}
+
+#[test]
+fn unique_ids() {
+    let node = Node("unique_ids", "-w unique-ids --availability total");
+    node.passes();
+    node.fails("no-name", "The id 0 was given out twice");
+    node.fails("only-first-node", "Every request must succeed");
+    node.fails("refuses", "No generate succeeded");
+}
+
+#[test]
+fn broadcast() {
+    let node = Node("broadcast", "-w broadcast --node-count 3 --nemesis partition");
+    node.passes();
+    node.run("no-retry", "--test-count 10").expect(1, &["during a partition"]);
+    // The seed decides which node is read last.
+    let mut runs = (1..20).map(|seed| node.run("skips-a-node", &format!("--seed {seed}")));
+    let passed = runs.find(|ended| ended.code == 0).expect("some run ends with another node");
+    passed.expect(0, &["Warning", "is missing from the last read on n1,"]);
+    node.warns("repeats", "2 copies of value");
+    node.warns("invents", "returned -1, but no client sent that value");
+    node.run("invents", "--strict").expect(1, &["returned -1"]);
+}
+
+#[test]
+fn g_set() {
+    let node = Node("g_set", "-w g-set");
+    node.passes();
+    node.fails("replaces", "is missing from the last read");
+}
+
+#[test]
+fn g_counter() {
+    let node = Node("counter", "-w g-counter");
+    node.passes();
+    node.warns("wrong-at-first", "returned 1000000");
+    node.warns("fails-later", "its state was not checked");
+    node.run("stale-read", "--test-count 10").expect(1, &["but the additions sum to", "seq-kv"]);
+}
+
+#[test]
+fn pn_counter() {
+    let node = Node("counter", "-w pn-counter");
+    node.passes();
+    node.fails("ignores-conflict", "but the additions sum to");
+}
+
+#[test]
+fn lin_kv() {
+    let node = Node("lin_kv", "-w lin-kv --concurrency 2n --rate 150");
+    node.passes();
+    node.fails("seq-kv", "must behave as a single copy");
+    node.fails("lww-kv", "must behave as a single copy");
+    node.warns("denies-keys", "got the error key-does-not-exist");
+}
+
+#[test]
+fn txn_list_append() {
+    let node = Node("serializable", "-w txn-list-append --rate 1000 --time-limit 0.1");
+    node.passes();
+    node.fails("no-cas", "must be strict-serializable");
+    node.fails("seq-kv", "-realtime");
+    node.run("seq-kv", "--consistency-models serializable").expect(0, &[]);
+}
+
+#[test]
+fn txn_rw_register() {
+    let node = Node("txn", "-w txn-rw-register --consistency-models read-committed --time-limit 5");
+    node.passes();
+    node.fails("no-rollback", "(G1a)");
+    node.fails("keeps-first-write", "(G1b)");
+    node.fails("drops-steps", "must repeat the steps");
+    node.warns("no-replication", "No node ever returned a value that another node wrote");
+}
+
+#[test]
+fn kafka() {
+    let node = Node(
+        "kafka",
+        "-w kafka --concurrency 2n --rate 1000 --time-limit 0.3 --key-count 2 --max-writes-per-key 100",
+    );
+    node.passes();
+    node.fails("no-cas", "must hold only one message");
+    node.fails("off-by-one", "No poll returned it");
+    node.fails("from-start", "when its client had reached offset");
+    node.warns("forgets-commits", "listed no offset as committed");
+}
+
+#[test]
+fn the_correct_nodes_pass_the_challenges() {
+    let all = [
+        ("echo", "1"),
+        ("unique_ids", "2"),
+        ("broadcast", "3a 3b 3c 3d 3e"),
+        ("counter", "4"),
+        ("kafka", "5a 5b 5c"),
+        ("txn", "6a 6b 6c"),
+    ];
+    for (name, challenges) in all {
+        for challenge in challenges.split(' ').filter(|it| is_long() || *it == "3c") {
+            let flags = format!("--challenge {challenge} --strict --seed 1 --shrink-limit 0 --bin");
+            Folder::new().test(&flags, &[&path(name)]).expect(0, &[]);
+        }
+    }
+}
