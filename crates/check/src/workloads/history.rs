@@ -51,7 +51,7 @@ pub(super) struct Operation {
     /// Null unless the operation succeeded.
     pub reply: Value,
     pub error: Value,
-    /// The committed offsets that an assign was told, or those that a poll could not commit. Only Synod records them.
+    /// The committed offsets that an assign received, or those that a poll could not commit. Only Synod records them.
     pub offsets: Value,
     pub is_final: bool,
     /// Since when there had been no fault at the call. `None` during a fault.

@@ -218,6 +218,8 @@ fn a_reply_must_repeat_its_transaction() {
             "altered-transaction",
         );
     }
+    let zero = check(TxnRwRegister, "0 txn [[:r 1 nil]] -> ok [[:r 1 0]]", "garbage-read");
+    assert!(zero.problems[0].details.concat().contains("null, not 0"));
     let aborted = "0 txn [[:append 1 2]] -> fail; 1 txn [[:r 1 nil]] -> ok [[:r 1 [2]]]";
     assert_figures(&check(TxnListAppend, aborted, "G1a"), &[":anomaly-types (:G1a)"]);
     check(TxnListAppend, "0 txn [[:append 1 2]] -> fail", "never-ok-txn undecided?");

@@ -88,10 +88,17 @@ fn explain(history: &History<'_>, anomaly: &AnomalyRecord, promise: &str) -> Pro
     let verb = if involved.len() == 1 { "shows" } else { "show" };
     let text = format!("{places} {verb} the anomaly “{common_name}” ({name}).");
     let marked = example.transactions.iter().flat_map(|it| &it.steps).find(|step| step.marked);
+    // A map in Go gives 0 for a missing key.
+    let is_default =
+        name.to_string() == "garbage-read" && marked.is_some_and(|step| step.value == "0");
+    let hint = is_default.then(|| {
+        "A read of a missing key must return null, not 0. Maelstrom does not check that.".to_owned()
+    });
     let problem = Problem::failure(&name.to_string(), promise, text)
         .shown_by(involved.iter().map(|(_, it)| *it));
     Problem { key: marked.map(|step| step.key.clone()), ..problem }
         .with_details(example_lines(anomaly))
+        .with_details(hint)
         .one_of(*count, "cases")
 }
 
