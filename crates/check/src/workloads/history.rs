@@ -11,7 +11,10 @@ use synod_types::words::listed;
 use synod_types::{InvalidValue, Micros};
 
 pub(super) const MILLISECOND: u64 = 1_000_000;
-pub(super) const SECOND: u64 = 1000 * MILLISECOND;
+const SECOND: u64 = 1000 * MILLISECOND;
+
+/// An update should reach the other nodes within this time without faults.
+const REPLICATION_NS: u64 = 2 * SECOND;
 
 /// The steps of the nemesis that begin and end each fault.
 const FAULTS: [[&str; 2]; 3] =
@@ -55,12 +58,18 @@ pub(super) struct Operation {
     pub offsets: Value,
     pub is_final: bool,
     /// Since when there had been no fault at the call. `None` during a fault.
-    pub healthy_since_ns: Option<u64>,
+    healthy_since_ns: Option<u64>,
 }
 
 impl Operation {
     pub(super) fn is_ok(&self) -> bool {
         self.status == Status::Ok
+    }
+
+    /// Whether this update could be replicated before a later operation began.
+    pub(super) fn had_time_to_reach(&self, later: &Operation) -> bool {
+        let since = later.healthy_since_ns.map(|healthy| healthy.max(self.end.time_ns));
+        since.is_some_and(|since| later.call.time_ns.saturating_sub(since) >= REPLICATION_NS)
     }
 
     /// Why the operation did not succeed: "got no reply in time".

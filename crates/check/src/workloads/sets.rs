@@ -106,7 +106,8 @@ impl<'a> Checker<'a> {
         let latency = |value, known: Known| {
             let opposite =
                 self.set.reads.iter().rfind(|read| read.has(value) == (fate == Fate::Lost));
-            let settled_ns = opposite.map_or(0, |read| self.operation(read).call.time_ns + 1);
+            let settled_ns =
+                opposite.map_or(0, |read| self.operation(read).call.time_ns.saturating_add(1));
             settled_ns.saturating_sub(self.history.operations[known.place].end.time_ns)
                 / MILLISECOND
         };

@@ -285,8 +285,9 @@ fn a_node_lists_the_highest_or_the_latest_commit() {
     let [all, first] = &[poll(0, "[10 1] [20 2] [30 3]"), poll(1, "[10 1]")];
     let lists = |offset| format!(r#"1 assign ["k"] -> ok ["k"] :committed {{"k" {offset}}};"#);
     check_kafka(&[&lists("0"), all, first, &lists("30"), &lists("10")], "");
-    check_kafka(&[first, all, &lists("10")], "(lost-commit)");
-    check_kafka(&[all, &lists("nil")], "(lost-commit)");
+    check_kafka(&[first, all, &lists("10")], "");
+    check_kafka(&[first, all, "wait;", &lists("10")], "(lost-commit)");
+    check_kafka(&[all, first, &lists("nil")], "(lost-commit)");
     check_kafka(&[all, &lists("20")], "(invented-commit)");
     check_kafka(
         &[r#"3 poll [[:poll]] -> info [[:poll]] :committing {"k" 20};"#, all, &lists("20")],

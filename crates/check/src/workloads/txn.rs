@@ -1,6 +1,6 @@
 //! The workloads `txn-list-append` and `txn-rw-register`.
 
-use super::history::{History, Operation, SECOND};
+use super::history::{History, Operation};
 use super::problem::{Findings, Problem};
 use super::test::Workload;
 use super::values::{Item, brief, edn, elements, key_name, keywords, map};
@@ -13,9 +13,6 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use synod_types::InvalidValue;
 use synod_types::words::listed;
-
-/// A write should reach the other nodes within this time without faults.
-const REPLICATION_NS: u64 = 2 * SECOND;
 
 pub(super) fn check(
     history: &History<'_>,
@@ -178,8 +175,5 @@ fn not_replicated(history: &History<'_>) -> Option<Problem> {
 }
 
 fn is_overdue(writer: &Operation, reader: &Operation) -> bool {
-    let had_time = |healthy_since: u64| {
-        healthy_since.max(writer.end.time_ns) + REPLICATION_NS <= reader.call.time_ns
-    };
-    writer.is_ok() && writer.node != reader.node && reader.healthy_since_ns.is_some_and(had_time)
+    writer.is_ok() && writer.node != reader.node && writer.had_time_to_reach(reader)
 }

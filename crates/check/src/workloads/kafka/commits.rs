@@ -66,6 +66,7 @@ fn check_key(
     let is_lost = |commit: &&Commit<'_>| {
         Some(commit.offset) > listed
             && precedes(commit, assign)
+            && (commit.poll.node == assign.node || commit.poll.had_time_to_reach(assign))
             && sources.iter().all(|source| precedes(source, commit.poll))
     };
     if let Some(Commit { offset, poll }) = commits.iter().rfind(is_lost) {
