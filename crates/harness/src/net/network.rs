@@ -25,7 +25,8 @@ pub struct Network {
     randoms: Vec<Random>,
     latency_ms: u64,
     distribution: Distribution,
-    is_virtual: bool,
+    /// Each message takes 100 to 500 of these units longer.
+    jitter_unit_ns: u64,
 }
 
 struct Mailbox {
@@ -51,7 +52,7 @@ impl Network {
             randoms: Vec::new(),
             latency_ms: settings.latency_ms,
             distribution: settings.latency_distribution,
-            is_virtual,
+            jitter_unit_ns: if is_virtual { MICROSECOND } else { 0 },
         };
         for name in &settings.nodes {
             network.add(name.clone(), Role::Node);
@@ -154,6 +155,11 @@ impl Network {
         id
     }
 
+    /// For the final phase: a poll of all logs may make thousands of calls in a row, and must not time out by the jitter.
+    pub fn reduce_jitter(&mut self) {
+        self.jitter_unit_ns /= 10;
+    }
+
     fn due(&mut self, now: u64, from: ActorId, to: ActorId, random: Random) -> u64 {
         let has_client = [from, to].map(|actor| self.role(actor)).contains(&Role::Client);
         let mean = if has_client { 0 } else { self.latency_ms };
@@ -163,8 +169,8 @@ impl Network {
             Distribution::Exponential => random.exponential(mean),
         };
         // If nothing took time, requests would never overlap.
-        let jitter_us = if self.is_virtual { 100 + random.of("jitter").below(400) } else { 0 };
-        let due = now + latency_ms * MILLISECOND + jitter_us * MICROSECOND;
+        let jitter = (100 + random.of("jitter").below(400)) * self.jitter_unit_ns;
+        let due = now + latency_ms * MILLISECOND + jitter;
         if mean > 0 && self.distribution != Distribution::Constant {
             return due;
         }

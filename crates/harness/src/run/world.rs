@@ -86,6 +86,7 @@ impl<'a> World<'a> {
             self.end_all_faults()?;
             self.run_for(RECOVERY, are_greeted)?;
             self.with_clients(|clients, context| {
+                context.network.reduce_jitter();
                 clients.start_final_phase(plan.last_worker, context)
             });
             self.run_for(0, are_free)?;

@@ -1,7 +1,11 @@
 #!/usr/bin/env -S python3 -BS
 """The workload kafka: each log and each committed offset is a key of lin-kv."""
 
+import time
+
 import node
+
+started = time.monotonic()
 
 
 def read(key: str) -> tuple[str, dict]:
@@ -25,6 +29,9 @@ def send(body: dict) -> node.Calls:
 
 @node.on
 def poll(body: dict) -> node.Calls:
+    if node.BUG == "long-final-poll" and time.monotonic() > started + 5:
+        for _ in range(9000):
+            yield read("any")
     messages = {}
     for key, offset in body["offsets"].items():
         log = (yield read(key)).get("value", [])
@@ -51,4 +58,4 @@ def list_committed_offsets(body: dict) -> node.Calls:
     return {"offsets": offsets}
 
 
-node.run("no-cas", "off-by-one", "from-start", "forgets-commits")
+node.run("no-cas", "off-by-one", "from-start", "forgets-commits", "long-final-poll")

@@ -20,5 +20,15 @@ pub(super) fn check(history: &History<'_>) -> Findings {
     }
     clients::check(history, &logs, &mut cases);
     commits::check(history, &mut cases);
-    cases.into_findings()
+    let mut found = cases.into_findings();
+    if let Some(unseen) = found.problems.iter_mut().find(|problem| problem.kind == "unseen")
+        && let Some(poll) = history.all("poll").rfind(|poll| !poll.is_ok())
+    {
+        unseen.details.push(format!(
+            "A possible cause: {} {}.",
+            history.name(poll),
+            poll.failure()
+        ));
+    }
+    found
 }
