@@ -124,3 +124,24 @@ fn a_wrong_start_is_refused_with_its_cause() {
         assert_eq!((code, log.contains(cause)), (2, true), "{log}");
     }
 }
+
+/// Only virtual time repeats a run, so only there does the mutant always fail.
+#[cfg(all(target_os = "linux", target_arch = "x86_64"))]
+#[test]
+fn raft_passes_synod_test_under_faults_and_a_mutant_fails() {
+    let flags = "test -w lin-kv --node-count 3 --nemesis-interval 2 --time-limit 30 --rate 20 --shrink-limit 0";
+    for (rest, expected, sentence) in [
+        ("--nemesis partition,kill,pause -- node raft", 0, "Everything looks good!"),
+        (
+            "--nemesis partition -- node raft --mutant half_quorum",
+            1,
+            "must behave as a single copy",
+        ),
+    ] {
+        let mut test = command(PROGRAM);
+        test.current_dir(folder("node-test")).args(flags.split(' '));
+        test.args(["--seed", "1", "--bin", PROGRAM]).args(rest.split(' '));
+        let (code, out, _) = super::run(&mut test, "");
+        assert_eq!((code, out.contains(sentence)), (expected, true), "{out}");
+    }
+}

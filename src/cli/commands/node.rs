@@ -35,7 +35,7 @@ pub fn command() -> Command {
         Arg::new("data").long("data").value_name("FOLDER").value_parser(value_parser!(PathBuf));
     Command::new("node")
         .about("Runs Synod's Raft as one node of `synod test` or Maelstrom, for the workload lin-kv")
-        .after_help("Example: synod test -w lin-kv --concurrency 2n --nemesis partition --bin synod -- node raft")
+        .after_help("Example: synod test -w lin-kv --node-count 3 --rate 20 --nemesis partition --bin synod -- node raft")
         .arg(protocol.help("The protocol"))
         .arg(mutant.help("The rule to leave out; `synod list raft` shows the names"))
         .arg(timeout.help("The shortest election timeout. Keep it above four times the latency"))
