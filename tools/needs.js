@@ -233,6 +233,19 @@ export async function needWebKit(step) {
   say("WebKitWebDriver or Xvfb is missing, so the tests in WebKit are skipped.");
 }
 
+/** The languages of the nodes that the tests of `synod test` run. @param {{ long: boolean }} what */
+export async function needNodeLanguages({ long }) {
+  const packages = {
+    python3: "python3",
+    ...(long ? { go: "golang-go", ruby: "ruby", javac: "default-jdk-headless" } : {}),
+  };
+  const missing = Object.entries(packages).filter(([program]) => placesOf(program).length === 0);
+  if (missing.length === 0) return;
+  const programs = missing.map(([program]) => program).join(", ");
+  if (!isDebian()) throw new Failure(`The tests of synod test need these programs in PATH: ${programs}.`);
+  await new Steps(1).take(`Installing ${programs}`, (step) => apt(step, ...missing.map(([, name]) => name)));
+}
+
 /** PostgreSQL's server. The folder of its programs goes into $POSTGRES_BIN. @param {Step} step */
 export async function needPostgres(step) {
   if (process.env.POSTGRES_BIN) return;

@@ -3,7 +3,15 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "./build.js";
 import { lint, lintFailure } from "./lint.js";
-import { needChromium, needFirefox, needPostgres, needRust, needWasmTests, needWebKit } from "./needs.js";
+import {
+  needChromium,
+  needFirefox,
+  needNodeLanguages,
+  needPostgres,
+  needRust,
+  needWasmTests,
+  needWebKit,
+} from "./needs.js";
 import { missingPublicData } from "./public-data.js";
 import { Failure, Steps, say } from "./run.js";
 
@@ -157,6 +165,7 @@ export async function test(kinds) {
   const wanted = plan.kinds;
   const needsBuild = lints || wanted.some((kind) => kind === "js" || kind === "page");
   await needRust({ wasm: needsBuild || wanted.includes("wasm") || wanted.includes("library") });
+  if (wanted.includes("native")) await needNodeLanguages({ long: wanted.includes("long") });
   const steps = new Steps(wanted.length);
   const total = { passed: 0, failed: 0, skipped: 0 };
   const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
