@@ -74,6 +74,31 @@ fn a_case_has_the_name_that_engineers_use() {
 }
 
 #[test]
+fn one_read_is_not_called_non_repeatable() {
+    let found = judge(&history("x+1 x+2 | x?[1]"), "serializable");
+    assert_eq!(forbidden(&found), ["G1b", "G-single-item"]);
+    assert_eq!(found.anomalies[1].common_name, "intermediate read");
+}
+
+#[test]
+fn a_read_that_overlaps_the_missed_write_is_not_called_stale() {
+    let table = "process,op,value,result,call,return\n\
+        A,txn,[[:r 1] [:r 2]],[[:r 1 []] [:r 2 [1]]],0,9\n\
+        B,txn,[[:append 1 1]],[[:append 1 1]],1,2\n\
+        C,txn,[[:append 2 1]],[[:append 2 1]],3,4\n";
+    let found = judge(table, "strict-serializable");
+    assert_eq!(forbidden(&found), ["G-single-item-realtime"]);
+    assert_eq!(found.anomalies[0].common_name, "read skew");
+}
+
+#[test]
+fn a_lost_update_does_not_deny_what_a_later_read_saw() {
+    let found = judge(&history("x?[] x+1 | x?[] x+2 x?[1,2]"), "serializable");
+    let text = &found.anomalies[0].example.text;
+    assert!(text.ends_with("Each of these reads misses the other’s change."), "{text}");
+}
+
+#[test]
 fn the_strongest_levels_need_not_imply_each_other() {
     let found = judge(&history("x+1; x?[]"), "read-committed");
     assert_eq!(found.strongest, [Level::StrongSessionSerializable, Level::StrongReadCommitted]);

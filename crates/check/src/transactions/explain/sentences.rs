@@ -29,11 +29,13 @@ impl Narrator<'_> {
         let (index, links) = (self.index, &self.evidence.links);
         let is_on_one_key = links.len() == 2 && self.evidence.keys(index).len() == 1;
         let has_wr = links.iter().any(|link| link.kind == Dependency::Wr);
+        let reads = self.evidence.steps.iter().filter(|id| !index.is_write(**id)).count();
         let is_timed = anomaly.order != Order::Any;
         match (anomaly.class, case) {
             (Class::G0, _) if is_timed => "reordered writes",
             (Class::G1c, _) if is_timed => "read from the future",
-            (Class::GSingle, _) if is_timed => "stale read",
+            (Class::GSingle, _) if is_timed && self.reader_began_later() => "stale read",
+            (Class::GSingle, _) if is_on_one_key && has_wr && reads == 1 => "intermediate read",
             (Class::GSingle, _) if is_on_one_key && has_wr => "non-repeatable read",
             (Class::GSingle | Class::G2, _) if is_on_one_key => "lost update",
             (_, Case::Internal { since, .. })
@@ -44,6 +46,13 @@ impl Narrator<'_> {
             (_, Case::Versions(all)) if all.iter().any(|it| self.is_stale(*it)) => "stale read",
             (class, _) => class.common_name(),
         }
+    }
+
+    /// Whether the cycle reaches the reader of its `rw` edge by time or process. Otherwise the reader may overlap the write that it missed.
+    fn reader_began_later(&self) -> bool {
+        let links = &self.evidence.links;
+        let reader = links.iter().find(|link| link.kind == Dependency::Rw).map(|link| link.from);
+        links.iter().any(|link| Some(link.to) == reader && link.steps.is_none())
     }
 
     /// Whether the second step read a value that had been committed before the first step's transaction began.
@@ -92,7 +101,7 @@ impl Narrator<'_> {
                 )
             }
             Case::LostUpdate { reads: [one, other], .. } => format!(
-                "{} and {} both {}, and then both changed it. Neither saw the other’s change.",
+                "{} and {} both {}, and then both changed it. Each of these reads misses the other’s change.",
                 self.who(one.txn),
                 self.who(other.txn),
                 self.action(one)
