@@ -6,7 +6,7 @@ use crate::recording::{Failure, Operation, Outcome};
 use crate::run::{AbortKind, Launch};
 use crate::shrink::Shrunk;
 use crate::text::shortened;
-use crate::time::{in_seconds, seconds};
+use crate::time::{seconds, shown_seconds};
 use crate::verdict::Tested;
 use std::path::Path;
 use synod_types::words::{counted, listed};
@@ -162,7 +162,7 @@ fn steps(tested: &Tested) -> Vec<Line> {
     steps
         .iter()
         .map(|(time, text)| {
-            plain(format!("  {:7.3} s  {}", in_seconds(*time), shortened(text, 200)))
+            plain(format!("  {:7.3} s  {}", shown_seconds(*time), shortened(text, 200)))
         })
         .collect()
 }
