@@ -104,6 +104,33 @@ fn a_batch_may_mix_folders_of_transactions_with_other_histories() {
 }
 
 #[test]
+fn a_folder_is_judged_at_the_levels_of_its_test() {
+    let folder = folder("transaction-levels");
+    let path = folder.to_string_lossy();
+    let maelstrom = "-w txn-list-append --bin a --consistency-models";
+    for (flags, expected) in [
+        (format!("{maelstrom} read-committed serializable"), 0),
+        (format!("{maelstrom} \"read-committed , serializable\""), 1),
+        (format!("{maelstrom} read-committed,read-atomic,serializable"), 2),
+        ("--consistency-models=read-committed".to_owned(), 0),
+        ("--expected-consistency-model snapshot-isolation --rate 5".to_owned(), 0),
+        ("--expected-consistency-model read-atomic".to_owned(), 2),
+    ] {
+        write(&folder, "history.edn", write_skew());
+        write(&folder, "jepsen.log", format!("INFO Command line:\nlein run test {flags}\n"));
+        let (code, out, error) = synod(&["check", &path], "");
+        assert_eq!(
+            (code, error.contains("read-atomic")),
+            (expected, expected == 2),
+            "{flags}: {out}{error}"
+        );
+        assert_eq!(synod(&["check", &path, "-c", "serializable"], "").0, 1, "{flags}");
+    }
+    write(&folder, "history.edn", GOOD);
+    assert_eq!(synod(&["check", &path], "").0, 0, "a register needs no level");
+}
+
+#[test]
 fn a_key_stays_text_in_the_terminal_and_in_the_excerpt() {
     let history = write_skew().replace(":x", r#""\u001b[2J\n\"]""#);
     let out = synod(&["check"], &history).1;

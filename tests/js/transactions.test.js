@@ -93,11 +93,12 @@ test("a folder gives its first history that is not empty, and the level of its c
     name: "store",
     file: async (path) => (path in files ? new File([files[path]], path.split("/").at(-1)) : undefined),
   });
-  const log = "INFO Command line:\nlein run test --consistency-models read-committed --rate 5\n";
+  const log =
+    "INFO Command line:\nlein run test --consistency-models 'read-committed , serializable' --rate 5\n";
   const { file, level } = await readFolder(
     folder({ "latest/history.edn": "", "latest/history.txt": "a", "latest/jepsen.log": log }),
   );
-  assert.deepEqual([file.name, level], ["store/latest/history.txt", "read-committed"]);
+  assert.deepEqual([file.name, level], ["store/latest/history.txt", "read-committed,serializable"]);
   await assert.rejects(readFolder(folder({})), /has no history/);
 });
 

@@ -1,7 +1,7 @@
 //! `synod check`: checks histories and explains violations.
 
 use super::files::{self, name_of};
-use super::folder::{Context, context_of, history_in};
+use super::folder::{Context, LEVEL_IN_LOG, context_of, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
 use super::text::{self, Text};
@@ -164,6 +164,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
     let advice = match path.as_str() {
         "initial" if expected.starts_with("nothing") => "Leave the initial value out.".to_owned(),
         "initial" => "Set the initial value with --initial.".to_owned(),
+        LEVEL_IN_LOG => "Choose another level with --consistency.".to_owned(),
         _ => format!("Supported formats: {FORMS}."),
     };
     let text = Text::new().styled(text::BAD, &format!("{name}:")).plain(" ").line(&summary);
@@ -174,7 +175,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
 pub fn judge(
     args: &ArgMatches,
     bytes: Cow<'_, [u8]>,
-    Context { mut extras, test }: Context,
+    Context { mut extras, test, unsupported_level }: Context,
 ) -> Result<Judgement, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
         None => Value::Null,
@@ -213,7 +214,9 @@ pub fn judge(
         None => judge_file_with_progress(bytes, &terms, extras, &on_progress),
     };
     progress.clear();
-    result
+    let judgement = result?;
+    let needs_level = judgement.transactions.is_some() && !args.contains_id("consistency");
+    unsupported_level.filter(|_| needs_level).map_or(Ok(judgement), Err)
 }
 
 /// Shows the progress of a long check.

@@ -2,11 +2,15 @@
 
 use super::files::start_of;
 use std::path::{Path, PathBuf};
-use synod::check::workloads::{Test, Workload};
+use synod::base::InvalidValue;
+use synod::check::workloads::{Test, Workload, consistency_in_log};
 use synod::check::{Extras, Kind};
 
 /// The files that may hold the history, the best first.
 const HISTORIES: [&str; 3] = ["history.edn", "history.txt", "jepsen.log"];
+
+/// The place of the error [`Context::unsupported_level`].
+pub const LEVEL_IN_LOG: &str = "the command line in jepsen.log";
 
 /// Fields of `results.edn` that show which of Maelstrom's checkers wrote it.
 const FIELDS: [(&str, Workload); 3] = [
@@ -21,6 +25,8 @@ pub struct Context {
     pub extras: Extras,
     /// The settings, if the test has one of Maelstrom's workloads.
     pub test: Option<Test>,
+    /// The error, if the test asked for an isolation level that Synod does not check.
+    pub unsupported_level: Option<InvalidValue>,
 }
 
 /// Returns the history in the folder of a test, or the path itself if it is no folder. Prefers a file that is not empty,
@@ -56,16 +62,21 @@ pub fn context_of(history: &Path) -> Context {
         folder.ancestors().take(2).find_map(|it| Workload::named(it.file_name()?.to_str()?));
     let by_results = FIELDS.into_iter().find(|(field, _)| is_maelstrom && results.contains(field));
     let workload = by_name.or(by_results.map(|(_, workload)| workload));
-    let test = Test::from_log(&log).or(workload.map(Test::new));
+    let (logged, consistency) = (Test::from_log(&log), consistency_in_log(&log));
     let mut extras = Extras::default();
+    extras.consistency = match &logged {
+        Some(test) => test.consistency,
+        None => consistency.clone().unwrap_or_default(),
+    };
+    let test = logged.or(workload.map(Test::new));
     match &test {
-        Some(test) => {
-            (extras.workload, extras.consistency) = (model_of(test.workload), test.consistency)
-        }
+        Some(test) => extras.workload = model_of(test.workload),
         // Maelstrom's registers start empty.
         None => extras.may_have_initial = !(is_maelstrom || log.is_empty() && results.is_empty()),
     }
-    Context { extras, test }
+    let unsupported_level =
+        consistency.err().map(|invalid| InvalidValue { path: LEVEL_IN_LOG.to_owned(), ..invalid });
+    Context { extras, test, unsupported_level }
 }
 
 /// The model of a workload, if the operations alone do not show it.

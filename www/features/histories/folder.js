@@ -6,6 +6,9 @@ import { listed } from "../../lib/format.js";
 const HISTORIES = ["history.edn", "history.txt", "jepsen.log"];
 /** The command line is near the start of a log. */
 const LOG_START = 1 << 20;
+/** Maelstrom's list has spaces around its commas. */
+const LEVELS_IN_LOG =
+  /Command line:\s*.*--(?:consistency-models|expected-consistency-model)[ =][\\"']*([\w-]+(?: *, *[\w-]+)*)/;
 
 /** @typedef {{ name: string, file: (path: string) => Promise<File | undefined> }} Folder */
 
@@ -43,7 +46,7 @@ export async function readFolder(folder) {
     const history = files.find((file) => file?.size);
     if (!history) continue;
     const log = (await files.at(-1)?.slice(0, LOG_START).text()) ?? "";
-    const level = /Command line:\s*.*--consistency-models[ =]["']?([\w,-]+)/.exec(log)?.[1] ?? null;
+    const level = LEVELS_IN_LOG.exec(log)?.[1].replaceAll(" ", "") ?? null;
     return { file: new File([history], `${folder.name}/${place}${history.name}`), level };
   }
   throw new Error(`This folder has no history in ${listed(HISTORIES, "or")}. Choose the folder of one test.`);

@@ -33,6 +33,7 @@ mod txn;
 mod unique_ids;
 mod values;
 
+pub use command_line::consistency_in_log;
 pub use problem::{Problem, Severity};
 pub use stored::judge_test;
 pub use test::{Test, Workload};
