@@ -24,7 +24,7 @@ const LONG_RUNS = "32000";
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
 /** The crates with native tests: all but the wasm modules and the build's own tool. */
-const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
+export const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
 
 /**
  * @typedef {object} Plan

@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
+import { CRATES } from "../../tools/tests.js";
 import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 import { installed } from "./service-worker.js";
@@ -21,11 +22,13 @@ const started = [];
 test.beforeAll(() => {
   if (synod) return;
   test.setTimeout(0); // Cargo may have to compile. With these arguments it reuses the build of the native tests.
-  const args = ["test", "--test", "cli", "--no-run", "--quiet", "--message-format=json"];
+  const args = ["test", ...CRATES, "--test", "cli", "--no-run", "--quiet", "--message-format=json"];
   const lines = execFileSync("cargo", args, { encoding: "utf8", maxBuffer: 2 ** 28 })
     .trim()
     .split("\n");
-  synod = lines.map((line) => JSON.parse(line)).find(({ target }) => target?.kind.includes("bin")).executable;
+  synod = lines
+    .map((line) => JSON.parse(line))
+    .find(({ target }) => target?.name === "synod" && target.kind.includes("bin")).executable;
 });
 test.afterEach(() => started.splice(0).forEach((program) => program.kill()));
 
@@ -84,6 +87,12 @@ test("a long history in a test's folder has the program's verdict, and the servi
   expect(stored.filter((url) => url.includes(".open"))).toEqual([]);
   await page.goto(address.replace(/\w+$/, "0".repeat(32)));
   await expect(page.locator("#notices")).toContainText("Run that command again");
+});
+
+test("the server keeps no connection open, because that can stall another one", async () => {
+  const response = await fetch(await open("paxos/duel"));
+  expect(response.headers.get("connection")).toBe("close");
+  expect(await response.text()).toContain("</html>");
 });
 
 test("a counterexample and a ready scenario are played", async ({ page }) => {

@@ -6,8 +6,9 @@ use super::page::Page;
 use clap::{Arg, ArgMatches, ValueHint, value_parser};
 use std::borrow::Cow;
 use std::hash::{BuildHasher, RandomState};
+use std::io::{self, Write};
 use std::path::Path;
-use tiny_http::{Header, Method, Request, Response};
+use tiny_http::{Method, Request, StatusCode};
 
 const HOST: &str = "127.0.0.1";
 const PORT: u16 = 8080;
@@ -87,12 +88,8 @@ impl Server {
     pub fn serve(&self, private: Option<&Private>) {
         for request in self.http.incoming_requests() {
             let (status, headers, body) = self.response_to(&request, private);
-            let headers =
-                headers.iter().filter_map(|(name, value)| Header::from_bytes(*name, *value).ok());
-            let response =
-                Response::new(status.into(), headers.collect(), &*body, Some(body.len()), None);
             // The client may have closed the connection.
-            let _ = request.respond(response);
+            let _ = respond(request, status.into(), &headers, &body);
         }
     }
 
@@ -126,6 +123,24 @@ impl Server {
         };
         (status, vec![("content-type", content_type), ("cache-control", "no-cache")], body)
     }
+}
+
+/// Writes a response that tells the client to close the connection. `tiny_http` would drop that header.
+///
+/// If several connections open at once, `tiny_http` may leave one without a thread until another one closes. Browsers keep
+/// connections open for minutes, so the page would stop loading.
+fn respond(request: Request, status: StatusCode, headers: &Headers, body: &[u8]) -> io::Result<()> {
+    let has_body = *request.method() != Method::Head;
+    let mut writer = request.into_writer();
+    write!(writer, "HTTP/1.1 {} {}\r\n", status.0, status.default_reason_phrase())?;
+    for (name, value) in headers {
+        write!(writer, "{name}: {value}\r\n")?;
+    }
+    write!(writer, "content-length: {}\r\nconnection: close\r\n\r\n", body.len())?;
+    if has_body {
+        writer.write_all(body)?;
+    }
+    writer.flush()
 }
 
 /// Whether no other web site has sent a request. Another site can point its own name at 127.0.0.1, but the browser then
