@@ -4,10 +4,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
 import { serveFolder } from "../../tools/serve.js";
 import { makeSingle } from "../../tools/single.js";
 import { textOf } from "../../www/features/exercises/format.js";
 import { TITLES } from "../../www/run/titles.js";
+import { sample } from "../js/recordings.js";
 import { FONTS, loadedFonts } from "./fonts.js";
 import { WebKit, patiently } from "./webkit.js";
 
@@ -125,6 +127,19 @@ const PAGES = {
   async histories() {
     await go("#/histories");
     await browser.shows("#histories h1", /^Not linearizable$/);
+  },
+  async recording() {
+    await go("#/recording");
+    await browser.shows(".recording-start", /\w/);
+    await browser.evaluate(
+      (bytes) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([Uint8Array.from(bytes)], "run.gz"));
+        dispatchEvent(new DragEvent("drop", { dataTransfer }));
+      },
+      [...gzipSync(JSON.stringify(sample()))],
+    );
+    await browser.shows("#recording", /Node n3 never got value 7/);
   },
   async hunt() {
     await go("#/hunt?protocol=raft&mutant=half_quorum");

@@ -35,7 +35,7 @@ async function textOf(file) {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer()).join();
   const bytes =
     start === "31,139" ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[start];
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[start] ?? "utf-8";
   const reader = bytes.pipeThrough(new TextDecoderStream(encoding)).getReader();
   for (let json = ""; json.length <= MEGABYTES_MAX * 2 ** 20;) {
     const { done, value } = await reader.read().catch(() => Promise.reject(new Error(INCOMPLETE)));
