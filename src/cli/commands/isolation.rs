@@ -63,7 +63,7 @@ pub fn protect_history(to: &Path) -> Result<(), String> {
     }
 }
 
-/// Writes the part of the history that shows the worst forbidden anomaly, or says why there is none.
+/// Writes the part of the history that shows the worst forbidden anomaly. Prints the reason if it writes nothing.
 pub fn write_excerpt(to: &Path, judgement: &Judgement) -> Result<(), String> {
     let worst = judgement.transactions.iter().flat_map(|it| &it.anomalies).find(|it| it.forbidden);
     if let Some(history) = worst.and_then(|it| it.example.history.as_ref()) {

@@ -14,7 +14,7 @@ use synod_types::words::joined;
 
 const PROMISE: &str =
     "Each key must behave as a single copy: a request sees all updates that ended before it began.";
-/// An explanation lists at most so many conflicting replies, and so many concurrent updates.
+/// The maximum number of conflicting replies, and of concurrent updates, in an explanation.
 const LISTED: usize = 4;
 
 /// Whether the search covers replies that say "no": a missing key, or a `cas` that found another value. Maelstrom

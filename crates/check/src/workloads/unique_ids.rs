@@ -6,7 +6,7 @@ use super::values::{Item, brief, map, vector};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// `results.edn` lists so many of the most frequent ids.
+/// The maximum number of duplicated ids in `results.edn`. It lists the most frequent ones.
 const LISTED: usize = 48;
 
 pub(super) fn check(history: &History<'_>) -> Findings {

@@ -57,7 +57,7 @@ impl Log {
     }
 }
 
-/// All workers. Before the main phase there are none.
+/// The workers that send requests. They start with the main phase.
 #[derive(Default)]
 pub struct Clients<'a> {
     workers: Vec<Worker>,

@@ -23,7 +23,7 @@ pub struct Traffic {
 }
 
 impl Traffic {
-    /// Counts a message of a node, after the clients have begun so many operations.
+    /// Counts a node's message. The limit grows with the number of operations that clients have begun.
     pub fn count(
         &mut self,
         now: u64,

@@ -10,7 +10,7 @@ use crate::time::seconds;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many of the first messages show which fields hold values.
+/// The number of messages to sample when looking for the fields that hold values.
 const SAMPLE: usize = 3000;
 const LINKS_SHOWN: usize = 3;
 

@@ -133,7 +133,7 @@ fn kafka() {
     node.warns("forgets-commits", "listed no offset as committed");
 }
 
-/// A node that stores each message under a key of its own makes so many calls at the end of challenge 5b.
+/// A node that stores each message under a key of its own makes thousands of calls at the end of challenge 5b.
 #[test]
 fn a_final_poll_has_time_for_thousands_of_calls() {
     Node("kafka", "-w kafka --node-count 1").run("long-final-poll", "").expect(0, &[]);
