@@ -92,14 +92,16 @@ export class Room {
    * @param {() => void} parts.onChange called when the peers or their versions have changed
    * @param {(person: Person) => void} parts.onRevert called when another tab has restored a version
    * @param {import("./annotations.js").Annotations} parts.annotations
+   * @param {() => void} [parts.onPoint] called when our own cursors have moved
    * @param {Clock} [parts.clock]
    */
-  constructor({ name, text, person, apply, onChange, onRevert, annotations, clock = REAL_CLOCK }) {
+  constructor({ name, text, person, apply, onChange, onRevert, onPoint, annotations, clock = REAL_CLOCK }) {
     this.name = name;
     this.text = text;
     this.person = person;
     this.apply = apply;
     this.onChange = onChange;
+    this.onPoint = onPoint;
     this.onRevert = onRevert;
     this.annotations = annotations;
     this.clock = clock;
@@ -154,6 +156,7 @@ export class Room {
   /** @param {Cursors} cursors */
   point(cursors) {
     this.cursors = cursors;
+    this.onPoint?.();
     this.later("cursors", CURSOR_MS, () => this.post({ kind: "cursors", cursors: this.cursors }));
   }
 

@@ -36,7 +36,7 @@ const RETRY_MS = 4000;
  * How long an idle IME composition holds back others' edits. Choosing a character can take a while. On Android the
  * limit is short, because every word is a composition there and the cursor may rest in one.
  */
-const COMPOSING_MAX_MS = /Android/.test(navigator.userAgent) ? 5_000 : 60_000;
+const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000 : 60_000;
 
 /** Session storage keys: the tab's person, and the texts in which the tab is offline. */
 const PERSON = "synod-person";
@@ -56,6 +56,17 @@ const DEFAULT_NAME = "default-name";
 
 /** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
 
+/** @typedef {Pick<import("./room.js").Peer, "person" | "cursors">} Presence */
+/** The text's connection to a relay. @typedef {{ peers: Map<string, Presence>, update(): void, close(): void }} Sync */
+/** Where operations came from. @typedef {"own" | "tab" | "storage" | "file" | "relay"} Origin */
+/**
+ * What a subscriber receives. `before` is the version before others' operations were applied.
+ * @typedef {{ kind: "text", origin: "own" }
+ *   | { kind: "text", origin: Exclude<Origin, "own">, before: Uint8Array, patches: TextPatch[] }
+ *   | { kind: "annotations", origin: "own" | "others" }
+ *   | { kind: "cursors" | "person" | "state", origin: "own" }} Change
+ */
+
 export class SharedText {
   /** New for each page load and never stored: two tabs under one name would diverge. */
   name = freshReplicaName();
@@ -68,10 +79,18 @@ export class SharedText {
   shelfState = { state: "keeping", why: "" };
   /** Whether the browser has promised not to clear its storage by itself. */
   persistent = false;
+  /** Whether the user may only read. Others' changes are still applied and stored. */
+  readOnly = false;
+  /** Whether the user has turned to another text or page. */
+  suspended = false;
+  /** @type {Sync | null} */
+  sync = null;
+  /** @type {Set<(change: Change) => void>} */
+  subscribers = new Set();
   hostile = false;
   channelWorks = true;
   signed = false;
-  /** Others' changes that wait for the end of a composition. @type {Uint8Array[] | null} */
+  /** Others' changes that wait for the end of a composition. @type {[Uint8Array, Exclude<Origin, "own">][] | null} */
   held = null;
   /** Whether an edit was made in the current composition. */
   composed = false;
@@ -119,6 +138,7 @@ export class SharedText {
     this.annotations = new Annotations(doc, this.name, (own) => {
       if (own) this.room.say("here", [own]);
       else this.repairRestore();
+      this.notify({ kind: "annotations", origin: own ? "own" : "others" });
       this.hooks.onStatus();
     });
     this.restores = new Restores(this.replica, this.annotations);
@@ -127,10 +147,11 @@ export class SharedText {
       text: this.replica,
       person: this.person,
       apply: (changes, from) => {
-        this.takeIn(changes);
+        this.takeIn(changes, "tab");
         this.heardAt.set(from, Date.now());
       },
       onChange: () => this.onRoom(),
+      onPoint: () => this.notify({ kind: "cursors", origin: "own" }),
       onRevert: (person) => this.hooks.onRevert(person),
       annotations: this.annotations,
     });
@@ -143,6 +164,23 @@ export class SharedText {
     if (this.away) this.away[this.name] = 0;
     this.online = this.away === null;
     this.comeTogether = this.online ? () => {} : holdOfflineLock(doc);
+  }
+
+  /** Calls `subscriber` after each change. Returns a function that stops this. @param {(change: Change) => void} subscriber */
+  subscribe(subscriber) {
+    this.subscribers.add(subscriber);
+    return () => void this.subscribers.delete(subscriber);
+  }
+
+  /** @param {Change} change */
+  notify(change) {
+    if (this.closed) return;
+    this.sync?.update();
+    for (const subscriber of this.subscribers) subscriber(change);
+  }
+
+  checkWritable() {
+    if (this.readOnly) throw new Error("You can only read this text.");
   }
 
   /** Whether the text and its annotations are stored. @returns {import("./text-store.js").StorageState} */
@@ -218,6 +256,7 @@ export class SharedText {
    * @param {boolean} [typed] whether they may join the last undo step
    */
   edit(edits, typed = true) {
+    this.checkWritable();
     const now = performance.now();
     // A composition is one step, however long it takes and however often its letters change.
     const within = this.held !== null && this.composed;
@@ -244,6 +283,7 @@ export class SharedText {
 
   /** @param {"undo" | "redo"} which @returns {TextPatch[]} */
   goBack(which) {
+    if (this.readOnly) return [];
     this.noteMoment();
     this.typedAt = 0;
     const patches = this.guard(() => this.restores.goBack(which));
@@ -258,6 +298,7 @@ export class SharedText {
    * @returns {TextPatch[]}
    */
   revert(version, seen) {
+    this.checkWritable();
     this.noteMoment();
     const patches = this.guard(() => this.restores.restore(version, seen));
     this.typedAt = 0;
@@ -267,7 +308,7 @@ export class SharedText {
   }
 
   repairRestore() {
-    if (this.closed || this.held) return;
+    if (this.closed || this.held || this.readOnly) return;
     const patches = this.guard(() => this.restores.repair());
     if (patches.length === 0) return;
     this.noteMoment();
@@ -295,13 +336,14 @@ export class SharedText {
     this.sign();
     this.keep();
     this.room.share(changes);
+    this.notify({ kind: "text", origin: "own" });
     this.hooks.onStatus();
   }
 
   /** Records the last edit as a moment of the history. */
   noteMoment() {
     clearTimeout(this.moment);
-    if (!this.edited || this.closed) return;
+    if (!this.edited || this.closed || this.readOnly) return;
     noteMoment(this.annotations, readVersion(this.edited), this.editedAt);
     this.edited = null;
   }
@@ -342,17 +384,20 @@ export class SharedText {
     this.composed = false;
     if (this.closed) return;
     this.hooks.onStatus();
-    this.room.counts.garbage += this.takeAll(waiting);
+    for (const [changes, origin] of waiting) this.room.counts.garbage += this.takeAll([changes], origin);
+    this.notify({ kind: "state", origin: "own" });
   }
 
-  /** @param {Uint8Array} changes */
-  takeIn(changes) {
+  /** Applies others' changes, and stores them soon. @param {Uint8Array} changes @param {Exclude<Origin, "own">} [origin] */
+  takeIn(changes, origin = "relay") {
     if (this.held) {
-      this.held.push(changes);
+      this.held.push([changes, origin]);
       return;
     }
+    const before = this.replica.version();
     const patches = this.guard(() => this.replica.apply(changes));
     if (patches.length > 0) this.hooks.onPatches(patches);
+    if (this.replica.ahead(before) > 0) this.notify({ kind: "text", origin, before, patches });
     this.repairRestore();
     this.check ??= setTimeout(() => {
       this.check = undefined;
@@ -363,12 +408,15 @@ export class SharedText {
     }, CHECK_MS);
   }
 
-  /** Applies changes and skips damaged ones. @param {Uint8Array[]} pieces @returns {number} how many it skipped */
-  takeAll(pieces) {
+  /**
+   * Applies changes and skips damaged ones. Returns how many it skipped.
+   * @param {Uint8Array[]} pieces @param {Exclude<Origin, "own">} [origin]
+   */
+  takeAll(pieces, origin = "storage") {
     let damaged = 0;
     for (const changes of pieces) {
       try {
-        this.takeIn(changes);
+        this.takeIn(changes, origin);
       } catch {
         damaged++;
       }
@@ -378,9 +426,10 @@ export class SharedText {
 
   /** Merges a .synod file. @param {import("./synod-file.js").TextFile} file */
   takeFile({ document, authors, annotations }) {
+    this.checkWritable();
     this.release();
     const before = readVersion(this.replica.version());
-    this.takeIn(document);
+    this.takeIn(document, "file");
     const after = readVersion(this.replica.version());
     for (const author of authors) {
       // A file with newer edits by an author also has their newer name.
@@ -400,16 +449,51 @@ export class SharedText {
   /** @param {string} replica @returns {Person} */
   author(replica) {
     if (replica === this.name) return this.person;
-    return this.room.peers.get(replica)?.person ?? this.authors.get(replica) ?? personOf(replica);
+    return this.peers.get(replica)?.person ?? this.authors.get(replica) ?? personOf(replica);
   }
 
   // Presence.
 
+  /** The other editors of this text, in this browser and on other machines, by replica. @returns {Map<string, Presence>} */
+  get peers() {
+    return new Map([...(this.sync?.peers ?? []), ...this.room.peers]);
+  }
+
+  /** Leaves the other tabs, but keeps the text and its undo steps in memory. */
+  suspend() {
+    this.release();
+    this.noteMoment();
+    this.keep();
+    this.suspended = true;
+    this.room.leave();
+    this.comeTogether();
+    this.notify({ kind: "state", origin: "own" });
+  }
+
+  resume() {
+    if (!this.suspended) return;
+    this.suspended = false;
+    if (this.remembered) this.be(/** @type {Person} */ (recall(PERSON) ?? this.person));
+    if (!this.online) this.comeTogether = holdOfflineLock(this.doc);
+    this.comeBack();
+    this.notify({ kind: "state", origin: "own" });
+  }
+
+  /** Copies the names that only the store of authors has into the annotations, so that they reach a relay. */
+  annotateAuthors() {
+    if (this.readOnly) return;
+    for (const replica of readVersion(this.replica.version()).keys()) {
+      const author = this.authors.get(replica);
+      if (author && !this.annotations.get(`author/${replica}`))
+        this.annotations.set(`author/${replica}`, { name: author.name, tone: author.tone });
+    }
+  }
+
   onRoom() {
     // Two tabs may have the same name, as after a tab was duplicated. The newer tab takes another one.
-    const others = [...this.room.peers.values()].map((peer) => peer.person);
+    const others = [...this.peers.values()].map((peer) => peer.person);
     // Remember the peers' names, so that their text keeps its author after they leave.
-    for (const [name, { person }] of this.room.peers) this.authors.set(name, person);
+    for (const [name, { person }] of this.peers) this.authors.set(name, person);
     const free = freePerson(this.person, others, this.remembered ? preference(TYPED_NAME) : "");
     const differs = free.name !== this.person.name || free.tone !== this.person.tone;
     const isNewcomer =
@@ -427,7 +511,7 @@ export class SharedText {
   }
 
   enter() {
-    if (this.closed) return;
+    if (this.closed || this.suspended) return;
     try {
       if (IS_FILE) throw new TypeError("tabs of a file cannot sync");
       const wire = new Wire(new BroadcastChannel(`synod-text/${this.doc}`));
@@ -441,7 +525,7 @@ export class SharedText {
   }
 
   get others() {
-    return [...this.room.peers.values()].map(({ person }) => person.name);
+    return [...this.peers.values()].map(({ person }) => person.name);
   }
 
   get wire() {
@@ -451,7 +535,7 @@ export class SharedText {
   /** Rejoins the other tabs. It also reads the storage, because tabs that wrote meanwhile may have closed. */
   comeBack() {
     this.annotations.paused = false;
-    if (!this.online || this.closed) return;
+    if (!this.online || this.closed || this.suspended) return;
     if (!this.wire) this.enter();
     void this.shelf.catchUp(this.replica);
     void this.annotations.read();
@@ -475,6 +559,7 @@ export class SharedText {
     if (this.remembered) remember(OFFLINE + this.doc, this.away);
     if (online) this.comeBack();
     else this.room.leave();
+    this.notify({ kind: "state", origin: "own" });
     this.hooks.onStatus();
   }
 
@@ -497,6 +582,7 @@ export class SharedText {
     this.person = person;
     if (this.remembered) remember(PERSON, person);
     this.room.rename(person);
+    this.notify({ kind: "person", origin: "own" });
     if (this.signed) {
       this.signed = false;
       this.sign();
@@ -517,6 +603,7 @@ export class SharedText {
   async close(keep = true) {
     if (keep) this.noteMoment();
     clearTimeout(this.moment);
+    this.sync?.close();
     this.closed = true;
     this.comeTogether();
     clearInterval(this.retry);

@@ -13,7 +13,8 @@ import { storyWords, syncWords } from "./words.js";
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawStory(page, text) {
-  const { words, next } = page.guides && !page.isPast ? guideStory(page, text) : plainStory(page, text);
+  const { words, next } =
+    page.story ?? (page.guides && !page.isPast ? guideStory(page, text) : plainStory(page, text));
   return html`<div class="editor-story" aria-live="polite" aria-atomic="true" id="editor-story">
       <h1>${words[0]}</h1>
       <p>${words[1]}</p>
