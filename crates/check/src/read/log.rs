@@ -232,7 +232,7 @@ impl Log {
                 return Ok(transaction);
             }
             Some(builder) if builder.is_chosen() => return Err(event.wrong(ONLY_TRANSACTIONS)),
-            None if is_transaction => return Err(unwanted_transaction(line)),
+            None if is_transaction => return Err(self.unwanted_transaction(line)),
             unused @ Some(_) => *unused = None,
             None => {}
         }
@@ -275,7 +275,7 @@ impl Log {
         let verb = &*self.verbs.names[logged.verb as usize];
         let (argument, value) = (self.store.get(logged.argument), store.get(end.value));
         if is_transaction(verb, value) {
-            return Err(unwanted_transaction(end.line));
+            return Err(self.unwanted_transaction(end.line));
         }
         let same_verb = end.verb.is_empty() || end.verb == verb;
         let same_key = end.key.is_none_or(|key| self.key(logged) == Some(store.get(key)));
@@ -304,6 +304,15 @@ impl Log {
         self.lines.push(end.line as u32);
         Ok(())
     }
+
+    /// The error also names the first operation. That may be the line to remove, such as a client's `:init`.
+    fn unwanted_transaction(&self, line: usize) -> BadLine {
+        let mut found = "a transaction".to_owned();
+        if let Some(first) = self.operations.first() {
+            found += &format!(" after another kind of operation in line {}", self.line(first.call));
+        }
+        BadLine { line, found, expected: TRANSACTIONS }
+    }
 }
 
 /// Whether an operation does several things at once: `[[:r 1 nil] [:append 2 3]]`. An independent test pairs such a
@@ -313,8 +322,4 @@ fn is_transaction(verb: &str, value: Compact<'_>) -> bool {
         || verb.is_empty() && value.is_list() && value.items().all(Compact::is_list)
         || has_steps(value)
         || value.items().nth(1).is_some_and(has_steps)
-}
-
-fn unwanted_transaction(line: usize) -> BadLine {
-    BadLine { line, found: "a transaction".to_owned(), expected: TRANSACTIONS }
 }

@@ -214,7 +214,8 @@ fn transactions_do_not_mix_with_other_operations_or_their_options() {
     let (txn, write, none) =
         ("0 :invoke :txn [[:w 1 2]]\n", "1 :invoke :write 1\n", Overrides::default());
     assert_refused([txn, write].concat(), none, "line 2: found `:invoke :write`, expected a trans");
-    assert_refused([write, txn].concat(), none, "line 2: found a transaction");
+    let both_lines = "line 2: found a transaction after another kind of operation in line 1";
+    assert_refused([write, txn].concat(), none, both_lines);
     assert_refused(txn, Overrides { initial: &json!(0), ..none }, "initial value");
     let lists = Overrides { transactions: Some(Workload::ListAppend), ..none };
     assert_refused(txn, lists, "although the workload is list-append");
