@@ -51,6 +51,8 @@ export class Annotations {
   waiting = new Map();
   /** The write in progress. */
   work = Promise.resolve();
+  /** Throws if the user may only read. */
+  checkWritable = () => {};
 
   /**
    * @param {string} doc
@@ -81,6 +83,7 @@ export class Annotations {
 
   /** @param {string} key @param {unknown} value null deletes it */
   set(key, value) {
+    this.checkWritable();
     const entry = { key, rev: (this.entries.get(key)?.rev ?? 0) + 1, by: this.by, value };
     if (!isEntry(entry)) throw new RangeError("This is too long to be stored.");
     this.put(entry);
@@ -176,8 +179,8 @@ export class Annotations {
   }
 }
 
-/** @param {Entry} entry @param {Entry | undefined} other */
-function wins(entry, other) {
+/** Whether an entry replaces another with the same key. @param {Entry} entry @param {Entry | undefined} other */
+export function wins(entry, other) {
   return !other || entry.rev > other.rev || (entry.rev === other.rev && entry.by > other.by);
 }
 
