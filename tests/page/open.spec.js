@@ -1,11 +1,11 @@
 // The page shows the file that the real `synod open` serves.
 import { expect, test } from "@playwright/test";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
-import { CRATES } from "../../tools/tests.js";
+import { findProgram } from "../js/relay-program.js";
 import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 import { installed } from "./service-worker.js";
@@ -15,20 +15,13 @@ test.describe.configure({ mode: "default" });
 failOnErrors();
 
 /** The path of the program. */
-let synod = process.env.SYNOD_PROGRAM ?? "";
+let synod = "";
 /** @type {import("node:child_process").ChildProcess[]} */
 const started = [];
 
-test.beforeAll(() => {
-  if (synod) return;
-  test.setTimeout(0); // Cargo may have to compile. With these arguments it reuses the build of the native tests.
-  const args = ["test", ...CRATES, "--test", "cli", "--no-run", "--quiet", "--message-format=json"];
-  const lines = execFileSync("cargo", args, { encoding: "utf8", maxBuffer: 2 ** 28 })
-    .trim()
-    .split("\n");
-  synod = lines
-    .map((line) => JSON.parse(line))
-    .find(({ target }) => target?.name === "synod" && target.kind.includes("bin")).executable;
+test.beforeAll(async () => {
+  test.setTimeout(0); // Cargo may have to compile.
+  synod = await findProgram();
 });
 test.afterEach(() => started.splice(0).forEach((program) => program.kill()));
 
@@ -116,11 +109,7 @@ test("the code of a scenario runs only after the user agrees", async ({ page }) 
 
 test("a failed test plays from its folder, and from its report without a server", async ({ page }) => {
   const cwd = dirname(write("node.sh", "read init; echo '<b>broken</b>' >&2; exit 3"));
-  spawnSync(
-    resolve(synod),
-    ["test", "-w", "echo", "--node-count", "1", "--bin", "sh", join(cwd, "node.sh")],
-    { cwd },
-  );
+  spawnSync(synod, ["test", "-w", "echo", "--node-count", "1", "--bin", "sh", join(cwd, "node.sh")], { cwd });
   const folder = join(cwd, "store/latest");
   for (const address of [await open(folder), pathToFileURL(join(folder, "report.html")).href]) {
     await page.goto(address);
