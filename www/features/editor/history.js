@@ -7,11 +7,14 @@ import { drawSoon } from "../../lib/frames.js";
 import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 import { createViewer, showVersion } from "./editor-view.js";
+import { VALUE_MAX } from "./annotations.js";
 import { writtenBy } from "./authors.js";
-import { momentsOf, seenBy } from "./moments.js";
-import { countsAt, countsBefore, momentWords, stopAt, stopsOf, versionsOf, writtenAt } from "./timeline.js";
+import { momentsOf } from "./moments.js";
+import { countsBefore, momentWords, stopAt, writtenAt } from "./timeline.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
-import { countOf, readVersion, writeVersion } from "./version.js";
+import { countOf, isCounts, readVersion, writeVersion } from "./version.js";
+import { versionsOf } from "./versions/grouping.js";
+import { seenAt, stopsOf } from "./versions/stops.js";
 
 /** How long it takes to play the whole history. */
 const PLAY_MS = 12_000;
@@ -60,13 +63,13 @@ export class History {
 
   /** Rebuilds the stops. @param {boolean} ordered false if only their number matters */
   refresh(ordered) {
-    const { replica, annotations } = this.text;
+    const { replica, annotations, presences } = this.text;
     const known = readVersion(replica.version());
     const current = this.at && this.stops[this.at - 1];
     this.stops = stopsOf(
       ordered ? this.ordered(known) : known,
       (name) => momentsOf(annotations, name),
-      (name) => this.text.wroteAt(name),
+      (name) => name === this.text.name || presences.has(name),
     );
     // Late stops may be sorted in before the current one, so find its index again.
     if (current) this.at = this.stopOf(current.replica, current.count);
@@ -94,18 +97,16 @@ export class History {
    * Shows the text at a stop, and marks what has changed since an earlier one.
    * @param {number} at
    * @param {number} [since]
+   * @param {Map<string, number>} [named] the operations of a named version
    */
-  show(at, since = at - 1) {
+  show(at, since = at - 1, named) {
     if (this.at === null) {
       this.text.noteMoment();
       this.refresh(true);
       this.seen = readVersion(this.text.replica.version());
     }
     this.at = Math.max(0, Math.min(Math.round(at), this.stops.length));
-    const stop = this.stops[this.at - 1];
-    const counts = stop?.isExact
-      ? seenBy(this.text.annotations, stop.replica, stop.count)
-      : countsAt(this.stops, this.at);
+    const counts = named ?? seenAt(this.text.annotations, this.stops, Math.min(since, this.at - 1), this.at);
     const before = countsBefore(counts, this.stops, Math.max(0, since), this.at);
     this.shown = counts;
     for (const [name, count] of counts) this.seen.set(name, Math.max(count, this.seen.get(name) ?? 0));
@@ -120,9 +121,9 @@ export class History {
     this.draw();
   }
 
-  /** Shows a version that was chosen in the list. @param {number} at @param {number} since */
-  look(at, since) {
-    this.show(at, since);
+  /** Shows a version that was chosen in the list. @param {number} at @param {number} since @param {Map<string, number>} [named] */
+  look(at, since, named) {
+    this.show(at, since, named);
     scrollToElement(this.page);
   }
 
@@ -169,6 +170,7 @@ export class History {
     };
     const restore = () => this.revert(writeVersion(this.shown), writeVersion(this.seen));
     const list = () => {
+      this.text.noteMoment();
       this.open = !this.open;
       this.draw();
       scrollToElement(this.list);
@@ -192,10 +194,12 @@ export class History {
         ${
           past
             ? html`<button @click=${() => this.close()}>Back to now</button
-                ><button @click=${() => this.name(at)} ?disabled=${at === 0}>Name this version</button
+                ><button @click=${() => this.name(at)} ?hidden=${this.text.readOnly} ?disabled=${at === 0}>
+                  Name this version</button
                 ><button
                   class="primary"
                   title="Restores this version as one edit that you can undo. Asks first if that would remove text by others."
+                  ?hidden=${this.text.readOnly}
                   @click=${restore}
                 >
                   Restore this version
@@ -213,30 +217,29 @@ export class History {
     const shown = this.open || this.at !== null;
     this.list.hidden = !shown;
     if (!shown) return;
-    const now = seconds();
     const names = this.names();
-    const versions = versionsOf(this.stops, (replica) => this.text.author(replica).name);
+    const versions = versionsOf(this.stops, (replica) => this.text.author(replica));
     const isShown = (/** @type {{ from: number, to: number }} */ { from, to }) =>
       this.at !== null && this.at > from && this.at <= to;
     render(
       html`<h2>Versions</h2>
         <ol class="versions">
           ${versions.reverse().map((version) => {
-            const { from, to, at, people } = version;
+            const { from, to, people } = version;
             const named = names.filter(({ stop }) => stop > from && stop <= to);
             return html`<li>
               ${named.map(
-                ({ name, stop }) =>
+                ({ name, stop, counts }) =>
                   html`<button
                     class="named"
                     aria-current=${this.at === stop ? "true" : nothing}
-                    @click=${() => this.look(stop, from)}
+                    @click=${() => this.look(stop, from, counts ?? seenAt(this.text.annotations, this.stops, stop - 1, stop))}
                   >
                     <bdi>${name}</bdi>
                   </button>`,
               )}
               <button aria-current=${isShown(version) ? "true" : nothing} @click=${() => this.look(to, from)}>
-                <b>${momentWords(at, now)}</b> <bdi>${listed(people)}</bdi>
+                <b>${this.timeOf(to)}</b> <bdi>${listed(people.map(({ name }) => name))}</bdi>
               </button>
             </li>`;
           })}
@@ -245,21 +248,30 @@ export class History {
     );
   }
 
+  /** The time of a stop on its writer's clock. @param {number} at */
+  timeOf(at) {
+    const stop = this.stops[at - 1];
+    if (stop.isOpen) return "Just now";
+    const isLost = stop.at === 0 && this.stops.slice(0, at).some((earlier) => earlier.at !== 0);
+    return isLost ? "Time unknown" : momentWords(stop.at, seconds());
+  }
+
   /** The label of a stop: its name, time and author. @param {number} at */
   wordsOf(at) {
     const stop = this.stops[at - 1];
     if (!stop) return "Before the first edit";
     const named = this.names().find((each) => each.stop === at);
-    const when = `${momentWords(stop.at, seconds())}, ${this.text.author(stop.replica).name}`;
+    const when = `${this.timeOf(at)}, ${this.text.author(stop.replica).name}`;
     return named ? `${named.name}: ${when}` : when;
   }
 
   /** The versions that have a name, each with its stop. */
   names() {
     return this.text.annotations.under(VERSION_KEY).flatMap(([id, named]) => {
-      const { name, replica, count } = fieldsOf(named);
+      const { name, replica, count, shown } = fieldsOf(named);
+      const counts = isCounts(shown) ? new Map(Object.entries(shown)) : undefined;
       const stop = isInteger(count) ? this.stopOf(replica, count) : 0;
-      return stop > 0 && typeof name === "string" ? [{ id, name, stop }] : [];
+      return stop > 0 && typeof name === "string" ? [{ id, name, stop, counts }] : [];
     });
   }
 
@@ -267,9 +279,11 @@ export class History {
   name(at) {
     const { replica, count } = this.stops[at - 1];
     const before = this.names().find(({ stop }) => stop === at);
+    const shown = Object.fromEntries(this.shown);
+    const place = { replica, count, ...(JSON.stringify(shown).length < VALUE_MAX / 2 && { shown }) };
     this.askName(before?.name ?? "", (name) => {
       const id = before?.id ?? `${this.text.name}-${Date.now().toString(36)}`;
-      this.text.annotations.set(`${VERSION_KEY}${id}`, name ? { name, replica, count } : null);
+      this.text.annotations.set(`${VERSION_KEY}${id}`, name ? { name, ...place } : null);
       this.draw();
     });
   }

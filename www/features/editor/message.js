@@ -11,8 +11,8 @@ const NAME_MAX = 200;
 const CURSORS_MAX = 100;
 
 /**
- * The name and colour that others see. The replica's name is separate, and changes with each page load.
- * @typedef {{ name: string, tone: number }} Person
+ * A person's ID, name and colour. Earlier releases have no ID. A person uses a new replica after each page load.
+ * @typedef {{ id?: string, name: string, tone: number }} Person
  */
 
 /**

@@ -28,7 +28,7 @@ export function noteMoment(annotations, counts, ms) {
   const chunk = Math.floor(known.length / CHUNK);
   const earlier = known.slice(chunk * CHUNK);
   const moments = [...earlier, [count, ms / 1000, newlyReceived(annotations, counts)]];
-  // Leave room for the rest of the chunk. The history places a moment without `received` by its time.
+  // Leave room for the rest of the chunk. The history places a moment without `received` by its arrival.
   if (JSON.stringify(moments).length > VALUE_MAX / 2) moments.at(-1)?.pop();
   annotations.set(`${KEY}${annotations.by}/${chunk}`, moments);
 }

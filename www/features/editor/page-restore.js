@@ -21,7 +21,7 @@ export function askToRestore(page, version, seen) {
   const copy = textReplica(freshReplicaName());
   copy.applyQuietly(text.replica.encode());
   // A person writes as a new replica after each page load.
-  const { writers, keeping } = lossesOf(copy, version, seen, (each) => nameOf(each) === text.person.name);
+  const { writers, keeping } = lossesOf(copy, version, seen, (each) => text.people.isMe(text.author(each)));
   copy.free();
   if (writers.length === 0) return restore(page, version, seen);
   const names = listed([...new Set(writers.map(nameOf))]);

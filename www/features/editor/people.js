@@ -1,5 +1,7 @@
 // Names and colours that identify the people in different tabs.
 
+import { fieldsOf, isInteger } from "../../lib/unchecked.js";
+
 const NAMES = [
   "Ada", "Barbara", "Edsger", "Nancy", "Leslie", "Radia", "Tony", "Grace", "Niklaus", "Frances",
   "Robin", "Shafi", "Donald", "Lynn", "Alan", "Jean", "Butler", "Karen", "Jim", "Margaret", "Ken",
@@ -24,8 +26,15 @@ export function cleanName(name) {
 /** Wraps any integer into the range of tones. A valid tone does not change. @param {number} tone */
 const cleanTone = (tone) => ((((tone - 1) % TONES) + TONES) % TONES) + 1;
 
-/** Cleans the name and tone of a person from another tab or a file. @param {{ name: string, tone: number }} person */
-export const cleanPerson = ({ name, tone }) => ({
+/** @param {unknown} value @returns {value is Person} */
+export function isPerson(value) {
+  const { name, tone } = fieldsOf(value);
+  return typeof name === "string" && isInteger(tone);
+}
+
+/** Cleans a person from another editor or a file. @param {Person} person @returns {Person} */
+export const cleanPerson = ({ id, name, tone }) => ({
+  ...(isReplicaName(id) && { id }),
   name: cleanName(name) || "Somebody",
   tone: cleanTone(tone),
 });
@@ -44,13 +53,12 @@ export function personOf(replica) {
  * Replaces a name or tone that another person has, if an unused one is left.
  * @param {Person} preferred
  * @param {Person[]} others
- * @param {string} [typed] the name that the user typed, which is never replaced
  * @returns {Person}
  */
-export function freePerson({ name, tone }, others, typed) {
+export function freePerson({ name, tone }, others) {
   const [names, tones] = [others.map((other) => other.name), others.map((other) => other.tone)];
   const all = Array.from({ length: TONES }, (_, k) => k + 1);
-  const isDefault = NAMES.includes(name) && name !== typed;
+  const isDefault = NAMES.includes(name);
   return { name: isDefault ? pickUnused(name, NAMES, names) : name, tone: pickUnused(tone, all, tones) };
 }
 

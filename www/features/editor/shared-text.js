@@ -2,32 +2,27 @@
 // view edits the text through this class. The class notifies the view of all other changes.
 
 import { askForPersistence } from "../../lib/persistence.js";
-import { prefer, preference } from "../../lib/preferences.js";
 import { recall, remember } from "../../lib/session.js";
 import { textReplica } from "../../wasm/text.js";
 import { Annotations } from "./annotations.js";
 import { isAnyTabOffline, holdOfflineLock } from "./offline-lock.js";
 import { noteMoment } from "./moments.js";
-import { cleanName, freePerson, freshReplicaName, personOf } from "./people.js";
+import { freshReplicaName } from "./people.js";
+import { Identity } from "./people/identity.js";
+import { Roster } from "./people/roster.js";
+import { USER_KEY, newUser } from "./people/users.js";
 import { Restores } from "./restores.js";
 import { Room } from "./room.js";
 import { TextStore, storageErrorWords, withTimeout } from "./text-store.js";
+import { UndoSteps } from "./undo-steps.js";
 import { forgetRescued, rescue, rescued } from "./unstored.js";
 import { countOf, isCounts, readVersion } from "./version.js";
 import { IS_FILE, Wire } from "./wire.js";
 
-/** A pause in typing of this length ends an undo step. */
-const STEP_MS = 700;
-/** The end of a sentence or of a line ends a step too. */
-const SENTENCE_END = /(?:[.!?…]["'”’»)\]]?\s|[。！？]|\n)$/;
 /** After a pause this long, the history records a moment. */
 const MOMENT_MS = 1500;
 const LONG_TEXT_LENGTH = 1000;
 const encoder = new TextEncoder();
-/** For this long after it opens, a tab changes its name or tone if another tab has the same. */
-const SETTLE_MS = 2000;
-/** How often a new tab tries to find a free name, and how often a free tone. */
-const TRIES_MAX = 3;
 /** The delay before this tab stores others' changes, in case they could not store them. */
 const CHECK_MS = 1000;
 /** The interval between retries of a failed write. */
@@ -38,12 +33,8 @@ const RETRY_MS = 4000;
  */
 const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000 : 60_000;
 
-/** Session storage keys: the tab's person, and the texts in which the tab is offline. */
-const PERSON = "synod-person";
+/** The session storage key of a text in which the tab is offline. */
 const OFFLINE = "synod-offline/";
-/** Preferences: the name that the user typed, and the default name under which they first wrote. */
-const TYPED_NAME = "name";
-const DEFAULT_NAME = "default-name";
 
 /**
  * Callbacks to the page.
@@ -68,11 +59,9 @@ const DEFAULT_NAME = "default-name";
  */
 
 export class SharedText {
-  /** New for each page load and never stored: two tabs under one name would diverge. */
+  /** New for each page load and each person: two tabs under one name would diverge. */
   name = freshReplicaName();
   replica = textReplica(this.name);
-  /** The authors, by replica. @type {Map<string, Person>} */
-  authors = new Map();
   /** How many stored pieces could not be read. */
   damaged = 0;
   /** @type {import("./text-store.js").StorageState} */
@@ -89,24 +78,18 @@ export class SharedText {
   subscribers = new Set();
   hostile = false;
   channelWorks = true;
+  /** Whether the replica has an author, which it gets with its first edit. */
   signed = false;
   /** Others' changes that wait for the end of a composition. @type {[Uint8Array, Exclude<Origin, "own">][] | null} */
   held = null;
   /** Whether an edit was made in the current composition. */
   composed = false;
-  openedAt = performance.now();
-  picks = { name: 0, tone: 0 };
   closed = false;
-  /** When the user last typed; 0 if the next edit starts a new undo step. */
-  typedAt = 0;
-  /** The last letters that were typed one after another. */
-  typed = "";
+  steps = new UndoSteps();
   /** The time of this tab's last edit, in milliseconds since 1970. */
   editedAt = 0;
   /** The version just after that edit, until it is recorded as a moment. @type {Uint8Array | null} */
   edited = null;
-  /** When each peer's last change arrived, in milliseconds since 1970. @type {Map<string, number>} */
-  heardAt = new Map();
   retry = setInterval(() => {
     if (this.keeping.state !== "failed") return;
     if (!this.shelf.wasRead) void this.annotations.read();
@@ -128,9 +111,6 @@ export class SharedText {
     this.doc = doc;
     this.hooks = hooks;
     this.remembered = remembered;
-    const fresh = personOf(this.name);
-    const name = preference(TYPED_NAME) || preference(DEFAULT_NAME) || fresh.name;
-    this.person = /** @type {Person} */ (remembered ? (recall(PERSON) ?? { ...fresh, name }) : fresh);
     this.shelf = new TextStore(doc, (keeping) => {
       this.shelfState = keeping;
       this.hooks.onStatus();
@@ -141,18 +121,25 @@ export class SharedText {
       this.notify({ kind: "annotations", origin: own ? "own" : "others" });
       this.hooks.onStatus();
     });
+    this.annotations.checkWritable = () => this.checkWritable();
+    /** @type {Roster} */
+    this.people = new Roster(this.annotations, {
+      me: () => this.person,
+      isWritable: () => !this.readOnly && !this.closed && !this.suspended,
+      present: () => [...this.presences.values()].map(({ person }) => person),
+      writers: () => [...readVersion(this.replica.version()).keys()],
+    });
+    this.identity = new Identity(remembered, this.people, () => this.onPerson());
+    globalThis.addEventListener?.("storage", this.onStorage);
     this.restores = new Restores(this.replica, this.annotations);
     this.room = new Room({
       name: this.name,
       text: this.replica,
       person: this.person,
-      apply: (changes, from) => {
-        this.takeIn(changes, "tab");
-        this.heardAt.set(from, Date.now());
-      },
+      apply: (changes) => this.takeIn(changes, "tab"),
       onChange: () => this.onRoom(),
       onPoint: () => this.notify({ kind: "cursors", origin: "own" }),
-      onRevert: (person) => this.hooks.onRevert(person),
+      onRevert: (person) => this.hooks.onRevert(this.people.shown(person)),
       annotations: this.annotations,
     });
     const away = remembered && recall(OFFLINE + doc);
@@ -175,6 +162,7 @@ export class SharedText {
   /** @param {Change} change */
   notify(change) {
     if (this.closed) return;
+    this.people.invalidate();
     this.sync?.update();
     for (const subscriber of this.subscribers) subscriber(change);
   }
@@ -211,6 +199,7 @@ export class SharedText {
     if (this.closed) return;
     if (left) this.keep();
     this.takeRescued();
+    this.updatePeople();
     if (this.online) this.enter();
   }
 
@@ -236,7 +225,8 @@ export class SharedText {
   }
 
   async readAuthors() {
-    for (const author of await this.shelf.authors()) this.authors.set(author.replica, author);
+    for (const author of await this.shelf.authors()) this.people.authors.set(author.replica, author);
+    this.people.invalidate();
     if (!this.closed) this.hooks.onStatus();
   }
 
@@ -249,6 +239,25 @@ export class SharedText {
 
   // Editing.
 
+  /** Starts a new replica if another person has taken the keyboard. So each replica has one author and one undo stack. */
+  prepareEdit() {
+    this.checkWritable();
+    if (!this.signed || this.people.isMe(this.people.signature(this.name))) return;
+    this.noteMoment();
+    this.room.leave();
+    // A write to the storage may still use the old replica, so the garbage collector frees it.
+    const document = this.replica.encode();
+    this.name = this.room.name = this.annotations.by = freshReplicaName();
+    this.replica = this.room.text = textReplica(this.name);
+    this.guard(() => this.replica.applyQuietly(document));
+    this.restores = new Restores(this.replica, this.annotations);
+    this.room.reverted = 0;
+    this.signed = this.composed = false;
+    this.steps.end();
+    if (this.away) this.away[this.name] = 0;
+    else this.enter();
+  }
+
   /**
    * Applies simultaneous edits as one undo step. Each position refers to the text after the edits
    * before it. Throws and changes nothing if the first edit is invalid.
@@ -256,20 +265,15 @@ export class SharedText {
    * @param {boolean} [typed] whether they may join the last undo step
    */
   edit(edits, typed = true) {
-    this.checkWritable();
-    const now = performance.now();
+    this.prepareEdit();
     // A composition is one step, however long it takes and however often its letters change.
     const within = this.held !== null && this.composed;
     this.composed = this.held !== null;
-    const pauses = now - this.typedAt >= STEP_MS || SENTENCE_END.test(this.typed);
-    const continuesStep = within || (typed && !pauses);
+    const continuesStep = this.steps.add(edits[0], typed, within);
     if (!continuesStep) {
       this.noteMoment();
       this.replica.sealStep();
     }
-    this.typedAt = typed ? now : 0;
-    this.typed =
-      edits[0]?.deleted === 0 ? (continuesStep ? this.typed : "").slice(-3) + edits[0].text.slice(-4) : "";
     this.guard(() => {
       edits.forEach(({ at, deleted, text }, k) => {
         if (k > 0 || within || (continuesStep && edits.length > 1)) this.replica.joinStep();
@@ -284,8 +288,9 @@ export class SharedText {
   /** @param {"undo" | "redo"} which @returns {TextPatch[]} */
   goBack(which) {
     if (this.readOnly) return [];
+    this.prepareEdit();
     this.noteMoment();
-    this.typedAt = 0;
+    this.steps.end();
     const patches = this.guard(() => this.restores.goBack(which));
     this.spread();
     return patches;
@@ -298,10 +303,10 @@ export class SharedText {
    * @returns {TextPatch[]}
    */
   revert(version, seen) {
-    this.checkWritable();
+    this.prepareEdit();
     this.noteMoment();
     const patches = this.guard(() => this.restores.restore(version, seen));
-    this.typedAt = 0;
+    this.steps.end();
     this.spread();
     if (patches.length > 0) this.room.announceRevert();
     return patches;
@@ -333,9 +338,9 @@ export class SharedText {
     this.edited = this.replica.version();
     clearTimeout(this.moment);
     this.moment = setTimeout(() => this.noteMoment(), MOMENT_MS);
-    this.sign();
     this.keep();
     this.room.share(changes);
+    if (!this.signed) this.signReplica();
     this.notify({ kind: "text", origin: "own" });
     this.hooks.onStatus();
   }
@@ -348,19 +353,11 @@ export class SharedText {
     this.edited = null;
   }
 
-  /** When a connected replica last wrote, in seconds since 1970; 0 if unknown. @param {string} replica */
-  wroteAt(replica) {
-    return (replica === this.name ? this.editedAt : (this.heardAt.get(replica) ?? 0)) / 1000;
-  }
-
-  /** Stores this replica's author after its first edit. */
-  sign() {
-    if (this.signed) return;
+  signReplica() {
     this.signed = true;
-    if (this.remembered) remember(PERSON, this.person);
-    if (this.remembered && !preference(DEFAULT_NAME)) prefer(DEFAULT_NAME, this.person.name);
+    this.people.addAuthor(this.name, this.sign());
     void this.notePersistence(askForPersistence);
-    this.authors.set(this.name, this.person);
+    // Tabs with an earlier release read only the store of authors.
     void this.shelf.keepAuthor({ replica: this.name, ...this.person });
   }
 
@@ -402,8 +399,8 @@ export class SharedText {
     this.check ??= setTimeout(() => {
       this.check = undefined;
       // Another tab may have merged a file, whose authors were never in the room.
-      const writers = [...readVersion(this.replica.version()).keys()];
-      if (writers.some((name) => name !== this.name && !this.authors.has(name))) void this.readAuthors();
+      if (this.people.lacksAuthors()) void this.readAuthors();
+      this.updatePeople();
       this.keep();
     }, CHECK_MS);
   }
@@ -434,29 +431,82 @@ export class SharedText {
     for (const author of authors) {
       // A file with newer edits by an author also has their newer name.
       const isNewer = after.get(author.replica) !== before.get(author.replica);
-      if (this.authors.has(author.replica) && !isNewer) continue;
-      this.authors.set(author.replica, author);
+      if (this.people.authors.has(author.replica) && !isNewer) continue;
+      this.people.authors.set(author.replica, author);
       void this.shelf.keepAuthor(author);
     }
-    // Before the first edit, take a colour that the file's other authors do not have.
-    const others = authors.filter(({ name }) => name !== this.person.name);
-    if (!this.signed) this.be({ ...this.person, tone: freePerson(this.person, others).tone });
     void this.annotations.merge(annotations);
+    this.updatePeople();
     this.keep();
     this.room.say("hello");
   }
 
-  /** @param {string} replica @returns {Person} */
-  author(replica) {
-    if (replica === this.name) return this.person;
-    return this.peers.get(replica)?.person ?? this.authors.get(replica) ?? personOf(replica);
+  // People.
+
+  /** @returns {Required<Person>} */
+  get person() {
+    return this.identity.person;
   }
+
+  /** @param {string} replica */
+  author(replica) {
+    return this.people.shown(
+      replica === this.name && !this.signed ? this.person : this.people.signature(replica),
+    );
+  }
+
+  /** Records the user among the text's people, and returns them. */
+  sign() {
+    this.checkWritable();
+    this.identity.avoidTones([]);
+    this.identity.sign();
+    return this.person;
+  }
+
+  /** @param {string} name */
+  rename(name) {
+    return this.identity.rename(name);
+  }
+
+  /** Continues as a new person with this default name and tone. @param {Person} person */
+  be({ name, tone }) {
+    this.identity.become(newUser({ name, tone }));
+  }
+
+  /** Makes the names that an earlier release stored reach a relay. */
+  annotateAuthors() {
+    this.people.addAuthors();
+  }
+
+  updatePeople() {
+    this.people.invalidate();
+    this.people.publish(this.identity.users);
+    this.identity.avoidTones([]);
+  }
+
+  onPerson() {
+    this.people.publish(this.identity.users);
+    this.room.rename(this.person);
+    this.notify({ kind: "person", origin: "own" });
+    this.hooks.onStatus();
+  }
+
+  onStorage = (/** @type {StorageEvent} */ { key }) => {
+    if (key?.startsWith(`${USER_KEY}/id/`) && !this.suspended) this.identity.refresh();
+  };
 
   // Presence.
 
   /** The other editors of this text, in this browser and on other machines, by replica. @returns {Map<string, Presence>} */
-  get peers() {
+  get presences() {
     return new Map([...(this.sync?.peers ?? []), ...this.room.peers]);
+  }
+
+  /** Like `presences`, with the names and tones that the page shows. @returns {Map<string, Presence>} */
+  get peers() {
+    return new Map(
+      [...this.presences].map(([name, peer]) => [name, { ...peer, person: this.people.shown(peer.person) }]),
+    );
   }
 
   /** Leaves the other tabs, but keeps the text and its undo steps in memory. */
@@ -473,40 +523,18 @@ export class SharedText {
   resume() {
     if (!this.suspended) return;
     this.suspended = false;
-    if (this.remembered) this.be(/** @type {Person} */ (recall(PERSON) ?? this.person));
+    this.identity.resume();
     if (!this.online) this.comeTogether = holdOfflineLock(this.doc);
     this.comeBack();
     this.notify({ kind: "state", origin: "own" });
   }
 
-  /** Copies the names that only the store of authors has into the annotations, so that they reach a relay. */
-  annotateAuthors() {
-    if (this.readOnly) return;
-    for (const replica of readVersion(this.replica.version()).keys()) {
-      const author = this.authors.get(replica);
-      if (author && !this.annotations.get(`author/${replica}`))
-        this.annotations.set(`author/${replica}`, { name: author.name, tone: author.tone });
-    }
-  }
-
   onRoom() {
-    // Two tabs may have the same name, as after a tab was duplicated. The newer tab takes another one.
-    const others = [...this.peers.values()].map((peer) => peer.person);
+    if (this.closed) return;
     // Remember the peers' names, so that their text keeps its author after they leave.
-    for (const [name, { person }] of this.peers) this.authors.set(name, person);
-    const free = freePerson(this.person, others, this.remembered ? preference(TYPED_NAME) : "");
-    const differs = free.name !== this.person.name || free.tone !== this.person.tone;
-    const isNewcomer =
-      performance.now() - this.openedAt < SETTLE_MS ||
-      [...this.room.peers.values()].some(
-        ({ wasFirst, person }) => wasFirst && person.name === this.person.name,
-      );
-    // There are few tones, so they clash often. Those tries must not use up the tries for a name.
-    const clash = free.name === this.person.name ? "tone" : "name";
-    if (differs && isNewcomer && this.picks[clash] < TRIES_MAX) {
-      this.picks[clash]++;
-      this.be(free);
-    }
+    for (const [name, { person }] of this.presences) this.people.authors.set(name, person);
+    this.people.invalidate();
+    if (!this.signed) this.identity.avoidClashes([...this.presences.values()]);
     this.hooks.onStatus();
   }
 
@@ -570,25 +598,6 @@ export class SharedText {
     this.hooks.onStatus();
   }
 
-  /** @param {string} name */
-  rename(name) {
-    this.be({ ...this.person, name: cleanName(name) || this.person.name });
-    if (this.remembered) prefer(TYPED_NAME, this.person.name);
-    this.hooks.onStatus();
-  }
-
-  /** @param {Person} person */
-  be(person) {
-    this.person = person;
-    if (this.remembered) remember(PERSON, person);
-    this.room.rename(person);
-    this.notify({ kind: "person", origin: "own" });
-    if (this.signed) {
-      this.signed = false;
-      this.sign();
-    }
-  }
-
   /** How many operations were made here since the Offline switch was turned on. */
   get waiting() {
     const made = readVersion(this.replica.version());
@@ -606,6 +615,7 @@ export class SharedText {
     this.sync?.close();
     this.closed = true;
     this.comeTogether();
+    globalThis.removeEventListener?.("storage", this.onStorage);
     clearInterval(this.retry);
     clearTimeout(this.check);
     clearTimeout(this.holdEnd);

@@ -14,7 +14,7 @@ const STORES = ["documents", "pieces", "covered"];
 
 /** @typedef {import("idb").IDBPDatabase} Database */
 /** @template {IDBTransactionMode} Mode @typedef {import("idb").IDBPTransaction<unknown, string[], Mode>} Transaction */
-/** @typedef {{ replica: string, name: string, tone: number }} Author */
+/** @typedef {Person & { replica: string }} Author */
 
 /**
  * Whether the text is stored. If the state is `failed`, `why` gives the reason in plain words.
@@ -30,8 +30,8 @@ export class TextStore {
   take = () => {};
   /** Whether the stored text has been read. Until then the text does not count as stored. */
   wasRead = false;
-  /** Whether something may have changed since the last write began. */
-  wanted = false;
+  /** The text, if it may have changed since the last write began. @type {TextReplica | null} */
+  wanted = null;
   /** The version of the text that is stored, as far as this tab knows. @type {Uint8Array} */
   stored = writeVersion(new Map());
   /** How many pieces were stored at the last check. */
@@ -125,17 +125,17 @@ export class TextStore {
 
   /** Stores the text's new operations, after any write in progress. @param {TextReplica} text */
   keep(text) {
-    this.wanted = true;
-    this.work ??= this.write(text).finally(() => (this.work = null));
+    this.wanted = text;
+    this.work ??= this.write().finally(() => (this.work = null));
     return this.work;
   }
 
-  /** @param {TextReplica} text */
-  async write(text) {
+  async write() {
     if (!this.failing) this.say("keeping");
     try {
       while (this.wanted) {
-        this.wanted = false;
+        const text = this.wanted;
+        this.wanted = null;
         if (!this.wasRead) await withTimeout(() => this.readIn(text));
         await withTimeout(() => this.add(text));
         if (this.pieces > PIECES_MAX) await withTimeout(() => this.tidy(text));

@@ -1,47 +1,6 @@
-// Pure functions that turn recorded moments into the stops and versions of the history.
-//
-// A stop is the state of the text at the end of an undo step. A version is a series of stops without a long pause, by
-// one person or by several who write at the same time.
+// Pure functions for the slider of the history and for its times.
 
-/**
- * @typedef {object} Stop
- * @property {string} replica the replica whose undo step ends here
- * @property {number} count how many operations that replica had made by then
- * @property {number} at when, in seconds since 1970; 0 if unknown
- * @property {boolean} [isExact] whether the writer recorded which operations it had received from others
- */
-
-/**
- * @typedef {object} Version
- * @property {number} from the stop before it
- * @property {number} to its last stop, counted from 1
- * @property {number} at
- * @property {string[]} people
- */
-
-/** A pause of this many seconds ends a version. */
-const PAUSE_S = 5 * 60;
-/** People who take turns within this many seconds are writing at the same time. */
-const AT_ONCE_S = 30;
-
-/**
- * @param {Map<string, number>} counts how many operations each replica has made until now, in the order of their arrival
- * @param {(replica: string) => import("./moments.js").Moment[]} momentsOf
- * @param {(replica: string) => number} wroteAt the time of its edits after its last moment; 0 if unknown
- * @returns {Stop[]}
- */
-export function stopsOf(counts, momentsOf, wroteAt) {
-  let latest = 0;
-  const stops = [...counts].flatMap(([replica, total]) => {
-    const noted = momentsOf(replica).filter(([count]) => count <= total);
-    const [last, then] = noted.at(-1) ?? [0, 0];
-    // Operations with no known time get the latest time so far, so they stay in the order of their arrival.
-    if (last < total) noted.push([total, wroteAt(replica) || then || latest]);
-    latest = Math.max(latest, ...noted.map(([, at]) => at));
-    return noted.map(([count, at, received]) => ({ replica, count, at, isExact: !!received }));
-  });
-  return stops.sort((a, b) => a.at - b.at);
-}
+/** @typedef {import("./versions/stops.js").Stop} Stop */
 
 /**
  * Counts the operations that each replica had made by stop `end`.
@@ -89,30 +48,6 @@ export function writtenAt(stops) {
 export function stopAt(written, value, from) {
   if (value === written[from] - 1) return from - 1;
   return written.findIndex((count) => count >= value);
-}
-
-/** @param {Stop[]} stops @param {(replica: string) => string} nameOf @returns {Version[]} */
-export function versionsOf(stops, nameOf) {
-  /** @type {Version[]} */
-  const versions = [];
-  stops.forEach(({ replica, at }, k) => {
-    const name = nameOf(replica);
-    const [before, last] = [versions.at(-2), versions.at(-1)];
-    const isSoon = last && at - last.at < PAUSE_S;
-    if (
-      isSoon &&
-      before?.people.includes(name) &&
-      !last.people.includes(name) &&
-      at - before.at < AT_ONCE_S
-    ) {
-      // Two people take turns quickly, so they share a version.
-      versions.pop();
-      before.people = [...new Set([...before.people, ...last.people])];
-      [before.to, before.at] = [k + 1, at];
-    } else if (isSoon && last.people.includes(name)) [last.to, last.at] = [k + 1, at];
-    else versions.push({ from: k, to: k + 1, at, people: [name] });
-  });
-  return versions;
 }
 
 /**
