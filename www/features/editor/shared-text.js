@@ -2,10 +2,10 @@
 // view edits the text through this class. The class notifies the view of all other changes.
 
 import { askForPersistence } from "../../lib/persistence.js";
-import { recall, remember } from "../../lib/session.js";
 import { textReplica } from "../../wasm/text.js";
 import { Annotations } from "./annotations.js";
-import { isAnyTabOffline, holdOfflineLock } from "./offline-lock.js";
+import { isAnyTabOffline } from "./offline-lock.js";
+import { OfflineSwitch } from "./offline-switch.js";
 import { noteMoment } from "./moments.js";
 import { freshReplicaName } from "./people.js";
 import { Identity } from "./people/identity.js";
@@ -13,10 +13,11 @@ import { Roster } from "./people/roster.js";
 import { USER_KEY, newUser } from "./people/users.js";
 import { Restores } from "./restores.js";
 import { Room } from "./room.js";
+import { mergeFile, takeRescued } from "./text-intake.js";
 import { TextStore, storageErrorWords, withTimeout } from "./text-store.js";
 import { UndoSteps } from "./undo-steps.js";
-import { forgetRescued, rescue, rescued } from "./unstored.js";
-import { countOf, isCounts, readVersion } from "./version.js";
+import { rescue } from "./unstored.js";
+import { countOf, readVersion } from "./version.js";
 import { IS_FILE, Wire } from "./wire.js";
 
 /** After a pause this long, the history records a moment. */
@@ -32,9 +33,6 @@ const RETRY_MS = 4000;
  * limit is short, because every word is a composition there and the cursor may rest in one.
  */
 const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000 : 60_000;
-
-/** The session storage key of a text in which the tab is offline. */
-const OFFLINE = "synod-offline/";
 
 /**
  * Callbacks to the page.
@@ -142,15 +140,8 @@ export class SharedText {
       onRevert: (person) => this.hooks.onRevert(this.people.shown(person)),
       annotations: this.annotations,
     });
-    const away = remembered && recall(OFFLINE + doc);
-    /**
-     * Null while online. While offline, it has an entry for each replica that this tab has used (a reload starts a new
-     * one): the number of operations that the replica made before the tab went offline.
-     */
-    this.away = isCounts(away) ? away : null;
-    if (this.away) this.away[this.name] = 0;
-    this.online = this.away === null;
-    this.comeTogether = this.online ? () => {} : holdOfflineLock(doc);
+    this.offline = new OfflineSwitch(doc, remembered);
+    this.offline.addReplica(this.name);
   }
 
   /** Calls `subscriber` after each change. Returns a function that stops this. @param {(change: Change) => void} subscriber */
@@ -198,21 +189,9 @@ export class SharedText {
     ]);
     if (this.closed) return;
     if (left) this.keep();
-    this.takeRescued();
+    takeRescued(this);
     this.updatePeople();
     if (this.online) this.enter();
-  }
-
-  /** Applies the changes that other tabs could not store before they closed. */
-  takeRescued() {
-    const found = rescued(this.doc);
-    if (found.length === 0 || this.held) return;
-    this.takeAll(found.map(([, changes]) => changes));
-    const isStored = () => !this.closed && this.keeping.state !== "failed";
-    const merged = found.map(([, , entries]) => this.annotations.merge(entries));
-    void Promise.all([this.shelf.keep(this.replica), ...merged]).then(
-      () => isStored() && forgetRescued(found.map(([key]) => key)),
-    );
   }
 
   /** Saves pending changes at once. A closing page does not wait for the database. */
@@ -254,8 +233,8 @@ export class SharedText {
     this.room.reverted = 0;
     this.signed = this.composed = false;
     this.steps.end();
-    if (this.away) this.away[this.name] = 0;
-    else this.enter();
+    this.offline.addReplica(this.name);
+    if (this.online) this.enter();
   }
 
   /**
@@ -422,23 +401,10 @@ export class SharedText {
   }
 
   /** Merges a .synod file. @param {import("./synod-file.js").TextFile} file */
-  takeFile({ document, authors, annotations }) {
+  takeFile(file) {
     this.checkWritable();
     this.release();
-    const before = readVersion(this.replica.version());
-    this.takeIn(document, "file");
-    const after = readVersion(this.replica.version());
-    for (const author of authors) {
-      // A file with newer edits by an author also has their newer name.
-      const isNewer = after.get(author.replica) !== before.get(author.replica);
-      if (this.people.authors.has(author.replica) && !isNewer) continue;
-      this.people.authors.set(author.replica, author);
-      void this.shelf.keepAuthor(author);
-    }
-    void this.annotations.merge(annotations);
-    this.updatePeople();
-    this.keep();
-    this.room.say("hello");
+    mergeFile(this, file);
   }
 
   // People.
@@ -516,7 +482,7 @@ export class SharedText {
     this.keep();
     this.suspended = true;
     this.room.leave();
-    this.comeTogether();
+    this.offline.unlock();
     this.notify({ kind: "state", origin: "own" });
   }
 
@@ -524,7 +490,7 @@ export class SharedText {
     if (!this.suspended) return;
     this.suspended = false;
     this.identity.resume();
-    if (!this.online) this.comeTogether = holdOfflineLock(this.doc);
+    this.offline.lock();
     this.comeBack();
     this.notify({ kind: "state", origin: "own" });
   }
@@ -568,7 +534,7 @@ export class SharedText {
     void this.shelf.catchUp(this.replica);
     void this.annotations.read();
     void this.readAuthors();
-    this.takeRescued();
+    takeRescued(this);
   }
 
   /** Catches up after the page was hidden. */
@@ -578,13 +544,13 @@ export class SharedText {
     if (!(await isAnyTabOffline(this.doc))) this.comeBack();
   }
 
+  get online() {
+    return this.offline.away === null;
+  }
+
   /** @param {boolean} online */
   setOnline(online) {
-    this.online = online;
-    this.comeTogether();
-    if (!online) this.comeTogether = holdOfflineLock(this.doc);
-    this.away = online ? null : { [this.name]: countOf(this.replica.version(), this.name) };
-    if (this.remembered) remember(OFFLINE + this.doc, this.away);
+    this.offline.set(online ? null : { [this.name]: countOf(this.replica.version(), this.name) });
     if (online) this.comeBack();
     else this.room.leave();
     this.notify({ kind: "state", origin: "own" });
@@ -600,9 +566,7 @@ export class SharedText {
 
   /** How many operations were made here since the Offline switch was turned on. */
   get waiting() {
-    const made = readVersion(this.replica.version());
-    const away = Object.entries(this.away ?? {});
-    return away.reduce((sum, [name, known]) => sum + (made.get(name) ?? 0) - known, 0);
+    return this.offline.waiting(readVersion(this.replica.version()));
   }
 
   /**
@@ -614,7 +578,7 @@ export class SharedText {
     clearTimeout(this.moment);
     this.sync?.close();
     this.closed = true;
-    this.comeTogether();
+    this.offline.unlock();
     globalThis.removeEventListener?.("storage", this.onStorage);
     clearInterval(this.retry);
     clearTimeout(this.check);

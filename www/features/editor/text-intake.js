@@ -1,0 +1,34 @@
+// Merges what a file holds, or what a closed tab has left, into an open text.
+
+import { forgetRescued, rescued } from "./unstored.js";
+import { readVersion } from "./version.js";
+
+/** Applies the changes that other tabs could not store before they closed. @param {SharedText} text */
+export function takeRescued(text) {
+  const found = rescued(text.doc);
+  if (found.length === 0 || text.held) return;
+  text.takeAll(found.map(([, changes]) => changes));
+  const isStored = () => !text.closed && text.keeping.state !== "failed";
+  const merged = found.map(([, , entries]) => text.annotations.merge(entries));
+  void Promise.all([text.shelf.keep(text.replica), ...merged]).then(
+    () => isStored() && forgetRescued(found.map(([key]) => key)),
+  );
+}
+
+/** @param {SharedText} text @param {import("./synod-file.js").TextFile} file */
+export function mergeFile(text, { document, authors, annotations }) {
+  const before = readVersion(text.replica.version());
+  text.takeIn(document, "file");
+  const after = readVersion(text.replica.version());
+  for (const author of authors) {
+    // A file with newer edits by an author also has their newer name.
+    const isNewer = after.get(author.replica) !== before.get(author.replica);
+    if (text.people.authors.has(author.replica) && !isNewer) continue;
+    text.people.authors.set(author.replica, author);
+    void text.shelf.keepAuthor(author);
+  }
+  void text.annotations.merge(annotations);
+  text.updatePeople();
+  text.keep();
+  text.room.say("hello");
+}
