@@ -5,6 +5,7 @@ import { listed } from "../../lib/format.js";
 import { applyPatches } from "./editor-view.js";
 import { freshReplicaName } from "./people.js";
 import { lossesOf } from "./restores.js";
+import { readVersion } from "./version.js";
 import { openDialog } from "../../lib/dialog.js";
 import { notice } from "../../lib/notices.js";
 import { textReplica } from "../../wasm/text.js";
@@ -40,11 +41,20 @@ export function askToRestore(page, version, seen) {
   });
 }
 
+/** The names of those who have written in other editors since a version. @param {SharedText} text @param {Uint8Array} version */
+function othersSince(text, version) {
+  const known = readVersion(version);
+  const names = [...readVersion(text.replica.version())]
+    .filter(([replica, count]) => replica !== text.name && count > (known.get(replica) ?? 0))
+    .map(([replica]) => text.author(replica).name);
+  return [...new Set(names)];
+}
+
 /** @param {EditorPage} page @param {Uint8Array} version @param {Uint8Array} seen */
 function restore({ text, view, history }, version, seen) {
   if (!text || !view) return;
   history?.close();
-  const others = text.othersSince(seen);
+  const others = othersSince(text, seen);
   const patches = text.revert(version, seen);
   applyPatches(view, patches, true);
   view.focus();

@@ -300,15 +300,6 @@ export class SharedText {
     this.spread();
   }
 
-  /** The names of the other people who have written since a version. @param {Uint8Array} version @returns {string[]} */
-  othersSince(version) {
-    const known = readVersion(version);
-    const replicas = [...readVersion(this.replica.version())]
-      .filter(([name, count]) => name !== this.name && count > (known.get(name) ?? 0))
-      .map(([name]) => this.author(name).name);
-    return [...new Set(replicas)];
-  }
-
   /** Sends our own changes to the other tabs and to storage. */
   spread() {
     const changes = this.guard(() => this.replica.takeChanges());
