@@ -17,6 +17,7 @@ const BENCHES = [
   "exercises",
   "experiments",
   "frames",
+  "relay",
   "released",
 ];
 
@@ -43,14 +44,14 @@ const verbs = {
     run: async () => (await import("./release.js")).release(),
   },
   test: {
-    help: "all tests but the long ones, or only the kinds named: native js page wasm packages library postgres; lint adds the lints; long runs the slow tests (docs/TESTING.md)",
+    help: "all tests but the long ones, or only the kinds named: native js page wasm packages library postgres nginx; lint adds the lints; long runs the slow tests (docs/TESTING.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
     help: `every benchmark, or only the kinds named: ${BENCHES.join(" ")} (QUICK=1 repeats the comparison of text libraries less often)`,
     run: bench,
   },
-  lint: { help: "formatting, clippy, docs, types of the page, shell scripts", run: lint },
+  lint: { help: "formatting, clippy, docs, types of the page, Python, shell scripts", run: lint },
   fmt: { help: "formats everything", run: format },
   clean: {
     help: "removes what was built here (installed tools stay where they are)",
@@ -62,6 +63,7 @@ const verbs = {
         "node_modules",
         "test-results",
         "benches/peers/node_modules",
+        "benches/relay/yjs/node_modules",
       ])
         rmSync(made, { recursive: true, force: true });
       rmSync("benches/peers/target", { recursive: true, force: true });

@@ -264,6 +264,18 @@ export async function needPostgres(step) {
   process.env.POSTGRES_BIN = dirname(initdb);
 }
 
+/** nginx, whose path goes into $NGINX, and OpenSSL for a certificate. @param {Step} step */
+export async function needNginx(step) {
+  const find = () => {
+    // Debian has /usr/sbin only in root's PATH.
+    process.env.NGINX ||= ["nginx", "/usr/sbin/nginx"].flatMap(placesOf)[0] ?? "";
+    return process.env.NGINX && placesOf("openssl").length > 0;
+  };
+  if (!find() && isDebian()) await apt(step, "nginx", "openssl");
+  if (!find())
+    throw new Failure("These tests need nginx and openssl. Install them. NGINX may hold the path of nginx.");
+}
+
 /** Most of wasm-bindgen-cli is an HTTP and TLS stack, which takes minutes to optimise and has little to do. */
 const OPTIMISE_WASM_CRATES_ONLY = [
   "profile.release.opt-level=0",

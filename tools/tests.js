@@ -1,17 +1,20 @@
 // The kinds of tests: what each needs, how it is run, and how many passed.
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { once } from "../www/lib/once.js";
 import { build } from "./build.js";
 import { lint, lintFailure } from "./lint.js";
 import {
   needChromium,
   needFirefox,
+  needNginx,
   needNodeLanguages,
   needPostgres,
   needRust,
   needWasmTests,
   needWebKit,
 } from "./needs.js";
+import { CRATES, buildProgram } from "./program.js";
 import { missingPublicData } from "./public-data.js";
 import { Failure, Steps, say } from "./run.js";
 
@@ -23,8 +26,8 @@ const LONG_RUNS = "32000";
 /** Unit tests and wasm tests each need their own compilation of the library. Optimising it takes longer than they run without. */
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
-/** The crates with native tests: all but the wasm modules and the build's own tool. */
-export const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
+/** The kinds with tests that start the program (tests/js/relay-program.js). */
+const WITH_PROGRAM = ["js", "page", "nginx"];
 
 /**
  * @typedef {object} Plan
@@ -45,7 +48,7 @@ export function planFor(named) {
     return { kinds: [...new Set(kinds)], env: {}, pageFilter: ["--grep-invert", "@long"] };
   }
   return {
-    kinds: [...new Set([...named, "native", "js", "page", "packages", "library", "postgres"])],
+    kinds: [...new Set([...named, "native", "js", "page", "packages", "library", "postgres", "nginx"])],
     // SYNOD_RUNS is meant for the optimised random runs only.
     env: { SYNOD_LONG: "1", SYNOD_RUNS: undefined },
     pageFilter: named.includes("page") ? [] : ["--grep", "@long"],
@@ -141,6 +144,14 @@ const KINDS = {
       return step.output("node", ["--test", "--test-reporter=spec", "tests/postgres/levels.test.js"]);
     },
   },
+  nginx: {
+    what: "Relays behind a real nginx",
+    run: async (step) => {
+      await needChromium(step);
+      await needNginx(step);
+      return step.output("node", ["--test", "--test-reporter=spec", "tests/nginx/examples.test.js"]);
+    },
+  },
   long: {
     what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
     run: (step) => {
@@ -163,15 +174,19 @@ export async function test(kinds) {
   const lints = kinds.includes("lint");
   const plan = planFor(kinds.filter((kind) => kind !== "lint"));
   const wanted = plan.kinds;
-  const needsBuild = lints || wanted.some((kind) => kind === "js" || kind === "page");
+  const needsBuild = lints || wanted.some((kind) => ["js", "page", "nginx"].includes(kind));
   await needRust({ wasm: needsBuild || wanted.includes("wasm") || wanted.includes("library") });
   if (wanted.includes("native")) await needNodeLanguages({ long: wanted.includes("long") });
   const steps = new Steps(wanted.length);
   const total = { passed: 0, failed: 0, skipped: 0 };
+  const needProgram = once(provideProgram);
   const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
     if (!wanted.includes(kind)) return;
     const { what, run } = KINDS[kind];
-    const { code, output } = await steps.take(what, (step) => run(step, plan, onCompiled));
+    const { code, output } = await steps.take(what, async (step) => {
+      if (WITH_PROGRAM.includes(kind)) await needProgram();
+      return run(step, plan, onCompiled);
+    });
     if (code !== 0 || process.env.CI) process.stdout.write(output);
     const counts = countTests(output);
     if (code !== 0) counts.failed ||= 1;
@@ -188,11 +203,24 @@ export async function test(kinds) {
   const native = take("native", onCompiled);
   const onPage = Promise.all([Promise.race([compiled, native]), inChrome]).then(() => take("page"));
   await Promise.all([native, built.then(() => take("js")), onPage]);
-  await Promise.all([take("packages"), take("library"), take("postgres"), take("long")]);
+  // Both may install with apt.
+  const withServers = take("postgres").then(() => take("nginx"));
+  await Promise.all([take("packages"), take("library"), withServers, take("long")]);
   say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
   const failedLints = await linted;
   if (failedLints.length > 0) throw new Failure(lintFailure(failedLints));
   if (total.failed > 0) throw new Failure("Some tests have failed.");
+}
+
+/** Builds the program before the tests start, so that no test waits for cargo. */
+async function provideProgram() {
+  if (process.env.SYNOD_PROGRAM) return;
+  const built = await buildProgram();
+  // Another run of cargo may replace its own file while a test starts it.
+  const copy = join(dirname(built), "for-tests", basename(built));
+  rmSync(copy, { force: true });
+  cpSync(built, copy);
+  process.env.SYNOD_PROGRAM = copy;
 }
 
 /** @param {string} folder @param {string} ending */

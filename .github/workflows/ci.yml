@@ -45,6 +45,10 @@ jobs:
         with:
           node-version: 22
       - run: ./build.sh single
+      - if: vars.SYNOD_RELAY != ''
+        run: node www/package/synod.js set-relay dist "$RELAY"
+        env:
+          RELAY: ${{ vars.SYNOD_RELAY }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

@@ -95,7 +95,7 @@ test("the long tests run every case that the usual tests leave out", () => {
     pageFilter: ["--grep-invert", "@long"],
   });
   const long = planFor(["long"]);
-  assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages", "library", "postgres"]);
+  assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages", "library", "postgres", "nginx"]);
   assert.equal(long.env.SYNOD_LONG, "1");
   assert.deepEqual(long.pageFilter, ["--grep", "@long"]);
   assert.deepEqual(planFor(["page", "long"]).pageFilter, [], "all tests of the page");

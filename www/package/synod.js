@@ -1,17 +1,23 @@
 #!/usr/bin/env node
-// `npx synod`: serves the page, or grades exercises. The other commands are those of the native program: docs/COMMANDS.md.
+// `npx synod`: serves the page, grades exercises, or names a page's relay. The native program has the other commands: docs/COMMANDS.md.
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serveFolder } from "../../tools/serve.js";
 import { built } from "./built.js";
+import { setRelay } from "./set-relay.js";
 
 const USAGE = `usage: synod [serve] [--port PORT]
        synod grade FOLDER [options]
+       synod set-relay FOLDER ADDRESS|none
 The other commands are in the native program: cargo install --git URL synod`;
+
+const NO_RELAY = `The npm package has no relay. Install the native program: cargo install --git URL synod
+Then run "synod serve --share" or "synod relay", without npx.`;
 
 async function serve() {
   const { values, positionals } = parseArgs({ options: { port: { type: "string" } }, strict: false });
   const { port = process.env.PORT || "8080", ...unknown } = values;
+  if (positionals[0] === "relay" || "share" in unknown) throw new Error(NO_RELAY);
   if (!["", "serve"].includes(positionals.join(" ")) || Object.keys(unknown).length > 0)
     throw new Error(USAGE);
   process.env.PORT = String(port);
@@ -29,8 +35,19 @@ async function grade() {
   process.exitCode = await gradeCommand(process.argv.slice(3));
 }
 
+/** @param {string[]} args */
+function configure(args) {
+  if (args.length !== 2) throw new Error(USAGE);
+  const [folder, address] = args;
+  const url = setRelay(folder, address);
+  console.log(`The page in ${folder} now names ${url ? `the relay ${url}` : "no relay"}`);
+  if (url?.startsWith("ws:")) console.error("This relay has no TLS, so a page on HTTPS cannot reach it.");
+}
+
 try {
-  await (process.argv[2] === "grade" ? grade() : serve());
+  if (process.argv[2] === "grade") await grade();
+  else if (process.argv[2] === "set-relay") configure(process.argv.slice(3));
+  else await serve();
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 2;

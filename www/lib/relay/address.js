@@ -1,4 +1,4 @@
-// Finds the page's relay. It is at the page's own address, unless index.html names another one (tools/set-relay.js).
+// Finds the page's relay. It is at the page's own address, unless index.html names another one (www/package/set-relay.js).
 import { IS_SINGLE_FILE } from "../single-file.js";
 
 /**
