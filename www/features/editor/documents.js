@@ -2,7 +2,7 @@
 
 import { fieldOf, html, nothing, onSubmit } from "../../lib/dom.js";
 import { routeHash } from "../../run/links/route.js";
-import { NAME_MAX, cleanDoc } from "./texts.js";
+import { TITLE_MAX, cleanTitle } from "./texts.js";
 
 /**
  * @param {string} current the text that is open
@@ -11,7 +11,7 @@ import { NAME_MAX, cleanDoc } from "./texts.js";
  */
 export function drawDocuments(current, texts, open) {
   const submit = onSubmit((event) => {
-    const name = cleanDoc(fieldOf(event, "name"));
+    const name = cleanTitle(fieldOf(event, "name"));
     if (name) open(name);
     /** @type {HTMLFormElement} */ (event.currentTarget).reset();
   });
@@ -35,7 +35,7 @@ export function drawDocuments(current, texts, open) {
         id="new-doc"
         name="name"
         dir="auto"
-        maxlength=${NAME_MAX}
+        maxlength=${TITLE_MAX}
         placeholder="New text"
         autocomplete="off"
       />

@@ -9,6 +9,7 @@ import { routeHash } from "../../run/links/route.js";
 import { drawBar, drawSecondTools } from "./bar.js";
 import { drawDocuments } from "./documents.js";
 import { openNamed } from "./page-texts.js";
+import { confirmName } from "./people/naming.js";
 import { drawSide } from "./side.js";
 import { drawStory } from "./story.js";
 import { storageWords, syncWords } from "./words.js";
@@ -82,7 +83,7 @@ let isNameEdited = false;
 function nameField(text) {
   const confirm = (/** @type {Event} */ event) => {
     isNameEdited = false;
-    text.rename(valueOf(event));
+    confirmName(text, valueOf(event));
     /** @type {HTMLInputElement} */ (event.currentTarget).value = text.person.name;
   };
   return html`<label class="hidden" for="my-name">Your name</label
@@ -109,9 +110,12 @@ const drawMessage = ({ text, tone }) =>
   html`<span class=${tone}>${tone === "plain" ? nothing : icon(STATUS_ICONS[tone])} ${text}</span>`;
 
 /** @param {EditorPage} page @param {SharedText} text */
-function drawStatus({ count }, text) {
-  const kept = drawMessage(storageWords(text));
+function drawStatus(page, text) {
+  const { count } = page;
   const failed = text.keeping.state === "failed";
+  const kept = drawMessage(
+    page.isBlank && !failed ? { text: "Nothing to save yet", tone: "plain" } : storageWords(text),
+  );
   const foreign = "Another tab runs another version of Synod. Reload it to edit together";
   return html`<span role="alert">${failed ? kept : nothing}</span>${drawMessage(syncWords(text))}
     ${failed ? nothing : kept}

@@ -2,12 +2,14 @@
 
 import { fieldOf, html, onSubmit, selectField } from "../../lib/dom.js";
 import { freshReplicaName } from "./people.js";
-import { IDENTITY, NAME_MAX, cleanDoc, deleteAnnotations, freeName } from "./texts.js";
+import { IDENTITY, TITLE_MAX, cleanTitle, deleteAnnotations, isSameTitle } from "./texts.js";
 import { forgetRescued, rescued } from "./unstored.js";
 import { openDialog } from "../../lib/dialog.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
-import { fileOf, openAs } from "./page-files.js";
+import { fileOf } from "./page-files.js";
+import { announceDeletion } from "./background.js";
+import { deleteShare } from "./sharing/shares.js";
 
 /**
  * Opens the text with that name, or creates it. If a renamed text still has the name as its address, the new text gets another address.
@@ -15,10 +17,9 @@ import { fileOf, openAs } from "./page-files.js";
  * @param {string} name
  */
 export function openNamed(page, name) {
-  const existing = page.texts.find(({ title }) => title === name)?.doc;
-  const doc = existing ?? freeName(name, page.texts);
-  if (doc !== name && !existing) page.arriving.set(doc, { title: name });
-  location.hash = routeHash("editor", { doc });
+  const doc = page.texts.find(({ title }) => isSameTitle(title, name))?.doc;
+  if (doc) location.hash = routeHash("editor", { doc });
+  else page.addText(name);
 }
 
 /** @param {string} label @param {string} before */
@@ -28,7 +29,7 @@ const nameField = (label, before) =>
       id="given-name"
       name="name"
       dir="auto"
-      maxlength=${NAME_MAX}
+      maxlength=${TITLE_MAX}
       autocomplete="off"
       autofocus
       .value=${before}
@@ -41,9 +42,9 @@ export function askForName(page) {
   let problem = "";
   openDialog("Rename this text", (close, redraw) => {
     const submit = onSubmit((event) => {
-      const name = cleanDoc(fieldOf(event, "name"));
+      const name = cleanTitle(fieldOf(event, "name"));
       if (!name || !text || page.text !== text) return;
-      if (page.texts.some(({ doc, title }) => doc !== page.doc && title === name)) {
+      if (page.texts.some(({ doc, title }) => doc !== page.doc && isSameTitle(title, name))) {
         problem = `There is another text called “${name}”.`;
         return redraw();
       }
@@ -70,7 +71,7 @@ export function askForName(page) {
 export function askForVersionName(before, use) {
   openDialog("Name this version", (close) => {
     const submit = onSubmit((event) => {
-      const name = cleanDoc(fieldOf(event, "name"));
+      const name = cleanTitle(fieldOf(event, "name"));
       close();
       if (name !== before) use(name);
     });
@@ -92,7 +93,7 @@ export function duplicate(page) {
   const annotations = file.annotations.map((entry) =>
     entry.key === IDENTITY ? { ...entry, rev: entry.rev + 1, value: freshReplicaName() } : entry,
   );
-  openAs(page, freeName(`${page.title} (copy)`, page.texts), { ...file, annotations });
+  page.addText(`${page.title} (copy)`, { ...file, annotations });
 }
 
 /** @param {EditorPage} page */
@@ -128,9 +129,11 @@ async function deleteText(page) {
     return notice(`“${title}” could not be deleted. ${errorWords(error)}`, { bad: true });
   }
   await page.close(false);
+  announceDeletion(doc);
+  deleteShare(doc);
   forgetRescued(rescued(doc).map(([key]) => key));
   await deleteAnnotations(doc);
   // If the address names no text, it will not change. So open the default text directly.
-  if (parseRoute(location.hash).doc === null) await page.go({ ...parseRoute(""), page: "editor" });
+  if (location.hash === routeHash("editor")) await page.go({ ...parseRoute(""), page: "editor" });
   else location.hash = routeHash("editor");
 }

@@ -1,10 +1,10 @@
 // The collaborative editor's page. It connects the shared text, the editor and the panels.
 
-import { onThemeChange } from "../../lib/color.js";
 import { byId, html, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
 import { loadAdvice } from "../../lib/single-file.js";
 import { authorMarks, writtenBy } from "./authors.js";
+import { Background } from "./background.js";
 import { commentMarks, commentsOf } from "./comments.js";
 import { createEditor, goTo, applyPatches, showCursors } from "./editor-view.js";
 import { History } from "./history.js";
@@ -12,11 +12,13 @@ import { drawPage } from "./layout.js";
 import { printWhole } from "./print.js";
 import { SAMPLE_DOC, SAMPLE_REPLICA, SAMPLE_TITLE, hasOnlySample, sampleFile } from "./sample.js";
 import { SharedText } from "./shared-text.js";
-import { cleanDoc, listTexts, recordUse, titleOf } from "./texts.js";
+import { shareOf, sharedDocs } from "./sharing/shares.js";
+import { cleanDoc, cleanTitle, freeName, freeTitle, listTexts, recordUse, titleOf } from "./texts.js";
 import { CAN_SYNC } from "./wire.js";
-import { countText } from "./words.js";
+import { countText, missingWords } from "./words.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { withFields } from "../../run/links/route.js";
+import { routeHash, withFields } from "../../run/links/route.js";
+import { listenToTab } from "./page-events.js";
 import { importDropped, listenForDrops } from "./page-files.js";
 import { askToRestore } from "./page-restore.js";
 import { askForVersionName } from "./page-texts.js";
@@ -60,8 +62,11 @@ export class EditorPage {
   failed = "";
   /** When the open text was last recorded as used. */
   usedAt = 0;
-  /** Closed texts that are not stored yet, or cannot be stored. @type {Map<string, Uint8Array>} */
-  left = new Map();
+  /** Whether the address names the text, and the user has not just added it. */
+  isExpected = false;
+  /** The title of a text that has stored none. */
+  defaultTitle = "";
+  background = new Background();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   rest;
   restMs = UPDATE_MS;
@@ -69,28 +74,31 @@ export class EditorPage {
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
-    addEventListener("beforeunload", (event) => {
-      if (this.text?.keeping.state === "failed" || this.left.size > 0) event.preventDefault();
-    });
-    addEventListener("focus", () => void this.listDocuments());
-    addEventListener("pagehide", () => {
-      this.text?.rescue();
-      this.text?.room.leave();
-    });
-    // The browser's Back button may restore the page from the back/forward cache.
-    addEventListener("pageshow", (event) => event.persisted && this.text?.comeBack());
-    document.addEventListener("visibilitychange", () => !document.hidden && void this.text?.wakeUp());
-    document.addEventListener("resume", () => void this.text?.wakeUp());
-    onThemeChange(() => {
-      const second = host.querySelector("iframe")?.contentDocument?.documentElement;
-      if (second) second.dataset.theme = document.documentElement.dataset.theme;
-    });
+    listenToTab(this);
     listenForDrops(this);
     printWhole(() => this.paper());
   }
 
   get title() {
-    return titleOf(this.text?.annotations.get("title"), this.doc === SAMPLE_DOC ? SAMPLE_TITLE : this.doc);
+    return titleOf(
+      this.text?.annotations.get("title"),
+      this.doc === SAMPLE_DOC ? SAMPLE_TITLE : this.defaultTitle,
+    );
+  }
+
+  /** Whether nobody has written in the text, as far as this browser knows. */
+  get isBlank() {
+    const { text } = this;
+    if (!text?.shelf.wasRead || text.damaged > 0 || text.replica.heldBack > 0) return false;
+    return text.replica.historyLength === 0 && text.annotations.entries.size === 0;
+  }
+
+  /** The headline of a missing or shared text. @returns {import("./story.js").Story | null} */
+  get story() {
+    const { text } = this;
+    if (!text || this.isPast) return null;
+    const isAlone = text.online && text.channelWorks && text.others.length === 0;
+    return this.isExpected && this.isBlank && isAlone ? { words: missingWords(this.title) } : null;
   }
 
   /** Whether the sample is open. Once the user has renamed it, it is a text like any other. */
@@ -144,34 +152,32 @@ export class EditorPage {
   /** @param {Route} route */
   async open({ doc, beside }) {
     const name = cleanDoc(doc ?? DEFAULT_DOC) || DEFAULT_DOC;
-    if (this.text && name === this.doc) return this.stir();
+    if (this.text && name === this.doc) {
+      for (const each of [this.text, this.secondText]) each?.resume();
+      return this.stir();
+    }
     void this.close();
+    this.isExpected = doc !== null && !this.arriving.has(name);
+    this.defaultTitle = name;
     this.doc = name;
     this.beside = beside;
     document.body.classList.toggle("beside", beside);
-    const text = new SharedText(name, !beside, {
-      onPatches: (patches) => this.onPatches(patches),
-      onStatus: () => this.stir(),
-      onRevert: ({ name }) =>
-        notice(
-          `${name} has restored an earlier version of this text. The previous text is still in the history.`,
-          { stays: true },
-        ),
-      onFailure: (error) => this.fail(error),
-    });
+    const left = this.background.take(name);
+    const text = left.text ?? this.createText(name);
+    text.readOnly = shareOf(name)?.role === "read";
     this.text = text;
     this.arrange();
     this.draw();
-    const left = this.left.get(name);
-    this.left.delete(name);
     const focused = document.activeElement;
-    await text.open(left);
+    if (left.text) text.resume();
+    else await text.open(left.unstored);
     if (this.text !== text) return; // The user has opened another text meanwhile.
     const { file, title } = this.arriving.get(name) ?? {};
     this.arriving.delete(name);
     if (name === SAMPLE_DOC && text.replica.historyLength === 0) text.takeFile(sampleFile());
     if (file) text.takeFile(file);
     if (title) text.annotations.set("title", title);
+    if (this.isBlank) this.defaultTitle = cleanTitle(doc ?? "") || name;
     if (name === SAMPLE_DOC) this.arrange();
     this.makeView(text);
     if (this.isSample) this.view?.dispatch({ selection: { anchor: this.view.state.doc.length } });
@@ -187,9 +193,46 @@ export class EditorPage {
     const hasEnteredField = activeElement !== focused && activeElement instanceof HTMLInputElement;
     if (!hasEnteredField && !beside) this.view?.focus();
     this.stir();
-    if (!beside) await this.markUsed();
+    this.usedAt = 0;
+    if (!beside && !this.isBlank) await this.markUsed();
     await this.listDocuments();
     if (this.text === text) this.settle();
+  }
+
+  /** Creates a text whose events reach the page only while it is the open text. @param {string} doc @returns {SharedText} */
+  createText(doc) {
+    const text = new SharedText(doc, !this.beside, {
+      onPatches: (patches) => void (this.text === text && this.onPatches(patches)),
+      onStatus: () => this.stir(),
+      onRevert: ({ name }) => {
+        if (text.suspended) return;
+        const words =
+          "has restored an earlier version of this text. The previous text is still in the history.";
+        notice(`${name} ${words}`, { stays: true });
+      },
+      onFailure: (error) => void (this.text === text ? this.fail(error) : this.background.close(text, false)),
+    });
+    // An address cannot hold every character of a title, so the first edit stores the title.
+    text.subscribe(({ kind, origin }) => {
+      if (kind !== "text" || origin !== "own" || this.text !== text || this.defaultTitle === doc) return;
+      if (!text.annotations.get("title")) text.annotations.set("title", this.defaultTitle);
+    });
+    return text;
+  }
+
+  /**
+   * Opens a new text. Its title gets a number if another text has it.
+   * @param {string} preferred
+   * @param {import("./synod-file.js").TextFile} [file] its content
+   */
+  addText(preferred, file) {
+    const title = freeTitle(preferred, this.texts);
+    const doc = freeName(title, this.texts);
+    this.arriving.set(doc, {
+      file: file && { ...file, annotations: file.annotations.filter(({ key }) => key !== "title") },
+      title: title === doc ? undefined : title,
+    });
+    location.hash = routeHash("editor", { doc });
   }
 
   /** The sample opens in two editors without the panel. Any other text opens in one editor with the panel. */
@@ -227,7 +270,9 @@ export class EditorPage {
     const { text, doc } = this;
     if (!text) return;
     const writers = await text.shelf.writers();
-    const texts = await listTexts([...new Set([doc, ...writers.map(([each]) => each)])]);
+    const texts = await listTexts([
+      ...new Set([doc, ...writers.map(([each]) => each), ...this.background.texts.keys(), ...sharedDocs()]),
+    ]);
     if (this.text !== text) return;
     this.texts = texts;
     this.stir();
@@ -243,7 +288,7 @@ export class EditorPage {
   }
 
   /**
-   * Closes the text. The page keeps a copy in memory until the text is stored.
+   * Leaves the text.
    * @param {boolean} [keep] whether to store it
    */
   async close(keep = true) {
@@ -252,21 +297,11 @@ export class EditorPage {
     this.restMs = UPDATE_MS;
     this.history?.destroy();
     this.view?.destroy();
-    const left = this.text && this.leave(this.text, keep && !this.failed);
+    const { text, background } = this;
+    const keeps = keep && !this.failed;
     this.text = this.view = this.history = null;
     this.failed = "";
-    await left;
-  }
-
-  /** @param {SharedText} text @param {boolean} keep */
-  async leave(text, keep) {
-    const { doc } = text;
-    const bytes = keep && text.replica.version().length > 0 ? text.replica.encode() : null;
-    if (bytes) this.left.set(doc, bytes);
-    else this.left.delete(doc);
-    return text.close(keep).then((kept) => {
-      if (kept && this.left.get(doc) === bytes) this.left.delete(doc);
-    }, notice);
+    if (text) await (keeps ? background.add(text) : background.close(text, false));
   }
 
   // Events.

@@ -2,6 +2,7 @@
 // saves what the user types into it.
 
 import { textReplica } from "../../wasm/text.js";
+import { sharedDocs } from "./sharing/shares.js";
 import { TextStore } from "./text-store.js";
 import { rescuedDocs } from "./unstored.js";
 
@@ -41,7 +42,7 @@ export async function hasOnlySample() {
   const store = new TextStore(SAMPLE_DOC, () => {});
   try {
     const docs = (await store.readWriters()).map(([doc]) => doc);
-    return [...docs, ...rescuedDocs()].every((doc) => doc === SAMPLE_DOC);
+    return [...docs, ...rescuedDocs(), ...sharedDocs()].every((doc) => doc === SAMPLE_DOC);
   } catch {
     return false;
   } finally {

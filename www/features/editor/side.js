@@ -10,7 +10,7 @@ import { momentWords } from "./timeline.js";
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawSide(page, text) {
-  return html`${text.room.peers.size > 0 ? peopleList(page, text) : nothing}
+  return html`${text.peers.size > 0 ? peopleList(page, text) : nothing}
     ${page.comments.length > 0 ? commentList(page) : nothing} ${channel(text)}
     <p class="editor-note">
       Every letter has a unique ID and records its neighbours, so edits merge in any order.
@@ -19,15 +19,15 @@ export function drawSide(page, text) {
 }
 
 /** @param {EditorPage} page @param {SharedText} text */
-function peopleList(page, { room, replica }) {
+function peopleList(page, { peers, replica }) {
   const goToPerson = (/** @type {string} */ name) => {
-    const at = resolveAnchor(replica, room.peers.get(name)?.cursors[0]?.head);
+    const at = resolveAnchor(replica, peers.get(name)?.cursors[0]?.head);
     if (at !== undefined) page.goTo(at);
   };
   return html`<section>
     <h2>People here</h2>
     <ul class="people">
-      ${[...room.peers].map(
+      ${[...peers].map(
         ([name, { person }]) =>
           html`<li>
             <i class="dot tone-${person.tone}"></i

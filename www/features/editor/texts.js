@@ -2,16 +2,32 @@
 // so links and other tabs still find it after it is renamed.
 
 import { openAnnotations } from "./annotations.js";
+import { shareOf } from "./sharing/shares.js";
 import { reader, transaction } from "./transaction.js";
 
-/** @typedef {{ doc: string, title: string, usedAt: number, identity?: string }} ListedText */
+/** @typedef {{ doc: string, title: string, usedAt: number, identity?: string, readOnly?: boolean }} ListedText */
 
 /** The annotation that distinguishes a text from its copies, which have the same beginning. */
 export const IDENTITY = "identity";
 
-export const NAME_MAX = 60;
+const NAME_MAX = 60;
+export const TITLE_MAX = 500;
 
-/** A text's name for links and lists: normalised, shortened, and without control characters. @param {string} name */
+/**
+ * Puts a title on one line. Joiners and direction marks stay, because emoji and many scripts need them.
+ * @param {string} title
+ * @returns {string} "" if the title has no visible character
+ */
+export function cleanTitle(title) {
+  if (!cleanDoc(title)) return "";
+  const line = title.toWellFormed().replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ");
+  return [...line.trim()].slice(0, TITLE_MAX).join("");
+}
+
+/** @param {string} a @param {string} b */
+export const isSameTitle = (a, b) => a.normalize() === b.normalize();
+
+/** A text's address: normalised, shortened, and without control characters. @param {string} name */
 export function cleanDoc(name) {
   const letters = name.toWellFormed().normalize("NFC");
   const whole = letters.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "").trim();
@@ -38,13 +54,13 @@ export async function listTexts(docs) {
   return docs
     .map((doc) => {
       const { title, identity, usedAt = 0 } = notes.get(doc) ?? {};
-      return { doc, title: titleOf(title, doc), usedAt, identity };
+      return { doc, title: titleOf(title, doc), usedAt, identity, readOnly: shareOf(doc)?.role === "read" };
     })
     .sort((a, b) => b.usedAt - a.usedAt || a.title.localeCompare(b.title));
 }
 
 /** @param {unknown} title the stored title, if any @param {string} doc */
-export const titleOf = (title, doc) => (typeof title === "string" && cleanDoc(title)) || doc;
+export const titleOf = (title, doc) => (typeof title === "string" && cleanTitle(title)) || doc;
 
 /** Records that a text was opened or edited just now. @param {string} doc */
 export const recordUse = (doc) => withAnnotations((db) => db.put("texts", { doc, usedAt: Date.now() }));
@@ -69,8 +85,17 @@ async function withAnnotations(work) {
   }
 }
 
+/** A title that no text has yet. @param {string} preferred @param {ListedText[]} texts */
+export function freeTitle(preferred, texts) {
+  const base = cleanTitle(preferred) || "notes";
+  let free = base;
+  for (let number = 2; texts.some(({ title }) => isSameTitle(title, free)); number++)
+    free = `${base} ${number}`;
+  return free;
+}
+
 /**
- * A name that no text has yet: `notes`, `notes 2`, `notes 3`.
+ * An address that no text has yet: `notes`, `notes 2`, `notes 3`.
  * @param {string} preferred
  * @param {ListedText[]} texts
  */

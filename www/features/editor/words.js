@@ -52,6 +52,12 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
   ];
 }
 
+/** The headline for an address whose text is not here. @param {string} title @returns {[string, string]} */
+export const missingWords = (title) => [
+  `This browser has no text called “${title}”`,
+  "Type to start it. If the text is in another browser, choose Share there and open that link.",
+];
+
 /** @typedef {{ text: string, tone: "good" | "warn" | "plain" }} Status */
 
 /** The status line's message about sync with other tabs. @param {State} text @returns {Status} */
