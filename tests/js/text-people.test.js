@@ -65,6 +65,14 @@ test("people take turns at one keyboard, and one of them corrects their name", (
   assert.deepEqual(names(send(text, editor())), ["Ann", "Bob", "Ann", "Bob"]);
 });
 
+test("a user stays the same while a relay still lists their previous page load", () => {
+  const text = editor();
+  const { person } = text;
+  text.sync = { peers: new Map([["00000000000000aa", { person, cursors: [] }]]), update() {}, close() {} };
+  text.onRoom();
+  assert.deepEqual(text.person, person);
+});
+
 test("a name alone stores nothing in a text, and a reader writes nothing", () => {
   const [writer, reader] = [editor("Ann"), editor()];
   assert.deepEqual(writer.annotations.all(), []);

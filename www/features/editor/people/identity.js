@@ -105,17 +105,18 @@ export class Identity {
 
   /**
    * Takes another default name or tone if an earlier editor has the same, as after a tab was duplicated.
-   * @param {{ person: Person, wasFirst?: boolean }[]} peers
+   * @param {{ person: Person, wasFirst?: boolean }[]} peers only tabs of this browser have `wasFirst`
    */
   avoidClashes(peers) {
     const { id, name, isTyped, hasWritten } = this.user;
     const isNew = performance.now() - this.openedAt < SETTLE_MS;
     const present = peers.map(({ person }) => person);
     // Another default name makes another person. So a writer gives up the name only to their own other tab.
-    const yields = peers.some(
-      ({ person, wasFirst }) =>
-        person.name === name && (isNew || wasFirst) && (!hasWritten || person.id === id),
-    );
+    const yields = peers.some(({ person, wasFirst }) => {
+      // A relay may still list this user's previous page load.
+      const isRival = person.id === id ? wasFirst !== undefined : !hasWritten;
+      return isRival && person.name === name && (isNew || wasFirst);
+    });
     if (yields && !isTyped && this.picks.name++ < TRIES_MAX)
       this.become(newUser(freePerson(this.user, [...present, ...this.roster.contributors()])));
     else if (isNew && this.picks.tone < TRIES_MAX && this.avoidTones(present)) this.picks.tone++;
