@@ -1,0 +1,147 @@
+// The room of a text: a connection, a copy of what the room holds, and the snapshots that keep its log short.
+
+import { RelayError, RoomConnection } from "../../../lib/relay/connection.js";
+import { RoomCopy } from "./room-copy.js";
+
+/** @typedef {import("../../../lib/relay/connection.js").RoomOptions} RoomOptions */
+/** @typedef {import("./room-copy.js").Content} Content */
+/** @typedef {Pick<RoomOptions, "relay" | "keys"> & import("../../../lib/relay/socket.js").SocketOptions} Place */
+/**
+ * `onUpdate` gets the new annotations of each record.
+ * @typedef {Pick<RoomOptions, "onState" | "onSignal" | "onLeave">
+ *   & { onLoad?: () => void, onUpdate?: (entries: import("../annotations.js").Entry[]) => void }} Hooks
+ */
+
+/** The number of records after a snapshot. Opening the text checks the signature of each. */
+export const TAIL_MAX = 200;
+/** A large text allows more records, so that its snapshots add at most this much traffic to each record. */
+const SNAPSHOT_BYTES_PER_RECORD = 4000;
+/** Records may take this many bytes more than their snapshot. */
+const TAIL_BYTES_MAX = 1_000_000;
+
+export class TextRoom {
+  /** It outlasts the connection, and then tells what the room held last. */
+  copy = new RoomCopy();
+  /** @type {RoomConnection | null} */
+  connection = null;
+  /** How many updates have a writer's signature but could not be applied. A snapshot would erase them. */
+  invalid = 0;
+  /** Set when our own record has made the log too long. */
+  needsSnapshot = false;
+  /** After a refused snapshot, the next try waits for this entry. */
+  snapshotAfter = 0;
+  /** Each editor has a different threshold, so that they seldom upload snapshots at once. */
+  threshold = 1 - Math.random() / 4;
+
+  /** @param {Place} place @param {Hooks} hooks */
+  constructor(place, hooks) {
+    this.place = place;
+    this.hooks = hooks;
+  }
+
+  get state() {
+    return this.connection?.state ?? "closed";
+  }
+
+  get why() {
+    return this.connection?.why ?? "";
+  }
+
+  get damaged() {
+    return this.invalid + (this.connection?.damaged ?? 0);
+  }
+
+  /** Whether the relay lacks the room. The first write creates it. */
+  get isAbsent() {
+    return this.state === "open" && this.connection?.last === 0;
+  }
+
+  connect() {
+    this.connection ??= new RoomConnection({
+      ...this.place,
+      ...this.hooks,
+      onLoad: (updates) => this.load(updates),
+      onRecord: (update) => {
+        const entries = this.apply(update);
+        this.hooks.onUpdate?.(entries);
+      },
+    });
+  }
+
+  disconnect() {
+    if (!this.connection) return;
+    this.connection.close();
+    this.connection = null;
+    this.hooks.onState?.();
+  }
+
+  close() {
+    this.hooks = {};
+    this.disconnect();
+    this.copy.free();
+  }
+
+  /** @param {unknown[]} updates */
+  load(updates) {
+    this.copy.free();
+    this.copy = new RoomCopy();
+    this.invalid = this.snapshotAfter = 0;
+    for (const update of updates) this.apply(update);
+    this.hooks.onLoad?.();
+  }
+
+  /** @param {unknown} update */
+  apply(update) {
+    try {
+      return this.copy.apply(update);
+    } catch {
+      this.invalid++;
+      return [];
+    }
+  }
+
+  /** Sends what the room lacks of the content. Resolves when it is on the relay's disk. @param {Content} content */
+  async send(content) {
+    const { connection, copy } = this;
+    if (!connection) return;
+    const update = copy.difference(content);
+    try {
+      await (this.isAbsent ? connection.snapshot(update) : connection.append(update));
+    } catch (error) {
+      // A snapshot is compressed and frees the space of the records, so it may still fit.
+      const lacksSpace = error instanceof RelayError && ["room-full", "too-large"].includes(error.code);
+      if (!lacksSpace || this.invalid > 0 || this.state !== "open" || this.isAbsent) throw error;
+      await connection.snapshot(copy.wholeWith(update));
+    }
+    if (connection !== this.connection) return;
+    copy.apply(update);
+    this.needsSnapshot = this.isTooLong(connection);
+  }
+
+  /** Sends what the room lacks, just before closing. If it fails, the next visit sends it. @param {Content} content */
+  sendLast(content) {
+    if (this.state === "open") this.connection?.append(this.copy.difference(content)).catch(() => {});
+  }
+
+  /** @param {RoomConnection} connection */
+  isTooLong({ tail, last }) {
+    const recordsMax = this.threshold * Math.max(TAIL_MAX, tail.snapshotBytes / SNAPSHOT_BYTES_PER_RECORD);
+    const isLong = tail.records >= recordsMax || tail.bytes > tail.snapshotBytes + TAIL_BYTES_MAX;
+    return isLong && last >= this.snapshotAfter;
+  }
+
+  /** Replaces the log by a snapshot. If that fails, the log still has everything. */
+  async compact() {
+    const { connection } = this;
+    this.needsSnapshot = false;
+    if (connection?.state !== "open" || this.invalid > 0) return;
+    await connection
+      .snapshot(this.copy.whole())
+      .catch(() => (this.snapshotAfter = connection.last + TAIL_MAX));
+  }
+
+  /** @param {"replaced" | "deleted"} reason */
+  retire(reason) {
+    return this.connection?.retire(reason);
+  }
+}

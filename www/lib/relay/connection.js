@@ -1,0 +1,291 @@
+// A connection to one room of a relay. It encrypts what it sends, checks what it receives, and reconnects by itself.
+// Each time it connects, it loads the whole log again, because the relay may have been restored from a backup.
+
+import { sha256 } from "@noble/hashes/sha2.js";
+import { FrameReader, Requests, messagesOf, pingFrame, signalFrame } from "./frames.js";
+import { NewerFormatError, seal, unseal } from "./seal.js";
+import { Socket } from "./socket.js";
+
+/** @typedef {import("./frames.js").EntryFrame} EntryFrame */
+/** @typedef {{ from: number, isWriter: boolean }} Sender */
+/**
+ * `missing`: the relay lacks the room, and this reader waits for it. The last three states are final.
+ * @typedef {"connecting" | "open" | "offline" | "refused" | "missing" | "replaced" | "deleted" | "closed"} State
+ */
+/**
+ * @typedef {object} RoomOptions
+ * @property {string} relay the relay's address, with a slash at its end
+ * @property {import("./keys.js").Keys} keys
+ * @property {number} [lifetime] the relay removes the room this many seconds after its last write
+ * @property {() => void} [onState]
+ * @property {(values: unknown[]) => void} [onLoad] gets the snapshots, then the records, each time the room opens
+ * @property {(value: unknown) => void} [onRecord] gets each new record or snapshot of another connection
+ * @property {(value: unknown, sender: Sender) => void} [onSignal]
+ * @property {(from: number) => void} [onLeave] called when a sender of signals has left
+ * @property {(members: { readers: number, writers: number }) => void} [onMembers]
+ */
+
+/** `code` is a state of the connection, or the name of a refusal. The message is for the user. */
+export class RelayError extends Error {
+  /** @param {string} code @param {string} message */
+  constructor(code, message) {
+    super(message);
+    this.code = code;
+  }
+}
+
+const UNREACHABLE = "The relay cannot be reached.";
+const TOO_LARGE = "This is larger than the relay allows.";
+
+export class RoomConnection {
+  /** @type {State} */
+  state = "connecting";
+  /** Why the room is not open, as a sentence. */
+  why = "";
+  /** The number of the last entry that this connection has seen; 0 if the relay lacks the room. */
+  last = 0;
+  /** The records since the last snapshot, and the size of that snapshot. */
+  tail = { records: 0, bytes: 0, snapshotBytes: 0 };
+  /** How many entries of the log are damaged or forged. */
+  damaged = 0;
+  /** The hashes of payloads that did not open. @type {Set<string>} */
+  suspects = new Set();
+  reader = new FrameReader();
+  /** Set once the relay has greeted. @type {Requests | null} */
+  requests = null;
+  limits = { payload: 0, signal: 0, readerSignal: 0 };
+  /** The stored log while it arrives. @type {EntryFrame[] | null} */
+  backlog = [];
+  /** Requests that wait for a response, by id. @type {Map<number, { confirm: () => void, reject: (error: RelayError) => void }>} */
+  pending = new Map();
+  lastId = 0;
+  /** Why the relay ends this connection. @type {string | null} */
+  refusal = null;
+
+  /** @param {RoomOptions & import("./socket.js").SocketOptions} options */
+  constructor(options) {
+    this.options = options;
+    this.keys = options.keys;
+    const url = `${options.relay.replace(/^http/, "ws")}.relay/rooms/${options.keys.room}`;
+    this.socket = new Socket(url, options, {
+      onMessage: (message) => this.receive(message),
+      onQuiet: () => this.send(pingFrame()),
+      onDown: () => this.end(this.refusal ? "refused" : "offline", this.refusal ?? UNREACHABLE),
+    });
+  }
+
+  /** Adds a record. Resolves when it is on the relay's disk. A failed write is not repeated. @param {unknown} value */
+  append(value) {
+    return this.write("record", value);
+  }
+
+  /** Like `append`, and replaces all entries that this connection has seen so far. @param {unknown} value */
+  snapshot(value) {
+    return this.write("snapshot", value);
+  }
+
+  /**
+   * Erases the room for good. `replaced` fails with the code `conflict` if an entry is still on its way here.
+   * @param {"replaced" | "deleted"} reason
+   */
+  retire(reason) {
+    return this.request((requests, id) => requests.retire(id, reason, this.last));
+  }
+
+  /** Sends a value that the relay does not store. Returns false if it could not be sent. @param {unknown} value */
+  signal(value) {
+    if (this.state !== "open") return false;
+    const payload = seal(this.keys, "signal", value);
+    if (payload.length > this.limits[this.keys.role === "read" ? "readerSignal" : "signal"]) return false;
+    this.send(signalFrame(payload));
+    return true;
+  }
+
+  /** Connects now, or checks that the connection is alive. */
+  wake() {
+    this.socket.wake();
+  }
+
+  /** No callback is called after this. */
+  close() {
+    this.options = { relay: this.options.relay, keys: this.keys };
+    this.socket.close();
+    this.end("closed", UNREACHABLE);
+  }
+
+  /** The error for an action that needs an open room. */
+  get failure() {
+    return new RelayError(this.state, this.why || UNREACHABLE);
+  }
+
+  // Sending.
+
+  /** @param {EntryFrame["type"]} type @param {unknown} value */
+  async write(type, value) {
+    if (this.state !== "open") throw this.failure;
+    const payload = seal(this.keys, type, value);
+    if (payload.length > this.limits.payload) throw new RelayError("too-large", TOO_LARGE);
+    await this.request(
+      (requests, id) =>
+        type === "record" ? requests.append(id, payload) : requests.snapshot(id, this.last, payload),
+      () => this.count({ type, seq: this.last + 1, payload }),
+    );
+  }
+
+  /** @param {(requests: Requests, id: number) => Uint8Array} frameOf @returns {Promise<void>} */
+  request(frameOf, onAck = () => {}) {
+    return new Promise((resolve, reject) => {
+      if (this.state !== "open" || !this.requests) throw this.failure;
+      this.send(frameOf(this.requests, ++this.lastId));
+      this.pending.set(this.lastId, { confirm: () => resolve(onAck()), reject });
+    });
+  }
+
+  /** @param {Uint8Array} frame */
+  send(frame) {
+    for (const message of messagesOf(frame)) this.socket.send(message);
+  }
+
+  // Receiving.
+
+  /** @param {Uint8Array} message */
+  receive(message) {
+    let frame;
+    try {
+      frame = this.reader.read(message);
+    } catch {
+      return this.socket.drop();
+    }
+    if (!frame) return;
+    if (this.isInOrder(frame)) this.handle(frame);
+    else this.socket.drop();
+  }
+
+  /** False if a frame was lost or repeated. @param {import("./frames.js").Frame} frame */
+  isInOrder(frame) {
+    if (frame.type === "refused") return true;
+    if (frame.type === "hello" || !this.requests) return frame.type === "hello" && !this.requests;
+    if (frame.type === "loaded") return this.backlog !== null && frame.last === this.last;
+    if (frame.type === "ack") return this.pending.has(frame.id) && [0, this.last + 1].includes(frame.seq);
+    return !("seq" in frame) || this.backlog !== null || frame.seq === this.last + 1;
+  }
+
+  /** @param {import("./frames.js").Frame} frame */
+  handle(frame) {
+    switch (frame.type) {
+      case "hello":
+        this.requests = new Requests(this.keys, frame.challenge);
+        this.limits = frame.limits;
+        this.last = this.damaged = 0;
+        this.tail = { records: 0, bytes: 0, snapshotBytes: 0 };
+        return this.send(this.requests.join(this.options.lifetime ?? 0));
+      case "record":
+      case "snapshot":
+        return this.onEntry(frame);
+      case "loaded":
+        return this.load(this.backlog ?? []);
+      case "ack":
+        return this.takePending(frame.id)?.confirm();
+      case "refused":
+        return this.onRefusal(frame);
+      case "signal":
+        return this.onSignal(frame);
+      case "left":
+        return this.options.onLeave?.(frame.from);
+      case "members":
+        return this.options.onMembers?.(frame);
+    }
+  }
+
+  /** @param {number} id */
+  takePending(id) {
+    const request = this.pending.get(id);
+    this.pending.delete(id);
+    return request;
+  }
+
+  /** @param {EntryFrame} entry */
+  count({ type, seq, payload }) {
+    const { records, bytes, snapshotBytes } = this.tail;
+    this.last = Math.max(this.last, seq);
+    if (type === "snapshot") this.tail = { records: 0, bytes: 0, snapshotBytes: payload.length };
+    else this.tail = { records: records + 1, bytes: bytes + payload.length, snapshotBytes };
+  }
+
+  /** @param {EntryFrame} entry */
+  onEntry(entry) {
+    this.count(entry);
+    if (this.backlog) this.backlog.push(entry);
+    else if (this.state === "missing") this.load([entry]);
+    else for (const value of this.unsealAll([entry]) ?? []) this.options.onRecord?.(value);
+  }
+
+  /** @param {EntryFrame[]} entries */
+  load(entries) {
+    this.backlog = null;
+    const values = this.unsealAll(entries);
+    if (!values) return;
+    this.socket.markWorking();
+    const isMissing = this.last === 0 && this.keys.role === "read";
+    [this.state, this.why] = isMissing ? ["missing", "The relay has nothing for this link."] : ["open", ""];
+    if (!isMissing) this.options.onLoad?.(values);
+    this.options.onState?.();
+  }
+
+  /**
+   * Returns the values of the entries, or reconnects and returns null. An entry that does not open may be whole on the
+   * relay, and our next snapshot would erase it. So it is skipped only when the same bytes arrive a second time.
+   * @param {EntryFrame[]} entries
+   */
+  unsealAll(entries) {
+    const [values, known] = [/** @type {unknown[]} */ ([]), this.suspects.size];
+    for (const { type, payload } of entries) {
+      try {
+        values.push(unseal(this.keys, type, payload));
+      } catch (error) {
+        if (error instanceof NewerFormatError) this.refusal = error.message;
+        else this.suspects.add(sha256(payload).join());
+      }
+    }
+    if (this.refusal || this.suspects.size > known) {
+      this.socket.drop();
+      return null;
+    }
+    this.damaged += entries.length - values.length;
+    return values;
+  }
+
+  /** @param {Sender & { payload: Uint8Array }} signal */
+  onSignal({ from, isWriter, payload }) {
+    let value;
+    try {
+      value = unseal(this.keys, "signal", payload);
+    } catch {
+      return; // Anybody who knows the room's name can send bytes.
+    }
+    this.options.onSignal?.(value, { from, isWriter });
+  }
+
+  /** @param {import("./frames.js").Refusal} refusal */
+  onRefusal({ id, code, why }) {
+    if (code === "deleted" || code === "replaced") {
+      this.socket.close();
+      this.end(code, why);
+    } else if (this.pending.has(id)) this.takePending(id)?.reject(new RelayError(code, why));
+    else {
+      this.refusal = why;
+      this.socket.drop();
+    }
+  }
+
+  /** Forgets the connection that has ended. @param {State} state @param {string} why */
+  end(state, why) {
+    const hasChanged = state !== this.state || why !== this.why;
+    [this.state, this.why] = [state, why];
+    this.reader = new FrameReader();
+    this.requests = this.refusal = null;
+    this.backlog = [];
+    for (const id of this.pending.keys()) this.takePending(id)?.reject(this.failure);
+    if (hasChanged) this.options.onState?.();
+  }
+}
