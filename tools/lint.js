@@ -1,4 +1,4 @@
-// `./build.sh lint`: formatting, clippy, docs, the types of the page, and shell scripts.
+// `./build.sh lint`: formatting, clippy, docs, the types of the page, Python, and shell scripts.
 import { join } from "node:path";
 import { PACKAGES } from "./crates.js";
 import { needShellcheck, target } from "./needs.js";
@@ -25,6 +25,7 @@ const OF_RUST = [
 const OF_PAGE = [
   ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", ...PRETTIER_CACHE, "."]],
   ["Types of the page", "tsc", ["--project", "www"]],
+  ["Python", "node", ["tools/ruff.js"]],
 ];
 
 /**
