@@ -5,14 +5,15 @@ import { serveFolder } from "./serve.js";
 /**
  * Serves `dist`, runs the work, and then ends the browser and the server.
  * @param {(browser: import("@playwright/test").Browser, address: string) => Promise<void>} work
+ * @param {string[]} [args] more arguments for Chromium
  */
-export async function withBrowser(work) {
+export async function withBrowser(work, args = []) {
   const server = new AbortController();
   const address = await serveFolder("dist", { signal: server.signal });
   try {
     const browser = await chromium.launch({
       executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
-      args: ["--no-sandbox", "--disable-gpu"],
+      args: ["--no-sandbox", "--disable-gpu", ...args],
     });
     await work(browser, address).finally(() => browser.close());
   } finally {

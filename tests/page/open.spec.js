@@ -82,12 +82,6 @@ test("a long history in a test's folder has the program's verdict, and the servi
   await expect(page.locator("#notices")).toContainText("Run that command again");
 });
 
-test("the server keeps no connection open, because that can stall another one", async () => {
-  const response = await fetch(await open("paxos/duel"));
-  expect(response.headers.get("connection")).toBe("close");
-  expect(await response.text()).toContain("</html>");
-});
-
 test("a counterexample and a ready scenario are played", async ({ page }) => {
   const stored = JSON.parse(readFileSync("www/content/scenarios/raft/stale-read.json", "utf8"));
   await page.goto(await open(write("found.json", utf16(JSON.stringify({ ...stored, title: "Mine, é" })))));

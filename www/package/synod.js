@@ -41,6 +41,7 @@ function configure(args) {
   const [folder, address] = args;
   const url = setRelay(folder, address);
   console.log(`The page in ${folder} now names ${url ? `the relay ${url}` : "no relay"}`);
+  if (url) console.log("Start that relay with --allow-origin and the site of the page.");
   if (url?.startsWith("ws:")) console.error("This relay has no TLS, so a page on HTTPS cannot reach it.");
 }
 
