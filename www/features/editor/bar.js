@@ -1,13 +1,15 @@
 // The bar above the text, and its menus.
 
-import { MessageSquarePlus, PanelRight, Redo2, Undo2 } from "lucide";
+import { MessageSquarePlus, PanelRight, Redo2, Undo2, Users } from "lucide";
 import { byId, html, onFile } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
 import { askForComment } from "./page-comments.js";
-import { askHowToSave, copyLink, importFile } from "./page-files.js";
+import { askHowToSave, importFile } from "./page-files.js";
 import { askForName, askToDelete, duplicate } from "./page-texts.js";
+import { copyLink } from "./sharing/copy-link.js";
+import { openShareDialog } from "./sharing/dialog.js";
 import { IS_FILE } from "./wire.js";
 
 /** @typedef {import("../../lib/menu.js").MenuItem} MenuItem */
@@ -19,7 +21,7 @@ export function drawBar(page, text) {
     ${menuButton("View", () => viewItems(page), { kind: "quiet" })}
     <span class="editor-tools">
       ${undoButtons(page, text)}
-      <button class="quiet" ?disabled=${page.isPast} @click=${() => askForComment(page)}>
+      <button class="quiet" ?disabled=${page.isPast || text.readOnly} @click=${() => askForComment(page)}>
         ${icon(MessageSquarePlus)} <span class="editor-label">Comment</span>
       </button>
       <button
@@ -29,6 +31,9 @@ export function drawBar(page, text) {
         @click=${() => page.toggle("panel")}
       >
         ${icon(PanelRight)} <span class="editor-label">Texts and people</span>
+      </button>
+      <button @click=${() => openShareDialog(page)}>
+        ${icon(Users)} <span class="editor-label">Share</span>
       </button>
     </span>
     <input id="editor-file" type="file" hidden @change=${onFile((file) => importFile(page, file))} />`;
@@ -72,7 +77,7 @@ function fileItems(page) {
     { label: "Save as a file", run: () => askHowToSave(page) },
     { label: "Print", run: () => print() },
     ...(IS_FILE ? [] : links),
-    { label: "Rename", run: () => askForName(page) },
+    ...(page.text?.readOnly ? [] : [{ label: "Rename", run: () => askForName(page) }]),
     { label: "Duplicate", run: () => duplicate(page) },
     { label: "Delete this text", danger: true, run: () => askToDelete(page) },
   ];

@@ -1,6 +1,8 @@
 // The list of texts in this browser, and a form to start a new one.
 
+import { Users } from "lucide";
 import { fieldOf, html, nothing, onSubmit } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
 import { routeHash } from "../../run/links/route.js";
 import { TITLE_MAX, cleanTitle } from "./texts.js";
 
@@ -18,13 +20,14 @@ export function drawDocuments(current, texts, open) {
   return html`<h2>Texts in this browser</h2>
     <ul class="docs">
       ${texts.map(
-        ({ doc, title }) =>
+        ({ doc, title, isShared }) =>
           html`<li>
             <a
               dir="auto"
               href=${routeHash("editor", { doc })}
               aria-current=${doc === current ? "page" : nothing}
-              >${title}</a
+              title=${isShared ? "Shared" : nothing}
+              >${title}${isShared ? icon(Users) : nothing}</a
             >
           </li>`,
       )}

@@ -1,23 +1,23 @@
 // Lays out the editor's page: the headline, the bar, the cards with the text, and the side panel.
 
-import { Check, TriangleAlert } from "lucide";
 import { html, nothing, valueOf } from "../../lib/dom.js";
 import { tick } from "../../lib/fields.js";
-import { counted } from "../../lib/format.js";
-import { icon } from "../../lib/icons.js";
 import { routeHash } from "../../run/links/route.js";
 import { drawBar, drawSecondTools } from "./bar.js";
 import { drawDocuments } from "./documents.js";
 import { openNamed } from "./page-texts.js";
 import { confirmName } from "./people/naming.js";
+import { isShared } from "./sharing/shares.js";
 import { drawSide } from "./side.js";
 import { drawStory } from "./story.js";
-import { storageWords, syncWords } from "./words.js";
+import { drawStatus } from "./status.js";
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawPage(page, text) {
   const { beside } = page;
-  const texts = page.texts.map((each) => (each.doc === page.doc ? { ...each, title: page.title } : each));
+  const texts = page.texts.map((each) =>
+    each.doc === page.doc ? { ...each, title: page.title, isShared: isShared(page.doc) } : each,
+  );
   return html`<main class="editor-middle" aria-label=${beside ? "Second editor" : nothing}>
       ${
         beside
@@ -56,7 +56,7 @@ function drawSheets(page, text) {
   const setOffline = (/** @type {boolean} */ offline) => text.setOnline(!offline);
   return html`<div class="editor-paper ${text.online ? "" : "offline"}">
       <div class="editor-person" id="editor-person">
-        <i class="dot tone-${text.person.tone}"></i>${nameField(text)}
+        ${text.readOnly ? html`<b class="editor-reader">Read only</b>` : html`<i class="dot tone-${text.person.tone}"></i>${nameField(text)}`}
         ${page.beside ? drawSecondTools(page, text) : nothing}
         ${text.channelWorks ? tick("Offline", !text.online, setOffline, { kind: "switch" }) : nothing}
       </div>
@@ -101,24 +101,4 @@ function nameField(text) {
         if (isNameEdited) confirm(event);
       }}
     />`;
-}
-
-const STATUS_ICONS = { good: Check, warn: TriangleAlert };
-
-/** @param {import("./words.js").Status} status */
-const drawMessage = ({ text, tone }) =>
-  html`<span class=${tone}>${tone === "plain" ? nothing : icon(STATUS_ICONS[tone])} ${text}</span>`;
-
-/** @param {EditorPage} page @param {SharedText} text */
-function drawStatus(page, text) {
-  const { count } = page;
-  const failed = text.keeping.state === "failed";
-  const kept = drawMessage(
-    page.isBlank && !failed ? { text: "Nothing to save yet", tone: "plain" } : storageWords(text),
-  );
-  const foreign = "Another tab runs another version of Synod. Reload it to edit together";
-  return html`<span role="alert">${failed ? kept : nothing}</span>${drawMessage(syncWords(text))}
-    ${failed ? nothing : kept}
-    <span class="figures">${counted(count.words, "word")}, ${counted(count.characters, "character")}</span>
-    ${text.room.foreign ? drawMessage({ text: foreign, tone: "warn" }) : nothing}`;
 }

@@ -2,6 +2,7 @@
 
 import { onThemeChange } from "../../lib/color.js";
 import { nothing, render } from "../../lib/dom.js";
+import { onShareChange } from "./sharing/shares.js";
 import { onDeletion } from "./background.js";
 
 /** @param {EditorPage} page */
@@ -27,6 +28,7 @@ export function listenToTab(page) {
   new MutationObserver(() => {
     if (host.hidden && !page.failed) for (const text of [page.text, page.secondText]) text?.suspend();
   }).observe(host, { attributeFilter: ["hidden"] });
+  onShareChange(() => page.connect());
   onDeletion((doc) => {
     if (doc !== page.doc || !page.text?.suspended) return;
     void page.close(false);

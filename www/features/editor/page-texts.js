@@ -1,6 +1,6 @@
 // Actions on a whole text: open it by name, rename, duplicate and delete it.
 
-import { fieldOf, html, onSubmit, selectField } from "../../lib/dom.js";
+import { fieldOf, html, nothing, onSubmit, selectField } from "../../lib/dom.js";
 import { freshReplicaName } from "./people.js";
 import { IDENTITY, TITLE_MAX, cleanTitle, deleteAnnotations, isSameTitle } from "./texts.js";
 import { forgetRescued, rescued } from "./unstored.js";
@@ -110,11 +110,24 @@ export function askToDelete(page) {
         The text and all its history are deleted from this browser. This cannot be undone. If an offline tab
         still has the text open, that tab will save it again.
       </p>
+      ${relayWarning(page)}
       <div class="actions">
         <button autofocus @click=${close}>Cancel</button
         ><button class="danger" @click=${remove}>Delete</button>
       </div>`;
   });
+}
+
+/** Says what deleting a shared text from this browser means. @param {EditorPage} page */
+function relayWarning({ sharing }) {
+  if (!sharing?.state || sharing.ended) return nothing;
+  const owner =
+    "Without the owner's link, you can no longer delete it there. To delete it there first, choose Share.";
+  return html`<p>
+    <b>The text stays on the relay, and its links keep working.</b>
+    ${sharing.share?.role === "owner" ? owner : ""}
+    ${sharing.state.hasUnsent ? "Your unsent changes get lost." : ""}
+  </p>`;
 }
 
 /** @param {EditorPage} page */
@@ -123,9 +136,12 @@ async function deleteText(page) {
   if (!text) return;
   if (text.room.peers.size > 0)
     return notice(`Another tab has just opened “${title}”, so it was not deleted.`, { bad: true });
+  // An update from the relay would store the text again.
+  page.sharing?.disconnect();
   try {
     await text.shelf.forget();
   } catch (error) {
+    page.connect();
     return notice(`“${title}” could not be deleted. ${errorWords(error)}`, { bad: true });
   }
   await page.close(false);

@@ -1,5 +1,6 @@
 // The collaborative editor's page. It connects the shared text, the editor and the panels.
 
+import { drawDialog } from "../../lib/dialog.js";
 import { byId, html, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
 import { loadAdvice } from "../../lib/single-file.js";
@@ -12,7 +13,11 @@ import { drawPage } from "./layout.js";
 import { printWhole } from "./print.js";
 import { SAMPLE_DOC, SAMPLE_REPLICA, SAMPLE_TITLE, hasOnlySample, sampleFile } from "./sample.js";
 import { SharedText } from "./shared-text.js";
-import { shareOf, sharedDocs } from "./sharing/shares.js";
+import { tokenIn } from "./sharing/links.js";
+import { openLink } from "./sharing/opening.js";
+import { sharedDocs } from "./sharing/shares.js";
+import { sharingOf } from "./sharing/sharing.js";
+import { sharedStoryWords } from "./sharing/words.js";
 import { cleanDoc, cleanTitle, freeName, freeTitle, listTexts, recordUse, titleOf } from "./texts.js";
 import { CAN_SYNC } from "./wire.js";
 import { countText, missingWords } from "./words.js";
@@ -67,6 +72,9 @@ export class EditorPage {
   /** The title of a text that has stored none. */
   defaultTitle = "";
   background = new Background();
+  /** The route that the page was last asked to open. @type {Route | null} */
+  route = null;
+  isShareOpen = () => false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   rest;
   restMs = UPDATE_MS;
@@ -86,6 +94,10 @@ export class EditorPage {
     );
   }
 
+  get sharing() {
+    return this.text && sharingOf(this.text);
+  }
+
   /** Whether nobody has written in the text, as far as this browser knows. */
   get isBlank() {
     const { text } = this;
@@ -97,6 +109,8 @@ export class EditorPage {
   get story() {
     const { text } = this;
     if (!text || this.isPast) return null;
+    const relay = this.sharing?.state;
+    if (relay) return { words: sharedStoryWords(relay, text) };
     const isAlone = text.online && text.channelWorks && text.others.length === 0;
     return this.isExpected && this.isBlank && isAlone ? { words: missingWords(this.title) } : null;
   }
@@ -111,9 +125,13 @@ export class EditorPage {
     return this.isSample && this.second;
   }
 
-  /** The text of the second editor, once that has opened. @returns {SharedText | null} */
+  /** The page of the second editor, once that has loaded. @returns {EditorPage | undefined} */
+  get secondPage() {
+    return this.host.querySelector("iframe")?.contentWindow?.synod?.editor;
+  }
+
   get secondText() {
-    return this.host.querySelector("iframe")?.contentWindow?.synod?.editor?.text ?? null;
+    return this.secondPage?.text ?? null;
   }
 
   /** Whether an earlier version is shown. */
@@ -128,8 +146,11 @@ export class EditorPage {
 
   /** @param {Route} route */
   async go(route) {
+    this.route = route;
+    const token = tokenIn(route);
     try {
-      await (route.doc === null ? this.openUnnamed(route) : this.open(route));
+      if (token !== null) await openLink(this, route, token);
+      else await (route.doc === null ? this.openUnnamed(route) : this.open(route));
     } catch (error) {
       this.showFailure(error);
     }
@@ -153,7 +174,10 @@ export class EditorPage {
   async open({ doc, beside }) {
     const name = cleanDoc(doc ?? DEFAULT_DOC) || DEFAULT_DOC;
     if (this.text && name === this.doc) {
-      for (const each of [this.text, this.secondText]) each?.resume();
+      for (const each of [this, this.secondPage]) {
+        each?.text?.resume();
+        each?.connect();
+      }
       return this.stir();
     }
     void this.close();
@@ -164,7 +188,8 @@ export class EditorPage {
     document.body.classList.toggle("beside", beside);
     const left = this.background.take(name);
     const text = left.text ?? this.createText(name);
-    text.readOnly = shareOf(name)?.role === "read";
+    const sharing = sharingOf(text);
+    if (sharing.state) this.defaultTitle = "Shared text";
     this.text = text;
     this.arrange();
     this.draw();
@@ -177,9 +202,10 @@ export class EditorPage {
     if (name === SAMPLE_DOC && text.replica.historyLength === 0) text.takeFile(sampleFile());
     if (file) text.takeFile(file);
     if (title) text.annotations.set("title", title);
-    if (this.isBlank) this.defaultTitle = cleanTitle(doc ?? "") || name;
+    if (this.isBlank && !sharing.state) this.defaultTitle = cleanTitle(doc ?? "") || name;
     if (name === SAMPLE_DOC) this.arrange();
     this.makeView(text);
+    this.connect();
     if (this.isSample) this.view?.dispatch({ selection: { anchor: this.view.state.doc.length } });
     this.history = new History(text, {
       onShown: () => {
@@ -194,9 +220,18 @@ export class EditorPage {
     if (!hasEnteredField && !beside) this.view?.focus();
     this.stir();
     this.usedAt = 0;
-    if (!beside && !this.isBlank) await this.markUsed();
+    if (!beside && (sharing.state || !this.isBlank)) await this.markUsed();
     await this.listDocuments();
     if (this.text === text) this.settle();
+  }
+
+  /** Connects the open text to the relay, if it is shared. New keys may change the user's rights. */
+  connect() {
+    const { text, view } = this;
+    if (!text || !view || text.suspended) return;
+    const { readOnly } = text;
+    sharingOf(text).connect();
+    if (text.readOnly !== readOnly) this.makeView(text);
   }
 
   /** Creates a text whose events reach the page only while it is the open text. @param {string} doc @returns {SharedText} */
@@ -215,7 +250,7 @@ export class EditorPage {
     // An address cannot hold every character of a title, so the first edit stores the title.
     text.subscribe(({ kind, origin }) => {
       if (kind !== "text" || origin !== "own" || this.text !== text || this.defaultTitle === doc) return;
-      if (!text.annotations.get("title")) text.annotations.set("title", this.defaultTitle);
+      if (!text.annotations.get("title") && !text.sync) text.annotations.set("title", this.defaultTitle);
     });
     return text;
   }
@@ -422,6 +457,7 @@ export class EditorPage {
     if (view && !text.held) showCursors(view, text);
     this.wasOffline ||= this.guides && (!text.online || this.secondText?.online === false);
     render(drawPage(this, text), this.host);
+    if (this.isShareOpen()) drawDialog();
     const title = `${this.title} – Synod`;
     if (!this.host.hidden && document.title !== title) document.title = title;
   };

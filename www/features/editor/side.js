@@ -11,7 +11,8 @@ import { momentWords } from "./timeline.js";
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawSide(page, text) {
   return html`${text.peers.size > 0 ? peopleList(page, text) : nothing}
-    ${page.comments.length > 0 ? commentList(page) : nothing} ${channel(text)}
+    ${page.comments.length > 0 ? commentList(page) : nothing}
+    ${page.sharing?.state && text.room.peers.size === 0 && !text.hostile ? nothing : channel(text)}
     <p class="editor-note">
       Every letter has a unique ID and records its neighbours, so edits merge in any order.
       <a href=${routeHash("lab")}>See it in the lab</a>

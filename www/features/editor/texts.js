@@ -2,10 +2,10 @@
 // so links and other tabs still find it after it is renamed.
 
 import { openAnnotations } from "./annotations.js";
-import { shareOf } from "./sharing/shares.js";
+import { isShared, shareOf } from "./sharing/shares.js";
 import { reader, transaction } from "./transaction.js";
 
-/** @typedef {{ doc: string, title: string, usedAt: number, identity?: string, readOnly?: boolean }} ListedText */
+/** @typedef {{ doc: string, title: string, usedAt: number, identity?: string, readOnly?: boolean, isShared?: boolean }} ListedText */
 
 /** The annotation that distinguishes a text from its copies, which have the same beginning. */
 export const IDENTITY = "identity";
@@ -54,7 +54,14 @@ export async function listTexts(docs) {
   return docs
     .map((doc) => {
       const { title, identity, usedAt = 0 } = notes.get(doc) ?? {};
-      return { doc, title: titleOf(title, doc), usedAt, identity, readOnly: shareOf(doc)?.role === "read" };
+      return {
+        doc,
+        title: titleOf(title, doc),
+        usedAt,
+        identity,
+        readOnly: shareOf(doc)?.role === "read",
+        isShared: isShared(doc),
+      };
     })
     .sort((a, b) => b.usedAt - a.usedAt || a.title.localeCompare(b.title));
 }

@@ -38,18 +38,23 @@ export function storyWords({ others, online, hostile, channelWorks, waiting }, p
         : "Type here and in another tab. The edits merge when this tab is online again.",
     ];
   if (others.length === 0)
-    return ["Only you have this text open", "Open it in a second editor or another tab, and type in both."];
+    return [
+      "Only you have this text open",
+      "Share it with other people, or open a second editor and type in both.",
+    ];
   if (hostile)
     return [
       "This tab's messages get lost, duplicated and reordered",
       "Keep typing in both tabs. Every two seconds each tab sends its version and asks for missing edits.",
     ];
+  return [editingWords(others), "Take one tab offline, type at the same place in both, and go online again."];
+}
+
+/** @param {string[]} others the names of the other people */
+export function editingWords(others) {
   const more = others.length - NAMES_MAX;
   const named = more > 1 ? [...others.slice(0, NAMES_MAX), `${more} others`] : others;
-  return [
-    `${listed(["You", ...named])} are editing`,
-    "Take one tab offline, type at the same place in both, and go online again.",
-  ];
+  return `${listed(["You", ...named])} are editing`;
 }
 
 /** The headline for an address whose text is not here. @param {string} title @returns {[string, string]} */

@@ -31,6 +31,12 @@ export function shareOf(doc) {
   return typeof token === "string" && Array.isArray(former) ? /** @type {Share} */ (share) : null;
 }
 
+/** Whether a text has links that still work, as far as this browser knows. @param {string} doc */
+export function isShared(doc) {
+  const share = shareOf(doc);
+  return share !== null && !roomState(share.room).ended;
+}
+
 /** Throws if the storage fails: keys that exist nowhere else must not get lost. @param {string} doc @param {Share} share */
 export function storeShare(doc, share) {
   if (!remember(SHARE + doc, share, "localStorage"))

@@ -1,0 +1,203 @@
+// The Share dialog: the links of a text, and the owner's actions.
+
+import { tryToCopy } from "../../../lib/copying.js";
+import { drawDialog, openDialog, redrawDialog } from "../../../lib/dialog.js";
+import { html, nothing, selectField } from "../../../lib/dom.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+import { qrCode } from "../../../lib/qr.js";
+import { findRelay } from "../../../lib/relay/address.js";
+import { askHowToSave } from "../page-files.js";
+import { drawMessage } from "../status.js";
+import { linkOf } from "./links.js";
+import { sharingOf } from "./sharing.js";
+import { relayWords, sharedStoryWords } from "./words.js";
+
+/** @typedef {import("./shares.js").Role} Role */
+/** @typedef {import("./shares.js").Share} Share */
+/** @typedef {import("../../../lib/relay/address.js").Relay} Relay */
+
+const LABELS = { edit: "Link to edit", read: "Link to read", owner: "Owner's link" };
+const QUESTIONS = {
+  replace: {
+    label: "Replace the links",
+    effect:
+      "All three links stop working, and you get new ones. People keep what they have already received.",
+  },
+  delete: {
+    label: "Delete from the relay",
+    effect:
+      "All links stop working. The text stays in this browser, and people keep what they have already received.",
+  },
+};
+
+/** Shares the open text if it is not shared yet, and shows its links. @param {EditorPage} page */
+export function openShareDialog(page) {
+  if (!page.text || !page.view) return;
+  const dialog = new ShareDialog(page, page.text);
+  page.isShareOpen = dialog.isOpen = openDialog("Share this text", (close) => dialog.draw(close));
+  void dialog.start();
+}
+
+class ShareDialog {
+  /** Undefined until the server has responded; null if it has no relay. @type {Relay | null | undefined} */
+  relay;
+  /** The action that waits for confirmation. @type {keyof typeof QUESTIONS | null} */
+  question = null;
+  /** The link whose QR code is shown. @type {Role | null} */
+  code = null;
+  /** The link that was last copied. */
+  copied = "";
+  problem = "";
+  isBusy = false;
+  hasNewLinks = false;
+  isOpen = () => false;
+  /** A cache, because deriving keys is too slow for each frame. @type {Map<string, string>} */
+  links = new Map();
+
+  /** @param {EditorPage} page @param {SharedText} text */
+  constructor(page, text) {
+    this.page = page;
+    this.sharing = sharingOf(text);
+  }
+
+  /** @param {Partial<ShareDialog>} fields */
+  set(fields) {
+    Object.assign(this, fields);
+    redrawDialog();
+  }
+
+  /** Runs an action, and shows its failure. @param {() => Promise<void>} action */
+  async run(action) {
+    this.set({ isBusy: true, problem: "" });
+    try {
+      await action();
+    } catch (error) {
+      this.problem = errorWords(error);
+      if (!this.isOpen()) notice(this.problem, { bad: true, stays: true });
+    }
+    this.set({ isBusy: false });
+  }
+
+  start() {
+    return this.run(async () => {
+      this.relay = await findRelay();
+      if (this.relay && this.isOpen()) this.sharing.start(this.page.title);
+    });
+  }
+
+  /** @param {() => void} close */
+  draw(close) {
+    return html`<div class="text-share">
+      <h1>Share “<bdi>${this.page.title}</bdi>”</h1>
+      <p class="wrong" role="alert">${this.problem}</p>
+      ${this.drawBody(close)}
+    </div>`;
+  }
+
+  /** @param {() => void} close */
+  drawBody(close) {
+    const { share, state, text, ended } = this.sharing;
+    if (this.question) return this.drawQuestion(this.question, close);
+    if (state && ended && !share?.next) return html`<p>${sharedStoryWords(state, text).join(". ")}</p>`;
+    if (this.relay === null) return this.drawNoRelay();
+    if (!this.relay || !share || !state)
+      return this.isBusy
+        ? html`<p class="soft">Looking for the relay…</p>`
+        : html`<button @click=${() => this.start()}>Try again</button>`;
+    const { isLocal, linkBase } = this.relay;
+    return html`<p class="soft">
+        Anybody with a link can open the text and its whole history. The relay cannot read them.
+      </p>
+      ${isLocal ? html`<p class="text-share-warning">These links open only on this machine. For other devices, start Synod with <code>synod serve --share --host 0.0.0.0</code></p>` : nothing}
+      ${share.next ? html`<p class="text-share-warning">Replacing the links has not finished. Replace them again.</p>` : nothing}
+      ${this.hasNewLinks ? html`<p role="status"><b>These are the new links.</b> The owner's link is new too.</p>` : nothing}
+      ${share.role === "read" ? nothing : this.drawLink(linkBase, share, "edit")}
+      ${this.drawLink(linkBase, share, "read")}
+      <p class="editor-status">${drawMessage(relayWords(state))} ${state.why}</p>
+      ${share.role === "owner" ? this.drawOwner(linkBase, share) : nothing}`;
+  }
+
+  drawNoRelay() {
+    return html`<p>
+        This page has no relay, so it cannot make links. This command serves Synod with a relay:
+      </p>
+      <p><code>synod serve --share</code></p>
+      <p>You can also send a file with the text's history, and merge the other person's file later.</p>
+      <div class="actions">
+        <button class="primary" @click=${() => askHowToSave(this.page)}>Save as a file</button>
+      </div>`;
+  }
+
+  /** @param {string} base @param {Share} share @param {Role} role */
+  drawLink(base, share, role) {
+    const link = this.links.get(role + share.token) ?? linkOf(base, share, role);
+    this.links.set(role + share.token, link);
+    const name = LABELS[role].toLowerCase();
+    const hasCode = this.code === role;
+    const copy = () =>
+      this.run(async () => {
+        if (!(await tryToCopy(link)))
+          throw new Error("The browser does not let this page copy. Copy the link from its field.");
+        this.copied = link;
+      });
+    return html`<div class="text-link">
+      <label for="link-${role}">${LABELS[role]}</label>
+      <input id="link-${role}" readonly .value=${link} @focus=${selectField} />
+      <button class=${role === "edit" ? "primary" : ""} aria-live="polite" @click=${copy}>
+        ${this.copied === link ? "Copied" : "Copy"}<span class="hidden"> the ${name}</span>
+      </button>
+      <button aria-expanded=${String(hasCode)} @click=${() => this.set({ code: hasCode ? null : role })}>
+        QR code<span class="hidden"> of the ${name}</span>
+      </button>
+      ${hasCode ? qrCode(link, `QR code of the ${name}`) : nothing}
+    </div>`;
+  }
+
+  /** @param {string} base @param {Share} share */
+  drawOwner(base, share) {
+    return html`<details>
+        <summary>Stay the owner if this browser is cleared</summary>
+        <p class="soft">
+          Keep this link in a safe place. Whoever opens it can replace the links and delete the text.
+        </p>
+        ${this.drawLink(base, share, "owner")}
+      </details>
+      <div class="actions">
+        <button @click=${() => this.ask("replace")}>${QUESTIONS.replace.label}</button>
+        <button @click=${() => this.ask("delete")}>${QUESTIONS.delete.label}</button>
+      </div>`;
+  }
+
+  /** Shows a question, or the links again. The pressed button disappears, so the focus moves. @param {ShareDialog["question"]} question */
+  ask(question) {
+    this.set({ question, problem: "" });
+    drawDialog();
+    /** @type {HTMLElement | null} */ (document.querySelector(".text-share button"))?.focus();
+  }
+
+  /** @param {keyof typeof QUESTIONS} question @param {() => void} close */
+  drawQuestion(question, close) {
+    const { label, effect } = QUESTIONS[question];
+    const replace = async () => {
+      await this.sharing.replaceLinks();
+      this.hasNewLinks = true;
+      this.ask(null);
+    };
+    const remove = async () => {
+      await this.sharing.deleteFromRelay();
+      if (this.isOpen()) close();
+      notice("The text is deleted from the relay. It is still in this browser.");
+    };
+    return html`<p><b>${label}?</b> ${effect}</p>
+      <div class="actions">
+        <button ?disabled=${this.isBusy} @click=${() => this.ask(null)}>Cancel</button>
+        <button
+          class="danger"
+          ?disabled=${this.isBusy}
+          @click=${() => this.run(question === "replace" ? replace : remove)}
+        >
+          ${label}
+        </button>
+      </div>`;
+  }
+}

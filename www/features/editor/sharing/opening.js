@@ -1,0 +1,47 @@
+// Opens the link to a shared text, or shows why it does not open.
+
+import { html, nothing, render } from "../../../lib/dom.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+import { fieldsOf } from "../../../lib/unchecked.js";
+import { routeHash } from "../../../run/links/route.js";
+import { resolveLink } from "./links.js";
+import { shareOf } from "./shares.js";
+import { LINK_FAILURES } from "./words.js";
+
+const RETRY_MS = 3000;
+
+/** @param {EditorPage} page @param {Route} route @param {string} token */
+export async function openLink(page, route, token) {
+  const isCurrent = () => page.route === route && !page.host.hidden;
+  void page.close();
+  drawMessage(page, "Opening the shared text");
+  while (isCurrent()) {
+    const found = await resolveLink(token).catch((error) => ({ error }));
+    if (!isCurrent()) return;
+    if ("doc" in found) {
+      const { doc, note } = found;
+      // The owner's link must not stay where people copy links from.
+      if (shareOf(doc)?.role === "owner") history.replaceState(null, "", routeHash("editor", { doc }));
+      if (note) notice(note);
+      return page.open({ ...route, doc });
+    }
+    const failure = LINK_FAILURES[String(fieldsOf(found.error).code)] ?? LINK_FAILURES.refused;
+    drawMessage(page, failure.headline, failure.advice ?? errorWords(found.error), failure.retries);
+    if (!failure.retries) return;
+    await new Promise((done) => setTimeout(done, RETRY_MS));
+  }
+}
+
+/** @param {EditorPage} page @param {string} headline */
+function drawMessage({ host }, headline, advice = "", retries = false) {
+  render(
+    html`<main class="editor-failure">
+      <div role="alert">
+        <h1>${headline}</h1>
+        <p>${advice} ${retries ? "This page keeps trying." : ""}</p>
+      </div>
+      ${advice ? html`<a href=${routeHash("editor")}>Go to your texts</a>` : nothing}
+    </main>`,
+    host,
+  );
+}

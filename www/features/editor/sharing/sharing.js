@@ -1,0 +1,155 @@
+// Keeps an open text connected to the room that its stored keys name, and runs the owner's actions.
+
+import { relayUrl } from "../../../lib/relay/address.js";
+import { newKeys, readToken, tokenOf } from "../../../lib/relay/keys.js";
+import { fieldsOf } from "../../../lib/unchecked.js";
+import { freshReplicaName } from "../people.js";
+import { deleteRoom, replaceRoom } from "../sync/rooms.js";
+import { TextSync } from "../sync/text-sync.js";
+import { IDENTITY } from "../texts.js";
+import { successorProofs, withKeys } from "./links.js";
+import { roomState, shareOf, storeShare, updateRoomState } from "./shares.js";
+
+/** @type {WeakMap<SharedText, Sharing>} */
+const sharings = new WeakMap();
+
+/** @param {SharedText} text */
+export function sharingOf(text) {
+  const sharing = sharings.get(text) ?? new Sharing(text);
+  sharings.set(text, sharing);
+  return sharing;
+}
+
+export class Sharing {
+  /** @type {TextSync | null} */
+  sync = null;
+  /** The replacement of the links that is in progress. @type {Promise<void> | null} */
+  replacing = null;
+  relay = relayUrl() ?? "";
+
+  /** @param {SharedText} text */
+  constructor(text) {
+    this.text = text;
+    this.share = shareOf(text.doc);
+    this.ended = this.share ? roomState(this.share.room).ended : undefined;
+    text.readOnly = this.share?.role === "read";
+    text.subscribe(() => this.disconnectIfIdle());
+  }
+
+  /** Null if the text is not shared. @returns {import("./words.js").RelayState | null} */
+  get state() {
+    const { share, sync, ended } = this;
+    if (!share || (ended === "deleted" && share.role === "owner")) return null;
+    const status = ended ?? sync?.status ?? (this.relay ? "connecting" : "offline");
+    return {
+      status: status === "replaced" && this.replacing ? "connecting" : status,
+      why: sync?.why ?? "",
+      hasUnsent: sync?.hasUnsent ?? false,
+      damaged: sync?.damaged ?? 0,
+      readOnly: this.text.readOnly,
+    };
+  }
+
+  /** Reads the stored keys, and connects with them. The text must be open. */
+  connect() {
+    const { text, relay } = this;
+    if (text.closed) return;
+    const share = shareOf(text.doc);
+    const { confirmed, ended } = share ? roomState(share.room) : {};
+    // An ended room stays ended, even if a backup brings it back to the relay.
+    if (ended || share?.token !== this.share?.token) this.disconnect();
+    [this.share, this.ended] = [share, ended];
+    text.readOnly = share?.role === "read";
+    if (share && relay && !ended)
+      this.sync ??= new TextSync(text, {
+        relay,
+        keys: readToken(share.token),
+        confirmed,
+        onState: () => this.onState(),
+      });
+    this.finishReplacing();
+    text.hooks.onStatus();
+  }
+
+  disconnect() {
+    const { sync } = this;
+    this.sync = null;
+    sync?.close();
+  }
+
+  /** A text in the background needs the relay only until its changes are sent. */
+  disconnectIfIdle() {
+    if (!this.text.suspended) return;
+    queueMicrotask(() => this.text.suspended && !this.sync?.hasUnsent && this.disconnect());
+  }
+
+  onState() {
+    const { sync, share } = this;
+    if (!sync || !share) return;
+    const { status, confirmed } = sync;
+    if (status === "saved") updateRoomState(share.room, { confirmed });
+    if (status === "replaced" || status === "deleted") {
+      this.ended = status;
+      updateRoomState(share.room, { ended: status });
+      this.finishReplacing();
+    }
+    this.disconnectIfIdle();
+  }
+
+  /** Makes the keys, and starts to upload the text. @param {string} title */
+  start(title) {
+    // Another tab may have shared the text just now.
+    this.connect();
+    if (this.state) return;
+    const { annotations, doc } = this.text;
+    const share = withKeys(this.share, newKeys());
+    storeShare(doc, share);
+    if (!annotations.get("title")) annotations.set("title", title);
+    if (!annotations.get(IDENTITY)) annotations.set(IDENTITY, freshReplicaName());
+    for (const { key, value } of successorProofs(share)) annotations.set(key, value);
+    this.connect();
+  }
+
+  replaceLinks() {
+    return (this.replacing ??= this.moveRoom().finally(() => {
+      this.replacing = null;
+      this.text.hooks.onStatus();
+    }));
+  }
+
+  /** Switches to the new keys if a crash came after the old room had ended. After a failure, the dialog offers another try. */
+  finishReplacing() {
+    if (this.ended === "replaced" && this.share?.next) this.replaceLinks().catch(() => {});
+  }
+
+  async moveRoom() {
+    const { doc, name } = this.text;
+    const before = shareOf(doc);
+    if (!before) return;
+    const keys = before.next ? readToken(before.next) : newKeys();
+    const pending = { ...before, next: tokenOf(keys) };
+    storeShare(doc, pending);
+    this.share = pending;
+    const after = withKeys(before, keys);
+    const entries = successorProofs(after).map((proof) => ({ ...proof, rev: 1, by: name }));
+    try {
+      await replaceRoom(this.relay, readToken(before.token), keys, entries);
+    } catch (error) {
+      // Another device of the owner was first.
+      if (fieldsOf(error).code === "replaced") storeShare(doc, (this.share = { ...before, next: undefined }));
+      throw error;
+    }
+    if (shareOf(doc)?.token === before.token) storeShare(doc, after);
+    this.connect();
+  }
+
+  async deleteFromRelay() {
+    const { share, relay } = this;
+    if (!share) return;
+    await deleteRoom(relay, readToken(share.token));
+    // An unfinished replacement may have left a copy.
+    if (share.next) await deleteRoom(relay, readToken(share.next));
+    updateRoomState(share.room, { ended: "deleted" });
+    this.connect();
+  }
+}
