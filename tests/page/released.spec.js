@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
+import { RELEASES, storeReleased } from "./released-storage.js";
 import { openIn, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
@@ -10,18 +11,9 @@ watchErrors();
 /** @param {string} release @param {string} name */
 const read = (release, name) => JSON.parse(readFileSync(`tests/data/released/${release}/${name}`, "utf8"));
 
-for (const release of ["cb12141", "27b35a5c"])
+for (const release of RELEASES)
   test(`texts that ${release} stored open whole`, async ({ page }) => {
-    const { texts, expected, databases, localStorage: items = {} } = read(release, "storage.json");
-    // A page of the same origin that opens no database.
-    await page.goto("./icon.svg");
-    await page.evaluate(store, databases);
-    await page.evaluate(
-      (items) => Object.entries(items).forEach((item) => localStorage.setItem(...item)),
-      items,
-    );
-    const stored = texts ? Object.entries(texts) : expected.texts.map(({ doc, text }) => [doc, text]);
-    for (const [name, text] of stored) {
+    for (const [name, text] of await storeReleased(page, release)) {
       await openIn(page, encodeURIComponent(name));
       await expect.poll(() => textOf(page)).toBe(text);
     }
@@ -60,41 +52,3 @@ test("released frames, comparisons and playlists open at their moment", async ({
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.now === 700);
 });
-
-/**
- * Makes the databases as the released version left them. Runs in the page.
- * @param {Record<string, { version: number, stores: Record<string, any> }>} databases
- */
-async function store(databases) {
-  /** @type {(value: any) => any} */
-  const revive = (value) => {
-    if (value === null || typeof value !== "object") return value;
-    const base64 = value.$bytes ?? value.$buffer;
-    if (base64 !== undefined) {
-      const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-      return "$bytes" in value ? bytes : bytes.buffer;
-    }
-    if (Array.isArray(value)) return value.map(revive);
-    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, revive(part)]));
-  };
-  for (const [name, { version, stores }] of Object.entries(databases)) {
-    await new Promise((resolve, reject) => {
-      const opening = indexedDB.open(name, version);
-      opening.onupgradeneeded = () => {
-        for (const [kind, { keyPath, autoIncrement, indexes, rows }] of Object.entries(stores)) {
-          const made = opening.result.createObjectStore(kind, { keyPath, autoIncrement });
-          for (const index of indexes) made.createIndex(index.name, index.keyPath);
-          for (const { key, value } of rows) {
-            if (keyPath === null) made.put(revive(value), key);
-            else made.put(revive(value));
-          }
-        }
-      };
-      opening.onsuccess = () => {
-        opening.result.close();
-        resolve(undefined);
-      };
-      opening.onerror = () => reject(opening.error);
-    });
-  }
-}

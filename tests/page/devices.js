@@ -1,0 +1,78 @@
+// Browsers with separate storage that share texts through the real program.
+import { test as base, expect } from "@playwright/test";
+import { findProgram, startRelay } from "../js/relay-program.js";
+import config from "../playwright.config.js";
+import { errors } from "./tabs.js";
+
+/** The browser maps this name to loopback. Its pages are not a secure context, as on plain HTTP in a classroom. */
+const HOST = "classroom.test";
+const { launchOptions } = config.use;
+
+export const test = base.extend({
+  launchOptions: [
+    {
+      ...launchOptions,
+      args: [...launchOptions.args, `--host-resolver-rules=MAP ${HOST} 127.0.0.1`, "--no-proxy-server"],
+    },
+    { scope: "worker" },
+  ],
+  relay: [
+    async ({}, use) => {
+      await findProgram();
+      const relay = await startRelay({ page: "dist" });
+      await use(relay);
+      await relay.stop();
+    },
+    // Cargo may have to build the program.
+    { timeout: 0 },
+  ],
+  /** The requests and WebSocket messages of all devices. */
+  traffic: async ({}, use) => use([]),
+  /** Starts a device. With an address, it waits for the editor there. */
+  device: async ({ browser, relay, traffic }, use) => {
+    const contexts = [];
+    await use(async (address) => {
+      const context = await browser.newContext({ baseURL: `http://${HOST}:${relay.port}/` });
+      contexts.push(context);
+      const page = await context.newPage();
+      page.on("pageerror", (error) => errors.push(String(error)));
+      page.on("request", (request) => traffic.push(Buffer.from(request.url() + (request.postData() ?? ""))));
+      page.on("websocket", (socket) => {
+        traffic.push(Buffer.from(socket.url()));
+        for (const event of ["framesent", "framereceived"])
+          socket.on(event, ({ payload }) => traffic.push(Buffer.from(payload)));
+      });
+      if (address) await visit(page, address);
+      return page;
+    });
+    await Promise.all(contexts.map((context) => context.close()));
+  },
+});
+
+export const button = (page, name) => page.getByRole("button", { name, exact: true });
+export const status = (page) => page.locator("#editor-status");
+export const headline = (page) => page.locator("#editor h1");
+
+/** Opens an address, and waits for its editor. */
+export async function visit(page, address) {
+  await page.goto(address);
+  await page.waitForFunction(() => window.synod?.editor?.view);
+}
+
+/** Waits until the relay has confirmed all edits. The status line alone is one frame late. */
+export async function saved(page) {
+  await page.evaluate(() => window.synod.editor.text?.noteMoment());
+  await expect.poll(() => page.evaluate(() => window.synod.editor.sharing?.state?.status)).toBe("saved");
+  await expect(status(page)).toContainText("Saved on the relay");
+}
+
+/** Shares the open text as its owner, and returns the links. */
+export async function share(page) {
+  await button(page, "Share").click();
+  const [edit, read, owner] = await Promise.all(
+    ["edit", "read", "owner"].map((role) => page.locator(`#link-${role}`).inputValue()),
+  );
+  await button(page, "Close").click();
+  await saved(page);
+  return { edit, read, owner };
+}
