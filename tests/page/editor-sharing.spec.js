@@ -12,6 +12,7 @@ import {
   comment,
   converge,
   openIn,
+  openTab,
   opened,
   put,
   reload,
@@ -223,6 +224,29 @@ test("the dialog says where links open, and files and duplicates get no keys", a
   await opened(page, "notes (copy)");
   await expect(status(page)).not.toContainText("relay");
 });
+
+test(
+  "a second tab follows the keys of the first, and its Offline switch holds edits back",
+  { tag: "@long" },
+  async ({ device }) => {
+    const first = await device("./#/editor?doc=plan");
+    const second = await openTab(first.context(), "plan");
+    await share(first);
+    await saved(second);
+    await confirm(first, "Replace the links");
+    await expect(first.locator("dialog")).toContainText("These are the new links");
+    const reader = await device(await first.locator("#link-read").inputValue());
+    await toggle(second, "Offline");
+    await put(second, 0, START);
+    await stored(second);
+    await first.evaluate(() => window.synod.editor.text.wakeUp());
+    await stored(first);
+    expect(await textOf(first)).toBe("");
+    await first.close();
+    await toggle(second, "Offline");
+    await converge([second, reader], START);
+  },
+);
 
 for (const release of RELEASES)
   test(

@@ -2,6 +2,7 @@
 
 import { notice } from "../../lib/notices.js";
 import { remember } from "../../lib/session.js";
+import { sharingOf } from "./sharing/sharing.js";
 
 /** With more texts in the background, the oldest one closes. */
 const TEXTS_MAX = 20;
@@ -41,7 +42,7 @@ export class Background {
 
   /** @param {SharedText} text */
   async add(text) {
-    if (!text.replica.canUndo && !text.replica.canRedo && !text.sync?.hasUnsent)
+    if (!text.replica.canUndo && !text.replica.canRedo && !sharingOf(text).sync?.hasUnsent)
       return this.close(text, true);
     text.suspend();
     this.texts.set(text.doc, text);

@@ -1,6 +1,10 @@
 // Tracks which tabs have their Offline switch on. All tabs share one storage. Without this lock, other tabs would read
 // an offline tab's edits from the storage too early.
 
+/** A page on plain HTTP has no Web Locks. There a tab asks on a channel, and offline tabs respond. */
+const USES_CHANNEL = globalThis.isSecureContext === false && "BroadcastChannel" in globalThis;
+const RESPONSE_MS = 300;
+
 const lockName = (/** @type {string} */ doc) => `synod-offline/${doc}`;
 
 /**
@@ -9,15 +13,30 @@ const lockName = (/** @type {string} */ doc) => `synod-offline/${doc}`;
  * @returns {() => void} a function that releases the lock
  */
 export function holdOfflineLock(doc) {
+  if (USES_CHANNEL) {
+    const channel = new BroadcastChannel(lockName(doc));
+    channel.onmessage = ({ data }) => data === "ask" && channel.postMessage("offline");
+    return () => channel.close();
+  }
   let end = () => {};
   const until = new Promise((done) => (end = () => done(undefined)));
-  // Without a secure connection there are no locks, so no tab counts as offline.
   navigator.locks?.request(lockName(doc), { mode: "shared" }, () => until).catch(() => {});
   return end;
 }
 
 /** Whether any tab, including this one, has its Offline switch on for this text. @param {string} doc */
 export async function isAnyTabOffline(doc) {
+  if (USES_CHANNEL) return askTabs(doc);
   const locks = await navigator.locks?.query();
   return locks?.held?.some(({ name }) => name === lockName(doc)) ?? false;
+}
+
+/** @param {string} doc @returns {Promise<boolean>} */
+function askTabs(doc) {
+  const channel = new BroadcastChannel(lockName(doc));
+  return new Promise((resolve) => {
+    channel.onmessage = ({ data }) => data === "offline" && resolve(true);
+    channel.postMessage("ask");
+    setTimeout(() => resolve(false), RESPONSE_MS);
+  }).finally(() => channel.close());
 }
