@@ -7,7 +7,7 @@ import { isEntry, wins } from "../annotations.js";
 import { freshReplicaName } from "../people.js";
 
 /** @typedef {import("../annotations.js").Entry} Entry */
-/** A text with its annotations. @typedef {{ replica: TextReplica, entries: Map<string, Entry> }} Content */
+/** A text with its annotations. @typedef {{ replica: TextReplica, entries: Map<string, Entry>, early?: Uint8Array[] }} Content */
 /**
  * The value of a record or a snapshot. `annotations` is a list of entries as JSON.
  * @typedef {{ changes: Uint8Array[], annotations: string }} Update
@@ -48,10 +48,10 @@ export class RoomCopy {
   }
 
   /** Returns the part of the content that the room lacks. @param {Content} content @returns {Update} */
-  difference({ replica, entries }) {
+  difference({ replica, entries, early = [] }) {
     const version = this.replica.version();
     return {
-      changes: replica.ahead(version) > 0 ? [replica.changesSince(version)] : [],
+      changes: replica.ahead(version) > 0 ? [replica.changesSince(version), ...early] : early,
       annotations: JSON.stringify(this.lackedEntries(entries.values())),
     };
   }

@@ -47,6 +47,8 @@ export function replaceRoom(relay, keys, next, entries = [], options) {
 /** @param {TextRoom} from @param {TextRoom} to */
 async function move(from, to) {
   for (let round = 0; round < ROUNDS_MAX; round++) {
+    if (from.invalid > 0)
+      throw new RelayError("invalid", "This page cannot read all of the text. Reload it.");
     if (to.isAbsent || to.copy.lacks(from.copy)) await to.send(from.copy);
     if (to.copy.lacks(from.copy)) continue;
     try {
