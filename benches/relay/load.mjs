@@ -2,6 +2,7 @@
 // A delay counts from the time at which the message was due. So a late generator cannot hide a delay.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
+import { performance } from "node:perf_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**

@@ -9,7 +9,7 @@ import { WebSocket } from "ws";
 import { freePort } from "../../tests/js/relay-program.js";
 
 export const YJS_FOLDER = "benches/relay/yjs";
-const require = createRequire(resolve(YJS_FOLDER, "package.json"));
+const loadPackage = createRequire(resolve(YJS_FOLDER, "package.json"));
 /** The first two bytes of a message with an update. */
 const [SYNC, UPDATE] = [0, 2];
 
@@ -37,7 +37,7 @@ export async function startYjs({ stores }) {
 
 /** @param {string} url @param {import("./load.mjs").Seat} seat @returns {Promise<import("./load.mjs").Client>} */
 async function connect(url, { id, onUpdate }) {
-  const { createDecoder, readVarUint } = require("lib0/decoding");
+  const { createDecoder, readVarUint } = loadPackage("lib0/decoding");
   const socket = new WebSocket(url).on("error", () => {}); // A lost connection shows as missing updates.
   await once(socket, "message");
   socket.on("message", (/** @type {Buffer} */ bytes) => {
@@ -47,7 +47,7 @@ async function connect(url, { id, onUpdate }) {
     decoder.pos = 5;
     onUpdate(readVarUint(decoder), readVarUint(decoder));
   });
-  const doc = new (require("yjs").Doc)();
+  const doc = new (loadPackage("yjs").Doc)();
   doc.clientID = id;
   let message = new Uint8Array();
   doc.on(
