@@ -4,6 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { buildProgram } from "../tools/program.js";
+import { leadClass } from "./relay/lecture.mjs";
 import { measure } from "./relay/load.mjs";
 import { openLongText } from "./relay/long-text.mjs";
 import { startSynod } from "./relay/synod.mjs";
@@ -67,6 +68,8 @@ await report("Yjs, with LevelDB", await startYjs({ stores: true }), TYPING);
 
 console.log(`One lecturer and ${LECTURE.members - 1} followers, two steps a second for ${LECTURE.seconds} s`);
 await reportSynod(LECTURE);
+const { steps, votes } = await leadClass(LECTURE.members - 1);
+console.log(`  With the page's own code: all got ${steps} steps, and the lecturer counted ${votes} votes`);
 
 const opened = await openLongText({ repeats: IS_QUICK ? 1 : 5 });
 if (opened) {
