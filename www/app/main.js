@@ -13,6 +13,7 @@ import { showDefinitions } from "../lib/terms.js";
 import { TITLES } from "../run/titles.js";
 import { IS_SINGLE_FILE, loadAdvice } from "../lib/single-file.js";
 import { onRoute, parseRoute, routeHash } from "../run/links/route.js";
+import { LED_LECTURE, onInvite } from "../run/lecture/controls.js";
 import { RunPage } from "../run/page/page.js";
 import { loadProtocol, setViews } from "../run/views.js";
 import { loadView, viewOf } from "../protocols/index.js";
@@ -75,6 +76,10 @@ const OTHERS = {
   playlist: {
     title: "Playlist",
     load: async () => (await import("../features/playlist/page.js")).PlaylistPage,
+  },
+  follow: {
+    title: "The lecture",
+    load: async () => (await import("../features/course/lecture/follow.js")).FollowPage,
   },
   embed: { title: "The run", load: async () => (await import("../features/embed/page.js")).EmbedPage },
 };
@@ -156,6 +161,23 @@ class Shell {
     const presents = drawLecture(route, walker) && this.shown === "run";
     if (presents !== this.presents) this.run?.state.set({ presents });
     this.presents = presents;
+  }
+
+  /** Returns the runs on the screen, which a class can follow. */
+  shownRuns() {
+    const { run, shown } = this;
+    const { compare, embed } = window.synod;
+    if (shown === "run") return run?.player.sim ? [run] : [];
+    /** @type {{ scene: import("../run/scene.js").Scene }[]} */
+    const sides = { compare: compare?.pair && compare.sides, embed: embed && [embed] }[shown] ?? [];
+    return sides.map(({ scene }) => ({ director: scene.director, picture: scene.state.now.picture }));
+  }
+
+  /** Starts to lead a class, or continues after a reload. @param {"invite" | "resume"} how */
+  lead(how) {
+    import("../features/course/lecture/lead.js")
+      .then((lecture) => lecture[how](() => this.shownRuns()))
+      .catch((error) => notice(errorWords(error), { bad: true }));
   }
 
   /** Pauses playback while the user reads a link's title and note. @param {{ title: string, note: string }} said */
@@ -272,7 +294,10 @@ async function start() {
     void shell.show(route);
   });
   listenForLecture();
+  onInvite(() => shell.lead("invite"));
   await shell.show(parseRoute(location.hash));
+  // A frame of the exercises shares the tab's storage.
+  if (recall(LED_LECTURE) && !frameElement) shell.lead("resume");
   if (IS_SINGLE_FILE || isServedByOpen()) return;
   // The page does not wait for this.
   keepOffline(() => shell.link()).catch((error) => console.warn("Synod cannot work offline here:", error));

@@ -9,6 +9,7 @@ import { listenForKeys } from "../../lib/keys.js";
 import { menuButton } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
 import { Store } from "../../lib/store.js";
+import { lectureControls } from "../../run/lecture/controls.js";
 import { momentAddress } from "../../run/links/address.js";
 import { routeHash } from "../../run/links/route.js";
 import { speedSlider } from "../../run/panels/clock.js";
@@ -268,7 +269,8 @@ export class ComparePage {
   /** @param {Pair} pair */
   drawTools(pair) {
     const { state } = this;
-    if (state.now.presents) return leaveButton(() => state.set({ presents: false }));
+    if (state.now.presents)
+      return [lectureControls("compare"), leaveButton(() => state.set({ presents: false }))];
     const { view, player } = pair.directors[0];
     const pictures = picturesOf(view, player.scenario.options);
     const shown = pictureName(view, player.scenario.options, state.now.view || pair.pictureOf(0));

@@ -13,7 +13,7 @@ import { TIMELINE } from "../../run/panels/head.js";
 import { entriesOf } from "../../run/press.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { openingOf } from "../../run/story/narrator.js";
-import { SceneTimeline } from "./timeline.js";
+import { SceneTimeline } from "../../run/scene-timeline.js";
 
 /** The entries of a node's menu. */
 const MENU = { menu: ["crash", "restart", "pause", "resume", "isolate"] };

@@ -31,7 +31,7 @@ const trusted = () => [latest, frameElement?.getAttribute("data-trusted"), ...st
 const stored = () => [recall(KEY, "localStorage") ?? []].flat();
 
 /** All code of a scenario, as one text. @param {Scenario} scenario */
-const codeOf = (scenario) =>
+export const codeOf = (scenario) =>
   programsOf(scenario)
     .map(({ code = "" }) => code)
     .join("\n");

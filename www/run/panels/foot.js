@@ -2,6 +2,7 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { menuButton } from "../../lib/menu.js";
+import { lectureControls } from "../lecture/controls.js";
 import { backOf, nextOf } from "../page/moves.js";
 import { PANEL_LABELS, panelButton } from "./open-panels.js";
 import { ruleItems } from "./rules.js";
@@ -25,7 +26,7 @@ export function drawNamedSteps(run) {
 /** @type {Panel} */
 export function drawOpeners(run) {
   const { director, shown, state } = run;
-  if (shown.presents) return leaveButton(() => state.set({ presents: false }));
+  if (shown.presents) return [lectureControls("run"), leaveButton(() => state.set({ presents: false }))];
   const canReturn = director.steps.length > 0 && !director.isGuided;
   return html`${canReturn ? html`<button @click=${() => run.goToStep(Math.max(0, director.last))}>Back to the steps</button>` : nothing}
   ${panelButton(run, "act", "Act")}

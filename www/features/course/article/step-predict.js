@@ -1,18 +1,15 @@
 // A step that stops a run and asks what will happen. The reader answers by pointing in the picture.
 
 import { html, nothing } from "../../../lib/dom.js";
-import { boxAround, centreOf } from "../../../run/picture/geometry.js";
 import { Figure } from "./figure.js";
 import { inline } from "./prose.js";
 import { drawCaptions, printTour } from "./step-watch.js";
 import { StepView } from "./step.js";
+import { targetStyle } from "./target.js";
 import { drawTourControls } from "./tour-controls.js";
 import { Tour } from "./tour.js";
 
 /** @typedef {import("./types").Guess} Guess */
-
-/** The smallest side of a target, for a finger, in pixels. */
-const TARGET_MIN = 40;
 
 export class PredictStep extends StepView {
   data = /** @type {import("./types").Prediction} */ (this.step.predict);
@@ -98,24 +95,12 @@ export class PredictStep extends StepView {
   }
 
   /** @param {Drawing} drawing */
-  drawTargets({ parts, width, height }) {
+  drawTargets(drawing) {
     if (!this.isAtQuestion || this.isAnswered) return nothing;
     const targets = this.data.guesses.map((guess) => {
-      const part = parts.get(guess.part ?? "");
-      if (!part) return nothing;
-      const size = {
-        width: Math.max(TARGET_MIN, part.width + 4),
-        height: Math.max(TARGET_MIN, part.height + 4),
-      };
-      const box = boxAround(centreOf(part), size);
-      const shares = {
-        left: box.x / width,
-        top: box.y / height,
-        width: box.width / width,
-        height: box.height / height,
-      };
-      const style = Object.entries(shares).map(([side, share]) => `${side}:${100 * share}%`);
-      return html`<div .style=${style.join(";")}>
+      const style = targetStyle(drawing, guess.part);
+      if (!style) return nothing;
+      return html`<div .style=${style}>
         ${this.drawGuess(guess, html`<i>${this.guessed.includes(guess) ? "×" : "?"}</i>`)}
       </div>`;
     });

@@ -1,10 +1,10 @@
-// Shows a scene's run as a space-time diagram, for a link that asks for that view.
+// Shows a scene's run as a space-time diagram.
 
-import { Store } from "../../lib/store.js";
-import { Spacetime } from "../../run/stage/spacetime.js";
+import { Store } from "../lib/store.js";
+import { Spacetime } from "./stage/spacetime.js";
 
 export class SceneTimeline {
-  /** @param {import("../../run/scene.js").Scene} scene */
+  /** @param {import("./scene.js").Scene} scene */
   constructor(scene) {
     this.scene = scene;
     const host = Object.assign(document.createElement("div"), { className: "spacetime-diagram" });

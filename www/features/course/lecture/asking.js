@@ -1,0 +1,110 @@
+// A question on the lecturer's screen. It covers the page, so the run or the playlist behind it stays as it was.
+
+import { html } from "../../../lib/dom.js";
+import { counted } from "../../../lib/format.js";
+import { lectureControls } from "../../../run/lecture/controls.js";
+import { positionOf } from "../../../run/lecture/mirror.js";
+import { Poll } from "../../../run/lecture/poll.js";
+import { control } from "../article/figure.js";
+import { QuestionView } from "./question.js";
+
+/** @typedef {import("../../../run/lecture/poll.js").Vote} Vote */
+/** @typedef {{ chapter: string, step: string, poll: string, votes: Vote[], isOpen: boolean, reached: number }} Asked */
+
+const NEXT_KEYS = ["PageDown", "ArrowDown", "ArrowRight"];
+const BACK_KEYS = ["PageUp", "ArrowUp", "ArrowLeft"];
+
+export class Asking {
+  dialog = Object.assign(document.createElement("dialog"), {
+    className: "class-asking",
+    ariaLabel: "A question for the class",
+  });
+
+  /** @param {import("./question.js").LoadedQuestion} question @param {Asked} asked @param {{ onChange: () => void, onClose: () => void }} callbacks */
+  constructor(question, { chapter, step, poll, votes, isOpen, reached }, { onChange, onClose }) {
+    const { tour, data } = question;
+    this.name = { chapter, step, poll };
+    this.tour = tour;
+    this.onChange = onChange;
+    this.poll = new Poll(poll, data.guesses.length, votes);
+    /** @type {QuestionView} */
+    this.view = new QuestionView(question, {
+      tick: (realNow) => tour.tick(realNow),
+      counts: () => this.counts,
+      footer: () => this.drawBar(),
+    });
+    if (!isOpen) this.closePoll();
+    tour.goTo(reached);
+    const { dialog } = this;
+    dialog.append(this.view.host);
+    dialog.onkeydown = (event) => this.onKey(event);
+    dialog.onclose = () => {
+      onClose();
+      tour.close();
+      dialog.remove();
+    };
+    document.body.append(dialog);
+    dialog.showModal();
+  }
+
+  /** The tally is hidden while the class votes, because the class sees this screen. */
+  get counts() {
+    return this.poll.isOpen ? null : this.poll.counts;
+  }
+
+  /** @returns {Asked} */
+  get asked() {
+    const { name, poll, tour } = this;
+    return { ...name, votes: [...poll.votes.values()], isOpen: poll.isOpen, reached: tour.reached };
+  }
+
+  /** @returns {import("../../../run/lecture/slide.js").Slide} */
+  get slide() {
+    const { player, reached, isAtStop, picture } = this.tour;
+    return {
+      content: { runs: [], question: { ...this.name, counts: this.counts } },
+      positions: [positionOf(player, { reached, isAtStep: isAtStop }, picture)],
+    };
+  }
+
+  /** @param {unknown} vote @param {string} connection */
+  count(vote, connection) {
+    this.poll.add(vote, connection);
+    this.view.redraw();
+    this.onChange();
+  }
+
+  closePoll() {
+    this.poll.isOpen = false;
+    this.tour.unlock();
+    this.view.redraw();
+  }
+
+  /** @returns {{ label: string, run: () => void }} */
+  get next() {
+    const { tour, view, poll } = this;
+    if (view.isSolved) return { label: "Back to the lecture", run: () => this.dialog.close() };
+    if (!view.isAtQuestion || tour.player.playing) return { label: "Next step", run: () => tour.move(1) };
+    if (poll.isOpen) return { label: "Show the tally", run: () => this.closePoll() };
+    return { label: "Play on", run: () => tour.toggle() };
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    if (NEXT_KEYS.includes(event.key)) this.next.run();
+    else if (BACK_KEYS.includes(event.key)) this.tour.move(-1);
+    else return;
+    // The page behind the question must not move.
+    event.preventDefault();
+  }
+
+  drawBar() {
+    const { tour, next, view, poll } = this;
+    return html`<div class="class-bar">
+      ${control("Back", tour.hasPrevious, () => tour.move(-1))}
+      ${control(next.label, true, () => this.next.run(), { kind: "primary" })}
+      <b role="status">${view.isAsked ? counted(poll.votes.size, "answer") : ""}</b>
+      ${lectureControls("question")} ${control("Close", true, () => this.dialog.close(), { kind: "quiet" })}
+    </div>`;
+  }
+}

@@ -1,0 +1,77 @@
+// The lecturer's dialogs: the link for the class, and the list of questions.
+
+import { openDialog } from "../../../lib/dialog.js";
+import { guard, html, nothing, selectField } from "../../../lib/dom.js";
+import { qrCode } from "../../../lib/qr.js";
+import { scenariosOf } from "../article/parts.js";
+import { inline } from "../article/prose.js";
+import { readChapters } from "../chapters.js";
+
+const COMMAND = html`<code>synod serve --share --host 0.0.0.0</code>`;
+
+export function openNoRelay() {
+  openDialog(
+    "A lecture needs a relay",
+    () =>
+      html`<h1>A lecture needs a relay</h1>
+        <p>A relay passes your steps on to the students’ devices. This page has none.</p>
+        <p>Run ${COMMAND} on your computer, and open the address that it prints.</p>`,
+  );
+}
+
+/** @param {import("./lead.js").Lecture} lecture */
+export function openInvitation(lecture) {
+  let isEnding = false;
+  openDialog("Follow this lecture", (_, redraw) => {
+    const { link, relay, status, trouble } = lecture;
+    const end = () => {
+      if (isEnding) void lecture.end();
+      isEnding = true;
+      redraw();
+    };
+    return html`<div class="class-invitation">
+      ${guard([link], () => qrCode(link, "QR code of the link"))}
+      <div>
+        <h1>Follow this lecture</h1>
+        <p class="class-count" role="status">${status}</p>
+        ${trouble ? html`<p class="class-trouble">${trouble}</p>` : nothing}
+        ${relay.isLocal ? html`<p class="class-trouble">This link opens only on this machine. For a class, run ${COMMAND}</p>` : nothing}
+        <label
+          >Scan the code, or open this link <input readonly .value=${link} @focus=${selectField}
+        /></label>
+        <button @click=${end}>${isEnding ? "Yes, end it for everybody" : "End the lecture"}</button>
+      </div>
+    </div>`;
+  });
+}
+
+/**
+ * Lists the predictions of the course.
+ * @param {string | undefined} protocol its chapters come first
+ * @param {(name: { chapter: string, step: string }) => void} choose
+ */
+export async function openQuestions(protocol, choose) {
+  const rank = (/** @type {Article} */ chapter) => Number(scenariosOf(chapter)[0]?.protocol !== protocol);
+  const chapters = (await readChapters())
+    .filter(({ chapter }) => chapter.steps.some(({ predict }) => predict))
+    .sort((a, b) => rank(a.chapter) - rank(b.chapter));
+  openDialog("Ask the class", (close) => {
+    const button = (/** @type {string} */ chapter, /** @type {Article["steps"][0]} */ { name, predict }) => {
+      const ask = () => {
+        close();
+        choose({ chapter, step: name });
+      };
+      return predict
+        ? html`<button class="quiet" @click=${ask}>${inline(predict.question)}</button>`
+        : nothing;
+    };
+    return html`<h1>Ask the class</h1>
+      ${chapters.map(
+        ({ name, chapter }) =>
+          html`<section class="class-questions">
+            <h2>${chapter.title}</h2>
+            ${chapter.steps.map((step) => button(name, step))}
+          </section>`,
+      )}`;
+  });
+}

@@ -1,0 +1,159 @@
+// The student's page: it shows what the lecturer shows, until the student branches off.
+
+import { html, nothing, render } from "../../../lib/dom.js";
+import { listenForKeys } from "../../../lib/keys.js";
+import { errorWords } from "../../../lib/notices.js";
+import { relayUrl } from "../../../lib/relay/address.js";
+import { readToken, tokenOf } from "../../../lib/relay/keys.js";
+import { NOT_STARTED, codeOf } from "../../../protocols/custom/trust.js";
+import { Follower } from "../../../run/lecture/follower.js";
+import { RUNS_MAX } from "../../../run/lecture/slide.js";
+import { onRoute } from "../../../run/links/route.js";
+import { timeKeys } from "../../../run/scene.js";
+import { Answering } from "./answering.js";
+import { FollowedRun } from "./followed-run.js";
+import { loadQuestion } from "./question.js";
+
+/** @typedef {import("../../../run/lecture/slide.js").Slide} Slide */
+
+/** A slide with another key must be loaded. @param {Slide} slide */
+const keyOf = ({ content }) => content.question?.poll ?? JSON.stringify(content.runs);
+
+export class FollowPage {
+  /** @type {Follower | null} */
+  follower = null;
+  sides = Array.from({ length: RUNS_MAX }, () => new FollowedRun(() => this.branchOff()));
+  /** The sides that are shown. @type {FollowedRun[]} */
+  runs = [];
+  /** @type {Answering | null} */
+  answering = null;
+  /** The key of the loaded slide, and why it cannot be shown. */
+  loaded = "";
+  error = "";
+  /** The code that the student has refused to run. @type {string | null} */
+  refused = null;
+  isLoading = false;
+  isBranched = false;
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.host = host;
+    onRoute(({ page }) => void (page !== "follow" && this.leave()));
+    listenForKeys(() => (this.isBranched && this.runs[0] ? timeKeys(this.runs[0].scene) : []));
+  }
+
+  /** Throws if the link is invalid. @param {Route} route */
+  go({ query }) {
+    this.leave();
+    const keys = readToken(tokenOf(readToken(new URLSearchParams(query).get("key") ?? ""), "read"));
+    const relay = relayUrl();
+    if (!relay) throw new Error("The single file cannot follow a lecture. Open the lecturer’s own link.");
+    this.follower = new Follower({ relay, keys }, () => void this.update());
+    this.rejoin();
+  }
+
+  leave() {
+    const { follower } = this;
+    this.follower = null;
+    follower?.close();
+    this.display([], null);
+  }
+
+  rejoin() {
+    [this.isBranched, this.loaded, this.refused] = [false, "", null];
+    void this.update();
+  }
+
+  branchOff() {
+    if (this.isBranched || this.isLoading) return;
+    this.isBranched = true;
+    for (const run of this.runs) run.release();
+    this.draw();
+  }
+
+  /** Shows the lecturer's latest slide. It loads one slide at a time. @returns {Promise<void>} */
+  async update() {
+    const { follower } = this;
+    const slide = follower?.slide;
+    this.draw();
+    if (!slide || this.isBranched || this.isLoading) return;
+    if (keyOf(slide) === this.loaded) {
+      const isLive = follower.connection.state === "open" && follower.hasLecturer;
+      const positions = isLive
+        ? slide.positions
+        : slide.positions.map((each) => ({ ...each, isMoving: false }));
+      this.runs.forEach((run, k) => run.show(positions[k]));
+      return this.answering?.show({ ...slide, positions });
+    }
+    [this.isLoading, this.loaded] = [true, keyOf(slide)];
+    await this.load(slide, follower).catch((error) => this.display([], null, errorWords(error)));
+    this.isLoading = false;
+    if (follower !== this.follower) this.display([], null);
+    return this.update();
+  }
+
+  /** @param {Slide} slide @param {Follower} follower */
+  async load({ content: { runs, question } }, follower) {
+    if (question)
+      return this.display([], new Answering(await loadQuestion(question), question.poll, follower));
+    for (const [k, source] of runs.entries()) {
+      const code = codeOf(source.scenario);
+      if (code === this.refused) throw new Error(NOT_STARTED);
+      await this.sides[k].open(source).catch((error) => {
+        if (error.message === NOT_STARTED) this.refused = code;
+        throw error;
+      });
+    }
+    this.display(this.sides.slice(0, runs.length), null);
+  }
+
+  /** @param {FollowedRun[]} runs @param {Answering | null} answering */
+  display(runs, answering, error = "") {
+    this.answering?.view.tour.close();
+    [this.runs, this.answering, this.error] = [runs, answering, error];
+  }
+
+  /** @param {Follower} follower @returns {[tone: string, words: string]} */
+  statusOf({ connection: { state, why }, hasLecturer, isUnreadable, slide }) {
+    if (state === "deleted") return ["", "The lecture has ended"];
+    if (state === "connecting") return ["", "Connecting…"];
+    if (state === "offline") return ["trouble", "No connection. Trying again…"];
+    if (state === "refused") return ["trouble", why];
+    if (isUnreadable) return ["trouble", "The lecturer has another version of Synod. Reload the page."];
+    if (!slide || !hasLecturer) return ["trouble", "Waiting for the lecturer"];
+    if (this.error) return ["trouble", "Not following"];
+    if (!this.isBranched) return ["live", "Following the lecturer"];
+    return slide.content.question ? ["trouble", "The lecturer asks a question"] : ["", "On your own"];
+  }
+
+  /** @param {Follower} follower */
+  drawButton({ connection }) {
+    if (!this.isBranched)
+      return this.runs.length > 0
+        ? html`<button @click=${() => this.branchOff()}>Try it yourself</button>`
+        : nothing;
+    if (connection.state === "deleted") return nothing;
+    return html`<button class="primary" @click=${() => this.rejoin()}>Return to the lecture</button>`;
+  }
+
+  draw() {
+    const { follower, runs, answering, error } = this;
+    if (!follower) return;
+    const [tone, status] = this.statusOf(follower);
+    const empty = html`<div class="missing">
+      <h1>${error || (tone === "live" ? "Loading the run…" : status)}</h1>
+      ${error ? html`<button @click=${() => this.rejoin()}>${error === NOT_STARTED ? "Show the code again" : "Try again"}</button>` : nothing}
+    </div>`;
+    render(
+      html`<header class="follow-bar">
+          <p class=${tone} role="status">${status}</p>
+          ${this.drawButton(follower)}
+          ${follower.connection.state === "deleted" ? html`<a class="button" href="#/">Synod</a>` : nothing}
+        </header>
+        <main>
+          ${answering?.view.host ?? (runs.length > 0 ? runs.map(({ scene }) => scene.host) : empty)}
+        </main>`,
+      this.host,
+    );
+  }
+}

@@ -1,0 +1,98 @@
+// One of the lecturer's runs on a student's screen. The student can take it over.
+
+import { html, nothing } from "../../../lib/dom.js";
+import { mirrorRun } from "../../../run/lecture/mirror.js";
+import { TIMELINE } from "../../../run/panels/head.js";
+import { stepCount } from "../../../run/panels/transport.js";
+import { entriesOf } from "../../../run/press.js";
+import { SceneTimeline } from "../../../run/scene-timeline.js";
+import { Scene } from "../../../run/scene.js";
+
+const MENU = { menu: ["crash", "restart", "pause", "resume", "isolate"] };
+
+export class FollowedRun {
+  /** Null while the run loads, and after the student has branched off. @type {ReturnType<typeof mirrorRun> | null} */
+  mirror = null;
+  /** @type {import("../../../run/lecture/slide.js").Position | null} */
+  target = null;
+  isOwn = false;
+  leftOut = "";
+
+  /** @param {() => void} onAct called when the student has changed the run */
+  constructor(onAct) {
+    /** @type {Scene} */
+    const scene = new Scene(document.createElement("div"), {
+      actions: (node) =>
+        entriesOf(MENU, node).map(({ label, action }) => ({
+          label,
+          danger: action.do === "crash",
+          run: () => void (scene.act(action) && scene.player?.play()),
+        })),
+      cuts: true,
+      moves: true,
+      quiet: true,
+      acted: onAct,
+      tick: (realNow) => {
+        if (this.isOwn) scene.director?.tick(realNow);
+        else if (this.target) this.mirror?.tick(this.target, realNow);
+      },
+      drawn: () => void (scene.state.now.picture === TIMELINE && this.timeline.draw()),
+      bar: () => (this.isOwn ? undefined : this.drawTitle()),
+    });
+    scene.headline.setAttribute("role", "heading");
+    scene.headline.setAttribute("aria-level", "1");
+    this.scene = scene;
+    this.timeline = new SceneTimeline(scene);
+  }
+
+  /** Throws if the run is invalid, or if the student refuses its code. @param {import("../../../run/lecture/slide.js").RunSource} source */
+  async open(source) {
+    const { scene } = this;
+    [this.mirror, this.target, this.isOwn, this.leftOut] = [null, null, false, source.leftOut];
+    scene.player?.pause();
+    const wrong = await scene.open(source.scenario);
+    if (wrong || !scene.director) throw new Error(wrong);
+    this.mirror = mirrorRun(scene.director, source);
+    this.timeline.diagram.reset();
+    // "Restart" returns to where the student has branched off.
+    scene.restart = async () => {
+      const { target } = this;
+      await this.open(source);
+      if (target) this.show(target);
+      this.release();
+    };
+  }
+
+  /** @param {import("../../../run/lecture/slide.js").Position} target */
+  show(target) {
+    this.target = target;
+    this.mirror?.tick(target, performance.now());
+    this.showPicture(target.picture);
+  }
+
+  /** @param {string} picture */
+  showPicture(picture) {
+    this.scene.state.set({ picture });
+    this.scene.host.classList.toggle("shows-timeline", picture === TIMELINE);
+    this.scene.redraw();
+  }
+
+  /** Gives the run to the student. */
+  release() {
+    const { player, state } = this.scene;
+    [this.mirror, this.isOwn] = [null, true];
+    if (!player) return;
+    player.until = Infinity;
+    player.pause();
+    // The space-time diagram has no nodes to act on.
+    if (state.now.picture === TIMELINE) this.showPicture("");
+  }
+
+  drawTitle() {
+    const director = /** @type {Director} */ (this.scene.director);
+    const { view, player, isGuided } = director;
+    return html`<span><b>${view.title}</b> ${player.scenario.title}</span>
+      <span class="scene-more">${isGuided ? stepCount(director) : `${player.now.toFixed(0)} ms`}</span>
+      ${this.leftOut ? html`<span class="class-trouble"><b>Rule left out:</b> ${this.leftOut}</span>` : nothing}`;
+  }
+}

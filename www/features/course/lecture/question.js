@@ -1,0 +1,145 @@
+// Draws a prediction for a lecture: the question, the picture with its answers, and the tally.
+
+import { html, nothing, render } from "../../../lib/dom.js";
+import { drawSoon } from "../../../lib/frames.js";
+import { Stage } from "../../../run/stage/stage.js";
+import { viewOf } from "../../../run/views.js";
+import { chapterShape } from "../article/format.js";
+import { inline } from "../article/prose.js";
+import { targetStyle } from "../article/target.js";
+import { Tour } from "../article/tour.js";
+import { loadProtocolsOf } from "../chapters.js";
+import { fetchData } from "../data/file.js";
+
+/** @typedef {{ tour: Tour, data: import("../article/types").Prediction }} LoadedQuestion */
+/**
+ * @typedef {object} Parts
+ * @property {(realNow: number) => void} tick advances playback
+ * @property {() => number[] | null} counts the tally, once it is shown
+ * @property {() => unknown} footer
+ * @property {{ chosen: () => number, choose: (answer: number) => void }} [student]
+ */
+
+/** @param {{ chapter: string, step: string }} name @returns {Promise<LoadedQuestion>} */
+export async function loadQuestion(name) {
+  /** @type {Article} */
+  const chapter = (await fetchData(`chapters/${name.chapter}`)).read(chapterShape);
+  const index = chapter.steps.findIndex((step) => step.name === name.step);
+  const data = chapter.steps[index]?.predict;
+  if (!data) throw new Error("This version of the course lacks the question. Reload the page.");
+  await loadProtocolsOf(chapter);
+  return { data, tour: new Tour({ chapter, viewOf }, data, ["steps", index, "predict"]) };
+}
+
+export class QuestionView {
+  host = Object.assign(document.createElement("div"), { className: "class-question" });
+
+  /** @param {LoadedQuestion} question @param {Parts} parts */
+  constructor({ tour, data }, parts) {
+    this.tour = tour;
+    this.data = data;
+    this.parts = parts;
+    const ignore = () => {};
+    this.stage = new Stage(
+      Object.assign(document.createElement("div"), { className: "stage", inert: true }),
+      {
+        ...{ openNode: ignore, focusNode: ignore, openMessage: ignore, openClient: ignore, hold: ignore },
+        redraw: () => this.redraw(),
+      },
+    );
+    tour.onChange = () => this.redraw();
+    this.redraw();
+  }
+
+  get isAsked() {
+    return this.tour.reached >= this.data.stops.length - 1;
+  }
+
+  get isAtQuestion() {
+    return this.tour.isAtStop && this.tour.reached === this.data.stops.length - 1;
+  }
+
+  /** Whether the run has shown the right answer. */
+  get isSolved() {
+    return this.tour.reached === this.tour.stops.length - 1;
+  }
+
+  redraw() {
+    drawSoon(this.draw);
+  }
+
+  /** @type {import("../../../lib/frames.js").Draw} */
+  draw = (realNow) => {
+    const { tour, stage, host, parts } = this;
+    if (!tour.player.sim || !host.isConnected) return;
+    parts.tick(realNow);
+    tour.player.frame();
+    const caption = tour.caption();
+    // The stage needs its size before it draws, and the targets need the drawing.
+    if (!stage.host.isConnected) render(this.template(caption.say), host);
+    stage.draw(tour, caption, realNow, { presents: !parts.student });
+    render(this.template(caption.say), host);
+    if (tour.player.playing || stage.isMoving) this.redraw();
+  };
+
+  /** @param {string} say */
+  template(say) {
+    const { data, stage, isAsked } = this;
+    return html`<div class="class-words" aria-live="polite">
+        <h1>${inline(isAsked ? data.question : say)}</h1>
+        <p>${isAsked ? inline(say) : "A question follows."}</p>
+      </div>
+      <div class="class-picture">
+        ${stage.host} ${this.isAtQuestion && stage.drawing ? this.drawTargets(stage.drawing) : nothing}
+      </div>
+      <p class="hidden">${stage.drawing?.spoken}</p>
+      <div class="class-answers" role="group" aria-label="Answers">
+        ${isAsked ? data.guesses.map((_, k) => this.drawAnswer(k)) : nothing}
+      </div>
+      ${this.parts.footer()}`;
+  }
+
+  /** The keyboard and screen readers use the list of answers. @param {Drawing} drawing */
+  drawTargets(drawing) {
+    const { student, counts } = this.parts;
+    return this.data.guesses.map(({ part }, k) => {
+      const style = targetStyle(drawing, part);
+      if (!style) return nothing;
+      return html`<div
+        class="class-target ${student?.chosen() === k ? "chosen" : ""}"
+        aria-hidden="true"
+        .style=${style}
+        @click=${() => student?.choose(k)}
+      >
+        <i>${percentOf(counts(), k) || "?"}</i>
+      </div>`;
+    });
+  }
+
+  /** @param {number} index */
+  drawAnswer(index) {
+    const { student } = this.parts;
+    const [guess, counts] = [this.data.guesses[index], this.parts.counts()];
+    const isRight = this.isSolved && this.tour.isRight(guess);
+    const kind = `class-answer ${isRight ? "right" : ""}`;
+    const style = `--share: ${percentOf(counts, index) || "0%"}`;
+    const content = html`<span>${isRight ? "✓ " : ""}${guess.label}</span> <b>${counts?.[index]}</b>`;
+    if (!student) return html`<div class=${kind} .style=${style}>${content}</div>`;
+    return html`<button
+      class=${kind}
+      .style=${style}
+      aria-pressed=${student.chosen() === index}
+      aria-disabled=${counts !== null}
+      @click=${() => student.choose(index)}
+    >
+      ${content}
+    </button>`;
+  }
+}
+
+/** Returns an answer's share of the votes, or "" without a tally. @param {number[] | null} counts @param {number} index */
+function percentOf(counts, index) {
+  if (!counts) return "";
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  return `${Math.round((100 * counts[index]) / total) || 0}%`;
+}
