@@ -25,7 +25,7 @@ export class Follower {
       onState: onChange,
       onLoad: (values) => {
         values.forEach((value) => this.receive(value));
-        queueMicrotask(() => this.sendVote());
+        this.sendVote();
         onChange();
       },
       onRecord: (value) => {

@@ -43,7 +43,7 @@ export class Lecturer {
       onLoad: (values) => {
         values.forEach((value) => this.continueAfter(value));
         [this.sent, this.since] = [null, this.number + 1];
-        queueMicrotask(() => void this.send());
+        void this.send();
       },
       onRecord: (value) => this.continueAfter(value),
       // A restarted relay uses the numbers of connections again.

@@ -1,0 +1,193 @@
+// A class follows a lecturer: separate browser profiles, and the real relay.
+import { expect, test } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { findProgram, startRelay } from "../js/relay-program.js";
+import { barriersIn } from "./barriers.js";
+import { failOnErrors, openRun, withoutPauses } from "./runs.js";
+
+const errors = failOnErrors();
+let relay;
+const contexts = [];
+
+test.beforeAll(() => {
+  test.setTimeout(0);
+  return findProgram();
+});
+test.beforeEach(async () => (relay = await startRelay({ page: "dist" })));
+test.afterEach(() => Promise.all([relay.stop(), ...contexts.splice(0).map((context) => context.close())]));
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const press = (page, name) => button(page, name).click();
+const go = (page, hash) => page.evaluate((to) => void (location.hash = to), hash);
+const status = (student) => student.locator(".follow-bar p");
+
+/** Starts a lecture, and returns its link. */
+async function invite(page) {
+  await page.goto(`${relay.address}#/raft?lesson=leader-crash`);
+  await press(page, "Present");
+  await press(page, "Invite the class");
+  await expect(page.getByRole("img", { name: "QR code" })).toBeVisible();
+  await expect(page.locator("#dialog")).toContainText("only on this machine");
+  const link = await page.getByLabel("open this link").inputValue();
+  await press(page, "Close");
+  return link;
+}
+
+/** Opens a link on a phone, without the APIs that plain HTTP lacks. */
+async function join(browser, link) {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  contexts.push(context);
+  await context.addInitScript(() => {
+    for (const name of ["subtle", "randomUUID"]) delete Crypto.prototype[name];
+    for (const name of ["locks", "clipboard"]) delete Navigator.prototype[name];
+  });
+  const student = await context.newPage();
+  student.on("pageerror", (error) => errors.push(String(error)));
+  await student.goto(link);
+  return student;
+}
+
+const screenOf = (page) =>
+  page.evaluate(() => {
+    const scene = window.synod.follow?.runs[0].scene;
+    const { info, now, position, scenario } = (scene ?? window.synod).player;
+    const headline = scene?.headline ?? document.getElementById("headline");
+    return [info.name, now, position, scenario.script, headline.innerText];
+  });
+
+const expectSame = (page, student) =>
+  expect(async () => expect(await screenOf(student)).toEqual(await screenOf(page))).toPass({
+    timeout: 30_000,
+  });
+
+test("a student follows, branches off and returns, through reloads and a restart", async ({
+  page,
+  browser,
+}) => {
+  const link = await invite(page);
+  for (const key of ["PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);
+  const student = await join(browser, link);
+  await expectSame(page, student);
+  await expect(button(page, "1 following")).toBeVisible();
+  const [, before] = await screenOf(student);
+  await press(page, "Play");
+  await expect.poll(async () => (await screenOf(student))[1]).toBeGreaterThan(before);
+  await page.evaluate(() => {
+    window.synod.page.goToStep(0);
+    window.synod.player.apply({ do: "crash", node: 1 });
+  });
+  await expectSame(page, student);
+
+  await student.locator('#follow [data-node="2"]').tap();
+  await student.getByRole("menuitem", { name: "Crash" }).tap();
+  await expect(status(student)).toHaveText("On your own");
+  await go(page, "#/paxos");
+  await expect(page).toHaveURL(/paxos\?lesson/);
+  await student.waitForFunction(
+    () => window.synod.follow.follower.slide.content.runs[0].scenario.protocol === "paxos",
+  );
+  expect((await screenOf(student))[0]).toBe("raft");
+  await press(student, "Return to the lecture");
+  await expectSame(page, student);
+
+  await relay.kill();
+  await expect(status(student)).toContainText("No connection");
+  await expect(button(page, "The class cannot follow")).toBeVisible();
+  await page.keyboard.press("PageDown");
+  await relay.restart();
+  await expectSame(page, student);
+  await Promise.all([page.reload(), student.reload()]);
+  await press(page, "Next step");
+  await expectSame(page, student);
+
+  for (const name of ["1 following", "End the lecture", "Yes, end it for everybody"]) await press(page, name);
+  await expect(status(student)).toHaveText("The lecture has ended");
+});
+
+test("the class answers a prediction, with one vote for each browser", async ({ page, browser }) => {
+  await withoutPauses(page);
+  const link = await invite(page);
+  const [ada, bo] = [await join(browser, link), await join(browser, link)];
+  await press(page, "Ask the class");
+  await page.getByRole("button", { name: "No message is lost" }).click();
+  const asking = page.locator(".class-asking");
+  await expect(asking).toContainText("A question follows");
+  await page.keyboard.press("PageDown");
+  await ada.locator(".class-target").first().tap();
+  await press(bo, "Both");
+  await expect(asking).toContainText("2 answers");
+  await bo.reload();
+  await expect(button(bo, "Both")).toHaveAttribute("aria-pressed", "true");
+  await press(bo, "Nobody");
+  await page.reload();
+  await expect(button(asking, "2 following")).toBeVisible();
+  await page.waitForFunction(() => sessionStorage["synod-led-lecture"].includes('"answer":2'));
+  await expect(asking.locator(".class-answer b")).toHaveText(["", "", "", ""]);
+  await press(page, "Show the tally");
+  for (const each of [page, ada])
+    await expect(each.locator(".class-answer b")).toHaveText(["1", "0", "1", "0"]);
+  await press(page, "Play on");
+  await button(page, "Back to the lecture").waitFor();
+  await expect(bo.locator(".class-feedback")).toContainText("No.");
+  expect(await barriersIn(bo)).toEqual([]);
+  await press(page, "Back to the lecture");
+  await expectSame(page, ada);
+});
+
+test("code runs only after the student agrees, and changed code asks again", async ({ page, browser }) => {
+  const read = (name) => JSON.parse(readFileSync(`www/content/scenarios/custom/${name}.json`, "utf8"));
+  const scenario = read(read("index")[0]);
+  const student = await join(browser, await invite(page));
+  const present = (comment) => {
+    const options = { ...scenario.options, code: `${scenario.options.code}\n// ${comment}` };
+    return Promise.all([
+      page.evaluate((run) => window.synod.load(run), { ...scenario, options }),
+      press(page, "Run the code"),
+    ]);
+  };
+  await present("first");
+  await press(student, "Do not run it");
+  await page.evaluate(() => {
+    window.synod.player.seek(100);
+    window.synod.player.apply({ do: "crash", node: 1 });
+  });
+  await student.waitForFunction(() => window.synod.follow.follower.slide.content.runs[0].touched);
+  await press(student, "Show the code again");
+  await expect(student.locator("iframe")).toHaveCount(0);
+  await press(student, "Run the code");
+  await expectSame(page, student);
+  await present("second");
+  await expect(student.locator(".foreign-code")).toContainText("// second");
+});
+
+test(
+  "a student follows a playlist with a diagram and a comparison",
+  { tag: "@long" },
+  async ({ page, browser }) => {
+    const student = await join(browser, await invite(page));
+    await go(page, "#/playlist");
+    await page
+      .locator("#playlist-links")
+      .fill("#/raft?lesson=figure-8&step=3&view=time\n#/compare?protocol=raft&mutant=half_quorum");
+    await page.locator(".playlist-add button").first().click();
+    await press(page, "Present");
+    await expect(student.locator("#follow .spacetime-diagram")).toBeVisible();
+    await expectSame(page, student);
+    await press(page, "Next moment");
+    await press(page.locator("#compare"), "Next step");
+    const headlines = (each) => each.locator(".scene-headline:visible").allInnerTexts();
+    await expect(async () => expect(await headlines(student)).toEqual(await headlines(page))).toPass();
+    expect(await headlines(student)).toHaveLength(2);
+    await student.setViewportSize({ width: 1440, height: 900 });
+    expect(await barriersIn(student)).toEqual([]);
+  },
+);
+
+test("without a relay the lecturer gets advice, and a cut link is refused", async ({ page }) => {
+  await openRun(page, "raft");
+  await press(page, "Present");
+  await press(page, "Invite the class");
+  await expect(page.locator("#dialog")).toContainText("synod serve --share");
+  await go(page, "#/follow?key=abc");
+  await expect(page.locator("#notices")).toContainText("link");
+});
