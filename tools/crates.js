@@ -1,7 +1,7 @@
 // The published crates.
 
 /** The crates that `synod` depends on. */
-export const PARTS = ["types", "macros", "check", "supervisor", "harness", "python"].map(
+export const PARTS = ["types", "macros", "check", "supervisor", "harness", "python", "relay"].map(
   (name) => `synod-${name}`,
 );
 

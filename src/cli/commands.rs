@@ -9,6 +9,7 @@ mod merge;
 mod node;
 mod notices;
 mod open;
+mod relay;
 mod run;
 mod serve;
 mod test;
@@ -66,6 +67,7 @@ pub fn main() -> ExitCode {
         "list" => list::run(args),
         "open" => open::run(args),
         "serve" => serve::run(args),
+        "relay" => relay::run(args),
         "completions" => completions::run(args, synod()),
         "notices" => notices::run(),
         _ => unreachable!("clap accepts no other subcommand"),
@@ -102,6 +104,7 @@ fn synod() -> Command {
         .subcommand(list::command())
         .subcommand(open::command())
         .subcommand(serve::command())
+        .subcommand(relay::command())
         .subcommand(completions::command())
         .subcommand(notices::command())
 }

@@ -7,6 +7,8 @@ mod junit;
 mod list;
 mod node;
 mod open;
+#[cfg(unix)]
+mod relay;
 mod runs;
 mod test;
 mod transactions;

@@ -94,7 +94,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
             return Ok(Exit::Unreadable);
         }
     };
-    show(args, file, &format!("{UNCACHED}#/{page}?file={}", private.id), Some(&private))
+    show(args, file, &format!("{UNCACHED}#/{page}?file={}", private.id), Some(private))
 }
 
 /// The recording in the folder of a test, or in its `latest`. Maelstrom's own folders have none.
@@ -108,7 +108,7 @@ fn show_recording(args: &ArgMatches, file: &Path, bytes: Vec<u8>) -> Result<Exit
     recording::verify(&bytes).map_err(|error| in_file(file, error))?;
     let about = About { name: name_of(file), judgement: None, folder: None, ahead_ms: None };
     let private = private(file, bytes, &about)?;
-    show(args, file, &format!("{UNCACHED}#/recording?file={}", private.id), Some(&private))
+    show(args, file, &format!("{UNCACHED}#/recording?file={}", private.id), Some(private))
 }
 
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.
@@ -172,9 +172,9 @@ fn show(
     args: &ArgMatches,
     file: &Path,
     route: &str,
-    private: Option<&Private>,
+    private: Option<Private>,
 ) -> Result<Exit, String> {
-    let server = Server::start(args)?;
+    let server = Server::start(args, server::LOOPBACK)?;
     let address = server.address() + route;
     let line = Text::new().plain(&format!("Synod shows {} at ", name_of(file)));
     print(&line.styled(text::LITERAL, &address).line("").line("Press Ctrl+C to stop."))?;
@@ -189,7 +189,7 @@ fn show(
             report_no_browser();
         }
     }
-    server.serve(private);
+    server.serve(private, None)?;
     Ok(Exit::Good)
 }
 

@@ -1,18 +1,29 @@
-//! `synod serve`: serves the page.
+//! `synod serve`: serves the page, and with `--share` also the relay.
 
 use super::console::print;
 use super::outcome::Exit;
 use super::server::{self, Server};
 use super::text::{self, Text};
+use super::{options, relay};
 use clap::{ArgMatches, Command};
 
 pub fn command() -> Command {
-    Command::new("serve").about("Serves the page on 127.0.0.1").args(server::options())
+    Command::new("serve")
+        .about("Serves the page")
+        .arg(server::host_option())
+        .args(server::options())
+        .arg(options::flag("share", "Also runs the relay for shared texts and lectures"))
+        .args(relay::options().map(|option| option.requires("share")))
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
-    let server = Server::start(args)?;
+    let server = Server::start(args, server::host_of(args))?;
+    let relay = args.get_flag("share").then(|| relay::open(args, server.listening, "http"));
+    let (routes, notes) = relay.transpose()?.unzip();
     print(&Text::new().plain("Synod is at ").styled(text::LITERAL, &server.address()).line(""))?;
-    server.serve(None);
+    if let Some(notes) = notes {
+        print(&notes)?;
+    }
+    server.serve(None, routes)?;
     Ok(Exit::Good)
 }
