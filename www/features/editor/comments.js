@@ -1,86 +1,154 @@
-// Comments on passages. A comment is anchored to the letters of its passage, so edits around it do not move it. If
-// the whole passage is deleted, the comment appears only in the list.
+// Comments on passages, with their replies. Each reply, edit and move is an annotation of its own, so concurrent ones
+// never overwrite each other. If the whole passage is deleted, the comment appears only in the list.
 
 import { Decoration } from "@codemirror/view";
 import { markField } from "./marks.js";
-import { cleanPerson } from "./people.js";
-import { fromBase64, toBase64 } from "./synod-file.js";
+import { joinRanges, rangeOf } from "./passages.js";
+import { cleanPerson, freshReplicaName as freshId } from "./people.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 
+/** @typedef {import("./passages.js").Passage} Passage */
+/** @typedef {import("./passages.js").Range} Range */
 /**
- * @typedef {object} Comment
+ * The first words of a comment, or a reply.
+ * @typedef {object} Post
  * @property {string} id
- * @property {string} text
- * @property {string} name the author's name
- * @property {number} tone
- * @property {number} at the time of the comment, in seconds since 1970
- * @property {string} quote the passage at that time
- * @property {number} from the current start of the passage
- * @property {number} to equal to `from` if the passage was deleted
+ * @property {string} key its annotation
+ * @property {string} text after concurrent edits, all their wordings
+ * @property {string[]} edits the edits that `text` shows
+ * @property {Person} author
+ * @property {number} at in seconds since 1970
+ * @property {number} order greater than that of each reply that its author had seen
  */
+/**
+ * `quote` is the passage when the comment was made. `ranges` are its parts now; none if it was deleted.
+ * @typedef {Post & Range & { quote: string, ranges: Range[], replies: Post[], resolved: boolean }} Comment
+ */
+/** @typedef {Map<string, [id: string, fields: Record<string, unknown>][]>} Children */
 
-const KEY = "comment/";
+const COMMENT = "comment/";
+const REPLY = "comment-reply/";
+const EDIT = "comment-edit/";
+const PLACE = "comment-place/";
+const RESOLVED = "comment-resolved/";
 export const COMMENT_MAX = 4000;
 const QUOTE_MAX = 200;
 
-/**
- * @param {SharedText} shared
- * @param {Uint8Array[]} ends anchors on the first and the last letter of the passage
- * @param {string} quote
- * @param {string} text
- */
-export function addComment({ annotations, person, name }, [from, to], quote, text) {
-  annotations.set(`${KEY}${name}-${Date.now().toString(36)}`, {
-    from: toBase64(from),
-    to: toBase64(to),
-    quote: quote.slice(0, QUOTE_MAX).toWellFormed(),
-    text: text.slice(0, COMMENT_MAX).toWellFormed(),
-    ...person,
-    at: Math.round(Date.now() / 1000),
-  });
+const clean = (/** @type {string} */ words) => words.slice(0, COMMENT_MAX).toWellFormed();
+
+/** @param {SharedText} shared @param {string} words */
+function signed(shared, words) {
+  const { id, name, tone } = shared.sign();
+  return { text: clean(words), person: id, name, tone, at: Math.round(Date.now() / 1000) };
 }
 
-/** @param {SharedText} shared @param {string} id */
-export const removeComment = ({ annotations }, id) => annotations.set(KEY + id, null);
+/** @param {SharedText} shared @param {Passage} passage @param {string} quote @param {string} words */
+export function addComment(shared, passage, quote, words) {
+  const value = { ...passage, quote: quote.slice(0, QUOTE_MAX).toWellFormed(), ...signed(shared, words) };
+  shared.annotations.set(COMMENT + freshId(), value);
+}
+
+/** @param {SharedText} shared @param {Comment} comment @param {string} words */
+export function addReply(shared, { id, replies }, words) {
+  const order = (replies.at(-1)?.order ?? 0) + 1;
+  shared.annotations.set(`${REPLY}${id}/${freshId()}`, { ...signed(shared, words), order });
+}
+
+/** @param {SharedText} shared @param {Post} post @param {string} words */
+export function editPost({ annotations }, { id, edits }, words) {
+  annotations.set(`${EDIT}${id}/${freshId()}`, { text: clean(words) });
+  for (const edit of edits) annotations.set(`${EDIT}${id}/${edit}`, null);
+}
+
+/** Deletes a reply, or a comment with its replies. @param {SharedText} shared @param {Post | Comment} post */
+export function removePost({ annotations }, post) {
+  for (const { id, key, edits } of [post, ...("replies" in post ? post.replies : [])]) {
+    annotations.set(key, null);
+    for (const edit of edits) annotations.set(`${EDIT}${id}/${edit}`, null);
+  }
+}
+
+/** Adds a passage to a comment. The earlier ones stay, for Undo. @param {SharedText} shared @param {string} id @param {Passage} passage */
+export const addPlace = ({ annotations }, id, passage) =>
+  annotations.set(`${PLACE}${id}/${freshId()}`, passage);
+
+const idsOf = (/** @type {Post[]} */ posts) => posts.flatMap(({ id, edits }) => [id, ...edits]);
+
+/**
+ * Resolves what the user has seen of a comment. Any other reply or edit opens it again.
+ * @param {SharedText} shared @param {Comment} comment @param {boolean} resolved
+ */
+export function setResolved({ annotations }, comment, resolved) {
+  annotations.set(RESOLVED + comment.id, resolved ? idsOf([comment, ...comment.replies]) : null);
+}
+
+/** Groups the annotations `PREFIX/PARENT/ID` by parent. @param {SharedText} shared @param {string} prefix */
+function childrenOf({ annotations }, prefix) {
+  /** @type {Children} */
+  const children = new Map();
+  for (const [key, value] of annotations.under(prefix).sort(([a], [b]) => (a < b ? -1 : 1))) {
+    const [parent, id] = key.split("/");
+    if (!children.has(parent)) children.set(parent, []);
+    children.get(parent)?.push([id, fieldsOf(value)]);
+  }
+  return children;
+}
+
+/** @param {SharedText} shared @param {string} prefix @param {string} id @param {Children} allEdits @returns {Post | null} */
+function readPost({ annotations, people }, prefix, id, allEdits) {
+  const { text, person, name, tone, at, order } = fieldsOf(annotations.get(prefix + id));
+  if (typeof text !== "string" || typeof name !== "string") return null;
+  const edits = (allEdits.get(id) ?? []).filter(([, edit]) => typeof edit.text === "string");
+  const author = {
+    ...(typeof person === "string" && { id: person }),
+    name,
+    tone: isInteger(tone) ? tone : 1,
+  };
+  return {
+    id,
+    key: prefix + id,
+    text: [...new Set(edits.map(([, edit]) => edit.text))].join("\n\n") || text,
+    edits: edits.map(([edit]) => edit),
+    author: people.shown(cleanPerson(author)),
+    at: isInteger(at) ? at : 0,
+    order: isInteger(order) ? order : 0,
+  };
+}
 
 /**
  * Lists the comments in text order. Skips those whose passage has not arrived yet.
  * @param {SharedText} shared
  * @returns {Comment[]}
  */
-export function commentsOf({ replica, annotations }) {
+export function commentsOf(shared) {
+  const { replica, annotations } = shared;
+  const [allReplies, edits, places] = [REPLY, EDIT, PLACE].map((prefix) => childrenOf(shared, prefix));
   return annotations
-    .under(KEY)
+    .under(COMMENT)
     .flatMap(([id, value]) => {
-      const { text, quote, name, tone, at, ...ends } = fieldsOf(value);
-      if (typeof text !== "string" || typeof quote !== "string" || typeof name !== "string") return [];
-      const [from, to] = [resolveAnchor(replica, ends.from), resolveAnchor(replica, ends.to)];
-      if (from === undefined || to === undefined) return [];
-      const person = cleanPerson({ name, tone: isInteger(tone) ? tone : 1 });
-      return [{ id, text, quote, at: isInteger(at) ? at : 0, ...person, from, to: Math.max(from, to) }];
+      const { quote } = fieldsOf(value);
+      const post = readPost(shared, COMMENT, id, edits);
+      const first = rangeOf(replica, value);
+      if (!post || !first || typeof quote !== "string") return [];
+      const moved = (places.get(id) ?? []).flatMap(([, place]) => rangeOf(replica, place) ?? []);
+      const ranges = joinRanges([first, ...moved].filter(({ from, to }) => from < to));
+      const replies = (allReplies.get(id) ?? [])
+        .flatMap(([reply]) => readPost(shared, `${REPLY}${id}/`, reply, edits) ?? [])
+        .sort((a, b) => a.order - b.order);
+      const seen = annotations.get(RESOLVED + id);
+      const resolved = Array.isArray(seen) && idsOf([post, ...replies]).every((each) => seen.includes(each));
+      return [{ ...post, ...(ranges[0] ?? first), quote, ranges, replies, resolved }];
     })
     .sort((a, b) => a.from - b.from || a.at - b.at);
 }
 
-/**
- * The position of an anchor; undefined if it is invalid or its letter has not arrived yet.
- * @param {TextReplica} replica
- * @param {unknown} anchor as bytes, or in base64
- */
-export function resolveAnchor(replica, anchor) {
-  try {
-    const bytes = typeof anchor === "string" ? fromBase64(anchor) : anchor;
-    return bytes instanceof Uint8Array ? replica.resolve(bytes) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 export const commentMarks = markField((/** @type {Comment[]} */ comments, length) =>
-  comments
-    .filter(({ from, to }) => from < to && to <= length)
-    .map(({ id, from, to, name, text }) => {
-      const attributes = { title: `${name}: ${text}`, "data-comment": id };
-      return Decoration.mark({ class: "commented", attributes }).range(from, to);
-    }),
+  comments.flatMap((comment) => {
+    if (comment.resolved) return [];
+    const title = [comment, ...comment.replies]
+      .map(({ author, text }) => `${author.name}: ${text}`)
+      .join("\n");
+    const mark = Decoration.mark({ class: "commented", attributes: { title, "data-comment": comment.id } });
+    return comment.ranges.filter(({ to }) => to <= length).map(({ from, to }) => mark.range(from, to));
+  }),
 );

@@ -7,12 +7,15 @@ import { EditorView, drawSelection, dropCursor, keymap, placeholder, tooltips } 
 import { atCursor } from "./at-cursor.js";
 import { authorMarks } from "./authors.js";
 import { wholeClusters } from "./clusters.js";
-import { commentMarks, resolveAnchor } from "./comments.js";
+import { commentMarks } from "./comments.js";
+import { editWithComments } from "./comments/moves.js";
 import { cursorMarks } from "./cursors.js";
 import { differenceMarks, differencesOf } from "./differences.js";
 import { lineDirection } from "./direction.js";
 import { textKeys } from "./keys.js";
 import { markdownHighlighting } from "./markdown.js";
+import { conflictMarks, unseenMarks } from "./merges/marks.js";
+import { resolveAnchor } from "./passages.js";
 import { changesOf, editsOf, repairSplitPairs } from "./patches.js";
 import { keepScrollPosition } from "./reading.js";
 import { specialCharacters } from "./specials.js";
@@ -89,13 +92,18 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
         }),
         drawSelection(),
         dropCursor(),
-        placeholder(
-          text.channelWorks ? "Type here. Other tabs with this text see it at once." : "Type here.",
-        ),
+        EditorState.readOnly.of(text.readOnly),
+        text.readOnly
+          ? []
+          : placeholder(
+              text.channelWorks ? "Type here. Other tabs with this text see it at once." : "Type here.",
+            ),
         search({ top: true }),
         cursorMarks.field,
         authorMarks.field,
         commentMarks.field,
+        conflictMarks.field,
+        unseenMarks.field,
         atCursor,
         tooltips({ tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
         wholeClusters,
@@ -112,7 +120,7 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
       for (const transaction of transactions) {
         if (!transaction.docChanged || transaction.annotation(Transaction.remote)) continue;
         try {
-          text.edit(editsOf(transaction.changes), isTyping(transaction));
+          applyEdit(text, transaction);
         } catch (error) {
           // The replica refused the edit. The editor drops it too, so both have the same text.
           onRefused(error);
@@ -128,6 +136,14 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
   });
   sendCursors(view, text);
   return view;
+}
+
+/** @param {SharedText} text @param {Transaction} transaction */
+function applyEdit(text, transaction) {
+  const typed = isTyping(transaction);
+  const edit = () => text.edit(editsOf(transaction.changes), typed);
+  if (typed && transaction.startState.selection.main.empty) edit();
+  else editWithComments(text, transaction, edit);
 }
 
 /** Whether a transaction is typing, which may join the last undo step. @param {Transaction} transaction */
@@ -206,7 +222,7 @@ function sendCursors(view, text) {
  * @param {SharedText} text
  */
 export function showCursors(view, text) {
-  const places = [...text.room.peers.values()].flatMap(({ person, cursors }) =>
+  const places = [...text.peers.values()].flatMap(({ person, cursors }) =>
     cursors.flatMap((cursor, k) => {
       const [anchor, head] = [cursor.anchor, cursor.head].map((each) => resolveAnchor(text.replica, each));
       if (anchor === undefined || head === undefined) return [];

@@ -5,6 +5,7 @@ import { tick } from "../../lib/fields.js";
 import { routeHash } from "../../run/links/route.js";
 import { drawBar, drawSecondTools } from "./bar.js";
 import { drawDocuments } from "./documents.js";
+import { drawReview } from "./merges/page-review.js";
 import { openNamed } from "./page-texts.js";
 import { confirmName } from "./people/naming.js";
 import { isShared } from "./sharing/shares.js";
@@ -60,6 +61,7 @@ function drawSheets(page, text) {
         ${page.beside ? drawSecondTools(page, text) : nothing}
         ${text.channelWorks ? tick("Offline", !text.online, setOffline, { kind: "switch" }) : nothing}
       </div>
+      ${drawReview(page, text)}
       <div id="editor-text" ?hidden=${page.isPast}></div>
       <div id="editor-past" ?hidden=${!page.isPast}></div>
     </div>

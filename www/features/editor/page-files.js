@@ -1,13 +1,15 @@
-// Opens, imports and saves the editor's files, and copies its link.
+// Opens, imports and saves the editor's files.
 
-import { byId, html, saveBlob, saveFile, selectField } from "../../lib/dom.js";
+import { byId, html, nothing, saveBlob, saveFile } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { decode, encodingsFor, sampleOf } from "./encodings.js";
 import { LINE_ENDS, readFile, withLineEnd } from "./files.js";
+import { conflictsOf } from "./merges/conflicts.js";
+import { conflictWords } from "./merges/page-review.js";
 import { packText } from "./synod-file.js";
 import { freshReplicaName } from "./people.js";
 import { SAMPLE_REPLICA } from "./sample.js";
-import { IDENTITY, cleanDoc, freeName } from "./texts.js";
+import { IDENTITY, cleanTitle } from "./texts.js";
 import { readVersion } from "./version.js";
 import { openDialog } from "../../lib/dialog.js";
 import { errorWords, notice } from "../../lib/notices.js";
@@ -32,6 +34,7 @@ export async function importFile(page, file, at) {
   const read = await readFile(file);
   if (read.kind === "refused") return notice(read.why, { bad: read.bad });
   if (read.kind === "synod") return openText(page, read.file);
+  if (into?.readOnly) return notice("You can only read this text. Nothing was imported.", { bad: true });
   const put = (/** @type {string} */ text, /** @type {string} */ lineEnd) => {
     if (!page.view || page.text !== into)
       notice(`Another text was opened before ${file.name} was read. Nothing was imported.`, { bad: true });
@@ -125,19 +128,25 @@ async function openText(page, file) {
     identity && other ? other === identity : names.some((name) => replicas.includes(name));
   const writersOf = (/** @type {string} */ doc) =>
     writers.filter(([each]) => each === doc).map(([, name]) => name);
-  const doc = isSame(text.annotations.get(IDENTITY), [...readVersion(text.replica.version()).keys()])
-    ? page.doc
-    : page.texts.find((each) => each.doc !== page.doc && isSame(each.identity, writersOf(each.doc)))?.doc;
+  const doc =
+    !text.readOnly && isSame(text.annotations.get(IDENTITY), [...readVersion(text.replica.version()).keys()])
+      ? page.doc
+      : page.texts.find(
+          (each) => each.doc !== page.doc && !each.readOnly && isSame(each.identity, writersOf(each.doc)),
+        )?.doc;
   if (doc === undefined) {
     const isUnused =
       text.replica.historyLength === 0 && text.annotations.entries.size === 0 && text.shelf.wasRead;
-    if (isUnused && page.title === file.title) text.takeFile(withoutTitle(file));
-    else openAs(page, freeName(file.title, page.texts), file);
-    return notice(`“${cleanDoc(file.title)}” was opened, with its whole history.`);
+    if (isUnused && !text.sync && page.title === file.title) text.takeFile(withoutTitle(file));
+    else page.addText(file.title, file);
+    return notice(`“${cleanTitle(file.title)}” was opened, with its whole history.`);
   }
   if (doc === page.doc) text?.takeFile(withoutTitle(file));
   else openAs(page, doc, file);
-  notice(`The file was merged into “${page.titleOf(doc)}”.`);
+  const conflicts = doc === page.doc ? conflictsOf(text).length : 0;
+  notice(
+    `The file was merged into “${page.titleOf(doc)}”.${conflicts > 0 ? ` ${conflictWords(conflicts)}` : ""}`,
+  );
 }
 
 /**
@@ -156,7 +165,7 @@ const withoutTitle = (file) => ({
  * @param {string} doc
  * @param {TextFile} file
  */
-export function openAs(page, doc, file) {
+function openAs(page, doc, file) {
   page.arriving.set(doc, { file: withoutTitle(file) });
   location.hash = routeHash("editor", { doc });
 }
@@ -166,31 +175,55 @@ export function fileOf(page) {
   const { text } = page;
   if (!text) return null;
   text.noteMoment();
-  if (!text.annotations.get(IDENTITY)) text.annotations.set(IDENTITY, freshReplicaName());
+  if (!text.readOnly && !text.annotations.get(IDENTITY)) text.annotations.set(IDENTITY, freshReplicaName());
   const writers = [...readVersion(text.replica.version()).keys()];
   const authors = writers.map((replica) => ({ replica, ...text.author(replica) }));
   return { title: page.title, document: text.replica.encode(), authors, annotations: text.annotations.all() };
 }
 
-/** @param {EditorPage} page */
+/** A file with a new text. @param {string} title @param {string} words @param {Person} person @returns {TextFile} */
+function separateFile(title, words, person) {
+  const replica = textReplica(freshReplicaName());
+  try {
+    replica.insert(0, words);
+    return {
+      title,
+      document: replica.encode(),
+      authors: [{ replica: replica.name, ...person }],
+      annotations: [],
+    };
+  } finally {
+    replica.free();
+  }
+}
+
+/** Saves the version that is shown. @param {EditorPage} page */
 export function askHowToSave(page) {
-  const text = () => page.view?.state.sliceDoc() ?? "";
+  const earlier = page.isPast ? page.history?.viewer?.state.sliceDoc() : undefined;
+  const isPast = earlier !== undefined;
+  const title = isPast ? `${page.title} (earlier version)` : page.title;
+  const text = () => earlier ?? page.view?.state.sliceDoc() ?? "";
   const lineEnd = () => LINE_ENDS.find((end) => end === page.text?.annotations.get(LINE_END)) ?? "\n";
   const plain = () => text().replaceAll("\n", lineEnd());
   /** @type {[string, string, () => unknown][]} */
   const kinds = [
+    isPast ? ["A separate text (.synod)", "Opens in Synod as a new text, without history or comments.", save] :
     ["Text with its history (.synod)", "Opens in Synod on any device, with all versions, names and comments. You can merge it back later, and both sides keep their edits.", save],
-    ["Plain text (.txt)", "Only the text, for any program.", () => saveFile(`${page.title}.txt`, plain(), "text/plain")],
-    ["Markdown (.md)", "The same text, for Markdown editors.", () => saveFile(`${page.title}.md`, plain(), "text/markdown")],
+    ["Plain text (.txt)", "Only the text, for any program.", () => saveFile(`${title}.txt`, plain(), "text/plain")],
+    ["Markdown (.md)", "The same text, for Markdown editors.", () => saveFile(`${title}.md`, plain(), "text/markdown")],
     ["Web page (.html)", "Headings, lists and links as they look in the preview.", saveHtml],
   ]; // prettier-ignore
+  function saveCurrent() {
+    page.history?.close();
+    askHowToSave(page);
+  }
   async function save() {
-    const file = fileOf(page);
-    if (file) saveBlob(`${page.title}.synod`, await packText(file));
+    const file = isPast ? page.text && separateFile(title, earlier, page.text.person) : fileOf(page);
+    if (file) saveBlob(`${title}.synod`, await packText(file));
   }
   async function saveHtml() {
     const { pageOf } = await import("./preview.js");
-    saveFile(`${page.title}.html`, pageOf(text(), page.title), "text/html");
+    saveFile(`${title}.html`, pageOf(text(), page.title), "text/html");
   }
   openDialog("Save the text as a file", (close) => {
     const make = (/** @type {() => unknown} */ run) => async () => {
@@ -202,6 +235,7 @@ export function askHowToSave(page) {
       }
     };
     return html`<h1>Save “${page.title}” as a file</h1>
+      ${isPast ? html`<p>This saves the earlier version that is shown. <button class="link" @click=${saveCurrent}>Save the current text instead</button></p>` : nothing}
       <ul class="kinds">
         ${kinds.map(
           ([name, about, run]) =>
@@ -209,26 +243,6 @@ export function askHowToSave(page) {
         )}
       </ul>`;
   });
-}
-
-const LINK_WORDS =
-  "It works only in other tabs of this browser, at this address. For another person or device, save the text as a file with its history.";
-
-/** Copies the link to the text, and explains where the link works. @param {EditorPage} page */
-export async function copyLink(page) {
-  const link = new URL(routeHash("editor", { doc: page.doc }), location.href).href;
-  try {
-    await navigator.clipboard.writeText(link);
-    notice(`The link is copied. ${LINK_WORDS}`);
-  } catch {
-    openDialog(
-      "Link to this text",
-      () =>
-        html`<h1>Link to this text</h1>
-          <p>${LINK_WORDS}</p>
-          <input readonly autofocus aria-label="Link" .value=${link} @focus=${selectField} />`,
-    );
-  }
 }
 
 /** @param {EditorPage} page @param {FileList} files @param {number} [at] */

@@ -10,6 +10,7 @@ import { commentMarks, commentsOf } from "./comments.js";
 import { createEditor, goTo, applyPatches, showCursors } from "./editor-view.js";
 import { History } from "./history.js";
 import { drawPage } from "./layout.js";
+import { reviewOf } from "./merges/review.js";
 import { printWhole } from "./print.js";
 import { SAMPLE_DOC, SAMPLE_REPLICA, SAMPLE_TITLE, hasOnlySample, sampleFile } from "./sample.js";
 import { SharedText } from "./shared-text.js";
@@ -200,6 +201,7 @@ export class EditorPage {
     const { file, title } = this.arriving.get(name) ?? {};
     this.arriving.delete(name);
     if (name === SAMPLE_DOC && text.replica.historyLength === 0) text.takeFile(sampleFile());
+    reviewOf(text).start();
     if (file) text.takeFile(file);
     if (title) text.annotations.set("title", title);
     if (this.isBlank && !sharing.state) this.defaultTitle = cleanTitle(doc ?? "") || name;
@@ -372,6 +374,9 @@ export class EditorPage {
     const start = performance.now();
     this.count = countText(view.state.sliceDoc());
     this.comments = commentsOf(text);
+    // In the sample, the headline and the authors' colours explain a merge.
+    if (this.isSample) reviewOf(text).markSeen();
+    reviewOf(text).update(view);
     if (!text.held) {
       const stretches = this.colours ? text.guard(() => text.replica.attribution()) : [];
       const written = writtenBy(stretches, (id) => text.author(id)).filter(

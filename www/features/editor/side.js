@@ -4,14 +4,13 @@ import { html, nothing } from "../../lib/dom.js";
 import { tick } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { routeHash } from "../../run/links/route.js";
-import { resolveAnchor } from "./comments.js";
-import { askToRemoveComment } from "./page-comments.js";
-import { momentWords } from "./timeline.js";
+import { commentList } from "./comments/list.js";
+import { resolveAnchor } from "./passages.js";
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawSide(page, text) {
   return html`${text.peers.size > 0 ? peopleList(page, text) : nothing}
-    ${page.comments.length > 0 ? commentList(page) : nothing}
+    ${page.comments.length > 0 ? commentList(page, text) : nothing}
     ${page.sharing?.state && text.room.peers.size === 0 && !text.hostile ? nothing : channel(text)}
     <p class="editor-note">
       Every letter has a unique ID and records its neighbours, so edits merge in any order.
@@ -71,37 +70,5 @@ function channel(text) {
           : nothing,
       )}
     </dl>
-  </section>`;
-}
-
-/** @param {EditorPage} page */
-function commentList(page) {
-  const { comments } = page;
-  const now = Date.now() / 1000;
-  return html`<section>
-    <h2>Comments</h2>
-    <ul class="comments">
-      ${comments.map(
-        ({ text, quote, name, tone, at, from, to }, k) =>
-          html`<li>
-            <p class="soft"><i class="dot tone-${tone}"></i> <bdi>${name}</bdi>, ${momentWords(at, now)}</p>
-            ${
-              from < to
-                ? html`<button class="quote" dir="auto" @click=${() => page.goTo(from, to)}>${quote}</button>`
-                : html`<p class="quote soft">
-                    <del dir="auto">${quote}</del> <span>(no longer in the text)</span>
-                  </p>`
-            }
-            <p class="comment" dir="auto">${text}</p>
-            <button
-              class="link"
-              aria-label="Delete the comment “${text}”"
-              @click=${() => askToRemoveComment(page, comments[k])}
-            >
-              Delete
-            </button>
-          </li>`,
-      )}
-    </ul>
   </section>`;
 }

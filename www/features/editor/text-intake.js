@@ -1,5 +1,8 @@
 // Merges what a file holds, or what a closed tab has left, into an open text.
 
+import { textReplica } from "../../wasm/text.js";
+import { reviewOf } from "./merges/review.js";
+import { freshReplicaName } from "./people.js";
 import { forgetRescued, rescued } from "./unstored.js";
 import { readVersion } from "./version.js";
 
@@ -15,9 +18,21 @@ export function takeRescued(text) {
   );
 }
 
+/** @param {Uint8Array} document */
+function versionOf(document) {
+  const replica = textReplica(freshReplicaName());
+  try {
+    replica.applyQuietly(document);
+    return replica.version();
+  } finally {
+    replica.free();
+  }
+}
+
 /** @param {SharedText} text @param {import("./synod-file.js").TextFile} file */
 export function mergeFile(text, { document, authors, annotations }) {
-  const before = readVersion(text.replica.version());
+  const own = text.replica.version();
+  const before = readVersion(own);
   text.takeIn(document, "file");
   const after = readVersion(text.replica.version());
   for (const author of authors) {
@@ -28,6 +43,7 @@ export function mergeFile(text, { document, authors, annotations }) {
     void text.shelf.keepAuthor(author);
   }
   void text.annotations.merge(annotations);
+  if (before.size > 0) reviewOf(text).addMerge(own, versionOf(document));
   text.updatePeople();
   text.keep();
   text.room.say("hello");

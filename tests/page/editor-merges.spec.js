@@ -1,0 +1,77 @@
+// What the editor shows after a merge, the replies to a comment, and saving an earlier version.
+import { readFileSync } from "node:fs";
+import { expect, test } from "@playwright/test";
+import {
+  annAndBob,
+  choose,
+  comment,
+  converge,
+  put,
+  reload,
+  select,
+  textOf,
+  toggle,
+  watchErrors,
+} from "./tabs.js";
+
+watchErrors();
+
+const button = (page, name) => page.getByRole("button", { name });
+
+test("both sides see a conflict, one settles it, and an earlier version can be saved", async ({
+  context,
+}) => {
+  const [ann, bob] = await annAndBob(context);
+  await put(ann, 0, "We pay 100 euros on Monday.");
+  await converge([ann, bob], "Monday");
+  await toggle(ann, "Offline");
+  await put(ann, 7, "150", 3);
+  await put(bob, 7, "120", 3);
+  await put(bob, 20, "Friday", 6);
+  await toggle(ann, "Offline");
+  for (const page of [ann, bob])
+    await expect(page.locator("#editor-text .in-conflict")).toHaveText(/^(120150|150120)$/);
+  await expect(ann.locator(".unseen-added")).toHaveText("Friday");
+  await button(ann, "Mark as seen").click();
+  await expect(ann.locator(".unseen-added")).toHaveCount(0);
+  await reload(ann);
+  await button(ann, "Compare").click();
+  await button(ann.locator(".wordings li", { hasText: "Bob" }), "Use this").click();
+  await converge([ann, bob], "We pay 120 euros on Friday.");
+  await expect(button(bob, "Compare")).toHaveCount(0);
+  await button(ann, "Undo").click();
+  await button(bob, "Compare").click();
+  await button(bob, "Keep as it is").click();
+  await expect(button(ann, "Compare")).toHaveCount(0);
+
+  await ann.evaluate(() => window.synod.editor.history.show(1));
+  await choose(ann, "Save as a file");
+  const [download] = await Promise.all([ann.waitForEvent("download"), button(ann, ".txt").click()]);
+  expect(readFileSync(await download.path(), "utf8")).toBe("We pay 100 euros on Monday.");
+});
+
+test("a comment moves with its line, and is answered, edited and resolved", async ({ context }) => {
+  const [ann, bob] = await annAndBob(context);
+  await put(ann, 0, "Costs come later.\nThe roof leaks.");
+  await comment(ann, 22, 26, "Since when?");
+  await select(ann, 0);
+  await ann.keyboard.press(process.platform === "darwin" ? "Control+Meta+ArrowDown" : "Alt+ArrowDown");
+  await expect.poll(() => textOf(bob)).toBe("The roof leaks.\nCosts come later.");
+  await expect(bob.locator(".commented")).toHaveText("roof");
+  await expect(button(bob, "Edit the comment")).toHaveCount(0);
+  for (const [action, words] of [
+    ["Reply", "May"],
+    ["Edit the reply", "June"],
+  ]) {
+    await button(bob, action).click();
+    await bob.getByLabel("Your reply").fill(words);
+    await button(bob, "Save the reply").click();
+  }
+  await expect(ann.locator(".comment-reply")).toContainText(/Bob.*edited\s*June/s);
+  await button(ann, "Resolve").click();
+  await expect(bob.locator(".commented")).toHaveCount(0);
+  await bob.getByText("1 resolved").click();
+  await button(bob, "Reopen").click();
+  await expect(ann.locator(".commented")).toHaveText("roof");
+  await expect(bob.locator(".merge-line")).toHaveCount(0);
+});

@@ -1,0 +1,71 @@
+// The side panel's list of comments.
+
+import { html, keyed, nothing } from "../../../lib/dom.js";
+import { setResolved } from "../comments.js";
+import { askForReply, askToEdit, askToRemove } from "../page-comments.js";
+import { momentWords } from "../timeline.js";
+
+/** @typedef {import("../comments.js").Comment} Comment */
+
+/** @param {EditorPage} page @param {SharedText} text */
+export function commentList(page, text) {
+  const list = (/** @type {Comment[]} */ comments) =>
+    html`<ul>
+      ${comments.map((each) => keyed(each.id, drawComment(page, text, each)))}
+    </ul>`;
+  const resolved = page.comments.filter((each) => each.resolved);
+  return html`<section>
+    <h2>Comments</h2>
+    <div class="comments">
+      ${list(page.comments.filter((each) => !each.resolved))}
+      ${
+        resolved.length > 0
+          ? html`<details>
+              <summary>${resolved.length} resolved</summary>
+              ${list(resolved)}
+            </details>`
+          : nothing
+      }
+    </div>
+  </section>`;
+}
+
+/** @param {EditorPage} page @param {SharedText} text @param {Comment} comment */
+function drawComment(page, text, comment) {
+  const { quote, from, to, replies, resolved } = comment;
+  const toggle = () => {
+    setResolved(text, comment, !resolved);
+    page.settle();
+  };
+  const actions = html`<button class="link" @click=${() => askForReply(page, comment)}>Reply</button>
+    <button class="link" @click=${toggle}>${resolved ? "Reopen" : "Resolve"}</button>`;
+  return html`<li>
+    ${
+      from < to
+        ? html`<button class="quote" dir="auto" @click=${() => page.goTo(from, to)}>${quote}</button>`
+        : html`<p class="quote soft"><del dir="auto">${quote}</del> <span>(no longer in the text)</span></p>`
+    }
+    ${drawPost(page, text, comment, actions)}
+    ${replies.map((reply) => html`<div class="comment-reply">${drawPost(page, text, reply, nothing)}</div>`)}
+  </li>`;
+}
+
+/** @param {EditorPage} page @param {SharedText} text @param {import("../comments.js").Post} post @param {unknown} more further buttons */
+function drawPost(page, { people, readOnly }, post, more) {
+  const { author, at, edits, text } = post;
+  const kind = "replies" in post ? "comment" : "reply";
+  const button = (/** @type {string} */ verb, /** @type {typeof askToEdit} */ ask) =>
+    html`<button class="link" aria-label="${verb} the ${kind} “${text}”" @click=${() => ask(page, post)}>
+      ${verb}
+    </button>`;
+  const edited = ["", ", edited"][edits.length] ?? ", edited in several tabs";
+  const actions = html`<p class="comment-actions">
+    ${more} ${people.isMe(author) ? button("Edit", askToEdit) : nothing} ${button("Delete", askToRemove)}
+  </p>`;
+  return html`<p class="soft">
+      <i class="dot tone-${author.tone}"></i> <bdi>${author.name}</bdi>,
+      ${momentWords(at, Date.now() / 1000)}${edited}
+    </p>
+    <p class="comment" dir="auto">${text}</p>
+    ${readOnly ? nothing : actions}`;
+}

@@ -1,0 +1,203 @@
+// Distinguishes a merge from live typing. After a merge, it records the conflicts and marks what the user has not seen.
+
+import { recall, remember } from "../../../lib/session.js";
+import { VALUE_MAX } from "../annotations.js";
+import { differencesOf } from "../differences.js";
+import { isCounts, readVersion, writeVersion } from "../version.js";
+import { conflictsOf, recordConflicts, writersBetween } from "./conflicts.js";
+import { conflictMarks, unseenMarks } from "./marks.js";
+
+/** @typedef {import("./overlaps.js").Counts} Counts */
+/** @typedef {import("@codemirror/view").EditorView} EditorView */
+
+/** The storage key of the version that the user saw last. */
+const SEEN = "synod-seen/";
+/** The annotation in which a replica announces a version that it wrote apart from the others. */
+const APART = "apart/";
+/** For this long after the Offline switch is turned off, the first changes from other tabs count as a merge. */
+const REJOIN_MS = 1500;
+
+/** @type {WeakMap<SharedText, Review>} */
+const reviews = new WeakMap();
+
+/** @param {SharedText} text */
+export function reviewOf(text) {
+  const review = reviews.get(text) ?? new Review(text);
+  reviews.set(text, review);
+  return review;
+}
+
+/** @param {string} doc */
+export const forgetSeen = (doc) => remember(SEEN + doc, null, "localStorage");
+
+class Review {
+  /** @type {import("./conflicts.js").Conflict[]} */
+  conflicts = [];
+  /** The version before the unseen changes; null if there are none. @type {Counts | null} */
+  since = null;
+  /** The replicas that made the unseen changes. @type {string[]} */
+  writers = [];
+  /** The editor whose marks are up to date. @type {EditorView | null} */
+  marked = null;
+  /** Merges that are not searched for conflicts yet. @type {(import("./overlaps.js").Merge & { isAnnounced?: boolean })[]} */
+  pending = [];
+  /** This tab's counts from when it went offline. @type {Record<string, number> | null} */
+  away = null;
+  /** Set while the tab catches up after it was offline. @type {{ until: number, mine: Counts, base: Counts } | null} */
+  rejoin = null;
+  /** The announced versions that are complete here. */
+  arrived = new WeakSet();
+  started = false;
+
+  /** @param {SharedText} text */
+  constructor(text) {
+    this.text = text;
+  }
+
+  get version() {
+    return readVersion(this.text.replica.version());
+  }
+
+  /** Starts once the stored text has been read. */
+  start() {
+    const { text } = this;
+    if (this.started) return;
+    this.started = true;
+    this.away = text.offline.away;
+    const stored = text.remembered && recall(SEEN + text.doc, "localStorage");
+    const seen = new Map(isCounts(stored) ? Object.entries(stored) : []);
+    if (writersBetween(this.version, seen).length === 0) this.addOthers(seen);
+    text.subscribe((change) => {
+      if (change.kind === "state") this.onState();
+      else if (change.kind === "text" && change.origin !== "own")
+        this.onText(change.origin, readVersion(change.before));
+    });
+  }
+
+  onState() {
+    const { away } = this.text.offline;
+    if (this.away && !away) {
+      const mine = this.version;
+      const base = new Map([...mine, ...Object.entries(this.away)]);
+      this.rejoin = { until: performance.now() + REJOIN_MS, mine, base };
+      if (writersBetween(base, mine).length > 0) this.announce();
+    }
+    this.away = away;
+  }
+
+  /** @param {import("../shared-text.js").Origin} origin @param {Counts} before */
+  onText(origin, before) {
+    const { rejoin, text } = this;
+    if (rejoin && (origin === "storage" || origin === "tab") && performance.now() < rejoin.until) {
+      const theirs = new Map(rejoin.base);
+      for (const [name, count] of this.version)
+        if (name !== text.name && count > (rejoin.mine.get(name) ?? 0)) theirs.set(name, count);
+      // The changes may arrive in several pieces.
+      this.pending = this.pending.filter(({ base }) => base !== rejoin.base);
+      this.pending.push({ base: rejoin.base, sides: [rejoin.mine, theirs] });
+      this.addUnseen(before);
+      return;
+    }
+    if (origin === "tab" || origin === "relay") this.addAnnounced(before);
+    if (origin === "storage" || text.suspended || globalThis.document?.hidden) this.addOthers(before);
+  }
+
+  /** Notes that the text has taken what a relay holds. @param {Uint8Array} own the version before @param {Uint8Array} loaded */
+  onLoad(own, loaded) {
+    if (!this.started || loaded.length === 0) return;
+    this.pending = this.pending.filter(({ isAnnounced }) => !isAnnounced);
+    this.addMerge(own, loaded);
+    if (this.text.replica.ahead(loaded) > 0) this.announce();
+  }
+
+  /** Lets the others know that the operations that follow are not live typing. */
+  announce() {
+    const { annotations, name, readOnly } = this.text;
+    const counts = Object.fromEntries(this.version);
+    if (!readOnly && JSON.stringify(counts).length <= VALUE_MAX) annotations.set(APART + name, counts);
+  }
+
+  /** Notes a merge for each announced version that has just become complete. @param {Counts} before */
+  addAnnounced(before) {
+    const { version } = this;
+    for (const [, counts] of this.text.annotations.under(APART)) {
+      if (!isCounts(counts) || this.arrived.has(counts)) continue;
+      const theirs = new Map(Object.entries(counts));
+      if (writersBetween(version, theirs).length > 0) continue;
+      this.arrived.add(counts);
+      this.queue(before, theirs, true);
+    }
+  }
+
+  /** Notes a merge of two versions that were written apart. @param {Uint8Array} own @param {Uint8Array} other */
+  addMerge(own, other) {
+    this.queue(readVersion(own), readVersion(other), false);
+    this.findConflicts();
+  }
+
+  /** @param {Counts} mine @param {Counts} theirs @param {boolean} isAnnounced */
+  queue(mine, theirs, isAnnounced) {
+    if (writersBetween(mine, theirs).length === 0) return;
+    const base = new Map([...mine].map(([name, count]) => [name, Math.min(count, theirs.get(name) ?? 0)]));
+    this.pending.push({ base, sides: [mine, theirs], isAnnounced });
+    this.addUnseen(mine);
+  }
+
+  /** Like `addUnseen`, unless the user made all the changes, in another tab. @param {Counts} before */
+  addOthers(before) {
+    const { text } = this;
+    if (writersBetween(before, this.version).some((name) => !text.people.isMe(text.author(name))))
+      this.addUnseen(before);
+  }
+
+  /** @param {Counts} before */
+  addUnseen(before) {
+    if (before.size === 0) return; // All of the text is new.
+    this.since ??= before;
+    this.marked = null;
+  }
+
+  markSeen() {
+    this.since = this.marked = null;
+  }
+
+  findConflicts() {
+    const { text } = this;
+    if (text.held) return;
+    for (const merge of this.pending.splice(0)) {
+      if (merge.base === this.rejoin?.base) this.rejoin = null;
+      if (!text.readOnly) recordConflicts(text, merge);
+    }
+  }
+
+  /** Compares the text with what the user has seen or written. */
+  unseenChanges() {
+    const { since, version, text } = this;
+    this.writers = [];
+    if (!since) return [];
+    since.set(text.name, version.get(text.name) ?? 0);
+    const before = text.replica.at(writeVersion(since)).text;
+    const differences = differencesOf(before, text.replica.text());
+    if (differences.length === 0) this.since = null;
+    else this.writers = writersBetween(since, version);
+    return differences
+      .map(({ fromA, toA, fromB, toB }) => ({ from: fromB, to: toB, lost: before.slice(fromA, toA) }))
+      .filter(({ from, to }) => !this.conflicts.some((each) => each.from <= from && to <= each.to));
+  }
+
+  /** Updates the marks, and stores what the user has seen. @param {EditorView} view */
+  update(view) {
+    const { text } = this;
+    if (text.held) return;
+    this.findConflicts();
+    this.conflicts = conflictsOf(text);
+    const unseen = this.marked === view ? [] : [unseenMarks.set.of(this.unseenChanges())];
+    view.dispatch({ effects: [conflictMarks.set.of(this.conflicts), ...unseen] });
+    this.marked = view;
+    if (view.state.field(unseenMarks.field).size === 0) this.since = null;
+    const { version } = this;
+    if (!text.remembered || text.suspended || document.hidden || version.size === 0) return;
+    const seen = { ...Object.fromEntries(this.since ?? version), [text.name]: version.get(text.name) };
+    remember(SEEN + text.doc, seen, "localStorage");
+  }
+}

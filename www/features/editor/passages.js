@@ -1,0 +1,56 @@
+// A passage is a range of the text that is anchored to its first and last letter, so edits around it do not move it.
+
+import { fieldsOf } from "../../lib/unchecked.js";
+import { fromBase64, toBase64 } from "./synod-file.js";
+
+/** @typedef {{ from: number, to: number }} Range */
+/** Two anchors in base64. @typedef {{ from: string, to: string }} Passage */
+
+/** @param {TextReplica} replica @param {Range} range @returns {Passage} */
+export const passageOf = (replica, { from, to }) => ({
+  from: toBase64(replica.anchor(from, true)),
+  to: toBase64(replica.anchor(to, false)),
+});
+
+/**
+ * The current range of a passage. It is empty if the passage was deleted, and null if it has not arrived yet.
+ * @param {TextReplica} replica @param {unknown} passage @returns {Range | null}
+ */
+export function rangeOf(replica, passage) {
+  const ends = fieldsOf(passage);
+  const [from, to] = [resolveAnchor(replica, ends.from), resolveAnchor(replica, ends.to)];
+  return from === undefined || to === undefined ? null : { from, to: Math.max(from, to) };
+}
+
+/** Sorts ranges, and joins those that touch. @param {Range[]} ranges */
+export function joinRanges(ranges) {
+  /** @type {Range[]} */
+  const joined = [];
+  for (const { from, to } of [...ranges].sort((a, b) => a.from - b.from)) {
+    const last = joined.at(-1);
+    if (last && from <= last.to) last.to = Math.max(last.to, to);
+    else joined.push({ from, to });
+  }
+  return joined;
+}
+
+/** Identifies a wording without storing it: its length and its FNV-1a hash. @param {string} words */
+export function fingerprint(words) {
+  let hash = 0x811c9dc5;
+  for (let k = 0; k < words.length; k++) hash = Math.imul(hash ^ words.charCodeAt(k), 0x01000193);
+  return `${words.length}-${(hash >>> 0).toString(36)}`;
+}
+
+/**
+ * The position of an anchor; undefined if it is invalid or its letter has not arrived yet.
+ * @param {TextReplica} replica
+ * @param {unknown} anchor as bytes, or in base64
+ */
+export function resolveAnchor(replica, anchor) {
+  try {
+    const bytes = typeof anchor === "string" ? fromBase64(anchor) : anchor;
+    return bytes instanceof Uint8Array ? replica.resolve(bytes) : undefined;
+  } catch {
+    return undefined;
+  }
+}
