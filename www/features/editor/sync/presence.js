@@ -53,7 +53,7 @@ export class Presence {
     this.peers.set(from, { person, cursors, isRemote: true, connection, reverted });
     // A tab of this browser reports its restore by itself.
     if (known && reverted > known.reverted && !this.text.room.peers.has(from))
-      this.text.hooks.onRevert(person);
+      this.text.hooks.onRevert(this.text.people.shown(person));
     this.text.onRoom();
   }
 

@@ -1,6 +1,7 @@
 // Syncs one text with its room on a relay. There is no queue of unsent changes that could get lost: the sync compares
 // the text with a copy of the room, and sends the difference.
 
+import { reviewOf } from "../merges/review.js";
 import { countOf, readVersion } from "../version.js";
 import { Presence } from "./presence.js";
 import { TextRoom } from "./text-room.js";
@@ -31,6 +32,9 @@ const OTHER_TAB_MS = 1000;
 /** The delay before a refused change is sent again. It doubles with each refusal. */
 const RETRY_MS = 1000;
 const RETRY_MAX_MS = 30_000;
+/** A history never shrinks. So this refusal holds until the next connection, which may have other limits. */
+const TOO_LARGE =
+  "This text with its history is larger than the relay allows. Copy what you need into a new text.";
 
 export class TextSync {
   /** Whether the room has been loaded at least once. */
@@ -174,9 +178,12 @@ export class TextSync {
   }
 
   onLoad() {
+    const own = this.text.replica.version();
     this.take([...this.room.copy.entries.values()]);
     if (this.isClosed) return;
+    reviewOf(this.text).onLoad(own, this.room.copy.replica.version());
     this.hasLoaded = true;
+    this.refusal = "";
     this.nextAt = this.othersAt = 0;
     if (this.canWrite) this.text.annotateAuthors();
     this.text.keep();
@@ -245,7 +252,8 @@ export class TextSync {
       [this.refusal, this.retryMs] = ["", RETRY_MS];
     } catch (error) {
       if (this.room.state !== "open") return;
-      this.refusal = /** @type {Error} */ (error).message;
+      const { code, message } = /** @type {import("../../../lib/relay/connection.js").RelayError} */ (error);
+      this.refusal = code === "too-large" ? TOO_LARGE : message;
       this.nextAt = performance.now() + this.retryMs;
       this.retryMs = Math.min(2 * this.retryMs, RETRY_MAX_MS);
     }
@@ -256,6 +264,7 @@ export class TextSync {
       [this.othersAt, this.refusal] = [Infinity, ""];
       return false;
     }
+    if (this.refusal === TOO_LARGE) return false;
     this.othersAt = Math.min(this.othersAt, performance.now() + OTHER_TAB_MS);
     return this.text.room.peers.size === 0 || this.hasOwnUnsent || performance.now() >= this.othersAt;
   }
