@@ -1,6 +1,5 @@
 // A class follows a lecturer: separate browser profiles, and the real relay.
 import { expect, test } from "@playwright/test";
-import { readFileSync } from "node:fs";
 import { findProgram, startRelay } from "../js/relay-program.js";
 import { barriersIn } from "./barriers.js";
 import { failOnErrors, openRun, withoutPauses } from "./runs.js";
@@ -135,11 +134,11 @@ test("the class answers a prediction, with one vote for each browser", async ({ 
 });
 
 test("code runs only after the student agrees, and changed code asks again", async ({ page, browser }) => {
-  const read = (name) => JSON.parse(readFileSync(`www/content/scenarios/custom/${name}.json`, "utf8"));
-  const scenario = read(read("index")[0]);
+  const code = 'function on_start() { broadcast({ type: "Hello" }); }';
+  const scenario = { protocol: "custom", nodes: 3, until_ms: 200 };
   const student = await join(browser, await invite(page));
   const present = (comment) => {
-    const options = { ...scenario.options, code: `${scenario.options.code}\n// ${comment}` };
+    const options = { code: `${code}\n// ${comment}` };
     return Promise.all([
       page.evaluate((run) => window.synod.load(run), { ...scenario, options }),
       press(page, "Run the code"),

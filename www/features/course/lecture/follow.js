@@ -19,6 +19,11 @@ import { loadQuestion } from "./question.js";
 /** A slide with another key must be loaded. @param {Slide} slide */
 const keyOf = ({ content }) => content.question?.poll ?? JSON.stringify(content.runs);
 
+const NO_LINK = html`<div class="missing" role="main">
+  <h1>Follow a lecture</h1>
+  <p>Scan your lecturer’s QR code, or open their whole link.</p>
+</div>`;
+
 export class FollowPage {
   /** @type {Follower | null} */
   follower = null;
@@ -45,7 +50,9 @@ export class FollowPage {
   /** Throws if the link is invalid. @param {Route} route */
   go({ query }) {
     this.leave();
-    const keys = readToken(tokenOf(readToken(new URLSearchParams(query).get("key") ?? ""), "read"));
+    const token = new URLSearchParams(query).get("key");
+    if (!token) return void render(NO_LINK, this.host);
+    const keys = readToken(tokenOf(readToken(token), "read"));
     const relay = relayUrl();
     if (!relay) throw new Error("The single file cannot follow a lecture. Open the lecturer’s own link.");
     this.follower = new Follower({ relay, keys }, () => void this.update());
