@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
 import { WebSocket } from "ws";
 import { freePort } from "../../tests/js/relay-program.js";
 
@@ -23,7 +24,7 @@ export async function startYjs({ stores }) {
   });
   process.on("exit", () => child.kill());
   const ended = once(child, "exit");
-  await Promise.race([once(child.stdout, "data"), ended]);
+  for await (const line of createInterface({ input: child.stdout })) if (line.startsWith("running")) break;
   return {
     pid: Number(child.pid),
     join: (seat) => connect(`ws://127.0.0.1:${port}/room-${seat.room}`, seat),
