@@ -19,7 +19,8 @@ export const test = base.extend({
   relay: [
     async ({}, use) => {
       await findProgram();
-      const relay = await startRelay({ page: "dist" });
+      // On loopback, the relay admits a page with a host name only if it is allowed. The port is not known yet.
+      const relay = await startRelay({ page: "dist", args: ["--allow-origin", "*"] });
       await use(relay);
       await relay.stop();
     },

@@ -9,6 +9,7 @@ import { errorWords, notice } from "../../lib/notices.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { fileOf } from "./page-files.js";
 import { announceDeletion } from "./background.js";
+import { forgetSeen } from "./merges/review.js";
 import { deleteShare } from "./sharing/shares.js";
 
 /**
@@ -147,6 +148,7 @@ async function deleteText(page) {
   await page.close(false);
   announceDeletion(doc);
   deleteShare(doc);
+  forgetSeen(doc);
   forgetRescued(rescued(doc).map(([key]) => key));
   await deleteAnnotations(doc);
   // If the address names no text, it will not change. So open the default text directly.
