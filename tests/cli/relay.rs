@@ -5,7 +5,7 @@
 mod client;
 
 use super::{PROGRAM, command, synod};
-use client::{Client, READER, WRITER, outcome};
+use client::{Client, OWNER, READER, WRITER, outcome};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::process::{Child, Stdio};
@@ -91,4 +91,27 @@ fn serve_announces_its_relay_and_locks_the_folder() {
     let (code, _, error) =
         synod(&["relay", "--port", "0", "--data", folder.path().to_str().unwrap()], "");
     assert!(code == 2 && error.contains("another relay uses this folder"), "{error}");
+}
+
+#[test]
+fn no_fragment_of_a_deleted_room_survives_a_restart() {
+    let folder = TempDir::new().unwrap();
+    let relay = start(&folder, "", "relay");
+    let mut owners: Vec<_> = (0..10).map(|room| Client::join(relay.1, room, OWNER)).collect();
+    // Small records of many rooms share pages. Deleting one room makes SQLite move the records of others.
+    // With this seed, old copies stay unless the relay rewrites the database.
+    let mut random = 145;
+    for _ in 0..300 {
+        random = random * 75 % 65_537;
+        let word = if random % 10 < 6 { b"deleted." } else { b"remains." };
+        owners[random % 10].append(&word.repeat(10 + random % 23)).unwrap();
+    }
+    let kept = Client::log(relay.1, 9).unwrap();
+    assert!(owners[..6].iter_mut().all(|owner| owner.retire(OWNER, 1, 0).is_ok()));
+    drop(relay);
+    assert_eq!(Client::log(start(&folder, "", "relay").1, 9), Ok(kept));
+    for file in std::fs::read_dir(&folder).unwrap() {
+        let bytes = std::fs::read(file.unwrap().path()).unwrap();
+        assert!(!bytes.windows(8).any(|word| word == b"deleted."));
+    }
 }

@@ -43,6 +43,7 @@ pub fn start(store: Store, memory: Budget) -> io::Result<mpsc::Sender<Command>> 
     let (sender, mut receiver) = mpsc::channel(COMMANDS_MAX);
     let mut hub = Hub { store, memory, rooms: BTreeMap::new() };
     thread::Builder::new().name("hub".into()).spawn(move || {
+        hub.tick();
         let mut commands = Vec::new();
         while receiver.blocking_recv_many(&mut commands, COMMANDS_MAX) > 0 {
             hub.handle(commands.drain(..));
@@ -119,6 +120,9 @@ impl Hub {
         self.rooms.retain(|_, room| !room.is_empty());
         self.rooms.values_mut().for_each(Room::announce_count);
         self.store.tidy(|room| self.rooms.contains_key(room));
+        if self.rooms.is_empty() {
+            self.store.vacuum();
+        }
     }
 
     fn in_room(&mut self, id: &RoomId, action: impl FnOnce(&mut Room)) {

@@ -5,11 +5,11 @@ use crate::memory::{Budget, Lease, OVERHEAD};
 use crate::parts;
 use axum::body::Bytes;
 use axum::extract::ws::{Message, WebSocket};
-use futures_util::{SinkExt, stream::SplitSink};
+use futures_util::{FutureExt, SinkExt, stream::SplitSink};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Notify, mpsc};
-use tokio::time::{Instant, interval_at, timeout};
+use tokio::time::{Instant, Interval, interval_at, timeout};
 
 const QUEUE_BYTES_MAX: usize = 4 << 20;
 /// A larger frame counts as this size, so that a few snapshots fit into the queue.
@@ -79,7 +79,7 @@ async fn write_all(mut sink: Sink, mut queue: mpsc::UnboundedReceiver<Item>) -> 
     let mut pings = interval_at(Instant::now() + PING_PERIOD, PING_PERIOD);
     loop {
         tokio::select! {
-            item = queue.recv() => write_item(&mut sink, item?).await?,
+            item = queue.recv() => write_item(&mut sink, &mut pings, item?).await?,
             _ = pings.tick() => in_time(sink.feed(Message::Ping(Bytes::new()))).await?,
         }
         if queue.is_empty() {
@@ -89,17 +89,17 @@ async fn write_all(mut sink: Sink, mut queue: mpsc::UnboundedReceiver<Item>) -> 
 }
 
 /// Returns `None` if the connection must end.
-async fn write_item(sink: &mut Sink, item: Item) -> Option<()> {
+async fn write_item(sink: &mut Sink, pings: &mut Interval, item: Item) -> Option<()> {
     match item {
-        Item::Frame(frame, _lease) => write_frame(sink, frame).await,
+        Item::Frame(frame, _lease) => write_frame(sink, pings, frame).await,
         Item::Log(frames, _lease) => {
             for frame in frames {
-                write_frame(sink, frame).await?;
+                write_frame(sink, pings, frame).await?;
             }
             Some(())
         }
         Item::Close(refusal) => {
-            write_frame(sink, refusal.frame(0)).await?;
+            write_frame(sink, pings, refusal.frame(0)).await?;
             in_time(sink.close()).await;
             None
         }
@@ -107,8 +107,12 @@ async fn write_item(sink: &mut Sink, item: Item) -> Option<()> {
     }
 }
 
-async fn write_frame(sink: &mut Sink, frame: Bytes) -> Option<()> {
+async fn write_frame(sink: &mut Sink, pings: &mut Interval, frame: Bytes) -> Option<()> {
     for message in parts::split(frame) {
+        // Without pings to answer, a client would seem silent during a long download.
+        if pings.tick().now_or_never().is_some() {
+            in_time(sink.feed(Message::Ping(Bytes::new()))).await?;
+        }
         let is_large = message.len() > parts::PIECE_BYTES;
         in_time(sink.feed(Message::Binary(message))).await?;
         // A download lets the other connections take their turns.

@@ -21,7 +21,12 @@ CREATE TABLE entries (
   UNIQUE (room, seq)
 ) STRICT;
 
-CREATE TABLE tombstones (room BLOB PRIMARY KEY, reason INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+CREATE TABLE tombstones (
+  room BLOB PRIMARY KEY,
+  reason INTEGER NOT NULL,
+  -- Whether the database may still hold fragments of the room.
+  needs_vacuum INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
 
 PRAGMA user_version = 1;
 COMMIT;

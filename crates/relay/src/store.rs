@@ -28,6 +28,7 @@ pub struct Store {
     limits: Limits,
     /// Whether the files may still hold the bytes of an erased room.
     needs_purge: bool,
+    may_need_vacuum: bool,
     warned: Option<Instant>,
     _lock: File,
 }
@@ -48,7 +49,14 @@ impl Store {
         db.pragma_update(None, "max_page_count", (limits.disk / page).max(1))?;
         // A running backup must not stop the hub.
         db.busy_timeout(Duration::ZERO)?;
-        Ok(Store { db, limits, needs_purge: true, warned: None, _lock: lock })
+        Ok(Store {
+            db,
+            limits,
+            needs_purge: true,
+            may_need_vacuum: true,
+            warned: None,
+            _lock: lock,
+        })
     }
 
     pub fn load(&mut self, room: &RoomId, memory: &Budget) -> Result<Vec<Entry>, Refusal> {
@@ -63,6 +71,7 @@ impl Store {
         match self.transact(changes) {
             Ok(outcomes) => {
                 if changes.iter().any(|(_, change)| matches!(change, Change::Retire { .. })) {
+                    self.may_need_vacuum = true;
                     self.purge();
                 }
                 outcomes
@@ -89,6 +98,27 @@ impl Store {
         if self.needs_purge {
             self.purge();
         }
+    }
+
+    /// Rewrites the database if a room was retired. `secure_delete` misses the old copies of rows that SQLite has moved.
+    /// This can take seconds. After a failure, the next try follows the next retirement or start.
+    pub fn vacuum(&mut self) {
+        if std::mem::take(&mut self.may_need_vacuum) {
+            if let Err(error) = self.try_vacuum() {
+                self.report(&error);
+            }
+            self.purge();
+        }
+    }
+
+    fn try_vacuum(&self) -> Sql<()> {
+        if !self.db.prepare("SELECT 1 FROM tombstones WHERE needs_vacuum")?.exists([])? {
+            return Ok(());
+        }
+        let result = self.db.execute_batch(
+            "PRAGMA temp_store = FILE; VACUUM; UPDATE tombstones SET needs_vacuum = 0 WHERE needs_vacuum;",
+        );
+        result.and(self.db.execute_batch("PRAGMA temp_store = MEMORY"))
     }
 
     fn erase_expired(&self, is_open: impl Fn(&RoomId) -> bool) -> Sql<bool> {
@@ -145,7 +175,10 @@ impl Store {
             }
             Change::Retire { reason, .. } => {
                 self.erase(room)?;
-                self.run("INSERT INTO tombstones VALUES (?, ?)", params![room, reason as u8])?;
+                self.run(
+                    "INSERT INTO tombstones VALUES (?, ?, ?)",
+                    params![room, reason as u8, last > 0],
+                )?;
                 Ok(Ok(0))
             }
             Change::Add { through, .. } if through > last => Ok(Err(Refusal::Conflict)),
