@@ -12,6 +12,9 @@ import { Poll, nextVote } from "../../www/run/lecture/poll.js";
 const STEPS = 3;
 const TIMEOUT_MS = 30_000;
 
+/** @param {number} step */
+const positionsAt = (step) => [{ now: step, position: step, reached: -1, picture: "" }];
+
 /** @param {string} what @param {() => boolean} holds */
 async function until(what, holds) {
   const deadline = performance.now() + TIMEOUT_MS;
@@ -32,13 +35,13 @@ export async function leadClass(size) {
   const content = { runs: [{ scenario: readJson("www/content/scenarios/raft/stale-read.json"), steps: [] }] };
   try {
     for (let step = 1; step <= STEPS; step++) {
-      lecturer.show({ content, positions: [{ now: step, position: step, reached: -1, picture: "" }] });
+      lecturer.show({ content, positions: positionsAt(step) });
       await until(`got step ${step}`, () =>
         followers.every(({ slide }) => slide?.positions[0].position === step),
       );
     }
     const question = { chapter: "raft", step: "vote", poll: "poll", counts: null };
-    lecturer.show({ content: { runs: [], question }, positions: [] });
+    lecturer.show({ content: { runs: [], question }, positions: positionsAt(0) });
     await until("got the question", () => followers.every(({ slide }) => slide?.content.question));
     for (const follower of followers) follower.vote(nextVote(null, "poll", 1));
     await until("were counted", () => poll.counts[1] === size);
