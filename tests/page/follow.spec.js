@@ -111,6 +111,8 @@ test("the class answers a prediction, with one vote for each browser", async ({ 
   await page.getByRole("button", { name: "No message is lost" }).click();
   const asking = page.locator(".class-asking");
   await expect(asking).toContainText("A question follows");
+  await press(asking, "2 following");
+  await press(page.locator("#dialog"), "Close");
   await page.keyboard.press("PageDown");
   await ada.locator(".class-target").first().tap();
   await press(bo, "Both");

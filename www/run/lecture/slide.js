@@ -38,6 +38,12 @@ import { isInteger, isRecord } from "../../lib/unchecked.js";
 export const SEND_MS = 200;
 export const RUNS_MAX = 2;
 
+/** Returns a slide whose runs stand still. @param {Slide} slide @returns {Slide} */
+export const paused = ({ content, positions }) => ({
+  content,
+  positions: positions.map((each) => ({ ...each, isMoving: false })),
+});
+
 /** @param {unknown} value */
 const isPosition = (value) =>
   isRecord(value) &&

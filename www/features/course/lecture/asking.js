@@ -37,8 +37,11 @@ export class Asking {
     tour.goTo(reached);
     const { dialog } = this;
     dialog.append(this.view.host);
-    dialog.onkeydown = (event) => this.onKey(event);
+    // After another dialog has closed, the focus can be outside this one.
+    const onKey = (/** @type {KeyboardEvent} */ event) => this.onKey(event);
+    document.addEventListener("keydown", onKey);
     dialog.onclose = () => {
+      document.removeEventListener("keydown", onKey);
       onClose();
       tour.close();
       dialog.remove();
@@ -91,6 +94,7 @@ export class Asking {
 
   /** @param {KeyboardEvent} event */
   onKey(event) {
+    if (document.querySelector("#dialog[open]")) return;
     if (NEXT_KEYS.includes(event.key)) this.next.run();
     else if (BACK_KEYS.includes(event.key)) this.tour.move(-1);
     else return;

@@ -7,7 +7,7 @@ import { relayUrl } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { NOT_STARTED, codeOf } from "../../../protocols/custom/trust.js";
 import { Follower } from "../../../run/lecture/follower.js";
-import { RUNS_MAX } from "../../../run/lecture/slide.js";
+import { RUNS_MAX, paused } from "../../../run/lecture/slide.js";
 import { onRoute } from "../../../run/links/route.js";
 import { timeKeys } from "../../../run/scene.js";
 import { Answering } from "./answering.js";
@@ -86,11 +86,9 @@ export class FollowPage {
     if (!slide || this.isBranched || this.isLoading) return;
     if (keyOf(slide) === this.loaded) {
       const isLive = follower.connection.state === "open" && follower.hasLecturer;
-      const positions = isLive
-        ? slide.positions
-        : slide.positions.map((each) => ({ ...each, isMoving: false }));
-      this.runs.forEach((run, k) => run.show(positions[k]));
-      return this.answering?.show({ ...slide, positions });
+      const shown = isLive ? slide : paused(slide);
+      this.runs.forEach((run, k) => run.show(shown.positions[k]));
+      return this.answering?.show(shown);
     }
     [this.isLoading, this.loaded] = [true, keyOf(slide)];
     await this.load(slide, follower).catch((error) => this.display([], null, errorWords(error)));

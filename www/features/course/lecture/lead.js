@@ -13,7 +13,7 @@ import { LED_LECTURE, lectureControls, setLectureControls } from "../../../run/l
 import { Lecturer } from "../../../run/lecture/lecturer.js";
 import { slideOf } from "../../../run/lecture/mirror.js";
 import { randomId } from "../../../run/lecture/poll.js";
-import { SEND_MS } from "../../../run/lecture/slide.js";
+import { SEND_MS, paused } from "../../../run/lecture/slide.js";
 import { routeHash } from "../../../run/links/route.js";
 import { Asking } from "./asking.js";
 import { openInvitation, openNoRelay, openQuestions } from "./dialogs.js";
@@ -54,6 +54,8 @@ export async function resume(shownRuns) {
 export class Lecture {
   /** @type {Asking | null} */
   asking = null;
+  /** The class keeps the last slide while the screen shows no run. @type {ReturnType<typeof slideOf>} */
+  slide = null;
 
   /** @param {Saved} saved @param {ShownRuns} shownRuns */
   constructor({ relay, token, number }, shownRuns) {
@@ -89,8 +91,8 @@ export class Lecture {
   }
 
   send() {
-    const slide = this.asking?.slide ?? slideOf(this.shownRuns());
-    if (slide) this.lecturer.show(slide);
+    this.slide = this.asking?.slide ?? slideOf(this.shownRuns()) ?? (this.slide && paused(this.slide));
+    if (this.slide) this.lecturer.show(this.slide);
   }
 
   changed() {
