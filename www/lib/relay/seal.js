@@ -3,7 +3,7 @@
 import { decode, encode } from "@msgpack/msgpack";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { concatBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js";
+import { bytesToHex, concatBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { SIGNATURE_BYTES, isSigned, sign } from "./keys.js";
 
 /** @typedef {import("./keys.js").Keys} Keys */
@@ -11,6 +11,10 @@ import { SIGNATURE_BYTES, isSigned, sign } from "./keys.js";
 
 const FORMAT = 1;
 const NONCE_BYTES = 24;
+const CHECKED_MAX = 10_000;
+
+/** Signatures that were valid. Each connection loads the whole log, and a check takes milliseconds. @type {Set<string>} */
+const checked = new Set();
 
 /** A writer has signed the payload, but its format is unknown. */
 export class NewerFormatError extends Error {
@@ -38,12 +42,19 @@ export function unseal(keys, kind, payload) {
   const context = contextOf(keys, kind);
   const body = kind === "signal" ? payload : payload.subarray(0, -SIGNATURE_BYTES);
   if (kind !== "signal") {
-    const signed = concatBytes(context, sha256(body));
-    if (!isSigned(payload.subarray(body.length), signed, keys.writerKey))
-      throw new Error("invalid signature");
+    checkSignature(payload.subarray(body.length), concatBytes(context, sha256(body)), keys.writerKey);
     if (body[0] > FORMAT) throw new NewerFormatError();
   }
   if (body[0] !== FORMAT) throw new Error("unknown format");
   const nonce = body.subarray(1, 1 + NONCE_BYTES);
   return decode(xchacha20poly1305(keys.content, nonce, context).decrypt(body.subarray(1 + NONCE_BYTES)));
+}
+
+/** Throws if a signature is invalid. @param {Uint8Array} signature @param {Uint8Array} message @param {Uint8Array} publicKey */
+function checkSignature(signature, message, publicKey) {
+  const id = bytesToHex(sha256(concatBytes(publicKey, sha256(message), signature)));
+  if (checked.has(id)) return;
+  if (!isSigned(signature, message, publicKey)) throw new Error("invalid signature");
+  if (checked.size >= CHECKED_MAX) checked.clear();
+  checked.add(id);
 }
