@@ -13,7 +13,9 @@ const STEPS = 3;
 const TIMEOUT_MS = 30_000;
 
 /** @param {number} step */
-const positionsAt = (step) => [{ now: step, position: step, reached: -1, picture: "" }];
+const positionsAt = (step) => [
+  { now: step, position: step, reached: -1, picture: "", isAtStep: false, isMoving: false, isOver: false },
+];
 
 /** @param {string} what @param {() => boolean} holds */
 async function until(what, holds) {
@@ -32,7 +34,18 @@ export async function leadClass(size) {
   const lecturer = new Lecturer(place, { onChange() {}, onVote: (vote, from) => poll.add(vote, from) });
   const keys = readToken(tokenOf(place.keys, "read"));
   const followers = Array.from({ length: size }, () => new Follower({ ...place, keys }, () => {}));
-  const content = { runs: [{ scenario: readJson("www/content/scenarios/raft/stale-read.json"), steps: [] }] };
+  const content = {
+    runs: [
+      {
+        scenario: readJson("www/content/scenarios/raft/stale-read.json"),
+        steps: [],
+        recap: "",
+        leftOut: "",
+        touched: false,
+        acted: null,
+      },
+    ],
+  };
   try {
     for (let step = 1; step <= STEPS; step++) {
       lecturer.show({ content, positions: positionsAt(step) });
