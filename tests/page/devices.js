@@ -56,8 +56,12 @@ export const headline = (page) => page.locator("#editor h1");
 
 /** Opens an address, and waits for its editor. */
 export async function visit(page, address) {
+  // If only the route changes, the previous editor stays for a moment.
+  await page.evaluate(() => void (window.previousView = window.synod?.editor?.view));
   await page.goto(address);
-  await page.waitForFunction(() => window.synod?.editor?.view);
+  await page.waitForFunction(
+    () => window.synod?.editor?.view && window.synod.editor.view !== window.previousView,
+  );
 }
 
 /** Waits until the relay has confirmed all edits. The status line alone is one frame late. */

@@ -158,7 +158,7 @@ test("no letter is lost when the relay is killed and restored from an old backup
   rmSync(relay.folder, { recursive: true });
   cpSync(info.outputPath("backup"), relay.folder, { recursive: true });
   await relay.restart();
-  await expect(headline(late)).toHaveText("You can read this text");
+  await expect(status(late)).toContainText("Up to date with the relay");
   await converge([ann, late], `Typed while the relay dies. Confirmed. ${START}Bob's end.`);
   await saved(ann);
 });
