@@ -6,6 +6,7 @@ import { headerOf, summaryOf } from "../../www/features/recording/bodies.js";
 import { readRecording } from "../../www/features/recording/file.js";
 import { Playback } from "../../www/features/recording/playback.js";
 import { patternOf } from "../../www/features/recording/subject.js";
+import { gapBetween } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
 import { Lives, MARK, Parts, SEEN, Stretch } from "../../www/run/stage/spacetime-data.js";
@@ -90,6 +91,55 @@ test("the overview names the kill after which a node lacks the value", async () 
   const { whole } = sample();
   whole.failure.nodes.push(1);
   assert.match(drawn(await open(whole)).spoken, /Got 7 at 0.1020 s.*killed at 0.5000 s/);
+});
+
+test("the overview's arrow leads to the node of the headline", async () => {
+  const { whole } = sample();
+  whole.messages[1][4] = "partitioned";
+  for (const [nodes, name] of [
+    [[2, 1], "n3"],
+    [[1, 2], "n2"],
+  ]) {
+    whole.failure.nodes = nodes;
+    assert.deepEqual(
+      drawn(await open(whole)).messages.map(({ label }) => label),
+      [`Lost: gossip 7, from n1 to ${name}`],
+    );
+  }
+});
+
+test("a wrong reply does not look like a lost one", async () => {
+  const playback = await open();
+  playback.goTo(Infinity);
+  for (const size of SIZES)
+    assert.ok(drawn(playback, size).texts.some(({ text }) => text.startsWith("Wrong: read_ok")));
+});
+
+test("a note keeps away from the outlines of cards", async () => {
+  const run = treeBroadcast(3, 1);
+  run.failure.nodes = [0, 1, 2];
+  for (const size of SIZES) {
+    const { texts, parts } = drawn(await open(run), size);
+    const cards = [0, 1, 2].map((id) => /** @type {Box} */ (parts.get(`node ${id}`)));
+    const lines = texts.filter(({ text }) => /^Got|^but|lacks it/.test(text));
+    const gap = Math.min(...lines.flatMap(({ box }) => cards.map((card) => gapBetween(box, card))));
+    assert.ok(gap >= 10 && gap < 30, `${gap} pixels`);
+  }
+});
+
+test("a cycle of transactions is the overview", async () => {
+  const { whole } = sample();
+  whole.failure.cycle = [
+    [0, "T1", "realtime"],
+    [1, "T2", "rw"],
+  ];
+  for (const size of SIZES)
+    assert.deepEqual(
+      drawn(await open(whole), size).texts.map(({ text }) => text),
+      ["T1 on n1", "7", "T1 ends before T2 begins", "T2 on n3", "[]", "T2 misses a write of T1"],
+    );
+  whole.failure.cycle[0][0] = 99;
+  await assert.rejects(open(whole), /damaged/);
 });
 
 test("the filter keeps replies and the failure's read, and drops a message whose id is the value", async () => {

@@ -139,7 +139,7 @@ function faultOf(fault, actors) {
 }
 
 /** @param {any} failure @param {Pick<Run, "actors" | "messages" | "operations">} run @returns {Failure} */
-function failureOf({ headline, details, subject, nodes, operations, messages }, run) {
+function failureOf({ headline, details, subject, nodes, operations, messages, cycle = [] }, run) {
   const what = "a part of the failure";
   return {
     headline: text(headline, what),
@@ -150,5 +150,10 @@ function failureOf({ headline, details, subject, nodes, operations, messages }, 
     nodes: list(nodes, what).map((each) => node(each, run.actors, what)),
     operations: list(operations, what).map((each) => itemAt(each, run.operations, what)),
     messages: list(messages, what).map((each) => itemAt(each, run.messages, what)),
+    cycle: list(cycle, what).map((row) => ({
+      operation: itemAt(row[0], run.operations, what),
+      name: text(row[1], what),
+      kind: oneOf(row[2], ["ww", "wr", "rw", "process", "realtime"], what),
+    })),
   };
 }

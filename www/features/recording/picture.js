@@ -6,6 +6,7 @@ import { boxAround, centreOf, columnsOf, grown, rowsOf } from "../../run/picture
 import { ringLayout } from "../../run/picture/layout.js";
 import { endName, routeOf } from "../../run/picture/routes.js";
 import { oneLine, summaryOf } from "./bodies.js";
+import { drawCycle } from "./cycle.js";
 import { inSeconds, nodeNames, operationWords } from "./words.js";
 
 /** @import { Excerpt } from "./excerpt.js" */
@@ -21,6 +22,8 @@ const OTHER = { width: 88, height: 32 };
 /** The room for clients or services and for the labels of their messages: beside the nodes, or above and below them. */
 const STRIP = { width: 210, height: 84 };
 const LINE = 20;
+/** The room for the outline of a marked card. Notes and labels stay outside it. */
+const OUTLINE = 6;
 /** The colour of the followed value. Its messages have it too. */
 const VALUE = "t1";
 
@@ -31,20 +34,27 @@ export const viewOf = (excerpt, trail) => ({
     cluster: { title: "Cluster", draw: (drawing, moment) => draw(drawing, moment, excerpt, trail) },
   },
   message: (kind) => ({ label: kind, help: "" }),
-  label: ({ id, kind, text }) =>
-    trail && excerpt.carriers.has(excerpt.run.messages[id])
-      ? { text: kind, cargo: [{ text: trail.value, colour: VALUE }] }
-      : { text },
+  label: ({ id, kind, text }, { mark }) => {
+    const label =
+      trail && excerpt.carriers.has(excerpt.run.messages[id])
+        ? { text: kind, cargo: [{ text: trail.value, colour: VALUE }] }
+        : { text };
+    // The stage's own mark is a cross, which would look like a lost message.
+    const blame = mark.focus?.blames?.[id];
+    return blame ? { ...label, text: `${blame}: ${label.text}`, colour: "bad" } : label;
+  },
   wantsDetail: () => false,
   node: ({ id, status }) => ({ label: "", state: status, spoken: `Node ${excerpt.nameAt(id)}, ${status}` }),
 });
 
 /** @param {Drawing} drawing @param {Moment} moment @param {Excerpt} excerpt @param {Trail | null} trail */
 function draw(drawing, moment, excerpt, trail) {
+  if (moment.mark.focus?.cycle) return drawCycle(drawing, excerpt, moment.mark.focus.cycle);
   const { area, clients, services } = arrange(drawing, moment, excerpt);
   for (const [id, box] of ringLayout(drawing, moment, CARDS, { area, gap: 56 })) {
     drawing.names.set(endName(id), excerpt.nameAt(id));
     drawNode(drawing, moment, excerpt, trail, id, box);
+    if (moment.mark.wrong?.includes(endName(id))) drawing.take(grown(box, OUTLINE));
   }
   for (const [place, box] of clients) drawOther(drawing, place, excerpt.nameAt(place), box, User);
   for (const [place, box] of services) drawOther(drawing, place, excerpt.nameAt(place), box, Database);

@@ -95,7 +95,7 @@ function drawDetails(excerpt) {
   return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
     ${failure ? html`<p><b>${failure.headline}</b></p>` : nothing}
     ${failure?.details.map((line) => html`<p>${line}</p>`)}
-    ${failure && workload.startsWith("txn") ? html`<p>To see anomalies as pictures, use “synod open” on this test’s history.edn.</p>` : nothing}
+    ${failure && workload.startsWith("txn") ? html`<p>To see all anomalies as pictures, use “synod open” on this test’s history.edn.</p>` : nothing}
     ${warnings.map((line) => html`<p><b>Warning:</b> ${line}</p>`)}
     <p>
       The run has ${sizeWords(excerpt)}. It takes ${(end / 1000).toFixed(1)} s of

@@ -2,6 +2,7 @@
 
 import { capital } from "../../lib/format.js";
 import { oneLine, payloadOf } from "./bodies.js";
+import { CYCLE_MAX } from "./cycle.js";
 import { NEVER } from "./excerpt.js";
 import { messagesOf } from "./subject.js";
 import { eventWords, fateWords, faultWords, inSeconds, operationWords } from "./words.js";
@@ -20,24 +21,30 @@ export function stepsOf(excerpt, trail) {
   const { failure } = excerpt;
   if (!failure) return [];
   const loss = trail?.lacking.length ? trail : null;
-  const read = failure.operations.findLast(({ node }) => node === loss?.losses[0]?.to);
+  const read = failure.operations.findLast(({ node }) => node === loss?.named);
   const operations = read ? [read] : failure.operations.slice(loss ? -1 : -SHOWN_MAX);
   const steps = [
     ...(loss ? lossSteps(excerpt, loss) : []),
     ...failure.messages
       .slice(-SHOWN_MAX)
-      .map((it) => messageStep(excerpt, it, `From ${excerpt.nameOf(it.from)}`, true)),
+      .map((it) => messageStep(excerpt, it, `From ${excerpt.nameOf(it.from)}`, "Suspect")),
     ...operations.map((it) => operationStep(excerpt, it, it === operations.at(-1), loss)),
   ];
   /** @type {FailureStep} */
   const overview = {
     name: "Overview",
     ...overviewWords(failure),
-    ...(loss?.losses.length
+    ...(loss?.losses.length && loss.losses[0].to === loss.named
       ? lossOverview(excerpt, loss)
       : resultOverview(excerpt, failure, operations, loss)),
   };
   if (loss) overview.mark.notes = forgettingNotes(loss);
+  const { cycle } = failure;
+  if (cycle.length > 0 && cycle.length <= CYCLE_MAX) {
+    overview.mark = { focus: { cycle } };
+    overview.why =
+      "An arrow means “must come before”. The arrows form a cycle, so no order explains these results.";
+  }
   return [overview, ...[...faultSteps(excerpt, steps, loss), ...steps].sort((a, b) => a.event - b.event)];
 }
 
@@ -70,7 +77,7 @@ function lossOverview({ endedBy, faults, partOf }, { losses, lacking, changes })
   const { id, fate, to } = losses[0];
   const broken = fate === "partitioned" ? -1 : to;
   const mended = faults.find(({ node, event }) => node === broken && event > endedBy[id])?.event ?? NEVER;
-  const shown = losses.filter((it) => endedBy[it.id] < mended).slice(0, 2 * SHOWN_MAX);
+  const shown = losses.filter((it) => it.to === to && endedBy[it.id] < mended).slice(0, 2 * SHOWN_MAX);
   const arrivals = [...changes.values()].flatMap(([first]) => (first?.event < mended ? [first.event] : []));
   return {
     event: Math.max(...arrivals, ...shown.map((it) => endedBy[it.id])),
@@ -93,12 +100,13 @@ function resultOverview(excerpt, failure, operations, loss) {
   const messages = operations.toReversed().flatMap((operation, k) => {
     const { request, reply } = messagesOf(excerpt.run, operation);
     const message = reply && payloadOf(reply) ? reply : request;
-    return message ? [{ id: message.id, wrong: k === 0 }] : [];
+    return message ? [{ id: message.id, blame: k === 0 && "Wrong" }] : [];
   });
-  messages.push(...failure.messages.slice(-2).map(({ id }) => ({ id, wrong: true })));
+  messages.push(...failure.messages.slice(-2).map(({ id }) => ({ id, blame: "Suspect" })));
+  const blames = Object.fromEntries(messages.map(({ id, blame }) => [id, blame]));
   return {
     event: events.findLastIndex(({ kind }) => kind === "failure"),
-    mark: { wrong: nodes.map(partOf), messages, focus: { lacking: true, operations } },
+    mark: { wrong: nodes.map(partOf), messages, focus: { lacking: true, operations, blames } },
   };
 }
 
@@ -111,11 +119,17 @@ const lossSteps = (excerpt, { request, value, losses }) => [
 ];
 
 /** @param {Excerpt} excerpt @param {Message} message @param {string} name @returns {FailureStep} */
-function messageStep(excerpt, message, name, wrong = false) {
+function messageStep(excerpt, message, name, blame = "") {
   const { id, fate } = message;
   const event = (fate === "in_flight" ? excerpt.sentBy : excerpt.endedBy)[id];
   const headline = eventWords(excerpt, excerpt.events[event]);
-  return { name, event, headline, why: fateWords(excerpt, message), mark: { messages: [{ id, wrong }] } };
+  return {
+    name,
+    event,
+    headline,
+    why: fateWords(excerpt, message),
+    mark: { messages: [{ id }], focus: { blames: { [id]: blame } } },
+  };
 }
 
 /** @param {Excerpt} excerpt @param {Operation} operation @param {boolean} isWrong @param {Trail | null} loss @returns {FailureStep} */
@@ -133,8 +147,12 @@ function operationStep(excerpt, operation, isWrong, loss) {
     why: `Client ${excerpt.nameOf(client)} asks at ${inSeconds(start)}. ${reply ? `It gets the reply at ${inSeconds(end)}.` : ""}`,
     mark: {
       [isWrong ? "wrong" : "outline"]: [excerpt.partOf(node)],
-      messages: [reply, request].flatMap((it) => (it ? [{ id: it.id, wrong: isWrong && it === reply }] : [])),
-      focus: { lacking: isWrong, operations: [operation] },
+      messages: [reply, request].flatMap((it) => (it ? [{ id: it.id }] : [])),
+      focus: {
+        lacking: isWrong,
+        operations: [operation],
+        blames: isWrong && reply && { [reply.id]: "Wrong" },
+      },
     },
   };
 }

@@ -33,9 +33,11 @@ export class Trail {
     const lost = [...excerpt.carriers].filter(
       (it) => it.id > request.id && isLost(it) && this.lacking.includes(it.to),
     );
-    /** On each link, the first lost message that would have brought the value to such a node. */
+    /** The node that the failure's headline names. */
+    this.named = excerpt.failure?.nodes[0];
+    /** On each link, the first lost message that would have brought the value to a node that lacks it. Those to the named node come first. */
     this.losses = [...new Map(lost.reverse().map((it) => [`${it.from} ${it.to}`, it])).values()].sort(
-      (a, b) => a.id - b.id,
+      (a, b) => Number(b.to === this.named) - Number(a.to === this.named) || a.id - b.id,
     );
   }
 

@@ -55,7 +55,15 @@ export interface Failure {
   nodes: number[];
   operations: Operation[];
   messages: Message[];
+  cycle: CycleLink[];
 }
+
+/** A transaction of a cycle, and the kind of dependency that leads to the next one. */
+export type CycleLink = {
+  operation: Operation;
+  name: string;
+  kind: "ww" | "wr" | "rw" | "process" | "realtime";
+};
 
 /** What the filter follows. */
 export type Subject = { kind: "value" | "key"; text: string };
