@@ -78,9 +78,11 @@ fn find(path: &Path) -> PathBuf {
 
 /// Why the file cannot be run, as the rest of a sentence.
 fn problem_of(path: &Path) -> Option<String> {
+    if path.is_dir() {
+        return Some("is a folder, not a program.".into());
+    }
     if !path.is_file() {
-        let problem = if path.is_dir() { "is a folder, not a program." } else { "was not found." };
-        return Some(problem.into());
+        return Some(format!("was not found.{}", hint_for_command(path).unwrap_or_default()));
     }
     #[cfg(unix)]
     if nix::unistd::access(path, nix::unistd::AccessFlags::X_OK).is_err() {
@@ -89,6 +91,14 @@ fn problem_of(path: &Path) -> Option<String> {
     let mut start = Vec::new();
     fs::File::open(path).ok()?.take(256).read_to_end(&mut start).ok()?;
     problem_of_first_line(String::from_utf8_lossy(&start).split('\n').next()?)
+}
+
+/// Advice for a path that is a whole command, such as `python3 node.py`.
+fn hint_for_command(path: &Path) -> Option<String> {
+    let (program, arguments) = path.to_str()?.split_once(' ')?;
+    find(Path::new(program)).is_file().then(|| {
+        format!(" --bin takes only the program. End the command with `--bin {program} -- {arguments}`, and give files their full paths.")
+    })
 }
 
 fn problem_of_first_line(line: &str) -> Option<String> {

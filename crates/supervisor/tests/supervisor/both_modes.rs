@@ -37,6 +37,19 @@ fn a_paused_node_answers_after_it_resumes() {
 }
 
 #[test]
+fn a_process_that_stops_itself_waits_for_sigcont() {
+    let script = "exec 3<&0; (read line <&3; while kill -CONT $$; do sleep 0.1; done) &
+        echo ready; kill -STOP $$; echo continued; wait";
+    for time in modes() {
+        let mut cluster = shell(time, script);
+        assert_eq!(next_line(&mut cluster), "ready");
+        assert_eq!(cluster.advance(cluster.now() + Duration::from_millis(100)).unwrap(), None);
+        cluster.send(0, "continue");
+        assert_eq!(next_line(&mut cluster), "continued");
+    }
+}
+
+#[test]
 fn a_restart_keeps_the_folder_and_loses_the_input() {
     for time in modes() {
         let script = r#"cd "$SYNOD_NODE_DIR"; read line; echo $line >> disk; pwd; read line"#;
@@ -63,6 +76,7 @@ fn a_file_that_cannot_run_is_refused_with_the_cause() {
         assert!(result.is_err_and(|error| error.to_string().contains(cause)), "{cause}");
     };
     assert_refused(&file, "was not found");
+    assert_refused(Path::new("sh node.sh"), "`--bin sh -- node.sh`");
     assert_refused(folder.path(), "is a folder");
     for (text, mode, cause) in [
         ("#!/bin/sh\n", 0o644, "chmod +x"),

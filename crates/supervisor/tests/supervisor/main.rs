@@ -1,5 +1,5 @@
 //! Runs real programs under the supervisor. The tests need `cc`, `python3` and `node`.
-//! With `SYNOD_LONG` they also need `go`, `ruby`, `javac` and `cargo`.
+//! The ignored ones also need `go`, `ruby`, `javac` and `cargo`.
 #![cfg(unix)]
 
 mod bad_programs;

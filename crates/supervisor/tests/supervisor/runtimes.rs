@@ -36,38 +36,34 @@ fn node() {
 }
 
 #[test]
+#[ignore = "a long test"]
 fn long_go() {
-    if is_long() {
-        let path = format!("{BUILT}/gossip-go");
-        build("go", &["build", "-o", &path, "gossip.go"]);
-        check(&path, &[]);
-    }
+    let path = format!("{BUILT}/gossip-go");
+    build("go", &["build", "-o", &path, "gossip.go"]);
+    check(&path, &[]);
 }
 
 #[test]
+#[ignore = "a long test"]
 fn long_rust_with_threads_and_with_tokio() {
-    if is_long() {
-        let target = format!("{BUILT}/rust");
-        build("cargo", &["build", "--manifest-path", "rust/Cargo.toml", "--target-dir", &target]);
-        for runtime in ["threads", "tokio"] {
-            check(&format!("{target}/debug/gossip"), &[runtime]);
-        }
+    let target = format!("{BUILT}/rust");
+    build("cargo", &["build", "--manifest-path", "rust/Cargo.toml", "--target-dir", &target]);
+    for runtime in ["threads", "tokio"] {
+        check(&format!("{target}/debug/gossip"), &[runtime]);
     }
 }
 
 #[test]
+#[ignore = "a long test"]
 fn long_ruby() {
-    if is_long() {
-        check("ruby", &[&format!("{NODES}/gossip.rb")]);
-    }
+    check("ruby", &[&format!("{NODES}/gossip.rb")]);
 }
 
 #[test]
+#[ignore = "a long test"]
 fn long_java() {
-    if is_long() {
-        build("javac", &["-d", BUILT, "Gossip.java"]);
-        check("java", &["-cp", BUILT, "Gossip"]);
-    }
+    build("javac", &["-d", BUILT, "Gossip.java"]);
+    check("java", &["-cp", BUILT, "Gossip"]);
 }
 
 fn is_long() -> bool {

@@ -122,6 +122,7 @@ impl Node {
         self.threads.time_out(self.clock);
         while self.end.is_none() && self.clock < now + LEAD_MAX && self.threads.choose() {
             self.step()?;
+            self.threads.hold_if_stopped();
             if !self.threads.is_running() {
                 self.wake_affected();
             }

@@ -96,6 +96,7 @@ impl Node {
     }
 
     fn forget_program(&mut self, process: Process) {
+        self.threads.set_stopped(process, false);
         for id in self.threads.find(|thread| thread.process == process) {
             self.threads.remove(id);
         }

@@ -4,6 +4,7 @@ use super::threads::{Next, ThreadId, Wait};
 use super::{Node, calls::Unit};
 use crate::virtual_time::sys;
 use crate::virtual_time::tracee::{Signals, failure};
+use nix::unistd::{Pid, getpgid};
 use nix::{Result, errno::Errno, libc};
 use std::collections::BTreeMap;
 
@@ -25,6 +26,23 @@ impl Node {
         });
         // A stop for job control has no details.
         if edited == Err(Errno::EINVAL) { Ok(()) } else { edited }
+    }
+
+    /// Stops or continues the processes that a target of `kill` names. Returns whether the node has any.
+    pub(super) fn set_stopped(&mut self, target: i32, is_stopped: bool) -> bool {
+        let id = target.unsigned_abs();
+        let real = self.threads.real(id).map_or(Pid::from_raw(id as i32), |tracee| tracee.0);
+        let own_group = getpgid(Some(self.threads.current().tracee.0));
+        let named = self.threads.find(|thread| match target {
+            1.. => thread.tracee.0 == real || thread.process.leader.0 == real,
+            0 => getpgid(Some(thread.tracee.0)) == own_group,
+            _ => getpgid(Some(thread.tracee.0)) == Ok(real),
+        });
+        for &id in &named {
+            let process = self.threads.thread(id).process;
+            self.threads.set_stopped(process, is_stopped);
+        }
+        !named.is_empty()
     }
 
     pub(super) fn wake_signalled(&mut self) {

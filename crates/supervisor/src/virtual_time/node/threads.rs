@@ -72,6 +72,8 @@ pub enum Wait {
 pub struct Threads {
     all: BTreeMap<ThreadId, Box<Thread>>,
     ready: Vec<ThreadId>,
+    /// The processes that wait for SIGCONT, each with its threads that would be ready.
+    stopped: BTreeMap<ThreadId, Vec<ThreadId>>,
     timeouts: BTreeSet<(Nanos, ThreadId)>,
     running: Option<ThreadId>,
     next_id: ThreadId,
@@ -81,8 +83,8 @@ pub struct Threads {
 impl Threads {
     pub fn new(root: Tracee, node: usize, mut random: Rng) -> Self {
         let next_id = ID_MIN + node as u32 * IDS_PER_NODE + random.u32(1..IDS_PER_NODE / 2);
-        let (all, ready, timeouts) = Default::default();
-        let mut threads = Self { all, ready, timeouts, running: None, next_id, random };
+        let (all, ready, stopped, timeouts) = Default::default();
+        let mut threads = Self { all, ready, stopped, timeouts, running: None, next_id, random };
         threads.add_process(root, ID_MIN);
         threads
     }
@@ -115,10 +117,29 @@ impl Threads {
 
     /// Keeps the running thread, or draws one that is ready. Returns whether a thread runs.
     pub fn choose(&mut self) -> bool {
-        if self.running.is_none() && !self.ready.is_empty() {
+        self.hold_if_stopped();
+        while self.running.is_none() && !self.ready.is_empty() {
             self.running = Some(self.ready.swap_remove(self.random.usize(..self.ready.len())));
+            self.hold_if_stopped();
         }
         self.is_running()
+    }
+
+    pub fn set_stopped(&mut self, process: Process, is_stopped: bool) {
+        if is_stopped {
+            self.stopped.entry(process.id).or_default();
+        } else {
+            self.ready.extend(self.stopped.remove(&process.id).unwrap_or_default());
+        }
+    }
+
+    /// Ends the turn of the running thread if its process is stopped.
+    pub fn hold_if_stopped(&mut self) {
+        if let Some(id) = self.running
+            && let Some(held) = self.stopped.get_mut(&self.all[&id].process.id)
+        {
+            held.extend(self.running.take());
+        }
     }
 
     /// Runs this thread next, if it is ready and no other one runs.

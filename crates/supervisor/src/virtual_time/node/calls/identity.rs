@@ -18,6 +18,19 @@ pub(super) fn read_id(node: &mut Node, call: &Call) -> Result<Action> {
 
 pub(super) fn send_signal(node: &mut Node, call: &Call) -> Result<Action> {
     node.has_new_signals = true;
+    let [target, second, third, ..] = call.arguments().map(|argument| argument as i32);
+    let signal = match call.number() {
+        libc::SYS_pidfd_send_signal => return translate_ids(node, call),
+        libc::SYS_tgkill | libc::SYS_rt_tgsigqueueinfo => third,
+        _ => second,
+    };
+    // The supervisor sends SIGSTOP for its own purposes, so it emulates that of the program.
+    if signal == libc::SIGSTOP && node.set_stopped(target, true) {
+        return Ok(Action::Return(0));
+    }
+    if signal == libc::SIGCONT {
+        node.set_stopped(target, false);
+    }
     translate_ids(node, call)
 }
 
