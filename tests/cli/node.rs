@@ -114,6 +114,24 @@ fn a_follower_forwards_requests_once_it_knows_the_leader() {
 }
 
 #[test]
+fn a_restarted_follower_gives_its_requests_other_numbers() {
+    let data = folder("node-serial");
+    let messages = [append(1, [0, 0], &[]), ("c1", json!({ "type": "read", "key": 1 }))];
+    let serial = || follower(&data, &[], &messages)[1]["serial"].take();
+    assert_ne!(serial(), serial());
+}
+
+#[test]
+fn the_journal_is_in_the_folder_that_synod_test_names() {
+    let data = folder("node-default");
+    super::run(
+        command(PROGRAM).args(["node", "raft"]).env("SYNOD_NODE_DIR", &data),
+        &init(&["n0"]),
+    );
+    assert!(data.join("raft-0.jsonl").exists());
+}
+
+#[test]
 fn a_wrong_start_is_refused_with_its_cause() {
     for (args, input, cause) in [
         (&["node", "raft", "--mutant", "old_snapshot"][..], String::new(), "no_log_check"),
@@ -131,6 +149,8 @@ fn a_wrong_start_is_refused_with_its_cause() {
 fn raft_passes_synod_test_under_faults_and_a_mutant_fails() {
     let flags = "test -w lin-kv --node-count 3 --nemesis-interval 2 --time-limit 30 --rate 20 --shrink-limit 0";
     for (rest, expected, sentence) in [
+        // Without faults, the followers answer every request too.
+        ("--time-limit 4 -- node raft", 0, " 0 unknown."),
         ("--nemesis partition,kill,pause -- node raft", 0, "Everything looks good!"),
         (
             "--nemesis partition -- node raft --mutant half_quorum",
