@@ -163,7 +163,7 @@ pub struct Operation {
     pub end: u64,
     /// How it ended.
     pub outcome: Outcome,
-    /// The `:value` of its last line in the history, as text to show.
+    /// Its arguments and its result, as text to show.
     pub value: String,
 }
 
@@ -201,13 +201,16 @@ pub struct Failure {
     pub details: Vec<String>,
     /// The value or key that the page follows at first.
     pub subject: Option<Subject>,
-    /// The nodes at which it shows. For a lost value, those that lack it.
+    /// The nodes at which it shows. For a lost value, those that lack it. The one in the headline comes first.
     pub nodes: Vec<ActorId>,
     /// The operations that show it, as indexes into [`Recording::operations`]. The one with the wrong result comes last.
     pub operations: Vec<usize>,
     /// The messages that explain it, such as a stale reply of `seq-kv`, as indexes into [`Recording::messages`].
     /// The page finds the lost messages that carry the subject by itself.
     pub messages: Vec<usize>,
+    /// A cycle of transactions. Each has its operation, its name, and the kind of dependency that leads to the next.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub cycle: Vec<(usize, String, String)>,
 }
 
 /// What a failure is about.

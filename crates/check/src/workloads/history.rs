@@ -78,7 +78,8 @@ impl Operation {
         match (self.error.as_str(), elements(&self.error)) {
             (Some(":net-timeout"), _) => "got no reply in time".to_owned(),
             (Some(text), _) => format!(
-                "failed ({})",
+                "{} ({})",
+                if self.status == Status::Fail { "failed" } else { "has an unknown outcome" },
                 name(text.trim_start_matches("indeterminate: ").trim_end_matches('.'))
             ),
             (_, [Value::String(code), Value::String(text)]) => {

@@ -39,6 +39,8 @@ pub struct Problem {
     pub nodes: Vec<usize>,
     /// The operations that show it, the wrong one last. Each is the index of its last event in the history.
     pub operations: Vec<usize>,
+    /// A cycle of transactions. Each has its operation, its name, and the kind of dependency that leads to the next.
+    pub cycle: Vec<(usize, String, String)>,
 }
 
 impl Problem {
@@ -56,6 +58,7 @@ impl Problem {
             key: None,
             nodes: Vec::new(),
             operations: Vec::new(),
+            cycle: Vec::new(),
         }
     }
 

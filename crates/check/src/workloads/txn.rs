@@ -93,7 +93,13 @@ fn explain(history: &History<'_>, anomaly: &AnomalyRecord, promise: &str) -> Pro
     });
     let problem = Problem::failure(&name.to_string(), promise, text)
         .shown_by(involved.iter().map(|(_, it)| *it));
-    Problem { key: marked.map(|step| step.key.clone()), ..problem }
+    let edges = example.edges.iter().filter(|_| example.cycle && example.omitted == 0);
+    let cycle = edges.map(|edge| {
+        let from = &example.transactions[edge.from];
+        Some((called_in(from.call_line)?.end.index, from.name.clone(), edge.kind.to_string()))
+    });
+    let cycle = cycle.collect::<Option<_>>().unwrap_or_default();
+    Problem { key: marked.map(|step| step.key.clone()), cycle, ..problem }
         .with_details(example_lines(anomaly))
         .with_details(hint)
         .one_of(*count, "cases")

@@ -101,6 +101,54 @@ pub fn completion(action: &Action, reply: &Value) -> Option<String> {
     })
 }
 
+/// An action's value for a person, where the history's is hard to read.
+pub fn words(action: &Action, reply: Option<&Value>) -> Option<String> {
+    let result = |words: &str, key: &str| {
+        reply.map(|reply| format!(" {words} {}", reply[key])).unwrap_or_default()
+    };
+    Some(match action {
+        Action::Read { key } => format!("key {key}{}", result("as", "value")),
+        Action::Write { key, value } => format!("{value} to key {key}"),
+        Action::Cas { key, from, to } => format!("key {key} from {from} to {to}"),
+        Action::Send { key, message } => {
+            format!("{message} to key {key}{}", result("at offset", "offset"))
+        }
+        Action::Poll => reply.map_or("for messages".to_owned(), polled_words),
+        Action::Assign(keys) => keys_words(keys),
+        Action::Rewind(keys) => format!("{} from offset 0", keys_words(keys)),
+        Action::Crash => "of the client".to_owned(),
+        Action::Txn(_) => joined(items(&reply?["txn"]).iter().map(step_words), ", "),
+        _ => return None,
+    })
+}
+
+fn keys_words(keys: &[String]) -> String {
+    match keys {
+        [] => "no keys".to_owned(),
+        [key] => format!("key {key}"),
+        _ => format!("keys {}", keys.join(", ")),
+    }
+}
+
+fn polled_words(reply: &Value) -> String {
+    let logs = reply["msgs"].as_object().into_iter().flatten();
+    let logs = logs.filter(|(_, log)| !items(log).is_empty()).map(|(key, log)| {
+        let records = items(log).iter().map(|it| format!("{} at offset {}", it[1], it[0]));
+        format!("key {key}: {}", joined(records, ", "))
+    });
+    let words = joined(logs, "; ");
+    if words.is_empty() { "returns nothing".to_owned() } else { words }
+}
+
+fn step_words(step: &Value) -> String {
+    let (key, value) = (&step[1], &step[2]);
+    match step[0].as_str() {
+        Some("r") => format!("read key {key} as {value}"),
+        Some("w") => format!("write {value} to key {key}"),
+        _ => format!("append {value} to key {key}"),
+    }
+}
+
 /// Whether Maelstrom records an error or a timeout as `:fail`, and not as `:info`.
 pub fn counts_as_failed(action: &Action, is_definite: bool) -> bool {
     match action {

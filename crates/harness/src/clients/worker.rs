@@ -131,7 +131,7 @@ impl Worker {
             start: now,
             end: u64::MAX,
             outcome: Outcome::Info,
-            value: value.clone(),
+            value: actions::words(&action, None).unwrap_or_else(|| value.clone()),
         });
         log.request_ids.push((!is_final).then_some(id));
         let invocation = Entry {
@@ -207,6 +207,10 @@ impl Worker {
             _ => {}
         }
         let value = actions::completion(&open.action, &reply).unwrap_or(open.invocation.value);
+        if let Some(index) = open.invocation.operation {
+            context.log.operations[index].value =
+                actions::words(&open.action, Some(&reply)).unwrap_or_else(|| value.clone());
+        }
         self.end(Outcome::Ok, Entry { value, ..open.invocation }, context);
     }
 
@@ -239,8 +243,7 @@ impl Worker {
     fn end(&mut self, outcome: Outcome, entry: Entry, context: &mut Context) {
         if let Some(index) = entry.operation {
             let operation = &mut context.log.operations[index];
-            (operation.end, operation.outcome, operation.value) =
-                (context.now, outcome, entry.value.clone());
+            (operation.end, operation.outcome) = (context.now, outcome);
         }
         let kind = match outcome {
             Outcome::Ok => "ok",

@@ -141,7 +141,7 @@ fn steps(tested: &Tested) -> Vec<Line> {
             Outcome::Info => " (outcome unknown)",
         };
         let node = &run.plan.settings.nodes[operation.node as usize];
-        let (function, value) = (&operation.function, shortened(&operation.value, 80));
+        let (function, value) = (&operation.function, shortened(&operation.value, 130));
         let overlaps =
             |other: &Operation| other.start < operation.start && operation.start < other.end;
         let overlap =

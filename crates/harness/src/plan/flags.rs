@@ -3,6 +3,7 @@
 use super::challenges;
 use super::settings::{Distribution, Nemesis, Settings, Topology};
 use crate::Workload;
+use crate::net::services::Service;
 use crate::time::{SECOND, in_seconds};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::parser::ValueSource;
@@ -294,7 +295,7 @@ fn parse_names(list: &str) -> Result<Vec<String>, String> {
         }
         let is_client = name.strip_prefix('c').is_some_and(|number| number.parse::<u64>().is_ok());
         if is_client
-            || ["lin-kv", "seq-kv", "lww-kv", "lin-tso"].contains(name)
+            || Service::ALL.map(Service::name).contains(name)
             || names[..index].contains(name)
         {
             return Err(format!("{name} is already the name of a node, a client or a service"));

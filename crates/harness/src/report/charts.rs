@@ -1,7 +1,8 @@
 //! The charts of latency and rate.
 
-use super::plot::{BAD, Plot, SECOND, TONES, WARN, round_step};
+use super::plot::{BAD, Plot, TONES, WARN, round_step};
 use crate::recording::{Operation, Outcome, Recording};
+use crate::time::SECOND;
 use std::collections::{BTreeMap, BTreeSet};
 
 const HEIGHT: f64 = 240.0;
@@ -77,7 +78,7 @@ pub fn rate(run: &Recording) -> String {
     let rates_of = |series: &Series| {
         let mut rates = vec![0.0; (run.end / length) as usize + 1];
         for operation in &series.operations {
-            rates[(operation.end.min(run.end) / length) as usize] += SECOND / length as f64;
+            rates[(operation.end.min(run.end) / length) as usize] += SECOND as f64 / length as f64;
         }
         rates
     };
@@ -106,7 +107,7 @@ pub fn quantile(sorted: &[u64], percent: usize) -> u64 {
 }
 
 fn interval_of(run: &Recording) -> u64 {
-    round_step(run.end / INTERVALS_MAX).max(SECOND as u64 / 10)
+    round_step(run.end / INTERVALS_MAX).max(SECOND / 10)
 }
 
 /// Draws a logarithmic axis. Returns the function from a latency to its share of the axis.

@@ -1,8 +1,9 @@
 //! The report: one HTML file that fetches nothing. Its text and charts need no JavaScript.
 
 use super::charts::{latency_of, quantile};
-use super::plot::{SECOND, escaped};
+use super::plot::escaped;
 use crate::recording::{Fate, Operation, Outcome, Recording, Role, Verdict};
+use crate::time::in_seconds;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use std::collections::BTreeMap;
 
@@ -89,7 +90,7 @@ fn summary(run: &Recording) -> String {
         ("Operations", run.operations.len().to_string()),
         ("Messages", run.messages.len().to_string()),
         ("Lost messages", run.messages.iter().filter(|it| is_lost(it.fate)).count().to_string()),
-        (clock, format!("{:.1} s", run.end as f64 / SECOND)),
+        (clock, format!("{:.1} s", in_seconds(run.end))),
     ];
     let figures =
         figures.map(|(name, value)| format!("<div><dt>{name}</dt><dd>{value}</dd></div>"));

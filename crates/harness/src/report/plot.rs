@@ -1,10 +1,10 @@
 //! What all charts share: a title, a legend, a time axis, and a shade for the times with a fault.
 
 use crate::recording::{FaultKind, Recording};
+use crate::time::in_seconds;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-pub const SECOND: f64 = 1e9;
 pub const LEFT: f64 = 76.0;
 pub const RIGHT: f64 = 930.0;
 pub const TOP: f64 = 64.0;
@@ -111,7 +111,7 @@ impl Plot {
         for time in (start.div_ceil(step)..=end / step).map(|count| count * step) {
             let x = self.x(time);
             self.path(&format!("M{x:.0} {TOP}V{}", self.bottom), GRID, 1.0);
-            self.text(x, self.bottom + 16.0, "middle", &format!("{} s", time as f64 / SECOND));
+            self.text(x, self.bottom + 16.0, "middle", &format!("{} s", in_seconds(time)));
         }
     }
 }

@@ -68,7 +68,7 @@ fn lost_broadcast() -> Recording {
             subject: Some(Subject::Value(7.into())),
             nodes: vec![2],
             operations: vec![0, 1],
-            messages: Vec::new(),
+            ..Failure::default()
         }),
         warnings: Vec::new(),
     }

@@ -6,7 +6,10 @@ use crate::recording::{ActorId, LogLine};
 use crate::text::excerpt;
 use crate::time::{SECOND, seconds};
 
-const MESSAGES_A_SECOND_MAX: usize = 50_000;
+/// Lengths of time, each with the most messages in it. The short one ends a fast flood early.
+const WINDOWS: [(u64, usize); 2] = [(SECOND, 50_000), (SECOND / 5, 10_000)];
+/// So many messages within a second cause a warning.
+const WARNING_MIN: usize = 5000;
 const MESSAGE_BYTES_MAX: usize = 1 << 30;
 const LOG_BYTES_MAX: usize = 256 << 20;
 /// About what a message or a line needs in memory besides its text.
@@ -17,8 +20,8 @@ pub struct Traffic {
     pub logs: Vec<LogLine>,
     log_bytes: usize,
     message_bytes: usize,
-    second: u64,
-    messages_this_second: usize,
+    /// For each of `WINDOWS`: the number of the current window, and its messages so far.
+    counts: [(u64, usize); 2],
     has_warned: bool,
 }
 
@@ -32,16 +35,23 @@ impl Traffic {
         settings: &Settings,
         operations: usize,
     ) -> Result<(), Abort> {
-        if self.second != now / SECOND {
-            (self.second, self.messages_this_second) = (now / SECOND, 0);
-        }
-        self.messages_this_second += 1;
         self.message_bytes += line.len() + OVERHEAD_BYTES;
-        // A wasteful but correct program may repeat every operation on every link within a second.
-        let limit = MESSAGES_A_SECOND_MAX + operations * (10 + settings.nodes.len().pow(2));
-        let abort = if self.messages_this_second > limit {
+        // A wasteful but correct program may repeat every operation on every link at once.
+        let allowance = operations.max(5) * (10 + settings.nodes.len().pow(2));
+        let mut exceeded = None;
+        for ((length, most), (window, count)) in WINDOWS.into_iter().zip(&mut self.counts) {
+            if *window != now / length {
+                (*window, *count) = (now / length, 0);
+            }
+            *count += 1;
+            if *count > most + allowance {
+                exceeded = Some((length, most + allowance));
+            }
+        }
+        let abort = if let Some((length, limit)) = exceeded {
             let headline = format!(
-                "The nodes flood the network: over {limit} messages within a second, at {}.",
+                "The nodes flood the network: over {limit} messages within {}, at {}.",
+                seconds(length),
                 seconds(now)
             );
             Abort::new(AbortKind::Excess, None, headline).invalid_if(operations > 0).with(
@@ -66,8 +76,8 @@ impl Traffic {
 
     /// Says once that a flood may have begun. It can take a slow program a while to reach the limit.
     pub fn early_warning(&mut self, operations: usize, line: &str) -> Option<String> {
-        let count = self.messages_this_second;
-        if self.has_warned || count < MESSAGES_A_SECOND_MAX / 10 || count < 500 * operations {
+        let [(_, count), _] = self.counts;
+        if self.has_warned || count < WARNING_MIN || count < 500 * operations {
             return None;
         }
         self.has_warned = true;

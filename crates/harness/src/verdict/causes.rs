@@ -24,7 +24,8 @@ pub fn add_trail(failure: &mut Failure, run: &Recording) {
         .iter()
         .min_by_key(|&&node| (trail.arrival(node).is_none(), !trail.has_loss(node)));
     let Some(&node) = telling else { return };
-    let name = &run.actors[node as usize].name;
+    failure.nodes.sort_by_key(|&other| other != node);
+    let name = run.name_of(node);
     // Without a lost message, the value may have travelled in a form that Synod does not recognise.
     let verb =
         if trail.arrival(node).is_none() && trail.has_loss(node) { "never got" } else { "lacks" };
@@ -63,7 +64,7 @@ pub fn silence(run: &Run) -> Option<String> {
     };
     Some(format!(
         "{} stopped answering its clients at {}.{others}",
-        run.recording.actors[first as usize].name,
+        run.recording.name_of(first),
         seconds(since)
     ))
 }
@@ -74,7 +75,7 @@ pub fn add_stale_read(failure: &mut Failure, run: &Run) -> &'static [&'static st
         failure.operations.iter().rev().find_map(|&operation| stale_read_before(operation, run));
     let Some((id, stale)) = found else { return &[] };
     let reply = &run.recording.messages[*id];
-    let node = &run.recording.actors[reply.to as usize].name;
+    let node = run.recording.name_of(reply.to);
     let returned = stale.returned.as_deref().unwrap_or("\"key does not exist\"");
     let [key, returned, newest] =
         [&stale.key, returned, &stale.newest].map(|text| shortened(text, 60));

@@ -26,9 +26,7 @@ struct Count {
 impl Figures {
     pub fn of(run: &Run, analysis: Option<&Analysis>) -> Figures {
         let run = &run.recording;
-        let roles = |message: &Message| {
-            [message.from, message.to].map(|actor| run.actors[actor as usize].role)
-        };
+        let roles = |message: &Message| [message.from, message.to].map(|actor| run.role_of(actor));
         let count = |counts: fn([Role; 2]) -> bool| {
             let messages = run.messages.iter().filter(|message| counts(roles(message)));
             Count {

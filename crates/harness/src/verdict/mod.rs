@@ -2,6 +2,7 @@
 
 mod causes;
 mod figures;
+mod overwrite;
 mod trail;
 
 use self::figures::Figures;
@@ -142,22 +143,30 @@ impl Tested {
     fn explain(&self, found: &workloads::Problem) -> Problem {
         let run = &self.run;
         let key = found.key.as_deref().map(|key| Subject::Key(wire::value(key)));
+        let operation_at = |index: &usize| run.history.get(*index)?.operation;
+        let cycle = found
+            .cycle
+            .iter()
+            .cloned()
+            .filter_map(|(index, name, kind)| Some((operation_at(&index)?, name, kind)));
         let mut failure = Failure {
             headline: found.text.clone(),
             details: found.details.clone(),
             subject: key.or(found.value.as_deref().map(|value| Subject::Value(wire::value(value)))),
             nodes: found.nodes.iter().map(|&node| node as ActorId).collect(),
-            operations: found
-                .operations
-                .iter()
-                .filter_map(|&index| run.history.get(index)?.operation)
-                .collect(),
+            operations: found.operations.iter().filter_map(operation_at).collect(),
             messages: Vec::new(),
+            cycle: cycle.collect(),
         };
         if ["lost", "missing-on-node"].contains(&found.kind.as_str()) {
             causes::add_trail(&mut failure, &run.recording);
         }
-        let advice = causes::add_stale_read(&mut failure, run);
+        let is_about_sum = ["wrong-sum", "counter-decreased"].contains(&found.kind.as_str());
+        let advice = if is_about_sum && overwrite::add_first(&mut failure, &run.recording) {
+            overwrite::ADVICE
+        } else {
+            causes::add_stale_read(&mut failure, run)
+        };
         let causes = failure.details.clone();
         failure.details.insert(0, format!("Promised: {}", found.promise));
         failure.details.extend(advice.iter().map(|&sentence| sentence.to_owned()));

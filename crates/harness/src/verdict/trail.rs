@@ -26,8 +26,7 @@ impl<'a> Trail<'a> {
         let adds = run.operations.iter().filter(|operation| operation.function != "read");
         let added: BTreeMap<u64, u64> =
             adds.filter_map(|add| Some((add.value.parse().ok()?, add.start))).collect();
-        let inward =
-            run.messages.iter().filter(|it| run.actors[it.to as usize].role != Role::Client);
+        let inward = run.messages.iter().filter(|it| run.role_of(it.to) != Role::Client);
         let mut ruled_out = BTreeSet::new();
         for message in inward.clone().take(SAMPLE) {
             visit_numbers(message, &mut |field, number| {
@@ -64,11 +63,11 @@ impl<'a> Trail<'a> {
 
     /// Says why a node lacks the value.
     pub fn sentences(&self, node: ActorId) -> Vec<String> {
-        let name = self.name(node);
+        let name = self.run.name_of(node);
         if let Some(arrival) = self.arrival(node) {
             let got = format!(
                 "{name} got it from {} at {}.",
-                self.name(arrival.from),
+                self.run.name_of(arrival.from),
                 seconds(arrival.ended)
             );
             let mut faults = self.run.faults.iter();
@@ -89,14 +88,17 @@ impl<'a> Trail<'a> {
             }
         }
         let unsent = (!is_direct).then(|| format!("Synod finds it in no message to {name}."));
-        let losses = links.values().take(LINKS_SHOWN).map(|lost| self.loss(lost, is_direct));
+        // The page draws the earliest loss.
+        let mut links: Vec<_> = links.into_values().collect();
+        links.sort_by_key(|lost| lost[0].sent);
+        let losses = links.iter().take(LINKS_SHOWN).map(|lost| self.loss(lost, is_direct));
         unsent.into_iter().chain(losses).collect()
     }
 
     /// Describes the messages that were lost on one link.
     fn loss(&self, lost: &[&Message], is_direct: bool) -> String {
         let (first, last) = (lost[0], lost[lost.len() - 1]);
-        let (sender, receiver) = (self.name(first.from), self.name(first.to));
+        let (sender, receiver) = (self.run.name_of(first.from), self.run.name_of(first.to));
         let to = if is_direct { String::new() } else { format!(" to {receiver}") };
         let [start, end] = [first.sent, last.sent].map(seconds);
         let when =
@@ -110,10 +112,6 @@ impl<'a> Trail<'a> {
             reasons.into_iter().filter(|(fate, _)| lost.iter().any(|it| it.fate == *fate));
         let why = reasons.map(|(_, reason)| reason).collect::<Vec<_>>().join(" or ");
         format!("{sender} sent it{to} {}, {when}, {why}.", times(lost.len()))
-    }
-
-    fn name(&self, actor: ActorId) -> &str {
-        &self.run.actors[actor as usize].name
     }
 }
 

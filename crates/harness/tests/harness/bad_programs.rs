@@ -13,6 +13,7 @@ fn a_bad_program_gets_a_message_and_its_exit_code() {
         ("print", 1, ["not a message", "hello there"]),
         ("stranger", 1, ["unknown node", "n99"]),
         ("extra", 1, ["has the extra key \"more\"", "0 ok"]),
+        ("extra", 1, ["has an unknown outcome (The reply", "0 failed"]),
         ("unanswered", 1, ["ignored a message whose \"in_reply_to\"", "0 ok"]),
     ] {
         Folder::new().test_node(mode, "").expect(code, &parts);
@@ -22,7 +23,9 @@ fn a_bad_program_gets_a_message_and_its_exit_code() {
 
 #[test]
 fn a_program_that_never_rests_is_stopped() {
-    Folder::new().test_node("storm", "").expect(1, &["in a circle", "flood the network", "storm"]);
+    Folder::new()
+        .test_node("storm", "")
+        .expect(1, &["in a circle", "flood the network", "within 0.2 s", "storm"]);
     if is_long() {
         Folder::new().test_node("spin", "").expect(1, &["Node n0 spins"]);
     }

@@ -82,7 +82,11 @@ fn g_counter() {
     node.passes();
     node.warns("wrong-at-first", "returned 1000000");
     node.warns("fails-later", "its state was not checked");
-    node.run("stale-read", "--test-count 10").expect(1, &["but the additions sum to", "seq-kv"]);
+    node.run("stale-read", "--test-count 10")
+        .expect(1, &["but the additions sum to", "stale read"]);
+    let overwritten = node.run("no-cas", "");
+    overwritten.expect(1, &["overwrote an update in seq-kv", "Use cas"]);
+    assert!(!overwritten.output.contains("stale"), "{}", overwritten.output);
 }
 
 #[test]
@@ -130,7 +134,37 @@ fn kafka() {
     node.fails("no-cas", "must hold only one message");
     node.fails("off-by-one", "No poll returned it");
     node.fails("from-start", "when its client had reached offset");
+    let skipped = node.run("only-newest", "--strict").output;
+    assert_eq!(skipped.matches("It skipped message").count(), 1, "{skipped}");
     node.warns("forgets-commits", "listed no offset as committed");
+}
+
+#[test]
+fn the_steps_of_a_shrunk_run_are_words() {
+    let flags = "--shrink-limit 600 --node-count 1";
+    Node("kafka", "-w kafka --time-limit 0.2")
+        .run("off-by-one", flags)
+        .expect(1, &["n0: send 1 to key "]);
+    Node("lin_kv", "-w lin-kv")
+        .run("lww-kv", &format!("{flags} --strict"))
+        .expect(1, &["n0: read key 0", " to key 0"]);
+}
+
+#[test]
+fn the_recording_has_the_cycle_of_an_anomaly() {
+    let folder = Folder::new();
+    let flags = "-w txn-list-append --node-count 2 --rate 1000 --time-limit 0.1 --seed 1 --shrink-limit 0 --bin";
+    let ended = folder.test(flags, &[&path("serializable"), "seq-kv"]);
+    let file = std::fs::File::open(folder.0.join("store/latest/recording.json.gz")).unwrap();
+    let file: serde_json::Value =
+        serde_json::from_reader(flate2::read::GzDecoder::new(file)).unwrap();
+    let cycle: Vec<(usize, String, String)> =
+        serde_json::from_value(file["whole"]["failure"]["cycle"].clone()).unwrap();
+    for (index, (operation, name, kind)) in cycle.iter().enumerate() {
+        let next = &cycle[(index + 1) % cycle.len()].1;
+        ended.expect(1, &[&format!("{name} before {next} ({kind})")]);
+        assert_eq!(*name, format!("T{}", operation + 1));
+    }
 }
 
 /// A node that stores each message under a key of its own makes thousands of calls at the end of challenge 5b.

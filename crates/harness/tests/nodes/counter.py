@@ -15,6 +15,9 @@ started = time.monotonic()
 def add(body: dict) -> node.Calls:
     while True:
         old = (yield "seq-kv", READ).get("value", 0)
+        if node.BUG == "no-cas":
+            yield "seq-kv", {"type": "write", "key": "sum", "value": old + body["delta"]}
+            return {}
         reply = yield "seq-kv", node.cas("sum", old, old + body["delta"])
         if reply["type"] == "cas_ok" or node.BUG == "ignores-conflict":
             return {}
@@ -32,4 +35,4 @@ def read(_: dict) -> node.Calls:
     return {"value": (yield "seq-kv", READ).get("value", 0)}
 
 
-node.run("ignores-conflict", "stale-read", "wrong-at-first", "fails-later")
+node.run("ignores-conflict", "no-cas", "stale-read", "wrong-at-first", "fails-later")

@@ -37,6 +37,8 @@ def poll(body: dict) -> node.Calls:
         log = (yield read(key)).get("value", [])
         first = {"off-by-one": offset + 1, "from-start": 0}.get(node.BUG, offset)
         messages[key] = list(enumerate(log))[first:]
+        if node.BUG == "only-newest":
+            messages[key] = messages[key][-1:]
     return {"msgs": messages}
 
 
@@ -58,4 +60,4 @@ def list_committed_offsets(body: dict) -> node.Calls:
     return {"offsets": offsets}
 
 
-node.run("no-cas", "off-by-one", "from-start", "forgets-commits", "long-final-poll")
+node.run("no-cas", "off-by-one", "from-start", "only-newest", "forgets-commits", "long-final-poll")

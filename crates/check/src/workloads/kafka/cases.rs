@@ -25,6 +25,15 @@ pub(super) enum Anomaly {
 }
 
 impl Anomaly {
+    /// The anomalies whose explanation would say the same.
+    fn explained_by(self) -> &'static [Anomaly] {
+        match self {
+            Anomaly::Unseen => &[Anomaly::LostWrite],
+            Anomaly::JumpAfterEmptyPoll => &[Anomaly::SkipBetweenPolls, Anomaly::BackBetweenPolls],
+            _ => &[],
+        }
+    }
+
     /// Its severity, its name, and the promise that it breaks.
     fn definition(self) -> (Severity, &'static str, &'static str) {
         use Severity::{Failure, Warning};
@@ -94,12 +103,11 @@ impl Cases {
         for figure in ["bad-error-types", "error-types"] {
             found.figure(figure, format!("({})", keywords(&names)));
         }
-        let has_lost_write = self.0.contains_key(&Anomaly::LostWrite);
+        let all: BTreeSet<_> = self.0.keys().copied().collect();
         for (anomaly, (count, problem)) in self.0 {
             let example = edn(&problem.text.as_str().into());
             found.figure(&problem.kind, format!("{{:count {count}, :example {example}}}"));
-            // A lost write is always unseen too. One explanation is enough.
-            if !(anomaly == Anomaly::Unseen && has_lost_write) {
+            if !anomaly.explained_by().iter().any(|other| all.contains(other)) {
                 found.problems.push(problem.one_of(count, "cases"));
             }
         }
