@@ -75,6 +75,7 @@ for (const [name, base, first, second, expected] of [
     ["red", "blue"],
     [["It", "It is blue. It"]],
   ],
+  ["each deletes what the other keeps", "On MonFri", ["Mon", ""], ["Fri", ""], [[" Fri", " Mon"]]],
   ["emoji", "😀😁😀", ["😁", "😂"], ["😁", "😃"], [["😂", "😃"]]],
   ["neighbouring words", "Pay 100 now", ["100", "150"], ["now", "soon"], []],
   ["the same deletion", "Pay 100 now", ["100 ", ""], ["100 ", ""], []],

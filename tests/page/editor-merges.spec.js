@@ -1,6 +1,7 @@
 // What the editor shows after a merge, the replies to a comment, and saving an earlier version.
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
+import { saved, share, test as testWithRelay } from "./devices.js";
 import {
   annAndBob,
   choose,
@@ -74,4 +75,21 @@ test("a comment moves with its line, and is answered, edited and resolved", asyn
   await button(bob, "Reopen").click();
   await expect(ann.locator(".commented")).toHaveText("roof");
   await expect(bob.locator(".merge-line")).toHaveCount(0);
+});
+
+testWithRelay("both devices see the conflict and the changes after one was offline", async ({ device }) => {
+  const ann = await device("./#/editor?doc=Offer");
+  await put(ann, 0, "We pay 100 euros on Monday.");
+  const bob = await device((await share(ann)).edit);
+  await converge([ann, bob], "Monday");
+  await toggle(bob, "Offline");
+  await put(ann, 20, "Friday", 6);
+  await put(ann, 7, "150", 3);
+  await saved(ann);
+  await put(bob, 7, "120", 3);
+  await put(bob, 0, "You", 2);
+  await toggle(bob, "Offline");
+  await expect(ann.locator(".unseen-added")).toHaveText("You");
+  await expect(bob.locator(".unseen-added")).toHaveText("Friday");
+  for (const page of [ann, bob]) await expect(page.locator(".in-conflict")).toHaveText(/^(120150|150120)$/);
 });

@@ -38,6 +38,14 @@ function wholeWords(text, start, end) {
   return { from, to };
 }
 
+/** An empty place cannot be marked, so it gets a neighbouring character. @param {string} text @param {Range} place */
+function markable(text, { from, to }) {
+  if (from < to) return { from, to };
+  const previous = [...text.slice(Math.max(0, from - 2), from)].at(-1);
+  const [next = ""] = text.slice(to, to + 2);
+  return previous ? { from: from - previous.length, to } : { from, to: to + next.length };
+}
+
 /** Whether the merge has only put the sides' lines one after another. @param {string} before @param {string[]} wordings @param {string} merged */
 function addsLines(before, wordings, merged) {
   const linesOf = (/** @type {string} */ words) => words.split("\n").filter(Boolean);
@@ -63,7 +71,7 @@ export function overlapsOf(replica, { base, sides }) {
   const edited = [];
   for (const { changes } of versions)
     changes.iterChangedRanges((from, to) => edited.push(wholeWords(text, from, to)));
-  const places = joinRanges(edited);
+  const places = joinRanges(joinRanges(edited).map((place) => markable(text, place)));
   const cutouts = versions.map(({ changes, doc }) =>
     mapPlaces(places, changes).map(({ from, to }) => ({ from, words: doc.sliceString(from, to) })),
   );
