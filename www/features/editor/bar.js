@@ -32,9 +32,7 @@ export function drawBar(page, text) {
       >
         ${icon(PanelRight)} <span class="editor-label">Texts and people</span>
       </button>
-      <button @click=${() => openShareDialog(page)}>
-        ${icon(Users)} <span class="editor-label">Share</span>
-      </button>
+      <button class="editor-share" @click=${() => openShareDialog(page)}>${icon(Users)} Share</button>
     </span>
     <input id="editor-file" type="file" hidden @change=${onFile((file) => importFile(page, file))} />`;
 }

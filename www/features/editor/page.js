@@ -1,5 +1,6 @@
 // The collaborative editor's page. It connects the shared text, the editor and the panels.
 
+import { Columns2 } from "lucide";
 import { drawDialog } from "../../lib/dialog.js";
 import { byId, html, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
@@ -113,7 +114,9 @@ export class EditorPage {
     const relay = this.sharing?.state;
     if (relay) return { words: sharedStoryWords(relay, text) };
     const isAlone = text.online && text.channelWorks && text.others.length === 0;
-    return this.isExpected && this.isBlank && isAlone ? { words: missingWords(this.title) } : null;
+    if (!this.isExpected || !this.isBlank || !isAlone) return null;
+    const next = { label: "Open a second editor", sign: Columns2, run: () => this.toggle("second") };
+    return { words: missingWords(this.title), next: this.second ? undefined : next };
   }
 
   /** Whether the sample is open. Once the user has renamed it, it is a text like any other. */
