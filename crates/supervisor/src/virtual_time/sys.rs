@@ -1,8 +1,8 @@
 //! All unsafe code of this crate. It exists for two reasons:
 //!
 //! 1. A child must ask for tracing between `fork` and `exec`, and `pre_exec` is unsafe.
-//! 2. `nix` cannot name real-time signals, which glibc and Java use, or signal one thread of
-//!    another process.
+//! 2. `nix` cannot name real-time signals, which glibc and Java use, signal one thread of
+//!    another process, or trap the cycle counter.
 #![allow(unsafe_code)]
 
 use nix::sys::personality::{self, Persona};
@@ -26,11 +26,18 @@ pub fn trace_on_spawn(command: &mut Command, filter: BpfProgramRef<'static>) {
         setpgid(Pid::from_raw(0), Pid::from_raw(0))?;
         // Some containers forbid this. `Cluster::why_not_repeatable` then says so.
         let _ = personality::set(Persona::ADDR_NO_RANDOMIZE);
+        trap_cycle_counter();
         ptrace::traceme()?;
         seccompiler::apply_filter(filter).map_err(|_| io::Error::last_os_error())
     };
     // SAFETY: the closure only makes system calls. It neither allocates nor takes a lock.
     unsafe { command.pre_exec(prepare) };
+}
+
+/// Makes `rdtsc` raise SIGSEGV in this thread and its descendants, if the kernel can do that.
+fn trap_cycle_counter() {
+    // SAFETY: this request takes no pointer.
+    unsafe { libc::prctl(libc::PR_SET_TSC, libc::PR_TSC_SIGSEGV as libc::c_ulong) };
 }
 
 /// Returns the raw status of `waitpid`.

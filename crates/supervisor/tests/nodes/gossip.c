@@ -35,7 +35,10 @@ int main(void) {
   if (fread(&seed, sizeof seed, 1, fopen("/dev/urandom", "r")) != 1) return 1;
   srandom(seed);
   setlinebuf(stdout);
-  printf("ready %d %u %p\n", getpid(), seed, (void *)&seed);
+  unsigned core;
+  unsigned long long start = __builtin_ia32_rdtsc();
+  while (__builtin_ia32_rdtsc() < start + 1000000) {}
+  printf("ready %d %u %p %llu\n", getpid(), seed, (void *)&seed, __builtin_ia32_rdtscp(&core));
   pthread_t thread;
   pthread_create(&thread, NULL, gossip, NULL);
   for (long value; scanf("%ld", &value) == 1; pthread_detach(thread)) {

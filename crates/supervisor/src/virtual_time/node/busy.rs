@@ -69,6 +69,14 @@ impl Node {
         }
     }
 
+    /// The thread has read the cycle counter. It may never make a call, so it backs off here.
+    pub(super) fn on_poll_without_call(&mut self) {
+        match self.threads.current().habits.debt < BACKOFF_MIN {
+            true => self.on_poll(),
+            false => self.on_yield(),
+        }
+    }
+
     /// The thread has offered its turn to others.
     pub(super) fn on_yield(&mut self) {
         self.on_poll();

@@ -3,7 +3,8 @@
 use super::{Node, threads::Next};
 use crate::event::EventKind;
 use crate::virtual_time::{sys, tracee::Stop, watchdog::Alarm};
-use nix::{Result, errno::Errno, libc::SIGSTOP, sys::ptrace};
+use nix::libc::{SIGSEGV, SIGSTOP};
+use nix::{Result, errno::Errno, sys::ptrace};
 use std::mem;
 
 impl Node {
@@ -52,6 +53,7 @@ impl Node {
             }
             // This SIGSTOP came late: the thread had stopped for another reason first.
             (Stop::Signal(SIGSTOP) | Stop::AfterCall, _) => {}
+            (Stop::Signal(SIGSEGV), _) if self.emulate_cycle_counter()? => {}
             (Stop::Signal(signal), _) => self.on_signal(signal)?,
             (Stop::Cloned { is_vfork }, _) => self.on_cloned(is_vfork)?,
             (Stop::Exec, _) => self.on_exec()?,

@@ -5,7 +5,7 @@ use crate::virtual_time::node::threads::{ThreadId, Wait};
 use crate::virtual_time::node::{MILLISECOND, Nanos, Node, SECOND, TIME_MAX};
 use crate::virtual_time::tracee::{Call, Tracee};
 use crate::virtual_time::vdso;
-use nix::{Result, errno::Errno, libc};
+use nix::{Result, errno::Errno, libc, sys::ptrace};
 use std::collections::BTreeMap;
 
 /// The unit of the second field in a `timespec` or a `timeval`.
@@ -82,6 +82,27 @@ impl Node {
         }
     }
 
+    /// Runs `rdtsc` or `rdtscp` for the current thread, with one cycle a nanosecond. Returns false
+    /// if the thread stands before another instruction. Go 1.19 takes its random seed from `rdtsc`.
+    pub fn emulate_cycle_counter(&mut self) -> Result<bool> {
+        let tracee = self.threads.current().tracee;
+        let mut registers = tracee.call()?.registers;
+        let code = tracee.read(registers.rip, RDTSCP.len()).unwrap_or_default();
+        let Some(instruction) = [RDTSC, RDTSCP].into_iter().find(|it| code.starts_with(it)) else {
+            return Ok(false);
+        };
+        self.end_lease();
+        self.on_poll_without_call();
+        let cycles = UPTIME + self.clock;
+        (registers.rdx, registers.rax) = (cycles >> 32, cycles & 0xffff_ffff);
+        if instruction == RDTSCP {
+            // The number of the core.
+            registers.rcx = 0;
+        }
+        registers.rip += instruction.len() as u64;
+        ptrace::setregs(tracee.0, registers).map(|()| true)
+    }
+
     /// Moves the clock past all that the program may have read.
     fn end_lease(&mut self) {
         self.clock = self.clock.max(self.leases.latest.1 + vdso::LEASE_NANOS);
@@ -155,5 +176,7 @@ fn origin(node: &Node, clock: i32) -> Nanos {
     }
 }
 
+const RDTSC: &[u8] = &[0x0f, 0x31];
+const RDTSCP: &[u8] = &[0x0f, 0x01, 0xf9];
 /// Programs subtract from the monotonic clock, and take 0 for "long ago".
 const UPTIME: Nanos = 100_000 * SECOND;
