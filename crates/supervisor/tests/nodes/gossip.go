@@ -41,6 +41,8 @@ func gossip() {
 }
 
 func main() {
+	// Before version 1.20, Go does not seed this generator.
+	rand.Seed(time.Now().UnixNano())
 	bytes := make([]byte, 8)
 	secure.Read(bytes)
 	fmt.Println("ready", os.Getpid(), rand.Int(), bytes)
