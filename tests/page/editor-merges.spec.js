@@ -2,18 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { saved, share, test as testWithRelay } from "./devices.js";
-import {
-  annAndBob,
-  choose,
-  comment,
-  converge,
-  put,
-  reload,
-  select,
-  textOf,
-  toggle,
-  watchErrors,
-} from "./tabs.js";
+import { annAndBob, comment, converge, put, reload, select, textOf, toggle, watchErrors } from "./tabs.js";
 
 watchErrors();
 
@@ -46,7 +35,7 @@ test("both sides see a conflict, one settles it, and an earlier version can be s
   await expect(button(ann, "Compare")).toHaveCount(0);
 
   await ann.evaluate(() => window.synod.editor.history.show(1));
-  await choose(ann, "Save as a file");
+  await ann.getByRole("button", { name: "Save as a file" }).click();
   const [download] = await Promise.all([ann.waitForEvent("download"), button(ann, ".txt").click()]);
   expect(readFileSync(await download.path(), "utf8")).toBe("We pay 100 euros on Monday.");
 });

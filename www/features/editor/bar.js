@@ -1,6 +1,6 @@
 // The bar above the text, and its menus.
 
-import { MessageSquarePlus, PanelRight, Redo2, Undo2, Users } from "lucide";
+import { Download, MessageSquarePlus, PanelRight, Redo2, Undo2, Users } from "lucide";
 import { byId, html, onFile } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
@@ -21,6 +21,14 @@ export function drawBar(page, text) {
     ${menuButton("View", () => viewItems(page), { kind: "quiet" })}
     <span class="editor-tools">
       ${undoButtons(page, text)}
+      <button
+        class="quiet editor-save"
+        aria-label="Save as a file"
+        title="Save as a file"
+        @click=${() => askHowToSave(page)}
+      >
+        ${icon(Download)}
+      </button>
       <button class="quiet" ?disabled=${page.isPast || text.readOnly} @click=${() => askForComment(page)}>
         ${icon(MessageSquarePlus)} <span class="editor-label">Comment</span>
       </button>
