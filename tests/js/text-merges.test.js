@@ -17,6 +17,7 @@ import { passageOf } from "../../www/features/editor/passages.js";
 import { editsOf } from "../../www/features/editor/patches.js";
 import { Users } from "../../www/features/editor/people/users.js";
 import { SharedText } from "../../www/features/editor/shared-text.js";
+import { CATCH_UP_MS, STALL_MS, StallWatch } from "../../www/features/editor/sync/stalls.js";
 import { initSync } from "../../www/pkg/text.js";
 
 initSync({ module: readFileSync("www/pkg/text_bg.wasm") });
@@ -90,7 +91,7 @@ for (const [name, base, first, second, expected] of [
     assert.deepEqual([ann, bob].map(wordings), [expected, expected]);
   });
 
-test("edits that cross on a relay conflict only if they were made offline", () => {
+test("edits that cross on a relay conflict if they were made offline, but not in live typing", () => {
   for (const wasOffline of [false, true]) {
     const [ann, bob] = pair("Pay 100 now");
     const loaded = ann.replica.version();
@@ -104,6 +105,29 @@ test("edits that cross on a relay conflict only if they were made offline", () =
       assert.equal(reviewOf(text).since !== null, wasOffline);
     }
   }
+});
+
+test("edits that cross during a stall of the connection conflict", ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  for (const [delay, expected] of [
+    [STALL_MS - 1, []],
+    [STALL_MS, [["150", "120"]]],
+  ]) {
+    const [ann, bob] = pair("Pay 100 now");
+    let now = 0;
+    const stalls = new StallWatch(ann, () => now);
+    stalls.onSend(ann.replica.version());
+    replace(ann, "100", "150");
+    replace(bob, "100", "12");
+    now += delay;
+    stalls.onResponse();
+    sendLive(bob, ann);
+    replace(bob, "12", "120");
+    sendLive(bob, ann);
+    mock.timers.tick(CATCH_UP_MS);
+    assert.deepEqual(wordings(ann), expected);
+  }
+  mock.timers.reset();
 });
 
 test("a comment follows a partial cut and its undo, but not a copy", () => {

@@ -1,6 +1,7 @@
 // What the editor shows after a merge, the replies to a comment, and saving an earlier version.
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
+import { STALL_MS } from "../../www/features/editor/sync/stalls.js";
 import { saved, share, test as testWithRelay } from "./devices.js";
 import { annAndBob, comment, converge, put, reload, select, textOf, toggle, watchErrors } from "./tabs.js";
 
@@ -82,3 +83,22 @@ testWithRelay("both devices see the conflict and the changes after one was offli
   await expect(bob.locator(".unseen-added")).toHaveText("Friday");
   for (const page of [ann, bob]) await expect(page.locator(".in-conflict")).toHaveText(/^(120150|150120)$/);
 });
+
+testWithRelay(
+  "edits conflict if the relay stalls while both devices stay connected",
+  async ({ device, relay }) => {
+    const ann = await device("./#/editor?doc=Offer");
+    await put(ann, 0, "We pay 100 euros.");
+    const bob = await device((await share(ann)).edit);
+    await converge([ann, bob], "euros");
+    relay.child.kill("SIGSTOP");
+    await put(ann, 7, "150", 3);
+    await put(bob, 7, "120", 3);
+    await bob.waitForFunction(
+      (ms) => performance.now() > window.synod.editor.text.sync.stalls.sentAt + ms,
+      STALL_MS,
+    );
+    relay.child.kill("SIGCONT");
+    for (const page of [ann, bob]) await expect(page.locator(".in-conflict")).toHaveText(/^(120150|150120)$/);
+  },
+);

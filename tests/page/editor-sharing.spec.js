@@ -152,6 +152,7 @@ test("no letter is lost when the relay is killed and restored from an old backup
   for (const page of [ann, bob]) await expect(status(page)).toContainText("Offline, with unsent changes");
   // A text in the background still sends its changes.
   await turnTo(bob, "other");
+  await expect(bob.locator(".docs")).toContainText("not sent");
   await late.goto(links.read);
   await expect(headline(late)).toHaveText("The relay cannot be reached");
 
@@ -160,6 +161,7 @@ test("no letter is lost when the relay is killed and restored from an old backup
   await relay.restart();
   await expect(status(late)).toContainText("Up to date with the relay");
   await converge([ann, late], `Typed while the relay dies. Confirmed. ${START}Bob's end.`);
+  await expect(bob.locator(".docs")).not.toContainText("not sent");
   await saved(ann);
 });
 

@@ -4,6 +4,7 @@ import { Users } from "lucide";
 import { fieldOf, html, nothing, onSubmit } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { routeHash } from "../../run/links/route.js";
+import { hasUnsent } from "./sharing/shares.js";
 import { TITLE_MAX, cleanTitle } from "./texts.js";
 
 /**
@@ -17,6 +18,8 @@ export function drawDocuments(current, texts, open) {
     if (name) open(name);
     /** @type {HTMLFormElement} */ (event.currentTarget).reset();
   });
+  const unsentMark = (/** @type {string} */ doc) =>
+    doc !== current && hasUnsent(doc) ? html` <small class="soft">not sent</small>` : nothing;
   return html`<h2>Texts in this browser</h2>
     <ul class="docs">
       ${texts.map(
@@ -27,7 +30,7 @@ export function drawDocuments(current, texts, open) {
               href=${routeHash("editor", { doc })}
               aria-current=${doc === current ? "page" : nothing}
               title=${isShared ? "Shared" : nothing}
-              >${title}${isShared ? icon(Users) : nothing}</a
+              >${title}${isShared ? icon(Users) : nothing}${unsentMark(doc)}</a
             >
           </li>`,
       )}

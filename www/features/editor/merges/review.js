@@ -89,17 +89,22 @@ class Review {
   onText(origin, before) {
     const { rejoin, text } = this;
     if (rejoin && (origin === "storage" || origin === "tab") && performance.now() < rejoin.until) {
-      const theirs = new Map(rejoin.base);
-      for (const [name, count] of this.version)
-        if (name !== text.name && count > (rejoin.mine.get(name) ?? 0)) theirs.set(name, count);
-      // The changes may arrive in several pieces.
-      this.pending = this.pending.filter(({ base }) => base !== rejoin.base);
-      this.pending.push({ base: rejoin.base, sides: [rejoin.mine, theirs] });
+      this.addRejoin(rejoin);
       this.addUnseen(before);
       return;
     }
     if (origin === "tab" || origin === "relay") this.addAnnounced(before);
     if (origin === "storage" || text.suspended || globalThis.document?.hidden) this.addOthers(before);
+  }
+
+  /** Notes a merge of this tab's version with all that has arrived since. @param {{ base: Counts, mine: Counts }} rejoin */
+  addRejoin(rejoin) {
+    const theirs = new Map(rejoin.base);
+    for (const [name, count] of this.version)
+      if (name !== this.text.name && count > (rejoin.mine.get(name) ?? 0)) theirs.set(name, count);
+    // The changes may arrive in several pieces.
+    this.pending = this.pending.filter(({ base }) => base !== rejoin.base);
+    this.pending.push({ base: rejoin.base, sides: [rejoin.mine, theirs] });
   }
 
   /** Notes that the text has taken what a relay holds. @param {Uint8Array} own the version before @param {Uint8Array} loaded */

@@ -86,8 +86,8 @@ export class Sharing {
   onState() {
     const { sync, share } = this;
     if (!sync || !share) return;
-    const { status, confirmed } = sync;
-    if (status === "saved") updateRoomState(share.room, { confirmed });
+    const { status, confirmed, hasUnsent } = sync;
+    updateRoomState(share.room, status === "saved" ? { confirmed, hasUnsent } : { hasUnsent });
     if (status === "replaced" || status === "deleted") {
       this.ended = status;
       updateRoomState(share.room, { ended: status });

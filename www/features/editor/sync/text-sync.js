@@ -4,6 +4,7 @@
 import { reviewOf } from "../merges/review.js";
 import { countOf, readVersion } from "../version.js";
 import { Presence } from "./presence.js";
+import { StallWatch } from "./stalls.js";
 import { TextRoom } from "./text-room.js";
 
 /** @typedef {import("../annotations.js").Entry} Entry */
@@ -70,6 +71,7 @@ export class TextSync {
     this.confirmed = confirmed;
     this.canWrite = place.keys.role !== "read";
     this.presence = new Presence(text);
+    this.stalls = new StallWatch(text);
     this.room = new TextRoom(place, {
       onState: () => this.onConnection(),
       onLoad: () => this.onLoad(),
@@ -154,6 +156,7 @@ export class TextSync {
     if (this.hadUnsent) this.room.sendLast(this.content);
     this.isClosed = true;
     clearTimeout(this.timer);
+    this.stalls.close();
     this.room.close();
     this.presence.clear();
     if (this.text.sync === this) this.text.sync = null;
@@ -173,7 +176,10 @@ export class TextSync {
   // Receiving.
 
   onConnection() {
-    if (this.room.state !== "open") this.presence.clear();
+    if (this.room.state !== "open") {
+      this.presence.clear();
+      this.stalls.onDisconnect();
+    }
     this.report();
   }
 
@@ -193,6 +199,7 @@ export class TextSync {
 
   /** @param {Entry[]} entries */
   onUpdate(entries) {
+    this.stalls.onResponse();
     const known = readVersion(this.text.replica.version());
     for (const [name, count] of readVersion(this.room.copy.replica.version()))
       if (count > (known.get(name) ?? 0)) this.heardAt.set(name, performance.now());
@@ -237,7 +244,11 @@ export class TextSync {
     }
     this.isSending = true;
     this.nextAt = performance.now() + this.pauseMs;
-    if (isDue) await this.sendRecord();
+    if (isDue) {
+      this.stalls.onSend(this.room.copy.replica.version());
+      await this.sendRecord();
+      this.stalls.onResponse();
+    }
     // A cursor follows the letters to which it is anchored.
     if (announcement) this.room.connection?.signal(announcement);
     if (this.room.needsSnapshot) await this.room.compact();
