@@ -134,7 +134,7 @@ const VIEW_ITEMS = ["Who wrote what", "Preview", "Second editor"];
 /** Chooses an item of the editor's menus. @param {Page} page @param {string} label */
 export async function choose(page, label) {
   const name = VIEW_ITEMS.includes(label) ? "View" : "File";
-  await page.locator("#editor-bar").getByRole("button", { name }).click();
+  await page.locator("#editor-bar").getByRole("button", { name, exact: true }).click();
   await page.getByRole("menu", { name }).getByText(label, { exact: true }).click();
 }
 
