@@ -157,6 +157,21 @@ const PAGES = {
       await browser.evaluate(() => document.querySelector("#experiment-failures")?.textContent),
     ).toBeNull();
   },
+  async follow() {
+    const relay = await startRelay({ page: "dist" });
+    try {
+      await browser.open(`${relay.address}#/learn`);
+      await openRun("raft", 700);
+      await browser.evaluate(() => window.synod.page.state.set({ presents: true }));
+      await browser.click("#openers .class-controls button");
+      await browser.until(() => JSON.parse(sessionStorage.getItem("synod-led-lecture"))?.number > 0);
+      await go(await browser.evaluate(() => new URL(document.querySelector("#dialog input").value).hash));
+      await showsCluster("follow");
+      await browser.shows(".follow-bar", /Following the lecturer/);
+    } finally {
+      await relay.stop();
+    }
+  },
   async exercises() {
     await go("#/exercises?lesson=paxos");
     await browser.shows(".exercise-checks li", /There was no answer to/);
@@ -190,22 +205,6 @@ for (const [name, works] of Object.entries(PAGES))
     await browser.open(`${places.site}#/learn`);
     await works();
   });
-
-test("WebKit: a lecturer invites a class, and the link shows the run", async () => {
-  const relay = await startRelay({ page: "dist" });
-  try {
-    await browser.open(`${relay.address}#/learn`);
-    await openRun("raft", 700);
-    await browser.evaluate(() => window.synod.page.state.set({ presents: true }));
-    await browser.click("#openers .class-controls button");
-    await browser.until(() => JSON.parse(sessionStorage.getItem("synod-led-lecture"))?.number > 0);
-    await go(await browser.evaluate(() => new URL(document.querySelector("#dialog input").value).hash));
-    await showsCluster("follow");
-    await browser.shows(".follow-bar", /Following the lecturer/);
-  } finally {
-    await relay.stop();
-  }
-});
 
 test("WebKit: the single file works from a disk, with its workers and exercises", async () => {
   await browser.open(`${places.disk}#/learn`);
