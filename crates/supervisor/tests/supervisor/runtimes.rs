@@ -36,7 +36,7 @@ fn node() {
 }
 
 #[test]
-#[ignore = "a long test"]
+#[ignore = "needs Go: run ./build.sh test long"]
 fn long_go() {
     let path = format!("{BUILT}/gossip-go");
     build("go", &["build", "-o", &path, "gossip.go"]);
@@ -44,7 +44,7 @@ fn long_go() {
 }
 
 #[test]
-#[ignore = "a long test"]
+#[ignore = "compiles tokio: run ./build.sh test long"]
 fn long_rust_with_threads_and_with_tokio() {
     let target = format!("{BUILT}/rust");
     build("cargo", &["build", "--manifest-path", "rust/Cargo.toml", "--target-dir", &target]);
@@ -54,13 +54,13 @@ fn long_rust_with_threads_and_with_tokio() {
 }
 
 #[test]
-#[ignore = "a long test"]
+#[ignore = "needs Ruby: run ./build.sh test long"]
 fn long_ruby() {
     check("ruby", &[&format!("{NODES}/gossip.rb")]);
 }
 
 #[test]
-#[ignore = "a long test"]
+#[ignore = "needs Java: run ./build.sh test long"]
 fn long_java() {
     build("javac", &["-d", BUILT, "Gossip.java"]);
     check("java", &["-cp", BUILT, "Gossip"]);

@@ -33,7 +33,7 @@ export const forgetSeen = (doc) => remember(SEEN + doc, null, "localStorage");
 class Review {
   /** @type {import("./conflicts.js").Conflict[]} */
   conflicts = [];
-  /** The version before the unseen changes; null if there are none. @type {Counts | null} */
+  /** The version before the unseen changes; null if all are seen. @type {Counts | null} */
   since = null;
   /** The replicas that made the unseen changes. @type {string[]} */
   writers = [];
