@@ -8,6 +8,7 @@ import {
   addReply,
   commentsOf,
   editPost,
+  removePost,
   setResolved,
 } from "../../www/features/editor/comments.js";
 import { editWithComments } from "../../www/features/editor/comments/moves.js";
@@ -162,4 +163,19 @@ test("concurrent replies, edits, a drag and resolving lose nothing", () => {
     "Bob reply 1",
   ]);
   assert.deepEqual([resolved, ranges], [false, [{ from: 4, to: 8 }]]);
+});
+
+test("deleting a comment keeps the replies and edits that the user had not seen", () => {
+  const [ann, bob] = pair("The roof leaks.", "roof");
+  const posts = () => commentsOf(ann).flatMap((each) => [each, ...each.replies].map(({ text }) => text));
+  for (const [write, expected] of [
+    [addReply, ["(deleted)", "unseen"]],
+    [editPost, ["unseen"]],
+  ]) {
+    removePost(ann, commentsOf(ann)[0]);
+    assert.deepEqual(posts(), []);
+    write(bob, commentsOf(bob)[0], "unseen");
+    mergeFile(bob, ann);
+    assert.deepEqual([posts(), marked(ann)], [expected, ["roof"]]);
+  }
 });

@@ -30,6 +30,7 @@ const COMMENT = "comment/";
 const REPLY = "comment-reply/";
 const EDIT = "comment-edit/";
 const PLACE = "comment-place/";
+const DELETED = "comment-deleted/";
 const RESOLVED = "comment-resolved/";
 export const COMMENT_MAX = 4000;
 const QUOTE_MAX = 200;
@@ -60,10 +61,15 @@ export function editPost({ annotations }, { id, edits }, words) {
   for (const edit of edits) annotations.set(`${EDIT}${id}/${edit}`, null);
 }
 
-/** Deletes a reply, or a comment with its replies. @param {SharedText} shared @param {Post | Comment} post */
+/**
+ * Deletes a reply, or a comment with its replies. A comment's place stays, for replies that the user has not seen.
+ * @param {SharedText} shared @param {Post | Comment} post
+ */
 export function removePost({ annotations }, post) {
+  const comment = annotations.get(COMMENT + post.id);
+  if (comment) annotations.set(DELETED + post.id, { ...fieldsOf(comment), text: "" });
   for (const { id, key, edits } of [post, ...("replies" in post ? post.replies : [])]) {
-    annotations.set(key, null);
+    if (!key.startsWith(DELETED)) annotations.set(key, null);
     for (const edit of edits) annotations.set(`${EDIT}${id}/${edit}`, null);
   }
 }
@@ -107,7 +113,7 @@ function readPost({ annotations, people }, prefix, id, allEdits) {
   return {
     id,
     key: prefix + id,
-    text: [...new Set(edits.map(([, edit]) => edit.text))].join("\n\n") || text,
+    text: [...new Set(edits.map(([, edit]) => edit.text))].join("\n\n") || text || "(deleted)",
     edits: edits.map(([edit]) => edit),
     author: people.shown(cleanPerson(author)),
     at: isInteger(at) ? at : 0,
@@ -123,11 +129,11 @@ function readPost({ annotations, people }, prefix, id, allEdits) {
 export function commentsOf(shared) {
   const { replica, annotations } = shared;
   const [allReplies, edits, places] = [REPLY, EDIT, PLACE].map((prefix) => childrenOf(shared, prefix));
-  return annotations
-    .under(COMMENT)
+  const deleted = annotations.under(DELETED).filter(([id]) => allReplies.has(id) || edits.has(id));
+  return [...new Map([...deleted, ...annotations.under(COMMENT)])]
     .flatMap(([id, value]) => {
       const { quote } = fieldsOf(value);
-      const post = readPost(shared, COMMENT, id, edits);
+      const post = readPost(shared, COMMENT, id, edits) ?? readPost(shared, DELETED, id, edits);
       const first = rangeOf(replica, value);
       if (!post || !first || typeof quote !== "string") return [];
       const moved = (places.get(id) ?? []).flatMap(([, place]) => rangeOf(replica, place) ?? []);
