@@ -42,6 +42,20 @@ async function type(page, words) {
   await page.keyboard.type(words);
 }
 
+/** Copies the relay's folder. Returns a function that restores the copy. */
+async function backUp(relay) {
+  const backup = test.info().outputPath("backup");
+  await relay.kill();
+  cpSync(relay.folder, backup, { recursive: true });
+  await relay.restart();
+  return async () => {
+    await relay.kill();
+    rmSync(relay.folder, { recursive: true });
+    cpSync(backup, relay.folder, { recursive: true });
+    await relay.restart();
+  };
+}
+
 /** Runs one of the owner's actions, and confirms it. */
 async function confirm(page, label) {
   await button(page, "Share").click();
@@ -137,11 +151,9 @@ test("a reader follows the text, and cannot write until they get the link to edi
 test("no letter is lost when the relay is killed and restored from an old backup", async ({
   device,
   relay,
-}, info) => {
+}) => {
   const [ann, links] = await owner(device);
-  await relay.kill();
-  cpSync(relay.folder, info.outputPath("backup"), { recursive: true });
-  await relay.restart();
+  const restore = await backUp(relay);
   const [bob, late] = [await device(links.edit), await device("./#/editor?doc=other")];
   await type(ann, "Confirmed. ");
   await converge([ann, bob], "Confirmed. ");
@@ -156,9 +168,7 @@ test("no letter is lost when the relay is killed and restored from an old backup
   await late.goto(links.read);
   await expect(headline(late)).toHaveText("The relay cannot be reached");
 
-  rmSync(relay.folder, { recursive: true });
-  cpSync(info.outputPath("backup"), relay.folder, { recursive: true });
-  await relay.restart();
+  await restore();
   await expect(status(late)).toContainText("Up to date with the relay");
   await converge([ann, late], `Typed while the relay dies. Confirmed. ${START}Bob's end.`);
   await expect(bob.locator(".docs")).not.toContainText("not sent");
@@ -196,6 +206,30 @@ test("the owner replaces the links from a cleared browser, then deletes the text
   await expect(status(ann)).not.toContainText("relay");
   await visit(stranger, (await share(ann)).read);
   await converge([ann, stranger], "Unsent. ", "Private. ");
+});
+
+test("the owner's browser ends the links that a backup has brought back", async ({ device, relay }) => {
+  const [ann, old] = await owner(device);
+  const restore = await backUp(relay);
+  const expectHeadline = async (link, words) => {
+    const visitor = await device();
+    await visitor.goto(link);
+    await expect(headline(visitor)).toContainText(words);
+  };
+  await confirm(ann, "Replace the links");
+  await expect(ann.locator("dialog")).toContainText("These are the new links");
+  await button(ann, "Close").click();
+  const links = await share(ann);
+  await restore();
+  await expectHeadline(old.edit, "has replaced this link");
+  await converge([ann, await device(links.read)], START);
+
+  await confirm(ann, "Delete from the relay");
+  await expect(ann.locator("#notices")).toContainText("deleted from the relay");
+  await restore();
+  await reload(ann);
+  await expectHeadline(old.read, "has replaced this link");
+  await expectHeadline(links.edit, "has deleted this text");
 });
 
 test("the dialog says where links open, and files and duplicates get no keys", async ({

@@ -158,7 +158,7 @@ class ShareDialog {
     return html`<details>
         <summary>Stay the owner if this browser is cleared</summary>
         <p class="soft">
-          Keep this link in a safe place. Whoever opens it can replace the links and delete the text.
+          Keep this link in a safe place. Anybody who has it can replace the links and delete the text.
         </p>
         ${this.drawLink(base, share, "owner")}
       </details>

@@ -4,7 +4,7 @@ import { relayUrl } from "../../../lib/relay/address.js";
 import { newKeys, readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { freshReplicaName } from "../people.js";
-import { deleteRoom, replaceRoom } from "../sync/rooms.js";
+import { deleteRoom, replaceRoom, retireAgain } from "../sync/rooms.js";
 import { TextSync } from "../sync/text-sync.js";
 import { IDENTITY } from "../texts.js";
 import { successorProofs, withKeys } from "./links.js";
@@ -26,6 +26,8 @@ export class Sharing {
   /** The replacement of the links that is in progress. @type {Promise<void> | null} */
   replacing = null;
   relay = relayUrl() ?? "";
+  /** Whether the ended rooms were checked since the connection was last lost. */
+  hasCheckedEnded = false;
 
   /** @param {SharedText} text */
   constructor(text) {
@@ -68,6 +70,7 @@ export class Sharing {
         onState: () => this.onState(),
       });
     this.finishReplacing();
+    if (ended === "deleted" && relay && text.online) this.keepRoomsEnded();
     text.hooks.onStatus();
   }
 
@@ -88,12 +91,27 @@ export class Sharing {
     if (!sync || !share) return;
     const { status, confirmed, hasUnsent } = sync;
     updateRoomState(share.room, status === "saved" ? { confirmed, hasUnsent } : { hasUnsent });
+    if (status === "offline") this.hasCheckedEnded = false;
+    // The current room must have the text before an older one is erased.
+    if (status === "saved") this.keepRoomsEnded();
     if (status === "replaced" || status === "deleted") {
       this.ended = status;
       updateRoomState(share.room, { ended: status });
       this.finishReplacing();
     }
     this.disconnectIfIdle();
+  }
+
+  /** A relay that was restored from a backup has forgotten which links were revoked. The owner tells it again. */
+  keepRoomsEnded() {
+    const { share, relay, ended } = this;
+    if (!share || this.hasCheckedEnded) return;
+    this.hasCheckedEnded = true;
+    const rooms = [...share.former, ...(ended ? [share.token] : [])].map((token) => readToken(token));
+    for (const keys of rooms.filter(({ role }) => role === "owner")) {
+      const reason = roomState(keys.room).ended ?? "replaced";
+      retireAgain(relay, keys, reason).catch(() => (this.hasCheckedEnded = false));
+    }
   }
 
   /** Makes the keys, and starts to upload the text. @param {string} title */

@@ -71,6 +71,22 @@ export function deleteRoom(relay, keys, options) {
 }
 
 /**
+ * Ends a room again, if a backup has brought it back. Its newer edits came through revoked links, so they are not copied.
+ * @param {string} relay @param {Keys} keys the owner's keys @param {"replaced" | "deleted"} reason
+ */
+export function retireAgain(relay, keys, reason) {
+  const retire = async (/** @type {TextRoom} */ room) =>
+    room.retire(reason)?.catch((error) => {
+      if (error.code !== "conflict") throw error;
+      // A writer cannot delay a deletion.
+      return room.retire("deleted");
+    });
+  return withRoom({ relay, keys }, retire).catch((error) => {
+    if (error.code !== "replaced" && error.code !== "deleted") throw error;
+  });
+}
+
+/**
  * Loads a room, and closes it after `use`.
  * @template T
  * @param {import("./text-room.js").Place} place
