@@ -1,6 +1,8 @@
 // The editor in Firefox, if it is installed. $FIREFOX says where it is. Playwright cannot compose letters there.
 import { expect, firefox, test } from "@playwright/test";
 import { existsSync } from "node:fs";
+import { startRelay } from "../js/relay-program.js";
+import { share, visit } from "./devices.js";
 import {
   annAndBob,
   converge,
@@ -100,4 +102,22 @@ test("Firefox: two who restore the same version have it once", async () => {
   await toggle(bob, "Offline");
   await inSync([ann, bob]);
   expect([await textOf(ann), await textOf(bob)]).toEqual(["draft", "draft"]);
+});
+
+test("Firefox: shares a text with Chromium, and reconnects after a restart", async ({ page: chromium }) => {
+  const relay = await startRelay({ page: "dist" });
+  try {
+    const page = await context.newPage();
+    await visit(page, `${relay.address}#/editor?doc=shared`);
+    await put(page, 0, "Before. ");
+    await visit(chromium, (await share(page)).edit);
+    await converge([page, chromium], "Before. ");
+    await relay.kill();
+    await put(page, 0, "Firefox. ");
+    await put(chromium, 8, "Chromium.");
+    await relay.restart();
+    await converge([page, chromium], "Firefox. Before. Chromium.");
+  } finally {
+    await relay.stop();
+  }
 });
