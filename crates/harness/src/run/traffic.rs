@@ -8,7 +8,7 @@ use crate::time::{SECOND, seconds};
 
 /// Lengths of time, each with the most messages in it. The short one ends a fast flood early.
 const WINDOWS: [(u64, usize); 2] = [(SECOND, 50_000), (SECOND / 5, 10_000)];
-/// So many messages within a second cause a warning.
+/// The number of messages within a second that causes a warning.
 const WARNING_MIN: usize = 5000;
 const MESSAGE_BYTES_MAX: usize = 1 << 30;
 const LOG_BYTES_MAX: usize = 256 << 20;
