@@ -3,7 +3,18 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { STALL_MS } from "../../www/features/editor/sync/stalls.js";
 import { saved, share, test as testWithRelay } from "./devices.js";
-import { annAndBob, comment, converge, put, reload, select, textOf, toggle, watchErrors } from "./tabs.js";
+import {
+  annAndBob,
+  comment,
+  converge,
+  openIn,
+  put,
+  reload,
+  select,
+  textOf,
+  toggle,
+  watchErrors,
+} from "./tabs.js";
 
 watchErrors();
 
@@ -39,6 +50,19 @@ test("both sides see a conflict, one settles it, and an earlier version can be s
   await ann.getByRole("button", { name: "Save as a file" }).click();
   const [download] = await Promise.all([ann.waitForEvent("download"), button(ann, ".txt").click()]);
   expect(readFileSync(await download.path(), "utf8")).toBe("We pay 100 euros on Monday.");
+});
+
+test("the side panel takes the place of the versions when the user needs it", async ({ page }) => {
+  await openIn(page);
+  await put(page, 0, "The roof leaks.");
+  const panel = button(page, "Texts and people");
+  for (const act of [() => panel.click(), () => comment(page, 4, 8, "Since when?")]) {
+    await button(page, "Versions").click();
+    await expect(panel).toHaveAttribute("aria-expanded", "false");
+    await act();
+    await expect(page.locator("#editor-panel")).toBeVisible();
+    await expect(page.locator("#editor-versions")).toBeHidden();
+  }
 });
 
 test("a comment moves with its line, and is answered, edited and resolved", async ({ context }) => {

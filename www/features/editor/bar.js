@@ -34,7 +34,7 @@ export function drawBar(page, text) {
       </button>
       <button
         class="quiet"
-        aria-expanded=${String(page.panel)}
+        aria-expanded=${String(page.showsPanel)}
         aria-controls="editor-panel"
         @click=${() => page.toggle("panel")}
       >

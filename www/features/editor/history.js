@@ -49,7 +49,7 @@ export class History {
   /**
    * @param {SharedText} text
    * @param {object} hooks
-   * @param {() => void} hooks.onShown called when the page switches to another version or back to the current text
+   * @param {() => void} hooks.onShown called when the shown version changes, and when the list opens or closes
    * @param {(version: Uint8Array, seen: Uint8Array) => void} hooks.revert restores a version, and keeps
    *   text that others wrote after `seen`
    * @param {(name: string, use: (name: string) => void) => void} hooks.askName
@@ -59,6 +59,11 @@ export class History {
     this.onShown = onShown;
     this.revert = revert;
     this.askName = askName;
+  }
+
+  /** Whether the list of versions is shown. It replaces the side panel. */
+  get showsList() {
+    return this.open || this.at !== null;
   }
 
   /** Rebuilds the stops. @param {boolean} ordered false if only their number matters */
@@ -157,7 +162,7 @@ export class History {
   }
 
   draw() {
-    this.refresh(this.open || this.at !== null);
+    this.refresh(this.showsList);
     const end = this.stops.length;
     const at = Math.min(this.at ?? end, end);
     const past = this.at !== null;
@@ -172,6 +177,7 @@ export class History {
     const list = () => {
       this.text.noteMoment();
       this.open = !this.open;
+      this.onShown();
       this.draw();
       scrollToElement(this.list);
     };
@@ -214,9 +220,8 @@ export class History {
   }
 
   drawList() {
-    const shown = this.open || this.at !== null;
-    this.list.hidden = !shown;
-    if (!shown) return;
+    this.list.hidden = !this.showsList;
+    if (!this.showsList) return;
     const names = this.names();
     const versions = versionsOf(this.stops, (replica) => this.text.author(replica));
     const isShown = (/** @type {{ from: number, to: number }} */ { from, to }) =>

@@ -36,7 +36,7 @@ export function drawPage(page, text) {
         </div>
       </div>
     </main>
-    <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.panel}>
+    <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.showsPanel}>
       <section id="editor-docs">
         ${beside ? nothing : drawDocuments(page.doc, texts, (name) => openNamed(page, name))}
       </section>

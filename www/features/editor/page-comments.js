@@ -42,7 +42,7 @@ function askForWords(page, { title, kind, quote = "", initial = "", post }, save
         return redraw();
       }
       finish();
-      page.panel = true;
+      page.showPanel();
       page.settle();
     });
     return html`<h1>${title}</h1>

@@ -285,19 +285,28 @@ export class EditorPage {
 
   /** @param {"colours" | "preview" | "second" | "panel"} field */
   toggle(field) {
-    this[field] = !this[field];
+    if (field === "panel" && !this.showsPanel) this.showPanel();
+    else this[field] = !this[field];
     this.settle();
     // On a phone the panel is below the text.
     if (field === "panel") byId("editor-panel").scrollIntoView({ block: "nearest" });
   }
 
+  get showsPanel() {
+    return this.panel && !this.history?.showsList;
+  }
+
+  /** Shows the side panel in place of the versions. */
+  showPanel() {
+    this.panel = true;
+    if (!this.history) return;
+    this.history.open = false;
+    this.history.close();
+  }
+
   /** Moves the focus to the field for the name of a new text. */
   offerNewText() {
-    this.panel = true;
-    if (this.history) {
-      this.history.open = false;
-      this.history.close();
-    }
+    this.showPanel();
     byId("new-doc").focus();
   }
 
