@@ -1,5 +1,6 @@
 // A class follows a lecturer: separate browser profiles, and the real relay.
 import { expect, test } from "@playwright/test";
+import { readFileSync } from "node:fs";
 import { findProgram, startRelay } from "../js/relay-program.js";
 import { barriersIn } from "./barriers.js";
 import { failOnErrors, openRun, withoutPauses } from "./runs.js";
@@ -64,6 +65,9 @@ test("a student follows, branches off and returns, through reloads and a restart
   browser,
 }) => {
   const link = await invite(page);
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  for (const name of ["0 following", "Copy the link", "Close"]) await press(page, name);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   for (const key of ["PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);
   const student = await join(browser, link);
   await expectSame(page, student);
@@ -159,6 +163,9 @@ test("code runs only after the student agrees, and changed code asks again", asy
   await expectSame(page, student);
   await present("second");
   await expect(student.locator(".foreign-code")).toContainText("// second");
+  await go(page, "#/paxos");
+  await expect(student.locator(".foreign-code")).toHaveCount(0);
+  await expectSame(page, student);
 });
 
 test(
@@ -181,6 +188,47 @@ test(
     expect(await headlines(student)).toHaveLength(2);
     await student.setViewportSize({ width: 1440, height: 900 });
     expect(await barriersIn(student)).toEqual([]);
+  },
+);
+
+test("a question that failed to load appears when the server is back", async ({ page, browser }) => {
+  const student = await join(browser, await invite(page));
+  await expectSame(page, student);
+  await student.route("**/learn/**", (route) => route.abort(), { times: 1 });
+  await press(page, "Ask the class");
+  // This question's nodes run the course's own code.
+  await press(page, "Which letter will node 1 delete?");
+  await expect(student.locator("#follow h1")).toContainText("cannot be fetched");
+  await relay.restart();
+  await page.keyboard.press("PageDown");
+  await expect(student.locator(".class-target")).toHaveCount(3);
+});
+
+test(
+  "a projector and a phone show all answers of each prediction",
+  { tag: "@long" },
+  async ({ page, browser }) => {
+    test.slow();
+    const student = await join(browser, await invite(page));
+    const read = (name) => JSON.parse(readFileSync(`www/content/course/chapters/${name}.json`, "utf8"));
+    const predictions = read("index").flatMap((name) =>
+      read(name).steps.flatMap(({ predict }) => predict ?? []),
+    );
+    const asking = page.locator(".class-asking");
+    expect(predictions.length).toBeGreaterThan(20);
+    for (const { question, stops, guesses } of predictions) {
+      const words = question.replaceAll(/[*`]/g, "");
+      await press(page, "Ask the class");
+      await press(page, words);
+      for (let stop = 1; stop < stops.length; stop++) await press(asking, "Next step");
+      for (const each of [page, student]) {
+        await expect(each.locator(".class-words h1")).toHaveText(words);
+        await expect
+          .soft(each.locator(".class-target"), words)
+          .toHaveCount(guesses.filter(({ part }) => part).length);
+      }
+      await press(asking, "Close");
+    }
   },
 );
 

@@ -49,8 +49,11 @@ export function trustCode(scenario, frame) {
   remember(KEY, [name, ...others].slice(0, TRUSTED_MAX), "localStorage");
 }
 
-/** Shows untrusted code and asks whether to run it. Throws if the user refuses. @param {Scenario} scenario */
-export async function confirmCode(scenario) {
+/**
+ * Shows untrusted code and asks whether to run it. Throws if the user refuses.
+ * @param {Scenario} scenario @param {AbortSignal} [signal] closes the question, which counts as a refusal
+ */
+export async function confirmCode(scenario, signal) {
   const code = codeOf(scenario);
   if (!code.trim() || trusted().includes(hashOf(code))) return;
   const dialog = document.createElement("dialog");
@@ -58,6 +61,7 @@ export async function confirmCode(scenario) {
   document.body.append(dialog);
   const runs = await new Promise((decide) => {
     dialog.oncancel = () => decide(false);
+    signal?.addEventListener("abort", () => decide(false));
     render(
       html`<h2>This run comes with code</h2>
         <p>

@@ -24,6 +24,7 @@ import { Targets } from "./targets.js";
 /** A larger stage enlarges a picture of about this size. */
 const USUAL = { width: 1232, height: 460 };
 const PRESENTED = { width: 800, height: 320 };
+const DETAILED = { width: 800, height: 370 };
 /** The smallest text in the presentation view, and the stage's width from which it holds, in pixels. */
 const PRESENTED_TEXT = 20;
 const PROJECTOR_WIDTH = 1150;
@@ -74,18 +75,19 @@ export class Stage {
    * @param {{ player: Player, view: StageView, picture?: string }} director its player's frame must have been read
    * @param {Pick<Story, "mark" | "isStep"> & { hasDots?: boolean }} story
    * @param {number} realNow
-   * @param {{ picture?: string, node?: number, message?: number, presents?: boolean }} [how] `node` and `message` are selected
+   * @param {{ picture?: string, node?: number, message?: number, presents?: boolean, keepsDetails?: boolean }} [how]
+   *   `node` and `message` are selected. With `keepsDetails`, a low stage presents smaller text instead of fewer parts
    */
   draw(
     director,
     story,
     realNow,
-    { picture = director.picture, node = -1, message = -1, presents = false } = {},
+    { picture = director.picture, node = -1, message = -1, presents = false, keepsDetails = false } = {},
   ) {
     const { player, view } = director;
     if (!player.playing || this.size.width === 0) this.measure();
     if (this.size.width === 0 || this.size.height === 0) return;
-    this.scale = scaleFor(this.size, presents);
+    this.scale = scaleFor(this.size, presents, keepsDetails);
     const size = { width: this.size.width / this.scale, height: this.size.height / this.scale };
     const viewBox = `0 0 ${size.width} ${size.height}`;
     if (viewBox !== this.svg.getAttribute("viewBox")) this.svg.setAttribute("viewBox", viewBox);
@@ -123,9 +125,10 @@ export class Stage {
   }
 }
 
-/** @param {Size} size of the stage @param {boolean} presents */
-function scaleFor({ width, height }, presents) {
-  const base = presents ? PRESENTED : USUAL;
-  const least = presents && width >= PROJECTOR_WIDTH ? PRESENTED_TEXT / TEXT_MIN : 1;
+/** @param {Size} size of the stage @param {boolean} presents @param {boolean} keepsDetails */
+function scaleFor({ width, height }, presents, keepsDetails) {
+  const presented = keepsDetails ? DETAILED : PRESENTED;
+  const base = presents ? presented : USUAL;
+  const least = presents && !keepsDetails && width >= PROJECTOR_WIDTH ? PRESENTED_TEXT / TEXT_MIN : 1;
   return Math.max(least, Math.min(width / base.width, height / base.height));
 }

@@ -66,7 +66,7 @@ export class DataFile {
 
 /** Fetches a file of the course. @param {string} path below learn/, without ".json" */
 export async function fetchData(path) {
-  const response = await fetch(new URL(`learn/${path}.json`, document.baseURI));
-  if (!response.ok) throw new Error(`The course's file “${path}” cannot be fetched.`);
+  const response = await fetch(new URL(`learn/${path}.json`, document.baseURI)).catch(() => null);
+  if (!response?.ok) throw new Error(`The course's file “${path}” cannot be fetched.`);
   return new DataFile(`${path}.json`, new Uint8Array(await response.arrayBuffer()));
 }

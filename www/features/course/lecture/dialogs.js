@@ -1,5 +1,6 @@
 // The lecturer's dialogs: the link for the class, and the list of questions.
 
+import { tryToCopy } from "../../../lib/copying.js";
 import { openDialog } from "../../../lib/dialog.js";
 import { guard, html, nothing, selectField } from "../../../lib/dom.js";
 import { qrCode } from "../../../lib/qr.js";
@@ -22,11 +23,16 @@ export function openNoRelay() {
 /** @param {import("./lead.js").Lecture} lecture */
 export function openInvitation(lecture) {
   let isEnding = false;
+  let copyLabel = "Copy the link";
   openDialog("Follow this lecture", (_, redraw) => {
     const { link, relay, status, trouble } = lecture;
     const end = () => {
       if (isEnding) void lecture.end();
       isEnding = true;
+      redraw();
+    };
+    const copy = async () => {
+      copyLabel = (await tryToCopy(link)) ? "Copied" : "Not copied: use the field";
       redraw();
     };
     return html`<div class="class-invitation">
@@ -39,6 +45,7 @@ export function openInvitation(lecture) {
         <label
           >Scan the code, or open this link <input readonly .value=${link} @focus=${selectField}
         /></label>
+        <button class="primary" autofocus aria-live="polite" @click=${copy}>${copyLabel}</button>
         <button @click=${end}>${isEnding ? "Yes, end it for everybody" : "End the lecture"}</button>
       </div>
     </div>`;

@@ -5,12 +5,13 @@ import { listenForKeys } from "../../../lib/keys.js";
 import { errorWords } from "../../../lib/notices.js";
 import { relayUrl } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
-import { NOT_STARTED, codeOf } from "../../../protocols/custom/trust.js";
+import { NOT_STARTED } from "../../../protocols/custom/trust.js";
 import { Follower } from "../../../run/lecture/follower.js";
 import { RUNS_MAX, paused } from "../../../run/lecture/slide.js";
 import { onRoute } from "../../../run/links/route.js";
 import { timeKeys } from "../../../run/scene.js";
 import { Answering } from "./answering.js";
+import { Consent } from "./consent.js";
 import { FollowedRun } from "./followed-run.js";
 import { loadQuestion } from "./question.js";
 
@@ -35,10 +36,10 @@ export class FollowPage {
   /** The key of the loaded slide, and why it cannot be shown. */
   loaded = "";
   error = "";
-  /** The code that the student has refused to run. @type {string | null} */
-  refused = null;
+  consent = new Consent();
   isLoading = false;
   isBranched = false;
+  wasOpen = false;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -63,11 +64,12 @@ export class FollowPage {
     const { follower } = this;
     this.follower = null;
     follower?.close();
+    this.consent.limitTo([]);
     this.display([], null);
   }
 
   rejoin() {
-    [this.isBranched, this.loaded, this.refused] = [false, "", null];
+    [this.isBranched, this.loaded, this.consent.refused] = [false, "", null];
     void this.update();
   }
 
@@ -82,10 +84,15 @@ export class FollowPage {
   async update() {
     const { follower } = this;
     const slide = follower?.slide;
+    const isOpen = follower?.connection.state === "open";
+    // The slide may have failed only because the server was away.
+    if (isOpen && !this.wasOpen && this.error) this.loaded = "";
+    this.wasOpen = isOpen;
+    this.consent.limitTo(slide?.content.runs ?? []);
     this.draw();
     if (!slide || this.isBranched || this.isLoading) return;
     if (keyOf(slide) === this.loaded) {
-      const isLive = follower.connection.state === "open" && follower.hasLecturer;
+      const isLive = isOpen && follower.hasLecturer;
       const shown = isLive ? slide : paused(slide);
       this.runs.forEach((run, k) => run.show(shown.positions[k]));
       return this.answering?.show(shown);
@@ -102,12 +109,8 @@ export class FollowPage {
     if (question)
       return this.display([], new Answering(await loadQuestion(question), question.poll, follower));
     for (const [k, source] of runs.entries()) {
-      const code = codeOf(source.scenario);
-      if (code === this.refused) throw new Error(NOT_STARTED);
-      await this.sides[k].open(source).catch((error) => {
-        if (error.message === NOT_STARTED) this.refused = code;
-        throw error;
-      });
+      await this.consent.require(source.scenario);
+      await this.sides[k].open(source);
     }
     this.display(this.sides.slice(0, runs.length), null);
   }

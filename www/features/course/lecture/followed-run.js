@@ -45,7 +45,7 @@ export class FollowedRun {
     this.timeline = new SceneTimeline(scene);
   }
 
-  /** Throws if the run is invalid, or if the student refuses its code. @param {import("../../../run/lecture/slide.js").RunSource} source */
+  /** Throws if the run is invalid. @param {import("../../../run/lecture/slide.js").RunSource} source */
   async open(source) {
     const { scene } = this;
     [this.mirror, this.target, this.isOwn, this.leftOut] = [null, null, false, source.leftOut];

@@ -4,7 +4,9 @@ import { html, nothing, render } from "../../../lib/dom.js";
 import { drawSoon } from "../../../lib/frames.js";
 import { Stage } from "../../../run/stage/stage.js";
 import { viewOf } from "../../../run/views.js";
+import { prepareReadyRun } from "../../../wasm/simulator.js";
 import { chapterShape } from "../article/format.js";
+import { scenarioOf } from "../article/parts.js";
 import { inline } from "../article/prose.js";
 import { targetStyle } from "../article/target.js";
 import { Tour } from "../article/tour.js";
@@ -28,6 +30,7 @@ export async function loadQuestion(name) {
   const data = chapter.steps[index]?.predict;
   if (!data) throw new Error("This version of the course lacks the question. Reload the page.");
   await loadProtocolsOf(chapter);
+  await prepareReadyRun(scenarioOf(chapter, data.run));
   return { data, tour: new Tour({ chapter, viewOf }, data, ["steps", index, "predict"]) };
 }
 
@@ -77,7 +80,7 @@ export class QuestionView {
     const caption = tour.caption();
     // The stage needs its size before it draws, and the targets need the drawing.
     if (!stage.host.isConnected) render(this.template(caption.say), host);
-    stage.draw(tour, caption, realNow, { presents: !parts.student });
+    stage.draw(tour, caption, realNow, { presents: !parts.student, keepsDetails: true });
     render(this.template(caption.say), host);
     if (tour.player.playing || stage.isMoving) this.redraw();
   };
