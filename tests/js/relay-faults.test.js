@@ -160,7 +160,11 @@ test("a full relay refuses a change, and gets it when it has space again", async
 test("a text near the limit is compressed, and one past it is refused but still receives", async (t) => {
   const { open } = await setUp(t, ["--max-message", "1", "--max-text", "1"]);
   const [ann, bob] = [await open("owner"), await open("edit")];
-  for (const letters of ["start", "again and ".repeat(120_000), noise(600_000), noise(600_000)]) {
+  await converged(ann, bob);
+  assert.throws(() => ann.type("ü".repeat(600_000)), /at most 1 MiB/);
+  assert.equal(ann.text.replica.historyLength, 0);
+  const repeated = "again and ".repeat(60_000);
+  for (const letters of ["start", repeated, repeated, noise(600_000), noise(600_000)]) {
     ann.type(letters);
     await converged(ann, bob);
   }

@@ -242,9 +242,15 @@ test("the dialog says where links open, and files and duplicates get no keys", a
   await expect(page.locator("dialog")).toContainText("This page has no relay");
   await visit(page, `${relay.address}#/editor?doc=notes`);
   await put(page, 0, START);
+  await toggle(page, "Offline");
+  await button(page, "Share").click();
+  await expect(page.locator("dialog")).toContainText("do not work yet");
+  await button(page, "Close").click();
+  await toggle(page, "Offline");
   const links = await share(page);
   await button(page, "Share").click();
   await expect(page.locator("dialog")).toContainText("only on this machine");
+  await expect(page.locator("dialog")).not.toContainText("do not work yet");
   await button(page, "QR code of the link to read").click();
   await expect(page.locator("dialog .qr")).toBeVisible();
   expect(await barriersIn(page, "dialog")).toEqual([]);

@@ -46,7 +46,10 @@ const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000
 /** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
 
 /** @typedef {Pick<import("./room.js").Peer, "person" | "cursors">} Presence */
-/** The text's connection to a relay. @typedef {{ peers: Map<string, Presence>, update(): void, close(): void }} Sync */
+/**
+ * The text's connection to a relay.
+ * @typedef {{ peers: Map<string, Presence>, checkSize(edits: { text: string }[]): void, update(): void, close(): void }} Sync
+ */
 /** Where operations came from. @typedef {"own" | "tab" | "storage" | "file" | "relay"} Origin */
 /**
  * What a subscriber receives. `before` is the version before others' operations were applied.
@@ -244,6 +247,7 @@ export class SharedText {
    * @param {boolean} [typed] whether they may join the last undo step
    */
   edit(edits, typed = true) {
+    this.sync?.checkSize(edits);
     this.prepareEdit();
     // A composition is one step, however long it takes and however often its letters change.
     const within = this.held !== null && this.composed;

@@ -53,7 +53,7 @@ export class RoomConnection {
   reader = new FrameReader();
   /** Set once the relay has greeted. @type {Requests | null} */
   requests = null;
-  limits = { payload: 0, signal: 0, readerSignal: 0 };
+  limits = { payload: 0, room: 0, signal: 0, readerSignal: 0 };
   /** The stored log while it arrives. @type {EntryFrame[] | null} */
   backlog = [];
   /** Requests that wait for a response, by id. @type {Map<number, { confirm: () => void, reject: (error: RelayError) => void }>} */

@@ -5,7 +5,7 @@ import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { fieldsOf, isInteger } from "../unchecked.js";
 import { ROLES, sign } from "./keys.js";
 
-/** Sizes in bytes. @typedef {{ payload: number, signal: number, readerSignal: number }} Limits */
+/** Sizes in bytes. @typedef {{ payload: number, room: number, signal: number, readerSignal: number }} Limits */
 /** @typedef {{ type: "record" | "snapshot", seq: number, payload: Uint8Array }} EntryFrame */
 /** @typedef {{ type: "refused", id: number, code: string, why: string }} Refusal */
 /**
@@ -150,8 +150,8 @@ function readFrame(bytes) {
 
 /** @param {Uint8Array} json */
 function readLimits(json) {
-  const { payload, signal, readerSignal } = fieldsOf(JSON.parse(decoder.decode(json)));
-  if (!isInteger(payload) || !isInteger(signal) || !isInteger(readerSignal))
+  const { payload, room, signal, readerSignal } = fieldsOf(JSON.parse(decoder.decode(json)));
+  if (!isInteger(payload) || !isInteger(room) || !isInteger(signal) || !isInteger(readerSignal))
     throw new TypeError("invalid limits");
-  return { payload, signal, readerSignal };
+  return { payload, room, signal, readerSignal };
 }

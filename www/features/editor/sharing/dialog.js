@@ -9,6 +9,7 @@ import { findRelay } from "../../../lib/relay/address.js";
 import { askHowToSave } from "../page-files.js";
 import { drawMessage } from "../status.js";
 import { linkOf } from "./links.js";
+import { roomState } from "./shares.js";
 import { sharingOf } from "./sharing.js";
 import { relayWords, sharedStoryWords } from "./words.js";
 
@@ -105,9 +106,11 @@ class ShareDialog {
         ? html`<p class="soft">Looking for the relay…</p>`
         : html`<button @click=${() => this.start()}>Try again</button>`;
     const { isLocal, linkBase } = this.relay;
+    const isStuck = ["offline", "refused"].includes(state.status) && !roomState(share.room).confirmed;
     return html`<p class="soft">
         Anybody with a link can open the text and its whole history. The relay cannot read them.
       </p>
+      ${isStuck ? html`<p class="text-share-warning" role="alert"><b>These links do not work yet.</b> The relay has not stored the text.</p>` : nothing}
       ${isLocal ? html`<p class="text-share-warning">These links open only on this machine. For other devices, start Synod with <code>synod serve --share --host 0.0.0.0</code></p>` : nothing}
       ${share.next ? html`<p class="text-share-warning">Replacing the links has not finished. Replace them again.</p>` : nothing}
       ${this.hasNewLinks ? html`<p role="status"><b>These are the new links.</b> The owner's link is new too.</p>` : nothing}

@@ -30,6 +30,8 @@ export class TextRoom {
   needsSnapshot = false;
   /** After a refused snapshot, the next try waits for this entry. */
   snapshotAfter = 0;
+  /** The largest update that the relay last allowed, in bytes. */
+  bytesMax = Infinity;
   /** Each editor has a different threshold, so that they seldom upload snapshots at once. */
   threshold = 1 - Math.random() / 4;
 
@@ -86,6 +88,8 @@ export class TextRoom {
     this.copy.free();
     this.copy = new RoomCopy();
     this.invalid = this.snapshotAfter = 0;
+    if (this.connection)
+      this.bytesMax = Math.min(this.connection.limits.payload, this.connection.limits.room);
     for (const update of updates) this.apply(update);
     this.hooks.onLoad?.();
   }

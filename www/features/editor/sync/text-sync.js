@@ -142,6 +142,16 @@ export class TextSync {
     this.report();
   }
 
+  /**
+   * Throws if an edit is larger than the relay allows. Even after Undo, it would stay in the history and block all later edits.
+   * @param {{ text: string }[]} edits
+   */
+  checkSize(edits) {
+    const { bytesMax } = this.room;
+    if (new TextEncoder().encode(edits.map(({ text }) => text).join("")).length > bytesMax)
+      throw new Error(`Nothing was inserted. The relay accepts at most ${bytesMax / 2 ** 20} MiB at once.`);
+  }
+
   /** Tries again now, instead of after the current delay. */
   retry() {
     this.nextAt = 0;
