@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, rmSync } from "node:fs";
 import { test } from "node:test";
-import { deleteRoom } from "../../www/features/editor/sync/rooms.js";
+import { deleteRoom, replaceRoom } from "../../www/features/editor/sync/rooms.js";
 import { RoomConnection } from "../../www/lib/relay/connection.js";
 import { newKeys } from "../../www/lib/relay/keys.js";
 import { seal } from "../../www/lib/relay/seal.js";
@@ -174,6 +174,23 @@ test("a text near the limit is compressed, and one past it is refused but still 
   bob.type("Bob ", 0);
   await until(() => ann.read().startsWith("Bob start"));
   assert.equal(ann.sync.status, "refused");
+});
+
+test("a text of many large updates returns after an old backup, and moves to new links", async (t) => {
+  const { open, relay, keys } = await setUp(t, ["--max-message", "1"]);
+  const [ann, next] = [await open("owner"), newKeys()];
+  await converged(ann);
+  const restore = await backUp(t, relay);
+  for (let k = 0; k < 4; k++) {
+    ann.type(noise(600_000));
+    await converged(ann);
+  }
+  await restore();
+  await converged(ann, await open("read"));
+  await replaceRoom(relay.url, keys, next, [], network());
+  const reader = await open("read", { keys: next });
+  await converged(reader);
+  assert.equal(reader.read(), ann.read());
 });
 
 /** Returns a function that gives random integers below a bound. */

@@ -83,8 +83,7 @@ impl Connection {
                 }
                 frame => {
                     let request = self.fresh_id(frame)?;
-                    let change =
-                        rights.change(frame, self.shared.limits.payload, &self.shared.memory);
+                    let change = rights.change(frame, &self.shared.limits, &self.shared.memory);
                     self.write(request, change).await?;
                 }
             }
@@ -132,10 +131,12 @@ impl Connection {
 
     /// Receives a write that comes in parts.
     async fn upload(&mut self, rights: Rights, mut message: Bytes) -> Result<(), End> {
-        let (payload_max, memory) = (self.shared.limits.payload, self.shared.memory.clone());
+        let (limits, memory) = (self.shared.limits, self.shared.memory.clone());
         let bytes_max = match rights.role {
             Role::Reader => Err(Refusal::Forbidden),
-            _ => Ok(payload_max.saturating_add(ENVELOPE_BYTES_MAX)),
+            _ => {
+                Ok(requests::payload_max(&message[1..], &limits).saturating_add(ENVELOPE_BYTES_MAX))
+            }
         };
         let mut upload = Upload::default();
         while let [parts::MORE, piece @ ..] = &message[..] {
@@ -158,7 +159,7 @@ impl Connection {
         // Hashing megabytes here would delay the other connections.
         let change = tokio::task::spawn_blocking(move || match upload.refusal {
             Some(refusal) => Err(refusal),
-            None => rights.change(&upload.frame, payload_max, &memory),
+            None => rights.change(&upload.frame, &limits, &memory),
         });
         self.write(request, change.await.or(Err(None))?).await
     }

@@ -72,9 +72,10 @@ impl Refusal {
             Self::TooFast => (8, "The messages came faster than the relay allows."),
             Self::Storage => (9, "The relay's disk is full or has failed."),
             Self::Conflict => (10, "The text has changed in the meantime. Try again."),
-            Self::Origin => {
-                (11, "This site may not use the relay. Start the relay with --allow-origin.")
-            }
+            Self::Origin => (
+                11,
+                "This site may not use the relay. Give its address to the relay with --allow-origin.",
+            ),
         };
         join(&[&[REFUSED], &request.to_be_bytes(), &[code], sentence.as_bytes()])
     }

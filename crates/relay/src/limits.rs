@@ -10,9 +10,9 @@ const BURST_SECONDS: f64 = 10.0;
 /// What a relay accepts. No limit counts by IP address, because a whole class may share one.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// The bytes of a record or a snapshot.
+    /// The bytes of a record.
     pub payload: usize,
-    /// The bytes of a room's log.
+    /// The bytes of a room's log, and of a snapshot.
     pub room: usize,
     /// The bytes of all open logs, uploads and queued payloads.
     pub memory: usize,

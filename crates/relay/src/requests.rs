@@ -1,6 +1,7 @@
 //! Parses the frames of a client, and checks its rights.
 
 use crate::frames::{Draft, Reason, Refusal, Role, RoomId};
+use crate::limits::Limits;
 use crate::memory::Budget;
 use ed25519_dalek::{Signature, VerifyingKey};
 use sha2::{Digest, Sha256};
@@ -34,6 +35,12 @@ pub fn id_of(frame: &[u8]) -> Option<u32> {
         [APPEND | SNAPSHOT | RETIRE, a, b, c, d, ..] => Some(u32::from_be_bytes([a, b, c, d])),
         _ => None,
     }
+}
+
+/// Returns the limit on the payload of a write, from the start of its frame. A snapshot may fill its room. Otherwise an
+/// editor could not upload a confirmed text again.
+pub fn payload_max(frame: &[u8], limits: &Limits) -> usize {
+    if frame.first() == Some(&SNAPSHOT) { limits.room } else { limits.payload }
 }
 
 /// What a client has proved when it joined.
@@ -74,7 +81,7 @@ impl Rights {
     pub fn change(
         &self,
         frame: &[u8],
-        payload_max: usize,
+        limits: &Limits,
         memory: &Budget,
     ) -> Result<Change, Refusal> {
         let mut fields = match (frame.first(), self.role) {
@@ -90,7 +97,7 @@ impl Rights {
             return Ok(Change::Retire { reason, last: u64::from_be_bytes(last) });
         }
         let through = if kind == SNAPSHOT { u64::from_be_bytes(take(&mut fields)?) } else { 0 };
-        if fields.len() > payload_max {
+        if fields.len() > payload_max(frame, limits) {
             return Err(Refusal::TooLarge);
         }
         let draft = Draft::new(memory, kind == SNAPSHOT, fields)?;

@@ -20,7 +20,7 @@ const MIB: usize = 1 << 20;
 type Limit = (&'static str, &'static str, usize, fn(&mut Limits) -> &mut usize);
 
 const LIMITS: [Limit; 7] = [
-    ("max-message", "The size of an update or a snapshot", MIB, |it| &mut it.payload),
+    ("max-message", "The size of an update", MIB, |it| &mut it.payload),
     ("max-text", "The stored size of one text", MIB, |it| &mut it.room),
     ("max-memory", "The memory for open texts and messages", MIB, |it| &mut it.memory),
     ("max-disk", "The size of the database", MIB, |it| &mut it.disk),

@@ -124,7 +124,8 @@ export class RoomConnection {
   async write(type, value) {
     if (this.state !== "open") throw this.failure;
     const payload = seal(this.keys, type, value);
-    if (payload.length > this.limits.payload) throw new RelayError("too-large", TOO_LARGE);
+    if (payload.length > this.limits[type === "snapshot" ? "room" : "payload"])
+      throw new RelayError("too-large", TOO_LARGE);
     await this.request(
       (requests, id) =>
         type === "record" ? requests.append(id, payload) : requests.snapshot(id, this.last, payload),
