@@ -5,9 +5,11 @@ import { STALL_MS } from "../../www/features/editor/sync/stalls.js";
 import { saved, share, test as testWithRelay } from "./devices.js";
 import {
   annAndBob,
+  choose,
   comment,
   converge,
   openIn,
+  opened,
   put,
   reload,
   select,
@@ -50,6 +52,9 @@ test("both sides see a conflict, one settles it, and an earlier version can be s
   await ann.getByRole("button", { name: "Save as a file" }).click();
   const [download] = await Promise.all([ann.waitForEvent("download"), button(ann, ".txt").click()]);
   expect(readFileSync(await download.path(), "utf8")).toBe("We pay 100 euros on Monday.");
+  await choose(ann, "Duplicate");
+  await opened(ann, "notes (earlier version)");
+  expect(await textOf(ann)).toBe("We pay 100 euros on Monday.");
 });
 
 test("the side panel takes the place of the versions when the user needs it", async ({ page }) => {
@@ -63,6 +68,10 @@ test("the side panel takes the place of the versions when the user needs it", as
     await expect(page.locator("#editor-panel")).toBeVisible();
     await expect(page.locator("#editor-versions")).toBeHidden();
   }
+  await page.setViewportSize({ width: 375, height: 667 });
+  await expect(page.locator("#editor-status")).toBeInViewport();
+  await panel.click();
+  await expect(page.locator("#editor-panel")).toBeInViewport();
 });
 
 test("a comment moves with its line, and is answered, edited and resolved", async ({ context }) => {

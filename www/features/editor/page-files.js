@@ -181,8 +181,11 @@ export function fileOf(page) {
   return { title: page.title, document: text.replica.encode(), authors, annotations: text.annotations.all() };
 }
 
+/** The words of the earlier version that is shown; undefined for the current text. @param {EditorPage} page */
+export const earlierWords = (page) => (page.isPast ? page.history?.viewer?.state.sliceDoc() : undefined);
+
 /** A file with a new text. @param {string} title @param {string} words @param {Person} person @returns {TextFile} */
-function separateFile(title, words, person) {
+export function separateFile(title, words, person) {
   const replica = textReplica(freshReplicaName());
   try {
     replica.insert(0, words);
@@ -199,7 +202,7 @@ function separateFile(title, words, person) {
 
 /** Saves the version that is shown. @param {EditorPage} page */
 export function askHowToSave(page) {
-  const earlier = page.isPast ? page.history?.viewer?.state.sliceDoc() : undefined;
+  const earlier = earlierWords(page);
   const isPast = earlier !== undefined;
   const title = isPast ? `${page.title} (earlier version)` : page.title;
   const text = () => earlier ?? page.view?.state.sliceDoc() ?? "";

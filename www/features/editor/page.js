@@ -36,6 +36,8 @@ const DEFAULT_DOC = "notes";
 const UPDATE_MS = 200;
 /** How often the time of last use is stored while the user types. */
 const USE_MS = 5000;
+/** If fewer pixels of the side panel are on the screen, its button scrolls to it instead of closing it. */
+const PANEL_VISIBLE_MIN = 60;
 
 export class EditorPage {
   /** @type {SharedText | null} */
@@ -285,7 +287,8 @@ export class EditorPage {
 
   /** @param {"colours" | "preview" | "second" | "panel"} field */
   toggle(field) {
-    if (field === "panel" && !this.showsPanel) this.showPanel();
+    const isBelowScreen = byId("editor-panel").getBoundingClientRect().top > innerHeight - PANEL_VISIBLE_MIN;
+    if (field === "panel" && (!this.showsPanel || isBelowScreen)) this.showPanel();
     else this[field] = !this[field];
     this.settle();
     // On a phone the panel is below the text.
