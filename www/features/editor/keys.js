@@ -47,8 +47,6 @@ export const textKeys = [
   { key: "Escape", run: closeSearchPanel, scope: "editor search-panel" },
   { key: "Escape", run: oneCursor },
   { key: "Ctrl-Shift-Backspace", run: commands.deleteLineBoundaryBackward },
-  { win: "Alt-ArrowUp", linux: "Alt-ArrowUp", mac: "Ctrl-Cmd-ArrowUp", run: commands.moveLineUp },
-  { win: "Alt-ArrowDown", linux: "Alt-ArrowDown", mac: "Ctrl-Cmd-ArrowDown", run: commands.moveLineDown },
   ...commands.standardKeymap.map((binding) => ({
     ...binding,
     run: forProse(binding.run),
