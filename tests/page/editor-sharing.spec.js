@@ -232,6 +232,54 @@ test("the owner's browser ends the links that a backup has brought back", async 
   await expectHeadline(links.edit, "has deleted this text");
 });
 
+test("a replacement whose confirmation is lost finishes when the relay is back", async ({
+  device,
+  relay,
+}) => {
+  const [RETIRE, ann] = [5, await device()];
+  let retiring;
+  await ann.routeWebSocket(/rooms/, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage((frame) => {
+      if (frame[0] === RETIRE) {
+        retiring = socket;
+        server.onMessage(() => {});
+        server.onClose(() => {});
+      }
+      server.send(frame);
+    });
+  });
+  await visit(ann, "./#/editor?doc=plan");
+  await put(ann, 0, START);
+  await share(ann);
+  await confirm(ann, "Replace the links");
+  await ann.waitForFunction(() => window.synod.editor.sharing.ended);
+  await relay.kill();
+  await retiring.close();
+  await expect(ann.locator("dialog")).toContainText("The old links may still work");
+  await relay.restart();
+  await expect(ann.locator("dialog")).toContainText("These are the new links");
+  await converge([ann, await device(await ann.locator("#link-read").inputValue())], START);
+});
+
+test("a tab that hears late of a replacement does not replace the links again", async ({ device }) => {
+  const [first] = await owner(device);
+  await first
+    .context()
+    .addInitScript(() => addEventListener("storage", (event) => event.stopImmediatePropagation()));
+  const second = await openTab(first.context(), "Groceries");
+  await saved(second);
+  const replace = (tab) =>
+    tab.evaluate(async () => {
+      const { sharing } = window.synod.editor;
+      await sharing.replaceLinks();
+      return sharing.share.room;
+    });
+  const room = await replace(first);
+  await second.waitForFunction((name) => localStorage["synod-share/Groceries"].includes(name), room);
+  expect(await replace(second)).toBe(room);
+});
+
 test("the dialog says where links open, and files and duplicates get no keys", async ({
   device,
   relay,

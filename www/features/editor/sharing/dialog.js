@@ -50,7 +50,8 @@ class ShareDialog {
   copied = "";
   problem = "";
   isBusy = false;
-  hasNewLinks = false;
+  /** The token that the text had when the user last saw a question. @type {string | undefined} */
+  oldToken;
   isOpen = () => false;
   /** A cache, because deriving keys is too slow for each frame. @type {Map<string, string>} */
   links = new Map();
@@ -59,6 +60,10 @@ class ShareDialog {
   constructor(page, text) {
     this.page = page;
     this.sharing = sharingOf(text);
+  }
+
+  get hasNewLinks() {
+    return this.oldToken !== undefined && this.oldToken !== this.sharing.share?.token;
   }
 
   /** @param {Partial<ShareDialog>} fields */
@@ -88,6 +93,8 @@ class ShareDialog {
 
   /** @param {() => void} close */
   draw(close) {
+    // A replacement that has failed here may finish when the relay is back.
+    if (this.question === "replace" && this.hasNewLinks) [this.question, this.problem] = [null, ""];
     return html`<div class="text-share">
       <h1>Share “<bdi>${this.page.title}</bdi>”</h1>
       <p class="wrong" role="alert">${this.problem}</p>
@@ -173,6 +180,7 @@ class ShareDialog {
 
   /** Shows a question, or the links again. The pressed button disappears, so the focus moves. @param {ShareDialog["question"]} question */
   ask(question) {
+    if (question) this.oldToken = this.sharing.share?.token;
     this.set({ question, problem: "" });
     drawDialog();
     /** @type {HTMLElement | null} */ (document.querySelector(".text-share button"))?.focus();
@@ -182,8 +190,12 @@ class ShareDialog {
   drawQuestion(question, close) {
     const { label, effect } = QUESTIONS[question];
     const replace = async () => {
-      await this.sharing.replaceLinks();
-      this.hasNewLinks = true;
+      await this.sharing.replaceLinks().catch((cause) => {
+        if (["replaced", "deleted"].includes(cause.code)) throw cause;
+        const advice =
+          cause.code === "relay-full" ? "Delete the text from the relay, and share it again." : "";
+        throw new Error(`${errorWords(cause)} The old links may still work. ${advice}`, { cause });
+      });
       this.ask(null);
     };
     const remove = async () => {

@@ -1,5 +1,6 @@
 // Keeps an open text connected to the room that its stored keys name, and runs the owner's actions.
 
+import { notice } from "../../../lib/notices.js";
 import { relayUrl } from "../../../lib/relay/address.js";
 import { newKeys, readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
@@ -9,6 +10,8 @@ import { TextSync } from "../sync/text-sync.js";
 import { IDENTITY } from "../texts.js";
 import { successorProofs, withKeys } from "./links.js";
 import { roomState, shareOf, storeShare, updateRoomState } from "./shares.js";
+
+const RETRY_MS = 2000;
 
 /** @type {WeakMap<SharedText, Sharing>} */
 const sharings = new WeakMap();
@@ -44,7 +47,7 @@ export class Sharing {
     if (!share || (ended === "deleted" && share.role === "owner")) return null;
     const status = ended ?? sync?.status ?? (this.relay ? "connecting" : "offline");
     return {
-      status: status === "replaced" && this.replacing ? "connecting" : status,
+      status: status === "replaced" && share.next ? "connecting" : status,
       why: sync?.why ?? "",
       hasUnsent: sync?.hasUnsent ?? false,
       damaged: sync?.damaged ?? 0,
@@ -131,22 +134,27 @@ export class Sharing {
   replaceLinks() {
     return (this.replacing ??= this.moveRoom().finally(() => {
       this.replacing = null;
+      setTimeout(() => this.finishReplacing(), RETRY_MS);
       this.text.hooks.onStatus();
     }));
   }
 
-  /** Switches to the new keys if a crash came after the old room had ended. After a failure, the dialog offers another try. */
+  /** Switches to the new keys if a crash came after the old room had ended. */
   finishReplacing() {
-    if (this.ended === "replaced" && this.share?.next) this.replaceLinks().catch(() => {});
+    if (this.ended !== "replaced" || !this.share?.next || this.replacing || this.text.closed) return;
+    const report = () =>
+      notice("The links have been replaced. Choose Share to get the new ones.", { stays: true });
+    this.replaceLinks().then(report, () => {});
   }
 
   async moveRoom() {
     const { doc, name } = this.text;
     const before = shareOf(doc);
-    if (!before) return;
+    // Another tab may have finished the replacement. A second one would end the links that it shows.
+    if (!before || before.token !== this.share?.token) return this.connect();
     const keys = before.next ? readToken(before.next) : newKeys();
     const pending = { ...before, next: tokenOf(keys) };
-    storeShare(doc, pending);
+    if (!before.next) storeShare(doc, pending);
     this.share = pending;
     const after = withKeys(before, keys);
     const entries = successorProofs(after).map((proof) => ({ ...proof, rev: 1, by: name }));
