@@ -48,11 +48,11 @@ for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
           lecturer.goTo(index);
           await compare();
         }
-        const { id } = lecturer.player
+        const running = lecturer.player
           .frame()
           .everyNode()
           .find(({ status }) => status === "up");
-        lecturer.player.apply({ do: "crash", node: id });
+        lecturer.player.apply(running ? { do: "crash", node: running.id } : { do: "restart", node: 0 });
         await compare();
         lecturer.player.seek(lecturer.player.now + 300);
         await compare();
