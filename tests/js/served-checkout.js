@@ -33,6 +33,9 @@ shift $(($# - 2))
 name=$(basename "$2" .wasm)
 cp "www/pkg/$name.js" "www/pkg/$name"_bg.wasm "$1"`;
 
+/** With real modules the server bundles the page. At the lowest priority, the other tests would starve that build. */
+const KEEP_PRIORITY = `require("os").setPriority = () => {};`;
+
 /** Hands out values in the order of their arrival, and waits if there is none. @template T */
 class Queue {
   /** @type {T[]} */
@@ -58,6 +61,8 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   writeFileSync(join(bin, "package.json"), "{}");
   writeFileSync(join(bin, "cargo"), CARGO, { mode: 0o755 });
   writeFileSync(join(bin, "wasm-bindgen"), hasRealModules ? REAL_BINDGEN : BINDGEN, { mode: 0o755 });
+  const preload = join(bin, "preload.cjs");
+  writeFileSync(preload, hasRealModules ? KEEP_PRIORITY : "");
   const save = (/** @type {string} */ source) => writeFileSync(join(root, "src/lib.rs"), source);
   save("one");
 
@@ -82,7 +87,10 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
     await stop();
     const PATH = `${bin}${delimiter}${process.env.PATH}`;
     const own = { PATH, CONTROL, PORT: "0", SYNOD_CACHE: join(root, "cache"), CARGO_TARGET_DIR: "target" };
-    const server = spawn("node", ["tools/cli.js", "serve"], { cwd: root, env: { ...process.env, ...own } });
+    const server = spawn("node", ["--require", preload, "tools/cli.js", "serve"], {
+      cwd: root,
+      env: { ...process.env, ...own },
+    });
     const ended = once(server, "exit");
     stop = async () => void (server.kill(), await ended);
     createInterface(server.stdout).on("line", (line) => lines.push(line));

@@ -117,7 +117,6 @@ test.describe(() => {
   test("after the optimised build the page opens without the server", async ({ page }) => {
     await openRun(page);
     (await served.compiler("quick one")).end();
-    // This build has the lowest priority, so it takes long beside other tests.
     await served.printed("The optimised build is ready.");
     await expect(page.locator("#notices")).toContainText("The optimised build is ready.");
     await installed(page);
