@@ -1,7 +1,6 @@
 // The editor's sync with the real relay, when the network, the relay or its disk fails.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { cpSync, rmSync } from "node:fs";
 import { test } from "node:test";
 import { deleteRoom, replaceRoom } from "../../www/features/editor/sync/rooms.js";
 import { RoomConnection } from "../../www/lib/relay/connection.js";
@@ -10,21 +9,6 @@ import { seal } from "../../www/lib/relay/seal.js";
 import { textReplica } from "../../www/wasm/text.js";
 import { converged, keysFor, network, setUp, storedOf, until } from "./relay-editors.js";
 import { sampleOf } from "./sample.js";
-
-/** Copies the relay's folder. Returns a function that restores the copy. */
-async function backUp(t, relay, name = "backup") {
-  const copy = `${relay.folder}-${name}`;
-  t.after(() => rmSync(copy, { recursive: true, force: true }));
-  await relay.kill();
-  cpSync(relay.folder, copy, { recursive: true });
-  await relay.restart();
-  return async () => {
-    await relay.kill();
-    rmSync(relay.folder, { recursive: true });
-    cpSync(copy, relay.folder, { recursive: true });
-    await relay.restart();
-  };
-}
 
 const flipped = (bytes, at) => bytes.map((byte, k) => (k === at ? byte ^ 1 : byte));
 
@@ -38,11 +22,11 @@ async function readBack(open) {
 
 test("editors send what an old backup lacks, even the room itself", async (t) => {
   const { open, relay } = await setUp(t);
-  const restoreEmpty = await backUp(t, relay, "empty");
+  const restoreEmpty = await relay.backUp();
   const [ann, bob] = [await open("owner"), await open("edit")];
   ann.type("old");
   await converged(ann, bob);
-  const restore = await backUp(t, relay);
+  const restore = await relay.backUp();
   ann.type(" new");
   await converged(ann, bob);
   await ann.text.close();
@@ -180,7 +164,7 @@ test("a text of many large updates returns after an old backup, and moves to new
   const { open, relay, keys } = await setUp(t, ["--max-message", "1"]);
   const [ann, next] = [await open("owner"), newKeys()];
   await converged(ann);
-  const restore = await backUp(t, relay);
+  const restore = await relay.backUp();
   for (let k = 0; k < 4; k++) {
     ann.type(noise(600_000));
     await converged(ann);
@@ -219,11 +203,11 @@ for (const seed of sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]))
     const join = (stored) =>
       open("edit", { stored, net: network(), times: { quietMs: 300, answerMs: 1000 } });
     const editors = [await join(), await join(), await join()];
-    let [typed, restore] = ["", await backUp(t, relay)];
+    let [typed, restore] = ["", await relay.backUp()];
     const faults = [
       () => relay.restart(),
       () => restore(),
-      async () => (restore = await backUp(t, relay, typed.length)),
+      async () => (restore = await relay.backUp()),
       ({ text }) => text.setOnline(!text.online),
       ({ net }) => net.sockets.at(-1).terminate(),
       ({ net }) => disturb(net, random),

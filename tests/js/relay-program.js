@@ -1,7 +1,7 @@
 // Runs the real program as a relay on loopback, for tests in Node, tests of the page, and the benchmark.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -53,6 +53,8 @@ class RelayProgram {
   /** @type {import("node:child_process").ChildProcess | undefined} */
   child;
   #args;
+  /** @type {string[]} */
+  #backups = [];
 
   /** @param {string[]} args */
   constructor(args) {
@@ -94,9 +96,24 @@ class RelayProgram {
     await once(this.child, "exit");
   }
 
-  /** Ends the program, and deletes its folder. */
+  /** Copies the folder. Returns a function that restores the copy. */
+  async backUp() {
+    const copy = `${this.folder}-backup-${this.#backups.length}`;
+    this.#backups.push(copy);
+    await this.kill();
+    cpSync(this.folder, copy, { recursive: true });
+    await this.restart();
+    return async () => {
+      await this.kill();
+      rmSync(this.folder, { recursive: true });
+      cpSync(copy, this.folder, { recursive: true });
+      await this.restart();
+    };
+  }
+
+  /** Ends the program, and deletes its folder and backups. */
   async stop() {
     await this.kill();
-    rmSync(this.folder, { recursive: true, force: true });
+    for (const folder of [this.folder, ...this.#backups]) rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -1,6 +1,6 @@
 // Texts that several devices share through the real relay, on plain HTTP.
 import { expect } from "@playwright/test";
-import { cpSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { barriersIn } from "./barriers.js";
@@ -40,20 +40,6 @@ async function owner(device) {
 async function type(page, words) {
   await select(page, 0);
   await page.keyboard.type(words);
-}
-
-/** Copies the relay's folder. Returns a function that restores the copy. */
-async function backUp(relay) {
-  const backup = test.info().outputPath("backup");
-  await relay.kill();
-  cpSync(relay.folder, backup, { recursive: true });
-  await relay.restart();
-  return async () => {
-    await relay.kill();
-    rmSync(relay.folder, { recursive: true });
-    cpSync(backup, relay.folder, { recursive: true });
-    await relay.restart();
-  };
 }
 
 /** Runs one of the owner's actions, and confirms it. */
@@ -153,7 +139,7 @@ test("no letter is lost when the relay is killed and restored from an old backup
   relay,
 }) => {
   const [ann, links] = await owner(device);
-  const restore = await backUp(relay);
+  const restore = await relay.backUp();
   const [bob, late] = [await device(links.edit), await device("./#/editor?doc=other")];
   await type(ann, "Confirmed. ");
   await converge([ann, bob], "Confirmed. ");
@@ -210,7 +196,7 @@ test("the owner replaces the links from a cleared browser, then deletes the text
 
 test("the owner's browser ends the links that a backup has brought back", async ({ device, relay }) => {
   const [ann, old] = await owner(device);
-  const restore = await backUp(relay);
+  const restore = await relay.backUp();
   const expectHeadline = async (link, words) => {
     const visitor = await device();
     await visitor.goto(link);
