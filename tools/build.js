@@ -5,7 +5,8 @@ import { bindgenPath, compileBindgen, hasPackages, installPackages, needRust } f
 import { writeCrateNotices } from "./notices.js";
 import { Steps } from "./run.js";
 
-export async function build() {
+/** @param {"module" | "tested"} [profile] */
+export async function build(profile = "module") {
   await needRust({ wasm: true });
   const packages = hasPackages();
   const bindgen = existsSync(bindgenPath());
@@ -13,10 +14,10 @@ export async function build() {
   await Promise.all([
     packages || steps.take("Installing the npm packages", installPackages),
     bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
-    steps.take("Compiling and optimising the wasm modules", (step) => compileModules(step, "module")),
+    steps.take("Compiling and optimising the wasm modules", (step) => compileModules(step, profile)),
   ]);
   await steps.take("Making the page", async (step) => {
-    await wrapModules(step, "module");
+    await wrapModules(step, profile);
     await writeTypes(step);
     writeImports();
     await writeCrateNotices();

@@ -16,12 +16,13 @@ import { bindgenPath, target } from "./needs.js";
 /** @typedef {import("./run.js").Step} Step */
 
 /**
- * The ways to build: `draft` and `quick` for `./build.sh serve`, and `module` for what is published and tested.
+ * The ways to build: `draft` and `quick` for `./build.sh serve`, `tested` for `./build.sh test`, and `module` for what is published.
  * With SIMD, which every supported browser has, a message is copied in half as many steps.
  */
 const PROFILES = {
   draft: { out: join(target, "serve", "draft"), flags: "" },
   quick: { out: join(target, "serve", "pkg"), flags: "" },
+  tested: { out: "www/pkg", flags: "-C target-feature=+simd128" },
   module: { out: "www/pkg", flags: "-C target-feature=+simd128" },
 };
 
