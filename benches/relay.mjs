@@ -76,4 +76,4 @@ if (opened) {
   console.log(`A text with ${count(opened.edits)} edits, from its link until a new browser profile shows it`);
   console.log(`  median ${ms(opened.ms.median)}, longest ${ms(opened.ms.max)}`);
   judge(`within ${BUDGET.openMs} ms`, opened.ms.max <= BUDGET.openMs);
-} else console.log("Left out: the recording automerge-paper is missing. See docs/TESTING.md.");
+} else console.log("Left out: the recording automerge-paper is missing. See docs/internals/testing.md.");

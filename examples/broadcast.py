@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A broadcast node with one classic bug. docs/MAELSTROM.md walks from the failure to the fix.
+"""A broadcast node with one classic bug. docs/guides/test-a-program.md walks from the failure to the fix.
 
     synod test --challenge 3c --bin examples/broadcast.py --seed 1
 """

@@ -1,7 +1,7 @@
 // Bundles a script into one file with Rolldown, the bundler inside Vite. Workers that cannot import need this.
 import { build } from "rolldown";
 
-/** The oldest browsers that the page supports, as in docs/DEPLOY.md and www/app/old-browser.js. Newer syntax is rewritten. */
+/** The oldest browsers that the page supports, as in docs/guides/deploy.md and www/app/old-browser.js. Newer syntax is rewritten. */
 export const TARGET = ["es2022", "chrome111", "edge111", "firefox125", "safari16.4"];
 
 /**

@@ -44,7 +44,7 @@ const verbs = {
     run: async () => (await import("./release.js")).release(),
   },
   test: {
-    help: "all tests but the long ones, or only the kinds named: native js page wasm packages library postgres nginx; lint adds the lints; long runs the slow tests (docs/TESTING.md)",
+    help: "all tests but the long ones, or only the kinds named: native js page wasm packages library postgres nginx; lint adds the lints; long runs the slow tests (docs/internals/testing.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {

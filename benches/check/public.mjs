@@ -9,7 +9,7 @@ export function porcupineHistories() {
     .flatMap(({ files }) => files)
     .flatMap(({ file, verdict = "" }) => {
       if (existsSync(pathOf(file))) return [{ file, verdict, text: readFileSync(pathOf(file), "utf8") }];
-      console.log(`Left out: ${pathOf(file)} is missing. See docs/TESTING.md.`);
+      console.log(`Left out: ${pathOf(file)} is missing. See docs/internals/testing.md.`);
       return [];
     });
 }

@@ -11,7 +11,7 @@ import { collapsed, probed, recorded } from "./js/tables.mjs";
 
 if (absent().length > 0) {
   console.log(`Recordings are absent (${absent().join(", ")}): nothing is measured against others.`);
-  console.log(`They belong in ${fileURLToPath(FOLDER)}. See docs/TESTING.md.`);
+  console.log(`They belong in ${fileURLToPath(FOLDER)}. See docs/internals/testing.md.`);
   process.exit(0);
 }
 

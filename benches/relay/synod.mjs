@@ -1,4 +1,4 @@
-// Synod's relay under the load of load.mjs, with its default limits. The frames are those of docs/RELAY-PROTOCOL.md.
+// Synod's relay under the load of load.mjs, with its default limits. The frames are those of docs/reference/relay-protocol.md.
 // The payloads are random bytes: the relay cannot tell, and real users encrypt on their own machines.
 import { createHash, generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import { once } from "node:events";

@@ -120,7 +120,7 @@ const edit =
 /** @returns {Record<string, Workload>} */
 function texts() {
   for (const name of absent())
-    console.log(`Left out: the recording ${name} is missing. See docs/TESTING.md.`);
+    console.log(`Left out: the recording ${name} is missing. See docs/internals/testing.md.`);
   const recordings = RECORDINGS.filter((name) => !absent().includes(name)).map(read);
   return Object.fromEntries(recordings.filter(({ people }) => people === 1).map((it) => [it.name, edit(it)]));
 }

@@ -56,7 +56,7 @@ fn folder() -> PathBuf {
 pub fn read(name: &str) -> Option<Trace> {
     let path = folder().join(format!("{name}.json.gz"));
     if !path.exists() {
-        println!("Left out: the recording {name} is missing. See docs/TESTING.md.");
+        println!("Left out: the recording {name} is missing. See docs/internals/testing.md.");
         return None;
     }
     let unzip = Command::new("gzip").arg("-dc").arg(&path).output();

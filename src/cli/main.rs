@@ -1,5 +1,5 @@
 //! The program `synod`. It checks histories, runs scenarios, hunts for violations and serves the page.
-//! docs/COMMANDS.md is its manual.
+//! docs/reference/commands.md is its manual.
 #![allow(clippy::disallowed_types)] // Timeouts and progress use real time.
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -29,7 +29,7 @@ macro_rules! list {
     };
 }
 
-// The page lists the protocols in this order. docs/PROTOCOL.md says how to add one.
+// The page lists the protocols in this order. docs/authoring/protocol.md says how to add one.
 list! {
     "paxos": crate::protocol::paxos::Designed, if "paxos";
     "raft": crate::protocol::raft::KvRaft, if "raft";

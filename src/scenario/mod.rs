@@ -2,7 +2,7 @@
 //!
 //! [`run`] turns a [`Scenario`] into its [`Report`]. [`build`] turns it into a [`Simulation`] that you advance step by step.
 //! [`Opened`] goes from a document to a simulation, and says what it had to assume about an older document. These use Synod's
-//! own protocols; a [`Registry`] does the same for yours. `docs/SCENARIO.md` in the repository describes the format.
+//! own protocols; a [`Registry`] does the same for yours. `docs/reference/scenario.md` in the repository describes the format.
 //!
 //! ```
 //! use synod::scenario::{BUDGET, Scenario, Verdict, run};

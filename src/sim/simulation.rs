@@ -59,7 +59,7 @@ pub trait Simulation {
     /// All actions, past and future.
     fn script(&self) -> &[Entry];
 
-    /// Writes the data for a picture of this moment. docs/SCENARIO.md describes the layout.
+    /// Writes the data for a picture of this moment. docs/reference/scenario.md describes the layout.
     fn frame(&self, out: &mut Vec<f64>);
     /// A node in full.
     fn node(&self, id: NodeId) -> Option<NodeDetail>;
@@ -71,7 +71,7 @@ pub trait Simulation {
     /// event, time in milliseconds and [`MarkCode`].
     fn marks(&self, from: u32, out: &mut Vec<f64>);
     /// Writes the events and messages of a period as numbers, unless it has more than `most`
-    /// events. docs/SCENARIO.md describes the layout.
+    /// events. docs/reference/scenario.md describes the layout.
     fn window(&self, from: Micros, to: Micros, most: u32, out: &mut Vec<f64>);
     /// Writes how much happened at each place in `count` periods of the same `width`, from `from`
     /// on. `quiet` leaves heartbeats out.

@@ -1,6 +1,6 @@
 //! A run as a space-time diagram: the events and messages of a period as numbers, or, for a period
 //! with too many of them, how much happened in each part of it. The cost depends on what is
-//! requested, not on the length of the run. docs/SCENARIO.md describes the layouts.
+//! requested, not on the length of the run. docs/reference/scenario.md describes the layouts.
 
 use super::action::Action;
 use super::network::Loss;

@@ -76,7 +76,7 @@ fn invalid_options(error: &dyn ToString) -> InvalidValue {
     InvalidValue::new("options", error.to_string(), expected)
 }
 
-/// Judges a history, in any of the forms of docs/HISTORY.md.
+/// Judges a history, in any of the forms of docs/reference/history.md.
 ///
 /// # Errors
 /// An `Error` whose `path`, `found` and `expected` say where the text is no history.

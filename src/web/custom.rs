@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-/** What runs the code of nodes; docs/CUSTOM.md tells what it answers. */
+/** What runs the code of nodes; docs/reference/custom-nodes.md tells what it answers. */
 export interface NodeProgram {
   /** A run begins. */
   begin(): void;

@@ -1,4 +1,4 @@
-//! Public histories with verdicts from other checkers. docs/TESTING.md says how to get them.
+//! Public histories with verdicts from other checkers. docs/internals/testing.md says how to get them.
 
 use crate::others::assert_verdict;
 use crate::public_data::histories;
@@ -10,7 +10,7 @@ use synod::check::{
 const BUDGET: Limits = Limits::steps(10_000_000);
 
 #[test]
-#[ignore = "needs the public histories: see docs/TESTING.md"]
+#[ignore = "needs the public histories: see docs/internals/testing.md"]
 fn the_readers_of_porcupines_formats_give_its_verdicts() {
     let mut judged = 0;
     for history in histories() {
@@ -31,7 +31,7 @@ fn the_readers_of_porcupines_formats_give_its_verdicts() {
 }
 
 #[test]
-#[ignore = "needs the public histories: see docs/TESTING.md"]
+#[ignore = "needs the public histories: see docs/internals/testing.md"]
 fn public_files_get_the_verdicts_of_other_checkers() {
     let histories = histories();
     assert_eq!(histories.len(), 42);

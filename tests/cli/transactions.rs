@@ -4,7 +4,7 @@ use crate::{GOOD, folder, synod, write};
 use serde_json::{Value, json};
 use std::fs::read_to_string;
 
-const MANUAL: &str = include_str!("../../docs/TRANSACTIONS.md");
+const MANUAL: &str = include_str!("../../docs/reference/transactions.md");
 
 /// The rest of the manual's code block that has `start`.
 fn block(start: &str) -> &'static str {

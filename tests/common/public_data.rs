@@ -18,7 +18,7 @@ impl History {
     /// Returns the file's text, or a message that says how to get the file.
     pub fn read(&self) -> Result<String, String> {
         let path = format!("../shared/{}", self.file);
-        std::fs::read_to_string(&path).map_err(|why| format!("{path}: {why}. See docs/TESTING.md."))
+        std::fs::read_to_string(&path).map_err(|why| format!("{path}: {why}. See docs/internals/testing.md."))
     }
 }
 

@@ -68,7 +68,7 @@ test("the course goes through all six systems", () => {
 });
 
 test("the chapter that the documentation shows works", async () => {
-  const [, example] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/COURSE.md", "utf8"));
+  const [, example] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/authoring/chapter.md", "utf8"));
   assert.deepEqual(await playChapter(new DataFile("example.json", example)), []);
 });
 

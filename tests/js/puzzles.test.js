@@ -184,5 +184,5 @@ test("a mistake in a teacher's puzzle is reported with its place", () => {
 });
 
 test("the example in the manual is a valid puzzle", () => {
-  open(/^ {4}\{$[^]+?^ {4}\}$/m.exec(readFileSync("docs/PUZZLES.md", "utf8"))[0]);
+  open(/^ {4}\{$[^]+?^ {4}\}$/m.exec(readFileSync("docs/authoring/puzzle.md", "utf8"))[0]);
 });

@@ -75,7 +75,7 @@ test("code reaches neither JavaScript nor files", () => {
 });
 
 test("every module that the manual lists can be imported", () => {
-  const manual = readFileSync("docs/CUSTOM.md", "utf8");
+  const manual = readFileSync("docs/reference/custom-nodes.md", "utf8");
   const table = manual.slice(manual.indexOf("| modules |")).split("\n\n")[0];
   const names = table.split("\n").flatMap((row) => row.split("|")[1].match(/(?<=`)\w+(?=`)/g) ?? []);
   assert.ok(names.length > 30);

@@ -1,4 +1,4 @@
-// The steps for backup and restore in docs/RELAY.md.
+// The steps for backup and restore in docs/guides/relay.md.
 import assert from "node:assert/strict";
 import { cpSync, rmSync } from "node:fs";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-// A teacher's folder in `exercises/` is built and graded. The test follows docs/EXERCISES.md in a copy of the checkout.
+// A teacher's folder in `exercises/` is built and graded. The test follows docs/authoring/exercise.md in a copy of the checkout.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { BUILD_PAGE, copyCheckout } from "./checkout-copy.js";
 const root = copyCheckout();
 after(() => rmSync(root, { recursive: true }));
 
-const guide = readFileSync("docs/EXERCISES.md", "utf8").split("## Writing an exercise")[1];
+const guide = readFileSync("docs/authoring/exercise.md", "utf8").split("## Writing an exercise")[1];
 const block = (language) => guide.split(`\`\`\`${language}\n`)[1].split("```")[0].replaceAll(/^ {3}/gm, "");
 const write = (path, text) => writeFileSync(join(root, "exercises", path), text);
 const read = (path) => readFileSync(join(root, path), "utf8");

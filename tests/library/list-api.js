@@ -1,5 +1,5 @@
 // Turns rustdoc's JSON of a release into Rust code that uses each public item with its types, one item a line.
-// A later version keeps the API if that code still compiles. docs/TESTING.md has the command.
+// A later version keeps the API if that code still compiles. docs/internals/testing.md has the command.
 import { readFileSync } from "node:fs";
 import { RustWriter, Unnameable, variantOf } from "./rust-writer.js";
 

@@ -13,7 +13,7 @@ failOnErrors();
 const read = (name) => JSON.parse(readFileSync(`www/content/course/chapters/${name}.json`, "utf8"));
 const paxos = read("paxos");
 const stepOf = (name) => paxos.steps.find((step) => step.name === name);
-const [, EXAMPLE] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/COURSE.md", "utf8"));
+const [, EXAMPLE] = /(^ {4}\{[^]*?^ {4}\}$)/m.exec(readFileSync("docs/authoring/chapter.md", "utf8"));
 
 const plain = (text) => text.replaceAll(/[*`]/g, "");
 

@@ -1,4 +1,4 @@
-//! Public recordings of people who edit texts. docs/TESTING.md says how to get them.
+//! Public recordings of people who edit texts. docs/internals/testing.md says how to get them.
 
 use crate::pair::Rng;
 use std::io::Read;
@@ -16,7 +16,7 @@ fn folder() -> PathBuf {
 
 fn trace(name: &str) -> serde_json::Value {
     let path = folder().join(format!("{name}.json.gz"));
-    assert!(path.exists(), "{} is missing: see docs/TESTING.md", path.display());
+    assert!(path.exists(), "{} is missing: see docs/internals/testing.md", path.display());
     let unzip = Command::new("gzip").arg("-dc").arg(&path).output();
     let output = unzip.expect("gzip runs");
     let mut text = String::new();
@@ -57,19 +57,19 @@ fn play_alone(name: &str) {
 }
 
 #[test]
-#[ignore = "needs the public editing traces: see docs/TESTING.md"]
+#[ignore = "needs the public editing traces: see docs/internals/testing.md"]
 fn automerge_paper() {
     play_alone("automerge-paper");
 }
 
 #[test]
-#[ignore = "needs the public editing traces: see docs/TESTING.md"]
+#[ignore = "needs the public editing traces: see docs/internals/testing.md"]
 fn rustcode() {
     play_alone("rustcode");
 }
 
 #[test]
-#[ignore = "needs the public editing traces: see docs/TESTING.md"]
+#[ignore = "needs the public editing traces: see docs/internals/testing.md"]
 fn sveltecomponent() {
     play_alone("sveltecomponent");
 }
@@ -110,7 +110,7 @@ fn play_together(trace: &serde_json::Value) -> Vec<Replica> {
 }
 
 #[test]
-#[ignore = "needs the public editing traces: see docs/TESTING.md"]
+#[ignore = "needs the public editing traces: see docs/internals/testing.md"]
 fn friendsforever() {
     let trace = trace("friendsforever");
     let expected = trace["endContent"].as_str().expect("a text");

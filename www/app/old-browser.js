@@ -1,5 +1,5 @@
 // Warns if the browser lacks a feature that the page needs. This script must run in the oldest browsers, so it is
-// neither a module nor bundled. If you add a requirement, also update the versions in docs/DEPLOY.md.
+// neither a module nor bundled. If you add a requirement, also update the versions in docs/guides/deploy.md.
 (function () {
   var needs = [
     "fetch" in window && "WebAssembly" in window,

@@ -7,5 +7,5 @@ export { TextReplica } from "../pkg/text.js";
 export type { AnomalyExample, AnomalyRecord, LevelJudgement, TransactionJudgement } from "../pkg/types.js";
 export type { Judgement, Report, Scenario } from "../pkg/types.js";
 
-/** Runs a scenario (docs/SCENARIO.md) to its end. */
+/** Runs a scenario (docs/reference/scenario.md) to its end. */
 export function run(scenario: Partial<Scenario>): Promise<Report>;

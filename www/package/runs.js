@@ -20,7 +20,7 @@ export function runner(begin) {
     return module;
   };
   /**
-   * Runs a scenario (docs/SCENARIO.md) to its end.
+   * Runs a scenario (docs/reference/scenario.md) to its end.
    * @param {Partial<import("../pkg/types").Scenario>} scenario
    * @returns {Promise<import("../pkg/types").Report>}
    */

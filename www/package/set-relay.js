@@ -1,4 +1,4 @@
-// `npx synod set-relay FOLDER ADDRESS`: names the relay of a built page, for a static host (docs/RELAY.md).
+// `npx synod set-relay FOLDER ADDRESS`: names the relay of a built page, for a static host (docs/guides/relay.md).
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npx synod`: serves the page, grades exercises, or names a page's relay. The native program has the other commands: docs/COMMANDS.md.
+// `npx synod`: serves the page, grades exercises, or names a page's relay. The native program has the other commands: docs/reference/commands.md.
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serveFolder } from "../../tools/serve.js";

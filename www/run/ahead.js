@@ -10,7 +10,7 @@ const STEP_MS = 5;
 const FRAME_BUDGET_MS = 3;
 /** The extra time to simulate before a message can be classified as a heartbeat, in virtual milliseconds. */
 const MARGIN_MS = 40;
-/** The width of a bin, and the layout of the simulator's list of bins: see `bins` in docs/SCENARIO.md. */
+/** The width of a bin, and the layout of the simulator's list of bins: see `bins` in docs/reference/scenario.md. */
 const BIN_MS = 2;
 const HEAD = 4;
 const COUNT = 2 ** 24;

@@ -1,4 +1,4 @@
-// The protocols in the order in which the page lists them. docs/PROTOCOL.md describes the fields.
+// The protocols in the order in which the page lists them. docs/authoring/protocol.md describes the fields.
 
 import listed from "../content/protocols.json" with { type: "json" };
 

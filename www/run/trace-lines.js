@@ -1,4 +1,4 @@
-// Exports a run's trace as JSON Lines or as a log for ShiViz. docs/TRACE.md describes both.
+// Exports a run's trace as JSON Lines or as a log for ShiViz. docs/reference/trace.md describes both.
 
 import { escapeControls } from "../lib/text.js";
 

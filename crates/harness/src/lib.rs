@@ -1,5 +1,5 @@
 //! The command `synod test`. It tests programs that speak the protocol of Jepsen's Maelstrom, replays their runs, and
-//! shrinks their failures. docs/MAELSTROM.md is its manual.
+//! shrinks their failures. docs/guides/test-a-program.md is its manual.
 //!
 //! A test goes through these modules, each of which uses only those before it:
 //!

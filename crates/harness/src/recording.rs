@@ -1,5 +1,5 @@
 //! What happened in a run of `synod test`. The page plays it without the program, and the charts are drawn from it.
-//! docs/RECORDING.md describes the file.
+//! docs/reference/recording.md describes the file.
 //!
 //! Every time is in nanoseconds since the run began, on the clock of `history.edn`.
 

@@ -1,5 +1,5 @@
 //! The server of `synod relay`. It stores and forwards opaque bytes between the members of a room.
-//! docs/RELAY-PROTOCOL.md describes the protocol.
+//! docs/reference/relay-protocol.md describes the protocol.
 //!
 //! One thread runs all connections. They check each frame, and pass it to the hub. The hub's thread owns the rooms and the
 //! database. It commits all waiting writes together, and never waits for a client.

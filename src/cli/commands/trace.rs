@@ -1,4 +1,4 @@
-//! Writes the trace of a run in the formats of docs/TRACE.md.
+//! Writes the trace of a run in the formats of docs/reference/trace.md.
 
 use super::text::printable;
 use serde_json::json;

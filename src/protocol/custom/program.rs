@@ -43,7 +43,7 @@ pub enum HandlerInput<'a> {
 }
 
 /// Runs the code of nodes. The same arguments always give the same result: the number of the node's next state, and its
-/// commands, one a line: see docs/CUSTOM.md.
+/// commands, one a line: see docs/reference/custom-nodes.md.
 pub trait Program {
     /// A run begins. Unless several runs are active at once, the states of earlier runs are no longer needed.
     fn begin(&mut self) {}

@@ -1,5 +1,5 @@
 // The .synod file format: a text with its whole history, its authors and its annotations. The file is JSON, compressed
-// with gzip, whose checksum detects damage. docs/TEXTS.md describes the format.
+// with gzip, whose checksum detects damage. docs/reference/texts.md describes the format.
 
 import { ENTRIES_MAX, isEntry } from "./annotations.js";
 import { cleanPerson, isReplicaName } from "./people.js";

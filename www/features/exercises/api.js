@@ -1,4 +1,4 @@
-// The API for a node's code, used for completion and for the list beside the editor. docs/CUSTOM.md has the details.
+// The API for a node's code, used for completion and for the list beside the editor. docs/reference/custom-nodes.md has the details.
 
 /** @type {[name: string, form: string, help: string][]} */
 export const CALLS = [

@@ -1,4 +1,4 @@
-// Reads an exercise from its folder. docs/EXERCISES.md describes the format. It runs in browsers and in Node.
+// Reads an exercise from its folder. docs/authoring/exercise.md describes the format. It runs in browsers and in Node.
 
 import { generate } from "./generators/index.js";
 import { classIn } from "../../protocols/custom/classes.js";

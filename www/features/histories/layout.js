@@ -134,7 +134,7 @@ const drawForm = (page) =>
       <button class=${page.example ? nothing : "primary"}>Judge it</button>
       ${drawOptions()}
       <p class="soft">
-        The page reads JSON, JSON Lines and CSV (see docs/HISTORY.md), a run’s report and a scenario. It also
+        The page reads JSON, JSON Lines and CSV (see docs/reference/history.md), a run’s report and a scenario. It also
         reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You can drop a file or
         the folder of a test anywhere on this page.
       </p>

@@ -1,4 +1,4 @@
-// A recording of `synod test`, after the page has read it. docs/RECORDING.md describes the file.
+// A recording of `synod test`, after the page has read it. docs/reference/recording.md describes the file.
 // Times are in milliseconds. An actor is an index into `Run.actors`.
 
 export type Recording = { whole: Run | null; shrunk: Run | null };

@@ -1,4 +1,4 @@
-// Writes and reads the frames of docs/RELAY-PROTOCOL.md.
+// Writes and reads the frames of docs/reference/relay-protocol.md.
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";

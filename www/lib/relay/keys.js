@@ -1,4 +1,4 @@
-// The keys of a room, and the tokens that carry them in links. docs/ENCRYPTION.md describes both.
+// The keys of a room, and the tokens that carry them in links. docs/reference/encryption.md describes both.
 
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { ed25519 } from "@noble/curves/ed25519.js";

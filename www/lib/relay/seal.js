@@ -1,4 +1,4 @@
-// Encrypts and signs what goes through the relay. docs/ENCRYPTION.md describes the format.
+// Encrypts and signs what goes through the relay. docs/reference/encryption.md describes the format.
 
 import { decode, encode } from "@msgpack/msgpack";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";

@@ -1,4 +1,4 @@
-// The commands that a node's code can issue. Each becomes a line of text for the simulator. docs/CUSTOM.md lists them.
+// The commands that a node's code can issue. Each becomes a line of text for the simulator. docs/reference/custom-nodes.md lists them.
 
 /** The maximum number of commands from one handler. More would flood the network. */
 const COMMANDS_MAX = 1000;

@@ -1,4 +1,4 @@
-// Limits that span several handlers of a node: floods, and variables that keep growing. docs/CUSTOM.md lists all limits.
+// Limits that span several handlers of a node: floods, and variables that keep growing. docs/reference/custom-nodes.md lists all limits.
 
 import { TimeLimit } from "./time-limit.js";
 

@@ -1,4 +1,4 @@
-// The options of a scenario whose nodes run their own code: see docs/CUSTOM.md.
+// The options of a scenario whose nodes run their own code: see docs/reference/custom-nodes.md.
 
 /** @typedef {{ language?: string, code?: string, node?: number }} NodeProgram */
 

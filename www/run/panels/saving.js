@@ -81,7 +81,7 @@ export function openSaving({ player, view, face, director, picture }) {
         <div class="actions">${button("jsonl", "JSON Lines")} ${button("log", "Log for ShiViz")}</div>
         <p class="note">
           JSON Lines: first the scenario, then one event on each line. The log has a vector clock for each
-          event. Its first line is the regular expression that ShiViz needs to read the log. docs/TRACE.md
+          event. Its first line is the regular expression that ShiViz needs to read the log. docs/reference/trace.md
           describes both.
         </p>
         ${

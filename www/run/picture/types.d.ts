@@ -1,4 +1,4 @@
-// The types of pictures and steps. docs/PICTURES.md explains them.
+// The types of pictures and steps. docs/authoring/pictures.md explains them.
 
 import type { Drawing } from "./drawing.js";
 

@@ -1,5 +1,5 @@
 // What a space-time diagram is drawn from: the numbers that the simulator gives of a stretch of time.
-// Layout: docs/SCENARIO.md.
+// Layout: docs/reference/scenario.md.
 
 import { conesOf, NEITHER } from "../cones.js";
 

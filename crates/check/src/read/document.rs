@@ -1,4 +1,4 @@
-//! Parses and validates Synod's own history format (docs/HISTORY.md).
+//! Parses and validates Synod's own history format (docs/reference/history.md).
 
 use super::bad_line::TRANSACTIONS;
 use super::edn::Reader;

@@ -29,7 +29,7 @@ use synod_types::Micros;
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryForm"))]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
-    /// The form of docs/HISTORY.md.
+    /// The form of docs/reference/history.md.
     History,
     /// A run's report, or the operations of one.
     Report,

@@ -1,4 +1,4 @@
-//! Converts the operations in a run's report (docs/SCENARIO.md) to calls to a model.
+//! Converts the operations in a run's report (docs/reference/scenario.md) to calls to a model.
 
 use crate::model::fenced_resource::{FencedCall, FencedResult};
 use crate::model::register::{KvCall, KvResult};

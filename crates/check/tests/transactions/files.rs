@@ -21,7 +21,7 @@ struct Row {
 }
 
 #[test]
-#[ignore = "needs the public histories: see docs/TESTING.md"]
+#[ignore = "needs the public histories: see docs/internals/testing.md"]
 fn each_labelled_history_has_its_verdict_at_each_level() {
     // These files cannot be downloaded, so only CI insists on them.
     if !path("transactions").exists() && std::env::var_os("CI").is_none() {
@@ -39,7 +39,7 @@ fn each_labelled_history_has_its_verdict_at_each_level() {
 }
 
 #[test]
-#[ignore = "needs the public histories: see docs/TESTING.md"]
+#[ignore = "needs the public histories: see docs/internals/testing.md"]
 fn the_histories_of_elle_and_elle_cli_have_their_anomalies() {
     for (file, level, expected) in [
         ("rw-register.edn", "read-uncommitted", "garbage-read"),

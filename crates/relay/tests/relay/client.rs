@@ -1,4 +1,4 @@
-//! A client that follows docs/RELAY-PROTOCOL.md. The tests of the program use it too.
+//! A client that follows docs/reference/relay-protocol.md. The tests of the program use it too.
 
 use ed25519_dalek::{Signer, SigningKey};
 use sha2::{Digest, Sha256};

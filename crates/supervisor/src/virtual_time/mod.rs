@@ -1,4 +1,4 @@
-//! Nodes under ptrace, on Linux x86-64. docs/VIRTUAL-TIME.md describes the method.
+//! Nodes under ptrace, on Linux x86-64. docs/internals/virtual-time.md describes the method.
 //!
 //! At most one thread of the cluster runs at a time. All others are in a ptrace stop. When no
 //! thread can run, time jumps to the next timeout.

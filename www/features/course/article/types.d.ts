@@ -1,4 +1,4 @@
-// The format of a chapter. docs/COURSE.md explains each field.
+// The format of a chapter. docs/authoring/chapter.md explains each field.
 
 import type { Button, Entry, NodeRef } from "../../../run/press.js";
 import type { Puzzle } from "../puzzle/format.js";

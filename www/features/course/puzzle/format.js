@@ -1,4 +1,4 @@
-// The format of a puzzle's file. docs/PUZZLES.md explains it.
+// The format of a puzzle's file. docs/authoring/puzzle.md explains it.
 
 import { PROTOCOLS } from "../../../run/titles.js";
 import { Mistake, amount, fields, listOf, object, oneOf, shape, slug, text, whole } from "../data/shapes.js";

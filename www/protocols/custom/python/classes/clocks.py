@@ -1,4 +1,4 @@
-"""Drives `VectorClockStore`. docs/EXERCISES.md lists the requests."""
+"""Drives `VectorClockStore`. docs/authoring/exercise.md lists the requests."""
 
 import re
 
