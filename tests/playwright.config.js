@@ -1,4 +1,4 @@
-// Page tests run against the built dist/ in the Chromium that build.sh found ($CHROMIUM).
+// Page tests run against the built page (dist, or $SYNOD_DIST) in the Chromium that build.sh found ($CHROMIUM).
 import { defineConfig } from "@playwright/test";
 
 export default defineConfig({
@@ -34,7 +34,7 @@ export default defineConfig({
   },
   // PORT=0 takes a free port; what the server prints says which, and Playwright puts it into SYNOD_PORT.
   webServer: {
-    command: "node tools/serve.js dist",
+    command: `node tools/serve.js ${process.env.SYNOD_DIST ?? "dist"}`,
     cwd: "..",
     env: { PORT: "0" },
     wait: { stdout: /http:\/\/127\.0\.0\.1:(?<synod_port>\d+)\// },
