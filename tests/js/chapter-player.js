@@ -6,7 +6,7 @@ import { chapterShape } from "../../www/features/course/article/format.js";
 import { scenariosOf } from "../../www/features/course/article/parts.js";
 import { laterTerms, mentions } from "../../www/features/course/article/terms.js";
 import { SIZES, paintFigure, verifyChapter } from "../../www/features/course/article/verify.js";
-import { DataFile } from "../../www/features/course/data/file.js";
+import { DataFile } from "../../www/lib/data/file.js";
 import { experimentOf } from "../../www/features/experiments/index.js";
 import { TRANSACTION_EXAMPLES } from "../../www/features/histories/transaction-examples.js";
 import { parseRoute } from "../../www/run/links/route.js";

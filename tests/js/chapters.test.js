@@ -8,7 +8,7 @@ import { Attack } from "../../www/features/course/article/attack.js";
 import { figuresOf, requiredSteps, scenariosOf } from "../../www/features/course/article/parts.js";
 import { Tour } from "../../www/features/course/article/tour.js";
 import { resolveAddress } from "../../www/features/course/chapters.js";
-import { DataFile } from "../../www/features/course/data/file.js";
+import { DataFile } from "../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../www/features/course/progress.js";
 import { earlierWords, isFinished, standingWords } from "../../www/features/course/standing.js";
 import { readWorks } from "../../www/features/exercises/work.js";

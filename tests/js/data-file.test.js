@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { DataFile } from "../../www/features/course/data/file.js";
-import { fields, listOf, text, whole, within } from "../../www/features/course/data/shapes.js";
+import { DataFile } from "../../www/lib/data/file.js";
+import { fields, listOf, text, whole, within } from "../../www/lib/data/shapes.js";
 import { started } from "./modules.js";
 
 const SHAPE = fields({ title: text }, { steps: listOf(fields({ node: whole })) });
@@ -25,8 +25,10 @@ test("a mistake has its line, column and path", () => {
   for (const [content, message] of [
     ["", "line 1, column 1: Expected a value, but the file ends."],
     ['{\r\n "title": "A",\r\n}', "line 2, column 14: Remove this comma"],
-    ['{\r "title": "A"\r "steps": []}', "line 3, column 2: Expected a comma or “}”"],
-    ["{ “title”: 1 }", "line 1, column 3: Expected a field's name in straight quotes"],
+    ['{\r "title": "A"\r "steps": []}', "line 3, column 2: Expected a comma, but found"],
+    ["{ “title”: 1 }", "line 1, column 3: Expected a number, or a text in straight quotes"],
+    ["{ // mine\n}", "line 1, column 3: JSON has no comments."],
+    ["{ \"title\": \"A\"", "line 1, column 15: Expected a comma or “}”, but the file ends."],
     ['{ "title": "A\n" }', "line 1, column 12: This text must end"],
     ['{ "title": "A", "title": "B" }', "line 1, column 17: The field “title” appears twice."],
     ["{} {}", "line 1, column 4: Expected the end of the file"],

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { DataFile } from "../../www/features/course/data/file.js";
+import { DataFile } from "../../www/lib/data/file.js";
 import { Board } from "../../www/features/course/puzzle/board.js";
 import { LEVELS, puzzleShape, shortestOf } from "../../www/features/course/puzzle/format.js";
 import { Game, played } from "../../www/features/course/puzzle/game.js";

@@ -5,8 +5,8 @@ import { loadProtocol } from "../../run/views.js";
 import { started } from "../../wasm/check.js";
 import { chapterShape } from "./article/format.js";
 import { scenariosOf } from "./article/parts.js";
-import { fetchData } from "./data/file.js";
-import { listOf, slug } from "./data/shapes.js";
+import { fetchData } from "./fetch-data.js";
+import { listOf, slug } from "../../lib/data/shapes.js";
 
 /** @typedef {{ name: string, chapter: Article }} Listed */
 

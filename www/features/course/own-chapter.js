@@ -8,8 +8,8 @@ import { chapterShape } from "./article/format.js";
 import { scenariosOf } from "./article/parts.js";
 import { verifyChapter } from "./article/verify.js";
 import { loadProtocolsOf } from "./chapters.js";
-import { DataFile } from "./data/file.js";
-import { requireKnown } from "./data/shapes.js";
+import { DataFile } from "../../lib/data/file.js";
+import { requireKnown } from "../../lib/data/shapes.js";
 import { puzzleNames } from "./puzzle/files.js";
 import { verifyPuzzle } from "./puzzle/verify.js";
 

@@ -12,7 +12,7 @@ import { ArticleView } from "./article/article.js";
 import { loadTextFont } from "./article/font.js";
 import { scenariosOf } from "./article/parts.js";
 import { addressOf, loadProtocolsOf, readChapters, resolveAddress } from "./chapters.js";
-import { DataFile } from "./data/file.js";
+import { DataFile } from "../../lib/data/file.js";
 import { drawList } from "./list.js";
 import { OWN, keptFile, readOwnChapter } from "./own-chapter.js";
 import { PuzzlePages, openOwnPuzzle } from "./puzzle/page.js";

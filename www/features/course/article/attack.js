@@ -1,7 +1,7 @@
 // An attack: the reader makes moves until the run reaches a goal. After each move, the run plays for one turn.
 
 import { actionsOf, entriesOf, resolveNode } from "../../../run/press.js";
-import { Mistake } from "../data/shapes.js";
+import { Mistake } from "../../../lib/data/shapes.js";
 import { isReached, placesOf } from "./events.js";
 import { Playback } from "./playback.js";
 
@@ -18,7 +18,7 @@ export class Attack extends Playback {
   /**
    * @param {import("./playback.js").Source} source
    * @param {import("./types").AttackData} data
-   * @param {import("../data/shapes.js").Path} path the figure's place in the file
+   * @param {import("../../../lib/data/shapes.js").Path} path the figure's place in the file
    */
   constructor(source, data, path) {
     super(source, data);

@@ -1,11 +1,11 @@
 // Reads a run: finds its moments, judges goals, and computes the answer of a prediction.
 
 import { fieldsOf } from "../../../lib/unchecked.js";
-import { Mistake } from "../data/shapes.js";
+import { Mistake } from "../../../lib/data/shapes.js";
 
 /** @typedef {import("./types").Pattern} Pattern */
 /** @typedef {import("./types").Goal} Goal */
-/** @typedef {import("../data/shapes.js").Path} Path */
+/** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 /** @typedef {import("../../../run/story/steps.js").Place} Place */
 
 /** A stop before an event is this much earlier, in virtual milliseconds. */

@@ -2,13 +2,31 @@
 
 import { ENTRIES } from "../../../run/press.js";
 import { TITLES } from "../../../run/titles.js";
-import { Mistake, amount, anything, fields, flag, listOf, mapOf, object, oneOf } from "../data/shapes.js";
-import { oneOrMore, requireKnown, requireUnique, shape, slug, text, whole } from "../data/shapes.js";
+import {
+  Mistake,
+  amount,
+  anything,
+  fields,
+  flag,
+  listOf,
+  mapOf,
+  object,
+  oneOf,
+} from "../../../lib/data/shapes.js";
+import {
+  oneOrMore,
+  requireKnown,
+  requireUnique,
+  shape,
+  slug,
+  text,
+  whole,
+} from "../../../lib/data/shapes.js";
 import { puzzleShape } from "../puzzle/format.js";
 import { storyShape } from "../story/format.js";
 import { KINDS, figuresOf, scenarioOf } from "./parts.js";
 
-/** @typedef {import("../data/shapes.js").Shape} Shape */
+/** @typedef {import("../../../lib/data/shapes.js").Shape} Shape */
 
 const EVENT_KINDS =
   "boot deliver lose fire request retry answer refused give_up milestone ignore action violation";

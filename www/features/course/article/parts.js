@@ -2,7 +2,7 @@
 
 /** @typedef {import("./types").Step} Step */
 /** @typedef {import("./types").FigureData} FigureData */
-/** @typedef {import("../data/shapes.js").Path} Path */
+/** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 
 /** The fields of a step that hold a figure. */
 export const KINDS = /** @type {const} */ (["watch", "attack", "choice", "predict", "puzzle", "story"]);

@@ -1,9 +1,9 @@
 // Checks that no term appears before the step that introduces it.
 
-import { Mistake } from "../data/shapes.js";
+import { Mistake } from "../../../lib/data/shapes.js";
 import { figuresOf, rulesAt } from "./parts.js";
 
-/** @typedef {import("../data/shapes.js").Path} Path */
+/** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 
 /** The fields of a step that the reader sees. */
 const SHOWN = ["title", "text", "then", "say", "task", "won", "hints", "question", "label", "why", "notes"];

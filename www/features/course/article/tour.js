@@ -10,7 +10,7 @@ export class Tour extends Playback {
   /**
    * @param {import("./playback.js").Source} source
    * @param {import("./types").Watch | Prediction} figure
-   * @param {import("../data/shapes.js").Path} path the figure's place in the file
+   * @param {import("../../../lib/data/shapes.js").Path} path the figure's place in the file
    */
   constructor(source, figure, path) {
     super(source, figure);

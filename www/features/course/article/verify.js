@@ -3,7 +3,7 @@
 import { momentOf } from "../../../run/picture/moment.js";
 import { paint, picturesOf } from "../../../run/picture/paint.js";
 import { withSimulation } from "../../../wasm/simulator.js";
-import { Mistake, requireKnown, within } from "../data/shapes.js";
+import { Mistake, requireKnown, within } from "../../../lib/data/shapes.js";
 import { verifyStory } from "../story/verify.js";
 import { Attack } from "./attack.js";
 import { isReached, usersOf, violationsOf } from "./events.js";
@@ -11,7 +11,7 @@ import { figuresOf, rulesAt, scenarioOf } from "./parts.js";
 import { checkTerms } from "./terms.js";
 import { Tour } from "./tour.js";
 
-/** @typedef {import("../data/shapes.js").Path} Path */
+/** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 /** Gets each moment at which a figure stands still. @typedef {(playback: Tour | Attack, path: Path) => void} Inspect */
 
 /** The sizes of a figure's picture on a laptop and on a phone. */

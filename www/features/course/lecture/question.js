@@ -11,7 +11,7 @@ import { inline } from "../article/prose.js";
 import { targetStyle } from "../article/target.js";
 import { Tour } from "../article/tour.js";
 import { loadProtocolsOf } from "../chapters.js";
-import { fetchData } from "../data/file.js";
+import { fetchData } from "../fetch-data.js";
 
 /** @typedef {{ tour: Tour, data: import("../article/types").Prediction }} LoadedQuestion */
 /**

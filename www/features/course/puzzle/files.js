@@ -3,8 +3,8 @@
 import { routeHash } from "../../../run/links/route.js";
 import { loadProtocol, viewOf } from "../../../run/views.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
-import { fetchData } from "../data/file.js";
-import { listOf, slug } from "../data/shapes.js";
+import { fetchData } from "../fetch-data.js";
+import { listOf, slug } from "../../../lib/data/shapes.js";
 import { puzzleShape } from "./format.js";
 import { verifyPuzzle } from "./verify.js";
 
@@ -19,7 +19,7 @@ export const puzzleNames = async () => (await fetchData("puzzles/index")).read(l
 /** @param {string} name @returns {Promise<Puzzle>} */
 export const readPuzzle = async (name) => (await fetchData(`puzzles/${name}`)).read(puzzleShape);
 
-/** Checks a file, and plays its solution. Throws if it has a mistake. @param {import("../data/file.js").DataFile} file @returns {Promise<Puzzle>} */
+/** Checks a file, and plays its solution. Throws if it has a mistake. @param {import("../../../lib/data/file.js").DataFile} file @returns {Promise<Puzzle>} */
 export async function readOwnPuzzle(file) {
   /** @type {Puzzle} */
   const puzzle = file.read(puzzleShape);

@@ -1,7 +1,18 @@
 // The format of a puzzle's file. docs/authoring/puzzle.md explains it.
 
 import { PROTOCOLS } from "../../../run/titles.js";
-import { Mistake, amount, fields, listOf, object, oneOf, shape, slug, text, whole } from "../data/shapes.js";
+import {
+  Mistake,
+  amount,
+  fields,
+  listOf,
+  object,
+  oneOf,
+  shape,
+  slug,
+  text,
+  whole,
+} from "../../../lib/data/shapes.js";
 
 /** The moves that cost a part of the budget. @typedef {"drop" | "hold" | "duplicate" | "crash"} Fault */
 
@@ -46,7 +57,7 @@ const NODES_MAX = 9;
 const UNTIL_MS_MAX = 60_000;
 const BUDGET_MAX = 9;
 
-/** @typedef {import("../data/shapes.js").Shape} Shape */
+/** @typedef {import("../../../lib/data/shapes.js").Shape} Shape */
 
 /** @param {number} max */
 const upTo = (max) =>

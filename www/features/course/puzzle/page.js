@@ -5,7 +5,7 @@ import { errorWords, notice } from "../../../lib/notices.js";
 import { recall, remember } from "../../../lib/session.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { TITLES } from "../../../run/titles.js";
-import { DataFile } from "../data/file.js";
+import { DataFile } from "../../../lib/data/file.js";
 import { puzzleAddress, puzzleNames, readOwnPuzzle, readPuzzle } from "./files.js";
 import { shortestOf } from "./format.js";
 import { drawPuzzles } from "./list.js";

@@ -2,12 +2,12 @@
 
 import { picturesOf } from "../../../run/picture/paint.js";
 import { protocolInfo, withSimulation } from "../../../wasm/simulator.js";
-import { Mistake, requireKnown, within } from "../data/shapes.js";
+import { Mistake, requireKnown, within } from "../../../lib/data/shapes.js";
 import { FAULTS } from "./format.js";
 import { TURNS_MAX, playMoves, withRule } from "./solution.js";
 
 /** @typedef {import("./format.js").Puzzle} Puzzle */
-/** @typedef {import("../data/shapes.js").Path} Path */
+/** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 
 /**
  * @param {Puzzle} puzzle fits `puzzleShape`, and its protocol is loaded

@@ -1,10 +1,10 @@
 // Checks the fields of a story, and the names that they refer to.
 
-import { Mistake, fields, listOf, mapOf, object, oneOf } from "../data/shapes.js";
-import { requireKnown, requireUnique, shape, text } from "../data/shapes.js";
+import { Mistake, fields, listOf, mapOf, object, oneOf } from "../../../lib/data/shapes.js";
+import { requireKnown, requireUnique, shape, text } from "../../../lib/data/shapes.js";
 import { LEVELS, settingsOf } from "./story.js";
 
-/** @typedef {import("../data/shapes.js").Shape} Shape */
+/** @typedef {import("../../../lib/data/shapes.js").Shape} Shape */
 
 /** The page tries each order of the transactions, and each variant of a teacher's story. */
 const TRANSACTIONS_MAX = 6;
@@ -31,7 +31,7 @@ const level = oneOf(...LEVELS);
 const goal = fields({}, { holds: level, violates: level, keeps: listOf(oneOf("reads", "ends", "starts")) });
 const STORY = { task: text, initial: mapOf(value), transactions: listOf(transaction, 1) };
 
-/** @param {import("./story.js").Story} story @param {import("../data/shapes.js").Path} path */
+/** @param {import("./story.js").Story} story @param {import("../../../lib/data/shapes.js").Path} path */
 export function storyShape(story, path) {
   object(story, path);
   fields("goal" in story ? { ...STORY, goal, won: text, way: mapOf(value) } : STORY)(story, path);
@@ -58,7 +58,7 @@ export function storyShape(story, path) {
  * @param {import("./story.js").Transaction["steps"][number]} step
  * @param {import("./story.js").Transaction["steps"]} earlier
  * @param {import("./story.js").Story["initial"]} initial
- * @param {import("../data/shapes.js").Path} path
+ * @param {import("../../../lib/data/shapes.js").Path} path
  */
 function checkStep({ read, write, value, by_read = {} }, earlier, initial, path) {
   requireKnown(read ?? write, Object.keys(initial), "key", path);

@@ -1,11 +1,11 @@
 // Judges every variant of a story, and throws a `Mistake` where the checker contradicts the story.
 
 import { errorWords } from "../../../lib/notices.js";
-import { Mistake } from "../data/shapes.js";
+import { Mistake } from "../../../lib/data/shapes.js";
 import { variantsOf } from "./story.js";
 import { judgeStory, standingOf } from "./verdict.js";
 
-/** The checker's module must be loaded. @param {import("./story.js").Story} story @param {import("../data/shapes.js").Path} path */
+/** The checker's module must be loaded. @param {import("./story.js").Story} story @param {import("../../../lib/data/shapes.js").Path} path */
 export function verifyStory(story, path) {
   for (const changes of variantsOf(story)) {
     const problem = problemOf(story, changes);

@@ -1,6 +1,6 @@
 // Describes what a data file must contain. A shape is a function that throws a `Mistake` if a value does not fit.
 
-import { isRecord } from "../../../lib/unchecked.js";
+import { isRecord } from "../unchecked.js";
 
 /** The fields and list indexes that lead to a value. @typedef {(string | number)[]} Path */
 /** @typedef {(value: any, path: Path) => void} Shape */
