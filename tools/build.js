@@ -3,11 +3,13 @@ import { existsSync } from "node:fs";
 import { compileModules, wrapModules, writeImports, writeTypes } from "./modules.js";
 import { bindgenPath, compileBindgen, hasPackages, installPackages, needRust } from "./needs.js";
 import { writeCrateNotices } from "./notices.js";
+import { hashSources, isPageCurrent, stampPage } from "./page-stamp.js";
 import { Steps } from "./run.js";
 
 /** @param {"module" | "tested"} [profile] */
 export async function build(profile = "module") {
   await needRust({ wasm: true });
+  const sources = hashSources();
   const packages = hasPackages();
   const bindgen = existsSync(bindgenPath());
   const steps = new Steps(2 + (packages ? 0 : 1) + (bindgen ? 0 : 1));
@@ -21,6 +23,8 @@ export async function build(profile = "module") {
     await writeTypes(step);
     writeImports();
     await writeCrateNotices();
+    if (isPageCurrent(profile, sources)) return;
     await step.run(process.execPath, ["node_modules/vite/bin/vite.js", "build", "www"]);
+    stampPage(profile, sources);
   });
 }

@@ -44,7 +44,7 @@ const verbs = {
     run: async () => (await import("./release.js")).release(),
   },
   test: {
-    help: "all tests but the long ones, or only the kinds named: native js page wasm packages library postgres nginx; lint adds the lints; long runs the slow tests (docs/internals/testing.md)",
+    help: "the default suite; or: all (adds more browsers and cases), rest (only what all adds), long (the slow tests), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
@@ -78,7 +78,7 @@ const usage = () =>
     "usage: ./build.sh VERB",
     ...Object.entries(verbs).map(([name, { help }]) => `  ${name.padEnd(7)} ${help}`),
     "Each verb first installs what is missing, in the locked version: tools into $SYNOD_CACHE (by default ~/.cache/synod),",
-    "npm packages into node_modules, and on Debian the browsers for the tests with apt.",
+    "and npm packages into node_modules. On Debian, the tests name each missing system package, and install it with apt.",
   ].join("\n");
 
 /** @param {string} command @param {string[]} args @param {Record<string, string>} [env] */
@@ -103,7 +103,7 @@ async function bench(kinds) {
 async function lint() {
   await needRust({ wasm: true });
   const { lint, lintFailure } = await import("./lint.js");
-  const failed = await lint(verbs.build.run([]));
+  const failed = await lint((await import("./build.js")).build("tested"));
   if (failed.length > 0) throw new Failure(lintFailure(failed));
 }
 

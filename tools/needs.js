@@ -5,6 +5,7 @@ import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, join } from "node:path";
 import { cache } from "./files.js";
 import { Failure, Steps, ask, say } from "./run.js";
+import { apt, isDebian } from "./system-packages.js";
 
 /** @typedef {import("./run.js").Step} Step */
 
@@ -137,25 +138,11 @@ export async function compileBindgen(step) {
   rmSync(aside, { recursive: true, force: true });
 }
 
-/**
- * Installs Debian packages.
- * @param {Step} step
- * @param {string[]} packages
- */
-async function apt(step, ...packages) {
-  const root = process.getuid?.() === 0 ? [] : ["sudo"];
-  const apt = [...root, "env", "DEBIAN_FRONTEND=noninteractive", "apt-get"];
-  await step.run(apt[0], [...apt.slice(1), "update"]);
-  await step.run(apt[0], [...apt.slice(1), "install", "-y", "--no-install-recommends", ...packages]);
-}
-
 const MAC = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 /** Chromium without windows starts pages in half the time. */
 const SHELL = "chromium-headless-shell";
+const FONTS = "fonts-dejavu-core";
 const BROWSERS = [SHELL, "chromium", "google-chrome", "google-chrome-stable", "chromium-browser", MAC];
-/** Debian's browser packages are real browsers. Ubuntu's packages of the same names are stubs for snaps. */
-const isDebian = () =>
-  existsSync("/etc/os-release") && /^ID="?debian"?$/m.test(readFileSync("/etc/os-release", "utf8"));
 
 /** The path of the first of some programs that runs. @param {string[]} programs */
 async function firstThatRuns(programs) {
@@ -182,9 +169,8 @@ export async function needChromium(step) {
   const find = async () => (await firstThatRuns(BROWSERS)) ?? (await playwrights());
   let found = await find();
   if (!found && isDebian()) {
-    await apt(step, "chromium", "fonts-dejavu-core");
-    // Older releases of Debian have no such package.
-    await apt(step, SHELL).catch(() => say("The tests of the page use Chromium itself, which is slower."));
+    // Older releases of Debian have only the whole browser.
+    await apt(step, SHELL, FONTS).catch(() => apt(step, "chromium", FONTS));
     found = await find();
   }
   if (!found)
@@ -233,8 +219,8 @@ export async function needWebKit(step) {
   say("WebKitWebDriver or Xvfb is missing, so the tests in WebKit are skipped.");
 }
 
-/** The languages of the nodes that the tests of `synod test` run. @param {{ long: boolean }} what */
-export async function needNodeLanguages({ long }) {
+/** The languages of the nodes that the tests of `synod test` run. @param {Step} step @param {{ long: boolean }} what */
+export async function needNodeLanguages(step, { long }) {
   const packages = {
     python3: "python3",
     ...(long ? { go: "golang-go", ruby: "ruby", javac: "default-jdk-headless" } : {}),
@@ -243,7 +229,7 @@ export async function needNodeLanguages({ long }) {
   if (missing.length === 0) return;
   const programs = missing.map(([program]) => program).join(", ");
   if (!isDebian()) throw new Failure(`The tests of synod test need these programs in PATH: ${programs}.`);
-  await new Steps(1).take(`Installing ${programs}`, (step) => apt(step, ...missing.map(([, name]) => name)));
+  await apt(step, ...missing.map(([, name]) => name));
 }
 
 /** PostgreSQL's server. The folder of its programs goes into $POSTGRES_BIN. @param {Step} step */
@@ -284,8 +270,8 @@ const OPTIMISE_WASM_CRATES_ONLY = [
   ),
 ].flatMap((setting) => ["--config", setting]);
 
-/** ChromeDriver, whose path goes into $CHROMEDRIVER, and wasm-pack with what it runs. @param {Step} step */
-export async function needWasmTests(step) {
+/** ChromeDriver, whose path goes into $CHROMEDRIVER. @param {Step} step */
+export async function needChromeDriver(step) {
   // Node would store `undefined` as that word.
   const find = async () => (await firstThatRuns(["chromedriver"])) ?? "";
   process.env.CHROMEDRIVER ||= await find();
@@ -298,6 +284,10 @@ export async function needWasmTests(step) {
       "The wasm tests need ChromeDriver, and it was not found. Install the version that matches your Chrome\n" +
         "(https://googlechromelabs.github.io/chrome-for-testing), or put its path into CHROMEDRIVER.",
     );
+}
+
+/** wasm-pack, and the programs that it runs. @param {Step} step */
+export async function needWasmPack(step) {
   const whole = await ask("wasm-bindgen-test-runner", "--version");
   if (!whole?.includes(bindgen))
     await cargoInstall(step, "wasm-bindgen-cli", bindgen, bindgenTools, ...OPTIMISE_WASM_CRATES_ONLY);

@@ -1,24 +1,29 @@
-// The kinds of tests: what each needs, how it is run, and how many passed.
+// The kinds of tests: what each needs, and how it is run.
 import { cpSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { once } from "../www/lib/once.js";
 import { build } from "./build.js";
 import { lint, lintFailure } from "./lint.js";
 import {
+  needChromeDriver,
   needChromium,
   needFirefox,
   needNginx,
   needNodeLanguages,
   needPostgres,
   needRust,
-  needWasmTests,
+  needWasmPack,
   needWebKit,
 } from "./needs.js";
 import { CRATES, buildProgram } from "./program.js";
 import { missingPublicData } from "./public-data.js";
-import { Failure, Steps, say } from "./run.js";
+import { Failure, Steps, say, seconds } from "./run.js";
+import { countTests, fileTimes } from "./test-output.js";
+import { SUITES, planFor, testFilesIn } from "./test-plan.js";
 
 /** @typedef {import("./run.js").Step} Step */
+/** @typedef {import("./test-plan.js").Plan} Plan */
 
 /** Runs of each protocol in the long tests. At least 20,000 of them change members or have a liar, and must recover. */
 const LONG_RUNS = "32000";
@@ -32,31 +37,22 @@ const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 /** The kinds with tests that start the program (tests/js/relay-program.js). */
 const WITH_PROGRAM = ["js", "page", "nginx"];
 
-/**
- * @typedef {object} Plan
- * @property {string[]} kinds the kinds of tests to run
- * @property {Record<string, string | undefined>} env for the native tests and those in Node
- * @property {string[]} pageFilter Playwright's arguments that choose among the page's tests
- */
+const API_TEST = "tests/library/api.test.js";
 
-/**
- * What to run for the kinds that the user has named. Some tests repeat one check for many cases. They run a sample,
- * except in the long tests.
- * @param {string[]} named
- * @returns {Plan}
- */
-export function planFor(named) {
-  if (!named.includes("long")) {
-    const kinds = named.length > 0 ? named : ["native", "js", "page", "wasm"];
-    return { kinds: [...new Set(kinds)], env: {}, pageFilter: ["--grep-invert", "@long"] };
-  }
-  return {
-    kinds: [...new Set([...named, "native", "js", "page", "packages", "library", "postgres", "nginx"])],
-    // SYNOD_RUNS is meant for the optimised random runs only.
-    env: { SYNOD_LONG: "1", SYNOD_RUNS: undefined },
-    pageFilter: named.includes("page") ? [] : ["--grep", "@long"],
-  };
-}
+/** How many of the slowest files are listed at the end. */
+const SLOWEST_COUNT = 20;
+
+/** The first reporter prints the tests, and the second one the time of each file. */
+const REPORTERS = ["spec", "./tools/test-output.js"].flatMap((reporter) => [
+  `--test-reporter=${reporter}`,
+  "--test-reporter-destination=stdout",
+]);
+
+/** Node would leave one core free, and so run one file at a time on two cores. @param {Step} step @param {string[]} files @param {Plan["env"]} [env] */
+const inNode = (step, files, env) =>
+  step.output("node", ["--test", `--test-concurrency=${availableParallelism()}`, ...REPORTERS, ...files], {
+    env,
+  });
 
 /**
  * Rust's tests cannot skip themselves while they run, so those that need public data are marked `#[ignore]`.
@@ -77,6 +73,7 @@ export function publicDataArguments(missing, isCi) {
 /**
  * @typedef {object} Kind
  * @property {string} what
+ * @property {(step: Step, plan: Plan) => Promise<unknown>} [prepare] finds or installs the system packages that it needs
  * @property {(step: Step, plan: Plan, onCompiled: () => void) => Promise<{ code: number | null, output: string }>} run
  *   may call `onCompiled` as soon as it has nothing left to compile
  */
@@ -85,6 +82,7 @@ export function publicDataArguments(missing, isCi) {
 const KINDS = {
   native: {
     what: "Native tests",
+    prepare: (step, { kinds }) => needNodeLanguages(step, { long: kinds.includes("long") }),
     async run(step, { env }, onCompiled) {
       const test = (/** @type {string[]} */ ...args) =>
         step.output("cargo", ["test", "--no-fail-fast", ...CRATES, ...args], { env });
@@ -104,23 +102,23 @@ const KINDS = {
   },
   js: {
     what: "Tests in Node",
-    run: (step, { env }) =>
-      step.output("node", ["--test", "--test-reporter=spec", ...filesIn("tests/js", ".test.js")], { env }),
+    run: (step, { nodeFiles, env }) => inNode(step, nodeFiles, env),
   },
   page: {
     what: "Tests of the page",
-    run: async (step, { pageFilter }) => {
+    async prepare(step, { hasOtherBrowsers }) {
       await needChromium(step);
+      if (!hasOtherBrowsers) return;
       await needFirefox(step);
       await needWebKit(step);
-      return step.output("playwright", ["test", "--config", "tests", ...pageFilter]);
     },
+    run: (step, { pageFilter }) => step.output("playwright", ["test", "--config", "tests", ...pageFilter]),
   },
   wasm: {
     what: "Tests of the wasm exports in Chrome",
+    prepare: needChromeDriver,
     run: async (step) => {
-      await needChromium(step);
-      await needWasmTests(step);
+      await needWasmPack(step);
       const args = ["--log-level", "error", "test", "--mode", "no-install", "--headless", "--chrome"];
       // These tests run for seconds, so optimising gains nothing. Node and the page test the optimised modules.
       const env = {
@@ -133,29 +131,27 @@ const KINDS = {
       return step.output("wasm-pack", [...args, ...only], { env });
     },
   },
+  api: {
+    what: "The released Rust API",
+    run: (step) => inNode(step, [API_TEST]),
+  },
   packages: {
     what: "Packages, installed into empty folders",
-    run: (step) => step.output("node", ["--test", "--test-reporter=spec", "tests/packages/install.test.js"]),
+    run: (step) => inNode(step, ["tests/packages/install.test.js"]),
   },
   library: {
     what: "Each cargo feature alone, and the released Rust API",
-    run: (step) =>
-      step.output("node", ["--test", "--test-reporter=spec", ...filesIn("tests/library", ".test.js")]),
+    run: (step) => inNode(step, testFilesIn("tests/library")),
   },
   postgres: {
     what: "Histories from a real PostgreSQL",
-    run: async (step) => {
-      await needPostgres(step);
-      return step.output("node", ["--test", "--test-reporter=spec", "tests/postgres/levels.test.js"]);
-    },
+    prepare: needPostgres,
+    run: (step) => inNode(step, ["tests/postgres/levels.test.js"]),
   },
   nginx: {
     what: "Relays behind a real nginx",
-    run: async (step) => {
-      await needChromium(step);
-      await needNginx(step);
-      return step.output("node", ["--test", "--test-reporter=spec", "tests/nginx/examples.test.js"]);
-    },
+    prepare: (step) => needChromium(step).then(() => needNginx(step)),
+    run: (step) => inNode(step, ["tests/nginx/examples.test.js"]),
   },
   long: {
     what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
@@ -167,54 +163,80 @@ const KINDS = {
   },
 };
 
+/** @typedef {{ what: string, ms: number, code: number | null, output: string }} Result */
+
 /**
- * Runs the named kinds of tests, or all but the long ones. The kind `lint` adds the checks of `./build.sh lint`.
- * @param {string[]} kinds
+ * Runs the suites and kinds of tests that the words name (tools/test-plan.js). `lint` adds the checks of `./build.sh lint`.
+ * @param {string[]} words
  */
-export async function test(kinds) {
-  const known = [...Object.keys(KINDS), "lint"];
-  for (const kind of kinds)
-    if (!known.includes(kind))
-      throw new Failure(`There are no tests of kind “${kind}”. There are: ${known.join(", ")}.`);
-  const lints = kinds.includes("lint");
-  const plan = planFor(kinds.filter((kind) => kind !== "lint"));
-  const wanted = plan.kinds;
-  const needsBuild = lints || wanted.some((kind) => ["js", "page", "nginx"].includes(kind));
-  await needRust({ wasm: needsBuild || wanted.includes("wasm") || wanted.includes("library") });
-  if (wanted.includes("native")) await needNodeLanguages({ long: wanted.includes("long") });
-  const steps = new Steps(wanted.length);
-  const total = { passed: 0, failed: 0, skipped: 0 };
-  const needProgram = once(provideProgram);
-  const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
-    if (!wanted.includes(kind)) return;
-    const { what, run } = KINDS[kind];
-    const { code, output } = await steps.take(what, async (step) => {
-      if (WITH_PROGRAM.includes(kind)) await needProgram();
-      return run(step, plan, onCompiled);
-    });
-    if (code !== 0 || process.env.CI) process.stdout.write(output);
-    const counts = countTests(output);
-    if (code !== 0) counts.failed ||= 1;
-    for (const key of /** @type {const} */ (["passed", "failed", "skipped"])) total[key] += counts[key];
-    if (code !== 0) say(`${what}: failed`);
-  };
-  // The page's tests have time limits, so they wait until nothing compiles. The other kinds run side by side.
-  const built = needsBuild ? build() : Promise.resolve();
+export async function test(words) {
+  const known = [...SUITES, ...Object.keys(KINDS), "lint"];
+  for (const word of words)
+    if (!known.includes(word))
+      throw new Failure(`There are no tests of kind “${word}”. There are: ${known.join(", ")}.`);
+  const lints = words.includes("lint");
+  const plan = planFor(words.filter((word) => word !== "lint"));
+  const wants = (/** @type {string[]} */ ...kinds) => kinds.some((kind) => plan.kinds.includes(kind));
+  const needsBuild = lints || wants("js", "page", "nginx");
+  await needRust({ wasm: needsBuild || wants("wasm", "library", "api") });
+  // This comes first, so that no progress line hides sudo's question for a password.
+  await new Steps(1).take("Looking for the programs that the tests need", async (step) => {
+    for (const kind of plan.kinds) await KINDS[kind].prepare?.(step, plan);
+  });
+  const built = needsBuild ? build(plan.profile) : Promise.resolve();
   const linted = lints ? lint(built) : Promise.resolve([]);
-  // The lints and these tests may both install with apt, which allows only one at a time.
-  const inChrome = Promise.all([built, linted]).then(() => take("wasm"));
-  let onCompiled = () => {};
-  const compiled = new Promise((resolve) => (onCompiled = () => resolve(null)));
-  const native = take("native", onCompiled);
-  const onPage = Promise.all([Promise.race([compiled, native]), inChrome]).then(() => take("page"));
-  await Promise.all([native, built.then(() => take("js")), onPage]);
-  // Both may install with apt.
-  const withServers = take("postgres").then(() => take("nginx"));
-  await Promise.all([take("packages"), take("library"), withServers, take("long")]);
-  say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
+  const total = summarise(await runKinds(plan, built, linted));
   const failedLints = await linted;
   if (failedLints.length > 0) throw new Failure(lintFailure(failedLints));
   if (total.failed > 0) throw new Failure("Some tests have failed.");
+}
+
+/** @param {Plan} plan @param {Promise<unknown>} built the build of the page @param {Promise<unknown>} linted */
+async function runKinds(plan, built, linted) {
+  const steps = new Steps(plan.kinds.length);
+  /** @type {Result[]} */
+  const results = [];
+  const needProgram = once(provideProgram);
+  const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
+    if (!plan.kinds.includes(kind)) return;
+    const { what, run } = KINDS[kind];
+    if (WITH_PROGRAM.includes(kind)) await needProgram();
+    const started = performance.now();
+    const { code, output } = await steps.take(what, (step) => run(step, plan, onCompiled));
+    results.push({ what, ms: performance.now() - started, code, output });
+    if (code !== 0 || process.env.CI) process.stdout.write(output);
+    if (code !== 0) say(`${what}: failed`);
+  };
+  const inChrome = built.then(() => take("wasm"));
+  let onCompiled = () => {};
+  const compiled = new Promise((resolve) => (onCompiled = () => resolve(null)));
+  const native = take("native", onCompiled);
+  // The page's tests have time limits, so they wait until nothing compiles. The other kinds run side by side.
+  const quiet = Promise.all([Promise.race([compiled, native]), inChrome, take("api"), linted]);
+  await Promise.all([native, built.then(() => take("js")), quiet.then(() => take("page"))]);
+  const withServers = take("postgres").then(() => take("nginx"));
+  await Promise.all([take("packages"), take("library"), withServers, take("long")]);
+  return results;
+}
+
+/** Prints the slowest files, the time of each kind, and the counts. Returns the counts. @param {Result[]} results */
+function summarise(results) {
+  const row = (/** @type {string} */ what, /** @type {number} */ ms) =>
+    say(`${seconds(ms).padStart(13)}  ${what}`);
+  const files = fileTimes(results.map(({ output }) => output).join("\n"));
+  say("The slowest files:");
+  for (const [file, ms] of files.slice(0, SLOWEST_COUNT)) row(file, ms);
+  say("The kinds of tests, which run side by side:");
+  const total = { passed: 0, failed: 0, skipped: 0 };
+  for (const { what, ms, code, output } of results) {
+    const counts = countTests(output);
+    if (code !== 0) counts.failed ||= 1;
+    for (const key of /** @type {const} */ (["passed", "failed", "skipped"])) total[key] += counts[key];
+    row(`${what} (${counts.passed + counts.failed})`, ms);
+  }
+  row("in all, with the builds", performance.now());
+  say(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
+  return total;
 }
 
 /** Builds the program before the tests start, so that no test waits for cargo. */
@@ -228,38 +250,10 @@ async function provideProgram() {
   process.env.SYNOD_PROGRAM = copy;
 }
 
-/** @param {string} folder @param {string} ending */
-const filesIn = (folder, ending) =>
-  readdirSync(folder)
-    .filter((file) => file.endsWith(ending))
-    .map((file) => join(folder, file));
-
 /** Returns a test filter for each module of `tests/protocols` that takes its number of runs from `SYNOD_RUNS`. */
 export function randomRunModules() {
   return readdirSync("tests/protocols", { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".rs"))
     .filter((file) => readFileSync(join("tests/protocols", file), "utf8").includes("seeds::seeds"))
     .map((file) => file.replaceAll(/[\\/]|\.rs$/g, "::"));
-}
-
-/** How each runner says what it ran: cargo and wasm-bindgen in one line, Playwright and Node in a line each. */
-const CARGO = /^test result: .*?(\d+) passed; (\d+) failed; (\d+) ignored/gm;
-const LINES = {
-  passed: /^(?: +(\d+) passed(?: \(.*)?|\S+ pass (\d+))$/gm,
-  failed: /^(?: +(\d+) failed|\S+ fail (\d+))$/gm,
-  skipped: /^(?: +(\d+) skipped|\S+ skipped (\d+))$/gm,
-};
-
-/** Adds up what test runners print. @param {string} output */
-export function countTests(output) {
-  const plain = output.replaceAll(/\x1b\[[0-9;]*m/g, "");
-  const sum = (/** @type {RegExp} */ lines) =>
-    [...plain.matchAll(lines)].reduce((all, [, a, b]) => all + Number(a ?? b), 0);
-  const counts = { passed: sum(LINES.passed), failed: sum(LINES.failed), skipped: sum(LINES.skipped) };
-  for (const [, passed, failed, skipped] of plain.matchAll(CARGO)) {
-    counts.passed += Number(passed);
-    counts.failed += Number(failed);
-    counts.skipped += Number(skipped);
-  }
-  return counts;
 }

@@ -39,7 +39,7 @@ const OUTER_VARIABLES: &[&str] = &[
     "CARGO_PKG_",
 ];
 
-/// Builds the page and returns its folder. Without Node or the page's sources, this warns and returns `None`.
+/// Builds the page, unless the checkout has an up-to-date one, and returns its folder. Without Node or the page's sources, this warns and returns `None`.
 pub fn build(root: &Path, out: &Path) -> Option<PathBuf> {
     if !root.join("package.json").is_file() {
         return without_page("this copy of the sources does not hold it");
@@ -49,12 +49,22 @@ pub fn build(root: &Path, out: &Path) -> Option<PathBuf> {
         println!("cargo::rerun-if-changed={}", out.join("missing-node").display());
         return without_page("building it needs Node 20.19 or later (https://nodejs.org)");
     }
+    for source in SOURCES.iter().map(|name| root.join(name)).filter(|path| path.exists()) {
+        println!("cargo::rerun-if-changed={}", source.display());
+    }
+    if has_current_page(root) {
+        // A later build in the checkout may replace `dist`.
+        let page = out.join("page");
+        let _ = fs::remove_dir_all(&page);
+        copy_all(&root.join("dist"), &page)
+            .unwrap_or_else(|error| fail(&format!("dist cannot be copied: {error}")));
+        return Some(page);
+    }
     let copy = out.join("checkout");
     for name in SOURCES {
         let (from, to) = (root.join(name), copy.join(name));
         let _ = fs::remove_dir_all(&to);
         if from.exists() {
-            println!("cargo::rerun-if-changed={}", from.display());
             copy_all(&from, &to)
                 .unwrap_or_else(|error| fail(&format!("{name} cannot be copied: {error}")));
         }
@@ -70,6 +80,12 @@ pub fn build(root: &Path, out: &Path) -> Option<PathBuf> {
         fail("the output of its build names the cause");
     }
     Some(copy.join("dist"))
+}
+
+/// Whether `./build.sh build` has made `dist` from the sources as they are now.
+fn has_current_page(root: &Path) -> bool {
+    let asked = Command::new("node").arg("tools/page-stamp.js").current_dir(root).output();
+    asked.is_ok_and(|answer| answer.stdout == b"current\n")
 }
 
 fn build_command(checkout: &Path, out: &Path) -> Command {

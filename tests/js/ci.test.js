@@ -37,7 +37,11 @@ function machine(t) {
 
 test("CI tests each checkout in the same folder, and only changed files get a new time", onLinux, (t) => {
   const { run, copy } = machine(t);
-  const same = { "build.sh": "pwd -P; cat changed ../shared/data", ".gitignore": "/made\n", same: "" };
+  const same = {
+    "build.sh": "[ $# = 1 ] || exit 0; pwd -P; cat changed ../shared/data",
+    ".gitignore": "/made\n",
+    same: "",
+  };
   const first = run("first", { ...same, changed: "one\n", removed: "", "../shared/data": "A" });
   assert.deepEqual(first, { status: 0, lines: [copy, "one", "A"] });
   writeFileSync(join(copy, "made"), "");
@@ -54,12 +58,15 @@ test("CI tests each checkout in the same folder, and only changed files get a ne
 
 test("CI restores a file that an earlier run has changed", onLinux, (t) => {
   const { run } = machine(t);
-  const files = { "build.sh": "cat golden; echo wrong >golden", golden: "right\n" };
+  const files = { "build.sh": "[ $# = 1 ] || exit 0; cat golden; echo wrong >golden", golden: "right\n" };
   assert.deepEqual(run("first", files).lines, ["right"]);
   assert.deepEqual(run("second", files).lines, ["right"]);
 });
 
-test("CI fails if the tests fail", onLinux, (t) => {
-  const result = machine(t).run("first", { "build.sh": 'echo "$@"; exit 3' });
-  assert.deepEqual(result, { status: 3, lines: ["test lint"] });
+test("CI runs the default suite and then the rest, and fails if either fails", onLinux, (t) => {
+  const { run } = machine(t);
+  for (const failing of ["test", "test rest lint"]) {
+    const result = run("first", { "build.sh": `echo "$@"; [ "$*" != "${failing}" ] || exit 3` });
+    assert.deepEqual(result, { status: 3, lines: ["test", "test rest lint"] });
+  }
 });

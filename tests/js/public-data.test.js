@@ -1,12 +1,23 @@
 // Other people's test data: how it is downloaded, and what happens without it.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
 import { download } from "../../tools/public-data.js";
-import { countTests, publicDataArguments } from "../../tools/tests.js";
+import { countTests } from "../../tools/test-output.js";
+import { publicDataArguments } from "../../tools/tests.js";
 
 const sha256 = createHash("sha256").update("right").digest("hex");
 const sources = [{ repository: "a/b", commit: "c", files: [{ file: "x/y.log", path: "d/e.log", sha256 }] }];
@@ -27,6 +38,22 @@ test("a missing file is downloaded once, from its commit", async (t) => {
     ["/a/b/c/d/e.log"],
   );
   assert.equal(readFileSync(place("x/y.log"), "utf8"), "right");
+});
+
+test("a file belongs in the cache, and one beside the checkout serves until it is there", (t) => {
+  const folder = realpathSync(emptyFolder(t).folder);
+  for (const file of ["tools", "tests/data/public.json", "package.json"])
+    cpSync(file, join(folder, "checkout", file), { recursive: true });
+  const script = 'console.log((await import("./tools/public-data.js")).pathOf("y.log"))';
+  const options = { cwd: join(folder, "checkout"), env: { SYNOD_CACHE: join(folder, "cache") } };
+  const found = () =>
+    `${execFileSync(process.execPath, ["--input-type=module", "-e", script], options)}`.trim();
+  assert.equal(found(), join(folder, "cache/public/y.log"));
+  for (const place of ["shared", "cache/public"]) {
+    mkdirSync(join(folder, place), { recursive: true });
+    writeFileSync(join(folder, place, "y.log"), "");
+    assert.equal(found(), join(folder, place, "y.log"));
+  }
 });
 
 test("a failed download stores nothing and names its cause", async (t) => {

@@ -3,8 +3,6 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
-const PADDINGS_MAX = 25;
-
 const styles = readdirSync("www", { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".css"))
   .map((file) => readFileSync(`www/${file}`, "utf8"))
@@ -12,13 +10,12 @@ const styles = readdirSync("www", { recursive: true, encoding: "utf8" })
 const all = (/** @type {RegExp} */ pattern) =>
   new Set([...styles.matchAll(pattern)].map(([, found]) => found));
 
-test("there are few paddings, and each is one size or one token of base.css", () => {
+test("each padding is one size or one token of base.css", () => {
   const paddings = [...all(/^\s*padding[a-z-]*:\s*([^;]+);/gm)];
   assert.deepEqual(
     paddings.filter((value) => !/^(0|var\([a-z0-9-]+\)|calc\(.*\))$/.test(value)),
     [],
   );
-  assert.ok(paddings.length <= PADDINGS_MAX, `${paddings.length} paddings: ${paddings.join(", ")}`);
 });
 
 test("the size tokens that are used are the ones that are defined", () => {

@@ -10,7 +10,6 @@ import { occupant } from "../../tools/listen.js";
 import { needChromium, needRust, reaches } from "../../tools/needs.js";
 import { Steps, causeOf, progressIn } from "../../tools/run.js";
 import { serveFolder } from "../../tools/serve.js";
-import { countTests, planFor } from "../../tools/tests.js";
 
 test("a step shows how far its command is", () => {
   const after = (/** @type {string[]} */ ...lines) => progressIn(lines.at(-1) ?? "", lines.join("\n"));
@@ -72,33 +71,6 @@ test("a missing wasm target names its cause", async (t) => {
   await assert.rejects(needRust({ wasm: true }), /could not add it:\nno network/);
   stub("rustup", "exit 0");
   await assert.rejects(needRust({ wasm: true }), /not rustup's/);
-});
-
-test("what the test runners say they ran is added up", () => {
-  const output = `
-test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out
-test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out
-\x1b[34mℹ pass 160\x1b[39m
-ℹ fail 1
-ℹ skipped 4
-  2 failed
-  3 skipped
-  161 passed (5.9m)
-`;
-  assert.deepEqual(countTests(output), { passed: 336, failed: 5, skipped: 8 });
-});
-
-test("the long tests run every case that the usual tests leave out", () => {
-  assert.deepEqual(planFor([]), {
-    kinds: ["native", "js", "page", "wasm"],
-    env: {},
-    pageFilter: ["--grep-invert", "@long"],
-  });
-  const long = planFor(["long"]);
-  assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages", "library", "postgres", "nginx"]);
-  assert.equal(long.env.SYNOD_LONG, "1");
-  assert.deepEqual(long.pageFilter, ["--grep", "@long"]);
-  assert.deepEqual(planFor(["page", "long"]).pageFilter, [], "all tests of the page");
 });
 
 test("a folder is served, revalidated, and known as this checkout's", async (t) => {

@@ -1,4 +1,4 @@
-//! Checks import layers, file lengths and banned words. These tests read the sources and do not use the library.
+//! Checks import layers, file lengths and leftover marks. These tests read the sources and do not use the library.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod cycles;
