@@ -20,6 +20,7 @@ import { test } from "node:test";
 import { Frame } from "../../www/run/stage/frame.js";
 import { viewOf } from "../../www/protocols/index.js";
 import { without } from "../../www/run/story/rules.js";
+import { lessonsOf } from "./lessons.js";
 import { started } from "./modules.js";
 
 /** The number of moments to check in each run. */
@@ -161,9 +162,7 @@ export async function runsOf(protocol) {
       const { mutant, ...options } = scenario.options ?? {};
       if (mutant) found.push({ name: `${name} without ${mutant}`, scenario: { ...bare, options } });
     }
-  const points = JSON.parse(readFileSync(`www/content/points/${protocol}.json`, "utf8"));
-  for (const [name, { rules }] of Object.entries(points)) {
-    const scenario = JSON.parse(readFileSync(`www/content/scenarios/${protocol}/${name}.json`, "utf8"));
+  for (const { name, scenario, rules } of lessonsOf(protocol)) {
     for (const rule of rules) {
       const { about: _, ...changed } = without(scenario, rule);
       found.push({ name: `${protocol}/${name}, “${rule.rule}” turned`, scenario: changed });

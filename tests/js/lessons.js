@@ -1,6 +1,6 @@
 // The ready scenarios with their steps, played and painted without a browser.
 
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { protocolsWithLessons, readLessons } from "../../tools/lessons.js";
 import { encloses, grown, overlap } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
@@ -9,7 +9,7 @@ import { Director, scenarioOf } from "../../www/run/story/director.js";
 import { protocolInfo, startRuns } from "../../www/wasm/simulator.js";
 import { started, viewFor } from "./modules.js";
 
-export const PROTOCOLS = readdirSync("www/content/scenarios");
+export const PROTOCOLS = protocolsWithLessons().filter((name) => name !== "custom");
 
 /** The sizes at which the page lays out a picture. The presentation view enlarges its picture. */
 export const SIZES = {
@@ -20,18 +20,11 @@ export const SIZES = {
   phone: { width: 366, height: 420 },
 };
 
-const read = (path) => JSON.parse(readFileSync(`www/content/${path}.json`, "utf8"));
-
-export function lessonsOf(protocol) {
-  const points = read(`points/${protocol}`);
-  return read(`scenarios/${protocol}/index`).map((name) => ({
-    ...{ name, answer: "", rules: [], ...points[name] },
-    scenario: read(`scenarios/${protocol}/${name}`),
-    guide: existsSync(`www/content/steps/${protocol}/${name}.json`)
-      ? read(`steps/${protocol}/${name}`)
-      : undefined,
-  }));
-}
+/** Throws if a file has a mistake, also in the earlier layout. */
+export const lessonsOf = (protocol) =>
+  readLessons(protocol, (mistake) => {
+    throw mistake;
+  });
 
 /** Returns a director whose player has loaded a scenario. */
 export async function directorOf(scenario, lesson = null, rule = -1) {

@@ -6,6 +6,7 @@ import { without } from "../../www/run/story/rules.js";
 import { loadView, viewOf } from "../../www/protocols/index.js";
 import { parseLine, violatedNumber } from "../../www/protocols/pbft/messages.js";
 import { brokenWords } from "../../www/run/broken.js";
+import { lessonsOf } from "./lessons.js";
 import { momentOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/pbft_bg.wasm") });
@@ -115,7 +116,7 @@ test("what is left of a timer does not hang on the node's clock", () => {
 });
 
 test("where no backup gives up on its primary, none is said to do so soon", () => {
-  const [rule] = JSON.parse(readFileSync("www/content/points/pbft.json", "utf8"))["silent-primary"].rules;
+  const [rule] = lessonsOf("pbft").find(({ name }) => name === "silent-primary").rules;
   const silent = JSON.parse(readFileSync("www/content/scenarios/pbft/silent-primary.json", "utf8"));
   const { sim, says } = walk(without(silent, rule));
   for (let t = 90; t < 1700; t += 10) {

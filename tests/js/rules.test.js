@@ -1,13 +1,16 @@
 // What the page says of each ready scenario: it has an answer, and a rule whose absence is seen in this very run.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
+import { stepsPath } from "../../tools/lessons.js";
 import { bothWays, without } from "../../www/run/story/rules.js";
+import { PROTOCOLS, lessonsOf } from "./lessons.js";
 import { started } from "./modules.js";
 
-const read = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "utf8"));
+const NO_CHANGE =
+  "the run ends alike with and without this rule. Choose another “without”, or add the faults that show the harm to “also”.";
+const STILL_BROKEN = "this rule is “missing”, so its “without” must put it back and prevent the violation.";
 
 /** What a run comes to, as far as somebody who watches it sees it. @param {any} runs @param {any} scenario */
 function outcomeOf(runs, scenario) {
@@ -34,33 +37,31 @@ function outcomeOf(runs, scenario) {
   return { broken, sees: JSON.stringify([availability.answered, elections, state, tallies]) };
 }
 
-for (const file of readdirSync("www/content/points")) {
-  const protocol = file.replace(".json", "");
+for (const protocol of PROTOCOLS) {
   test(`a rule of each scenario of ${protocol} is needed, and that is seen`, async () => {
     const runs = await started(protocol);
-    const points = read(`www/content/points/${file}`);
-    const names = read(`www/content/scenarios/${protocol}/index.json`);
-    assert.deepEqual(Object.keys(points), names);
     /** @type {string[]} */
     const wrong = [];
-    for (const name of names) {
-      const scenario = read(`www/content/scenarios/${protocol}/${name}.json`);
-      const { answer, rules } = points[name];
+    for (const { name, scenario, rules } of lessonsOf(protocol)) {
+      const file = stepsPath(protocol, name);
       const whole = outcomeOf(runs, scenario);
-      if (!answer || rules.length === 0 || rules.length > 2) wrong.push(`${name} lacks an answer or a rule`);
+      if (rules.length === 0 || rules.length > 2) wrong.push(`${file}: give it one or two “rules”.`);
       for (const rule of rules) {
         const changed = without(scenario, rule);
         const { broken, sees } = outcomeOf(runs, changed);
-        const said = `${name}, “${rule.rule}”`;
+        const said = `${file}, “${rule.rule}”`;
         const [first = Infinity] = broken.sort((a, b) => a - b);
         if (rule.missing ? broken.length > 0 : broken.length === 0 && sees === whole.sees)
-          wrong.push(`${said}: nothing is seen of it, or it does not help`);
+          wrong.push(`${said}: ${rule.missing ? STILL_BROKEN : NO_CHANGE}`);
         if (rule.missing && whole.broken.length === 0 && sees === whole.sees)
-          wrong.push(`${said}: it changes nothing`);
+          wrong.push(`${said}: ${NO_CHANGE}`);
         const [kept, leftOut] = bothWays(scenario, rule);
         if (isDeepStrictEqual({ ...kept, title: "", about: "" }, { ...leftOut, title: "", about: "" }))
-          wrong.push(`${said}: it is compared with itself`);
-        if (first < (changed.open_ms ?? 0)) wrong.push(`${said}: it breaks at ${first} ms, before it opens`);
+          wrong.push(`${said}: both sides of its comparison are the same run. Change “without”.`);
+        if (first < (changed.open_ms ?? 0))
+          wrong.push(
+            `${said}: the run breaks at ${first} ms, before it opens. Put a lower “open_ms” into “without”.`,
+          );
       }
     }
     assert.deepEqual(wrong, []);
@@ -90,17 +91,14 @@ const RESULTS = [
 /** The actions that a box may name with their node, as the run tells them. */
 const ACTIONS = /Node \d+ (?:accepts|proposes|executes slot) \w+/g;
 
-for (const file of readdirSync("www/content/points")) {
-  const protocol = file.replace(".json", "");
+for (const protocol of PROTOCOLS) {
   test(`where a run of ${protocol} stops, its box tells what has happened by then`, async () => {
     const runs = await started(protocol);
     /** @type {string[]} */
     const early = [];
-    for (const [name, { rules }] of Object.entries(read(`www/content/points/${file}`)))
+    for (const { name, scenario, rules } of lessonsOf(protocol))
       for (const rule of rules) {
-        const { violations, milestones } = runs.run(
-          without(read(`www/content/scenarios/${protocol}/${name}.json`), rule),
-        );
+        const { violations, milestones } = runs.run(without(scenario, rule));
         if (violations.length === 0) continue;
         const stop = Math.min(...violations.map((/** @type {any} */ { at_ms }) => at_ms));
         const byThen = (/** @type {any} */ { at_ms }) => at_ms <= stop;
@@ -113,27 +111,29 @@ for (const file of readdirSync("www/content/points")) {
         const undone = (said.match(ACTIONS) ?? []).filter(
           (/** @type {string} */ action) => !reported.includes(action),
         );
-        if (wrong || undone.length > 0) early.push(`${name} at ${stop} ms: ${rule.then}`);
+        if (wrong || undone.length > 0)
+          early.push(
+            `${stepsPath(protocol, name)}: playback stops at ${stop} ms. Let “then” say only what has happened by then: ${rule.then}`,
+          );
       }
     assert.deepEqual(early, []);
   });
 }
 
 test("no ready scenario sends its reader to the options for a rule that its own button leaves out", () => {
-  for (const file of readdirSync("www/content/points"))
-    for (const name of Object.keys(read(`www/content/points/${file}`)))
-      assert.doesNotMatch(
-        read(`www/content/scenarios/${file.replace(".json", "")}/${name}.json`).about,
-        /“Break a rule”/,
-        name,
-      );
+  for (const { name, scenario } of PROTOCOLS.flatMap(lessonsOf))
+    assert.doesNotMatch(
+      scenario.about,
+      /“Break a rule”/,
+      `Remove “Break a rule” from the “about” of ${name}.`,
+    );
 });
 
 /** The last response of a scenario, with its first rule and without it. @param {string} protocol @param {string} name */
 async function lastResponses(protocol, name) {
   const runs = await started(protocol);
-  const [rule] = read(`www/content/points/${protocol}.json`)[name].rules;
-  const pair = bothWays(read(`www/content/scenarios/${protocol}/${name}.json`), rule);
+  const { scenario, rules } = lessonsOf(protocol).find((lesson) => lesson.name === name);
+  const pair = bothWays(scenario, rules[0]);
   return pair.map((scenario) => runs.run(scenario).history.at(-1).result ?? null);
 }
 
@@ -146,6 +146,11 @@ test("where no property breaks without the rule, a client sees the harm", async 
 });
 
 test("a rule names its mutant where the headlines look for it", () => {
-  for (const [name, { rules }] of Object.entries(read("www/content/points/locks.json")))
-    for (const rule of rules) assert.equal(rule.without.options?.machine?.mutant, undefined, name);
+  for (const { name, rules } of lessonsOf("locks"))
+    for (const rule of rules)
+      assert.equal(
+        rule.without.options?.machine?.mutant,
+        undefined,
+        `${name}: move “mutant” from “machine” to “options”.`,
+      );
 });

@@ -1,15 +1,17 @@
 // A Vite plugin for the files that the page fetches as they are. Released addresses stay, so some differ from the folders in www.
-import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
 import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises } from "../exercises.js";
-import { filesBelow, readJson } from "../files.js";
+import { filesBelow } from "../files.js";
+import { FREE_RUNS, protocolsWithLessons, readLessons } from "../lessons.js";
 import { pythonFiles } from "./python.js";
 import { serveFiles } from "./respond.js";
 import { checkSyntax } from "./syntax.js";
 
 const CONTENT = "www/content";
-/** Ready scenarios whose nodes have code of their own, in a folder among the exercises. */
-const FREE_RUNS = "free/";
+
+/** Further addresses of `points/custom.json`. */
+const CUSTOM_POINTS = [`exercises/${FREE_RUNS}points.json`, "lessons/custom/points.json"];
 
 /** Scripts that are not bundled: they run before the modules, and also in old browsers. */
 const PLAIN_SCRIPTS = { "theme.js": "www/app/theme.js", "old-browser.js": "www/app/old-browser.js" };
@@ -25,12 +27,13 @@ export function content() {
     name: "synod:content",
     buildStart() {
       if (this.environment.mode !== "build") return;
-      for (const [fileName, read] of staticFiles())
+      for (const [fileName, read] of staticFiles(({ message }) => this.warn(message)))
         this.emitFile({ type: "asset", fileName, source: read() });
     },
     configureServer(server) {
       server.watcher.add(resolve(TEACHERS_FOLDER));
-      serveFiles(server, async (path) => (served ??= staticFiles()).get(path)?.());
+      const warn = (/** @type {Error} */ { message }) => server.config.logger.warnOnce(message);
+      serveFiles(server, async (path) => (served ??= staticFiles(warn)).get(path)?.());
     },
     hotUpdate({ file, modules }) {
       if (this.environment.name !== "client" || modules.length > 0 || !FETCHED.test(relative(".", file)))
@@ -42,8 +45,12 @@ export function content() {
   };
 }
 
-/** Returns a function that reads each file, by its address. @returns {Map<string, () => string | Buffer>} */
-function staticFiles() {
+/**
+ * Returns a function that reads each file, by its address.
+ * @param {(mistake: Error) => void} warn
+ * @returns {Map<string, () => string | Buffer>}
+ */
+function staticFiles(warn) {
   const sources = sourcesByAddress();
   /** @type {Map<string, () => string | Buffer>} */
   const files = new Map(
@@ -57,19 +64,18 @@ function staticFiles() {
     });
   for (const [address, read] of pythonFiles()) files.set(address, read);
   files.set("exercises/index.json", () => JSON.stringify(listExercises(".")));
-  // One request fetches all ready scenarios of a protocol.
-  for (const protocol of [...readdirSync(join(CONTENT, "scenarios")), "custom"]) {
-    const folder = `lessons/${protocol}`;
-    if (!sources[`${folder}/index.json`]) continue;
-    const read = (/** @type {string} */ name) =>
-      readJson(
-        sources[`${folder}/${name}.json`] ?? join(dirname(sources[`${folder}/index.json`]), `${name}.json`),
-      );
-    const lessonOf = (/** @type {string} */ name) => {
-      const steps = join(CONTENT, "steps", protocol, `${name}.json`);
-      return { name, scenario: read(name), guide: existsSync(steps) ? readJson(steps) : undefined };
-    };
-    files.set(`${folder}/all.json`, () => JSON.stringify(read("index").map(lessonOf)));
+  for (const protocol of protocolsWithLessons()) {
+    /** @type {Lesson[] | undefined} */
+    let lessons;
+    const read = () => (lessons ??= readLessons(protocol, warn));
+    // One request fetches all ready scenarios of a protocol, and another their answers and rules.
+    files.set(`lessons/${protocol}/all.json`, () =>
+      JSON.stringify(read().map(({ name, scenario, guide }) => ({ name, scenario, guide }))),
+    );
+    const points = () =>
+      JSON.stringify(Object.fromEntries(read().map(({ name, answer, rules }) => [name, { answer, rules }])));
+    for (const address of [`points/${protocol}.json`, ...(protocol === "custom" ? CUSTOM_POINTS : [])])
+      files.set(address, points);
   }
   return files;
 }
@@ -79,14 +85,12 @@ function sourcesByAddress() {
   const sources = {
     "icon.svg": "www/app/icon.svg",
     "sandbox.html": "www/lib/sandbox.html",
-    "points/custom.json": exerciseFile(".", `${FREE_RUNS}points.json`),
   };
   const add = (/** @type {string} */ folder, /** @type {(path: string) => string} */ addressOf) => {
     for (const path of filesBelow(join(CONTENT, folder)))
       sources[addressOf(path)] = join(CONTENT, folder, path);
   };
   add("scenarios", (path) => `lessons/${path}`);
-  add("points", (path) => `points/${path}`);
   add("course", (path) => `learn/${path}`);
   add("puzzles", (path) => `learn/puzzles/${path}`);
   // The page fetches a counterexample by the name of its mutant.

@@ -24,7 +24,7 @@ export function lessonLink({ player, director, info, shown }) {
       view: shown.face,
     });
   if (index >= 0) return link({});
-  // A step may have replaced the script, and only a step's name says so.
+  // A step may have replaced the script, and only a link to a step says so.
   if (director.steps.some(({ script, scenario }) => script && scenario === loaded.scenario)) return "";
   const at = Number(player.now.toFixed(3));
   // A link to a time shows all events at that time, but the user may have stopped between them.

@@ -2,24 +2,50 @@
 
 import { fileName } from "../../lib/format.js";
 
+/** A step from a file in the earlier layout has no id. @typedef {{ id?: string, name: string }} Named */
+
 const RECAP = "recap";
 
 /** Returns the index of the rule that a link names, or -1. @param {Lesson} lesson @param {string | null} rule counted from 1 */
 export const ruleIndex = ({ rules }, rule) => (rules[Number(rule) - 1] ? Number(rule) - 1 : -1);
 
-/** Returns the index of a step, or -1. @param {Director} director @param {string} step its name as a link has it, or its number */
-export function stepIndex({ steps }, step) {
-  if (step === RECAP) return steps.length || -1;
-  return steps[Number(step) - 1] ? Number(step) - 1 : steps.findIndex(({ name }) => fileName(name) === step);
+/** Whether a text can name a step in a link, which may also have a step's number or the recap. @param {unknown} id */
+export const isStepId = (id) =>
+  typeof id === "string" && /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id) && id !== RECAP && Number.isNaN(Number(id));
+
+/**
+ * Returns the field that names a step in a link: its id, or "ID.2" for the second step with that id. A comparison has the steps
+ * of two runs, so its ids can repeat.
+ * @param {Named[]} steps
+ * @param {number} index the index after the last step is the recap
+ */
+export function stepField(steps, index) {
+  if (index === steps.length) return RECAP;
+  const ids = steps.map(({ id, name }) => id ?? fileName(name));
+  if (!isStepId(ids[index])) return String(index + 1);
+  const count = ids.slice(0, index + 1).filter((id) => id === ids[index]).length;
+  return count > 1 ? `${ids[index]}.${count}` : ids[index];
+}
+
+/**
+ * Returns the index of the step that a link names, or -1. The index after the last step is the recap.
+ * @param {Named[]} steps
+ * @param {string} field a step's id, its number, its visible name as an address has it, or "recap"
+ */
+export function findStep(steps, field) {
+  if (field === RECAP) return steps.length;
+  if (steps[Number(field) - 1]) return Number(field) - 1;
+  const index = steps.findIndex((_, k) => stepField(steps, k) === field);
+  return index >= 0 ? index : steps.findIndex(({ name }) => fileName(name) === field);
 }
 
 /** Returns the fields that name the director's scenario, variant and step. @param {Director} director */
-export function lessonFields(director) {
-  const { lesson, rule, index, steps } = director;
-  const name = index === steps.length ? RECAP : steps[index] ? fileName(steps[index].name) : "";
-  // A name survives new steps before it. The number is for a name that occurs twice.
-  const step = index < 0 || stepIndex(director, name) === index ? name : String(index + 1);
-  return { lesson: lesson?.name ?? "", rule: rule < 0 ? "" : String(rule + 1), step: index < 0 ? "" : step };
+export function lessonFields({ lesson, rule, index, steps }) {
+  return {
+    lesson: lesson?.name ?? "",
+    rule: rule < 0 ? "" : String(rule + 1),
+    step: index < 0 ? "" : stepField(steps, index),
+  };
 }
 
 /**
@@ -30,7 +56,7 @@ export function lessonFields(director) {
 export function goToPlace(director, { step = null, at = null, rule = null }) {
   if (rule !== null && director.rule < 0)
     return `This scenario has no rule “${rule}”, so it opens with all its rules.`;
-  const index = step === null ? -1 : stepIndex(director, step);
+  const index = step === null || director.steps.length === 0 ? -1 : findStep(director.steps, step);
   if (index >= 0) director.goTo(index);
   else if (at !== null) {
     director.player.pause();

@@ -25,7 +25,7 @@ export function parseRoute(hash) {
     question: fields.get("question"), // the name of an experiment
     at: fields.get("at"), // the moment of a ready scenario, in virtual milliseconds
     rule: fields.get("rule"), // the number of the ready scenario's rule that is left out or put back
-    step: fields.get("step"), // the name or the number of a step
+    step: fields.get("step"), // the id or the number of a step
     part: fields.get("part"), // the number of an exercise's part, or "target"
     view: fields.get("view"), // the name of a picture
     title: fields.get("title"), // a title for the link's receiver

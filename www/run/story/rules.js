@@ -3,7 +3,7 @@
 import { isRecord } from "../../lib/unchecked.js";
 
 /**
- * A rule of a ready scenario, as `points/` has it.
+ * A rule of a ready scenario, as its steps file has it.
  * @typedef {object} Rule
  * @property {string} rule what it says
  * @property {Partial<Scenario>} without what is different where it is left out; or where it is put back, if it is missing

@@ -1,6 +1,7 @@
 // Checks the fields of a chapter and the names that they refer to. verify.js checks the rest by playing the chapter.
 
 import { ENTRIES } from "../../../run/press.js";
+import { EVENT, eventShape, markShape, whenShape } from "../../../run/story/selector-shapes.js";
 import { TITLES } from "../../../run/titles.js";
 import {
   Mistake,
@@ -28,40 +29,21 @@ import { KINDS, figuresOf, scenarioOf } from "./parts.js";
 
 /** @typedef {import("../../../lib/data/shapes.js").Shape} Shape */
 
-const EVENT_KINDS =
-  "boot deliver lose fire request retry answer refused give_up milestone ignore action violation";
-const EVENT = {
-  ...{ kind: oneOf(...EVENT_KINDS.split(" ")), name: text, text },
-  ...{ node: whole, client: whole, data: anything, fact: anything },
-};
-const pattern = fields({}, EVENT);
 const counted = listOf(fields({}, { ...EVENT, times: whole }));
-
-/** @type {Shape} */
-const when = (value, path) =>
-  (typeof value === "number" ? amount : oneOrMore(fields({}, { ...EVENT, nth: whole, before: flag })))(
-    value,
-    path,
-  );
 
 const status = oneOf("up", "crashed", "paused");
 const goal = oneOrMore(
   fields(
     {},
     {
-      ...{ violated: text, first: counted, happens: counted, never: oneOrMore(pattern), for_ms: amount },
+      ...{ violated: text, first: counted, happens: counted, never: oneOrMore(eventShape), for_ms: amount },
       nodes: listOf(fields({}, { role: text, status, least: whole, most: whole })),
       views: listOf(fields({ node: whole, has: object })),
     },
   ),
 );
 
-const messages = listOf(fields({}, { kind: text, from: anything, to: anything, text, past: flag }));
-const mark = fields(
-  {},
-  { outline: listOf(text), wrong: listOf(text), notes: mapOf(text), messages, focus: object },
-);
-const stop = fields({ say: text }, { when, mark, picture: text });
+const stop = fields({ say: text }, { when: whenShape, mark: markShape, picture: text });
 const stops = listOf(stop, 1);
 const FIGURE = { picture: text, rules: listOf(slug) };
 
@@ -113,7 +95,7 @@ function guess(value, path) {
   if (!value.part && !value.value) throw new Mistake(path, "A guess needs “part” or “value”.");
 }
 
-const answer = fields({ when: pattern, is: text }, { otherwise: text });
+const answer = fields({ when: eventShape, is: text }, { otherwise: text });
 const predict = fields(
   { run: slug, stops, question: text, answer, guesses: listOf(guess, 2), after: stops },
   FIGURE,
@@ -141,7 +123,7 @@ function step(value, path) {
 
 const line = fields(
   { code: text },
-  { when: oneOrMore(pattern), on: pattern, sends: text, from: slug, until: slug },
+  { when: oneOrMore(eventShape), on: eventShape, sends: text, from: slug, until: slug },
 );
 const href = shape("an address that begins with “#/” or “https://”", (value) =>
   /^(#\/|https:\/\/)/.test(typeof value === "string" ? value : ""),
