@@ -1,9 +1,12 @@
-// Finds the files of the exercises. Ours are in www/content/exercises. A teacher can add more in `exercises/`, at the top of the
+// Finds and reads the files of the exercises. Ours are in www/content/exercises. A teacher can add more in `exercises/`, at the top of the
 // checkout. A file there takes the place of ours with the same path, and the two lists in `index.json` are joined.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { filesBelow, readJson } from "./files.js";
-import { Failure } from "./run.js";
+import { readExercise } from "../www/features/exercises/read.js";
+import { listOf, shape } from "../www/lib/data/shapes.js";
+import { readData } from "./data-file.js";
+import { filesBelow } from "./files.js";
+import { readText } from "./grade/files.js";
 
 export const TEACHERS_FOLDER = "exercises";
 const FOLDERS = ["www/content/exercises", TEACHERS_FOLDER];
@@ -26,10 +29,16 @@ export const exercisePaths = (root) => [...new Set(existing(root, "").flatMap(fi
 
 /** @param {string} root @param {string} [extra] @returns {{ id: string, title: string }[]} */
 export function listExercises(root, extra) {
-  const entries = existing(root, "index.json", extra).flatMap((file) => {
-    const list = readJson(file);
-    if (Array.isArray(list) && list.every((entry) => typeof entry?.id === "string")) return list;
-    throw new Failure(`${file}: expected a list such as [{ "id": "mirror", "title": "Mirror" }]`);
-  });
-  return [...new Map(entries.map((entry) => [entry.id, entry])).values()];
+  const entry = shape(
+    'an entry such as { "id": "mirror", "title": "Mirror" }',
+    (it) => typeof it?.id === "string",
+  );
+  const entries = existing(root, "index.json", extra).flatMap((file) => readData(file, listOf(entry)));
+  return [...new Map(entries.map((it) => [it.id, it])).values()];
+}
+
+/** Throws an error with the place of the first mistake. @param {string} root @param {string} id @param {string} [extra] */
+export function loadExercise(root, id, extra) {
+  const fileOf = (/** @type {string} */ path) => exerciseFile(root, path, extra);
+  return readExercise(id, async (path) => readText(fileOf(path)), fileOf);
 }

@@ -4,9 +4,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFor } from "../www/features/exercises/format.js";
 import { readWorks } from "../www/features/exercises/work.js";
+import { withUnixLines } from "../www/lib/encoding.js";
 import { escapeControls } from "../www/lib/text.js";
 import { Catalogue } from "./grade/catalogue.js";
-import { languageOf, readText, withUnixLines } from "./grade/files.js";
+import { languageOf, readText } from "./grade/files.js";
 import { gradeAll } from "./grade/pool.js";
 import { ROOT } from "./grade/subprocess.js";
 

@@ -1,8 +1,25 @@
-// Files in older encodings: the likeliest one is offered first.
+// Unicode files are recognised. For a file in an older encoding, the editor offers the likeliest one first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodingsFor, sampleOf } from "../../www/features/editor/encodings.js";
 import { readFile } from "../../www/features/editor/files.js";
+import { fileText } from "../../www/lib/encoding.js";
+
+test("a file gives the same text in each usual encoding", async () => {
+  const text = '{ "title": "Café" }';
+  const wide = [text, `\ufeff${text}`].flatMap((it) => [
+    Buffer.from(it, "utf16le"),
+    Buffer.from(it, "utf16le").swap16(),
+  ]);
+  for (const bytes of [text, `\ufeff${text}`, Buffer.from(text, "latin1"), ...wide])
+    assert.equal(await fileText(new Blob([bytes])), text);
+  assert.equal(await fileText(new Blob([])), "");
+});
+
+test("the editor takes UTF-16 only with a byte order mark, because other files with zeros are binary", async () => {
+  const kindOf = async (text) => (await readFile(new File([Buffer.from(text, "utf16le")], "a.txt"))).kind;
+  assert.deepEqual([await kindOf("\ufeffText"), await kindOf("Text")], ["text", "refused"]);
+});
 
 test("what Windows saved in Western Europe is recognised", () => {
   for (const text of [

@@ -69,10 +69,10 @@ test("a hunt that cannot check its property is refused", () => {
   const file = JSON.parse(readFileSync("www/content/exercises/text/exercise.json", "utf8"));
   const parse = (/** @type {object} */ change) => () =>
     parseExercise("text", JSON.stringify({ ...file, hunt: { ...file.hunt, ...change } }));
-  assert.throws(parse({ property: "converge" }), /“property” must be/);
-  assert.throws(parse({ read: undefined }), /no field “read”/);
-  assert.throws(parse({ requests: [] }), /no requests/);
-  assert.throws(parse({ until_ms: 500 }), /at least 1000/);
+  assert.throws(parse({ property: "converge" }), /at hunt\.property: Expected one of/);
+  assert.throws(parse({ read: undefined }), /at hunt: The field “read” is missing/);
+  assert.throws(parse({ requests: [] }), /at hunt\.requests: Expected a list of 1 or more/);
+  assert.throws(parse({ until_ms: 500 }), /at hunt\.until_ms: .* from 1000 on/);
 });
 
 test("a run that fails a check is made small, and still shows the mistake", async () => {

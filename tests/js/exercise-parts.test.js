@@ -94,11 +94,11 @@ test("an exercise without tasks has no parts, and tasks that do not fit the chec
   const parse = (change) => parseExercise("echo", JSON.stringify({ ...file, ...change }));
   const checks = file.checks.map(({ part: _, ...check }) => check);
   assert.deepEqual(partsOf(parse({ checks, hints: ["A hint."] })), []);
-  assert.throws(() => parse({ tasks, checks }), /no check has “part” 1/);
+  assert.throws(() => parse({ tasks, checks }), /at tasks\[0\]: No check has “part” 1/);
   assert.throws(() => parse({ tasks: tasks.slice(0, 1) }), /“There and back” needs a “part”/);
-  assert.throws(() => parse({ tasks: [{ ...tasks[0], why: undefined }, tasks[1]] }), /no field “why”/);
+  assert.throws(() => parse({ tasks: [{ ...tasks[0], why: undefined }, tasks[1]] }), /“why” is missing/);
   assert.throws(
     () => parse({ tasks, target: { ...target, below: { messages: 1 } } }),
-    /no field “latency_ms”/,
+    /“latency_ms” is missing/,
   );
 });

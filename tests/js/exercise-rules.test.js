@@ -126,8 +126,8 @@ test("a generated run shrinks to the steps that break the rule, and the failure 
 test("unknown rules and generators are refused", () => {
   const text = readFileSync("www/content/exercises/paxos/exercise.json", "utf8");
   const parse = (from, to) => () => parseExercise("paxos", text.replace(from, to));
-  assert.throws(parse('"rules": "paxos"', '"rules": "praxos"'), /“rules” must be/);
-  assert.throws(parse('"paxos-acceptor"', '"acceptor"'), /“generate” must be/);
+  assert.throws(parse('"rules": "paxos"', '"rules": "praxos"'), /expect\.rules: Expected one of/);
+  assert.throws(parse('"paxos-acceptor"', '"acceptor"'), /generate: Expected one of/);
 });
 
 test("verdicts of earlier checks are dropped, and the code stays", () => {

@@ -4,9 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../www/features/exercises/checks.js";
-import { readExercise, scenarioOf, textOf } from "../../www/features/exercises/format.js";
+import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
 import { checkAll, exerciseOf, run, runTraced, startPython, withHandlerTime } from "./exercise-run.js";
 import { WRONG, withMistake } from "./exercise-wrong.js";
+import { isChanged } from "./changed.js";
+import { isAll } from "./sample.js";
 
 /** @type {{ id: string }[]} */
 const list = JSON.parse(readFileSync("www/content/exercises/index.json", "utf8"));
@@ -146,49 +148,8 @@ test("a check begins with a capital letter when it tells of an error", () => {
   );
 });
 
-test("a misspelt field of an exercise is refused by its name", async () => {
-  const text = readFileSync("www/content/exercises/paxos/exercise.json", "utf8");
-  for (const [field, misspelt] of [
-    ["results", "result"],
-    ["hints", "hint"],
-    ["demands", "demand"],
-    ["workload", "work"],
-  ]) {
-    const read = async (/** @type {string} */ path) =>
-      path.endsWith(".json") ? text.replace(`"${field}"`, `"${misspelt}"`) : "";
-    await assert.rejects(readExercise("paxos", read), new RegExp(`has an unknown field “${misspelt}”`));
-  }
-  const read = async () => text.replace(/"goal": .*/, "");
-  await assert.rejects(readExercise("paxos", read), /has no field “goal”/);
-});
-
-test("an exercise whose checks could not work is refused", async () => {
-  const file = JSON.parse(readFileSync("www/content/exercises/own/exercise.json", "utf8"));
-  const [check] = file.checks;
-  const read = (/** @type {object} */ change, source = "") =>
-    readExercise("own", async (path) =>
-      path.endsWith(".json") ? JSON.stringify({ ...file, ...change }) : source,
-    );
-  const readCheck = (/** @type {object} */ change) => read({ checks: [{ ...check, ...change }] });
-  await assert.rejects(read({ text: "words" }), /own.exercise.json: .*“text” must be a list/);
-  await assert.rejects(read({ checks: [] }), /no checks/);
-  await assert.rejects(read({ checks: [check, check] }), /two checks are named/);
-  await assert.rejects(readCheck({ seeds: 0 }), /above 0/);
-  await assert.rejects(readCheck({ expect: { linearizable: true } }), /no “model”/);
-  await assert.rejects(readCheck({ expect: { results: [1, 2] } }), /more results than requests/);
-  await assert.rejects(readCheck({ expect: { same: [[0, 1]] } }), /no request 1/);
-  const requestsAt = (/** @type {number[]} */ ...times) => ({
-    scenario: { nodes: 1, script: times.map((at_ms) => ({ at_ms, op: "read" })), until_ms: 100 },
-    expect: { results: [1] },
-  });
-  await assert.rejects(readCheck(requestsAt(200)), /ends before one of its requests/);
-  await assert.rejects(readCheck(requestsAt(20, 10)), /in the order of “at_ms”/);
-  await assert.rejects(read({}, "# --- solution"), /not a known mark/);
-  await assert.rejects(read({}, "# ---- solution"), /end” is missing/);
-});
-
 test("code that does nothing passes no check", () => {
-  for (const exercise of all)
+  for (const exercise of all.filter(isSampled))
     assert.equal(failed(checkAll(exercise, "javascript", "")).length, exercise.checks.length, exercise.id);
 });
 
@@ -200,7 +161,7 @@ test("the line of an error is where the code failed, whatever the message says",
 });
 
 test("marking the lines that ran does not change a run", () => {
-  for (const exercise of all)
+  for (const exercise of all.filter(isSampled))
     for (const language of /** @type {const} */ (["javascript", "python"])) {
       const code = textOf(exercise.source[language], "solution");
       const scenario = { ...scenarioOf(exercise, exercise.checks[0], language, code), until_ms: 300 };
@@ -212,7 +173,11 @@ test("a variable can have the name of a call", () => {
   assert.equal(complaint("Promise", ["function remember", "let time = 0;\nfunction remember"]), "");
 });
 
-for (const exercise of exercises) {
+/** The default suite takes a short exercise, one with rules, and those that an author has changed. */
+const isSampled = ({ id }) =>
+  isAll || ["echo", "paxos"].includes(id) || isChanged(`www/content/exercises/${id}/`);
+
+for (const exercise of exercises.filter(isSampled)) {
   const { id, source, checks } = exercise;
   for (const language of /** @type {const} */ (["javascript", "python"])) {
     test(`${id}: the solution in ${language} passes every check, and the starter does not`, () => {

@@ -42,6 +42,15 @@ test("the page lists each exercise once, also if the teacher's list repeats ours
 test("a list of the wrong shape is refused with its file name", () => {
   write("index.json", JSON.stringify(mirror));
   const { status, stderr } = grade();
-  assert.match(stderr, /exercises.index\.json: expected a list/);
+  assert.match(stderr, /exercises.index\.json, line 1, column 1: Expected a list/);
   assert.equal(status, 2);
+});
+
+test("the build and the grader give the same place of a mistake", () => {
+  write("index.json", JSON.stringify([mirror]));
+  write("mirror/exercise.json", Buffer.from(block("json").replace("{", '{\r\n  "hint": [],'), "utf16le"));
+  for (const { status, stderr } of [grade(), node(...BUILD_PAGE)]) {
+    assert.match(stderr, /exercises.mirror.exercise\.json, line 2, column 3, at hint: This field is unknown/);
+    assert.notEqual(status, 0);
+  }
 });

@@ -1,9 +1,7 @@
 // The exercises that the grader knows.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readExercise } from "../../www/features/exercises/format.js";
-import { exerciseFile, listExercises } from "../exercises.js";
-import { readText } from "./files.js";
+import { listExercises, loadExercise } from "../exercises.js";
 import { ROOT } from "./subprocess.js";
 
 export class Catalogue {
@@ -26,8 +24,7 @@ export class Catalogue {
 
   /** @param {string} id */
   read(id) {
-    const read = async (/** @type {string} */ path) => readText(exerciseFile(ROOT, path, this.folder));
-    const exercise = this.#exercises.get(id) ?? readExercise(id, read);
+    const exercise = this.#exercises.get(id) ?? loadExercise(ROOT, id, this.folder);
     this.#exercises.set(id, exercise);
     return exercise;
   }

@@ -1,6 +1,7 @@
 // Reads the files that students hand in, whatever editor has saved them.
 import { readFileSync, statSync } from "node:fs";
 import { extname } from "node:path";
+import { decodeText, withUnixLines } from "../../www/lib/encoding.js";
 
 /** @type {Record<string, Language>} */
 const LANGUAGES = { ".py": "python", ".js": "javascript" };
@@ -8,13 +9,10 @@ const LANGUAGES = { ".py": "python", ".js": "javascript" };
 /** @param {string} path @returns {Language | undefined} */
 export const languageOf = (path) => LANGUAGES[extname(path).toLowerCase()];
 
-/** @param {string} text */
-export const withUnixLines = (text) => text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
-
 /** Returns a file's text, or throws a sentence. @param {string} path */
 export function readText(path) {
   try {
-    return withUnixLines(decode(readFileSync(path)));
+    return withUnixLines(decodeText(readFileSync(path)));
   } catch (error) {
     const { code } = /** @type {NodeJS.ErrnoException} */ (error);
     throw new Error(
@@ -29,18 +27,4 @@ export function readLimited(path, megabytes) {
   if (stats && !stats.isFile()) throw new Error("This is not a regular file.");
   if (stats && stats.size > megabytes * 1e6) throw new Error(`The file is larger than ${megabytes} MB.`);
   return readText(path);
-}
-
-/** Decodes UTF-16, UTF-8, or else Latin-1. Without a byte order mark, code and JSON begin with an ASCII character. @param {Buffer} bytes */
-function decode(bytes) {
-  const [first, second] = bytes;
-  if (bytes.length % 2 === 0) {
-    if ((first === 0xff && second === 0xfe) || second === 0) return bytes.toString("utf16le");
-    if ((first === 0xfe && second === 0xff) || first === 0) return bytes.swap16().toString("utf16le");
-  }
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return bytes.toString("latin1");
-  }
 }

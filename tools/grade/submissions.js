@@ -3,7 +3,8 @@ import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, parse, resolve } from "node:path";
 import { exerciseFor } from "../../www/features/exercises/format.js";
 import { readWorks } from "../../www/features/exercises/work.js";
-import { languageOf, readLimited, withUnixLines } from "./files.js";
+import { withUnixLines } from "../../www/lib/encoding.js";
+import { languageOf, readLimited } from "./files.js";
 import { recognise } from "./recognise.js";
 
 /**

@@ -1,7 +1,7 @@
 // A Vite plugin for the files that the page fetches as they are. Released addresses stay, so some differ from the folders in www.
 import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises } from "../exercises.js";
+import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises, loadExercise } from "../exercises.js";
 import { filesBelow } from "../files.js";
 import { FREE_RUNS, protocolsWithLessons, readLessons } from "../lessons.js";
 import { pythonFiles } from "./python.js";
@@ -19,16 +19,18 @@ const PLAIN_SCRIPTS = { "theme.js": "www/app/theme.js", "old-browser.js": "www/a
 /** The page uses these files, but Vite does not see them imported. They include the sources of the worker for learners' code. */
 const FETCHED = /^(www|exercises)[\\/](?!.*[\\/]\.).*\.(js|json|py|svg|html)$/;
 
+/** Returns the content of a file, or throws if it has a mistake. @typedef {() => string | Buffer | Promise<Buffer>} Reader */
+
 /** @returns {import("vite").Plugin} */
 export function content() {
   /** @type {ReturnType<typeof staticFiles> | undefined} */
   let served;
   return {
     name: "synod:content",
-    buildStart() {
+    async buildStart() {
       if (this.environment.mode !== "build") return;
       for (const [fileName, read] of staticFiles(({ message }) => this.warn(message)))
-        this.emitFile({ type: "asset", fileName, source: read() });
+        this.emitFile({ type: "asset", fileName, source: await read() });
     },
     configureServer(server) {
       server.watcher.add(resolve(TEACHERS_FOLDER));
@@ -48,11 +50,11 @@ export function content() {
 /**
  * Returns a function that reads each file, by its address.
  * @param {(mistake: Error) => void} warn
- * @returns {Map<string, () => string | Buffer>}
+ * @returns {Map<string, Reader>}
  */
 function staticFiles(warn) {
   const sources = sourcesByAddress();
-  /** @type {Map<string, () => string | Buffer>} */
+  /** @type {Map<string, Reader>} */
   const files = new Map(
     Object.entries(sources).map(([address, path]) => [address, () => readFileSync(path)]),
   );
@@ -64,6 +66,10 @@ function staticFiles(warn) {
     });
   for (const [address, read] of pythonFiles()) files.set(address, read);
   files.set("exercises/index.json", () => JSON.stringify(listExercises(".")));
+  for (const [address, path] of Object.entries(sources)) {
+    const id = /^exercises\/(.+)\/exercise\.json$/.exec(address)?.[1];
+    if (id) files.set(address, () => checkExercise(id).then(() => readFileSync(path)));
+  }
   for (const protocol of protocolsWithLessons()) {
     /** @type {Lesson[] | undefined} */
     let lessons;
@@ -78,6 +84,11 @@ function staticFiles(warn) {
       files.set(address, points);
   }
   return files;
+}
+
+/** A folder that no list names may hold an unfinished exercise. @param {string} id */
+async function checkExercise(id) {
+  if (listExercises(".").some((entry) => entry.id === id)) await loadExercise(".", id);
 }
 
 function sourcesByAddress() {

@@ -1,5 +1,6 @@
 // Reads a file: Unicode text, text in a legacy encoding that the user must confirm, or a .synod file.
 
+import { unicodeEncodingOf } from "../../lib/encoding.js";
 import { megabytes } from "../../lib/format.js";
 import { isGzip, unpackText } from "./synod-file.js";
 
@@ -54,11 +55,10 @@ export async function readFile(file) {
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark; null for anything else. @param {Uint8Array} bytes */
 function unicodeOf(bytes) {
-  const [first, second] = bytes;
-  const wide =
-    first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "";
   try {
-    const text = new TextDecoder(wide || "utf-8", { fatal: true }).decode(bytes);
+    const text = new TextDecoder(unicodeEncodingOf(bytes, { needsMark: true }), { fatal: true }).decode(
+      bytes,
+    );
     return text.includes("\0") ? null : text;
   } catch {
     return null;

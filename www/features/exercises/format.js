@@ -1,11 +1,8 @@
-// Reads an exercise from its folder. docs/authoring/exercise.md describes the format. It runs in browsers and in Node.
+// What an exercise consists of, and the scenarios and texts that are made from it. read.js reads it from its folder.
 
 import { generate } from "./generators/index.js";
 import { classIn } from "../../protocols/custom/classes.js";
-import { asLibrary } from "../../protocols/custom/library.js";
-import { parseExercise } from "./validate.js";
 
-/** @typedef {import("./validate.js").ExerciseFile} ExerciseFile */
 /** @typedef {"javascript" | "python"} Language */
 /** @typedef {Scenario & { script: ScriptEntry[], until_ms: number }} CodeScenario */
 
@@ -88,61 +85,6 @@ import { parseExercise } from "./validate.js";
  * @property {number} until_ms
  */
 
-/** Test nodes that several exercises share. Their files are outside the exercises' folders. */
-const SHARED = ["probe", "puppet"];
-const SOURCES = { javascript: "solution.js", python: "solution.py" };
-
-/**
- * @param {string} id
- * @param {(path: string) => Promise<string>} read returns the text of a file below exercises/
- * @returns {Promise<Exercise>}
- */
-export async function readExercise(id, read) {
-  const file = parseExercise(`${id}/exercise.json`, await read(`${id}/exercise.json`));
-  const [exercise, classes] = await Promise.all([
-    withCode(id, file, SOURCES, read),
-    file.class ? readClasses(id, file, read) : undefined,
-  ]);
-  return classes ? { ...exercise, classes } : exercise;
-}
-
-/** @param {string} id @param {ExerciseFile} handlers @param {(path: string) => Promise<string>} read @returns {Promise<Exercise>} */
-async function readClasses(id, handlers, read) {
-  // The tasks and the target describe the handlers.
-  const { uses: _uses, tasks: _tasks, target: _target, ...base } = handlers;
-  const file = parseExercise(`${id}/classes.json`, await read(`${id}/classes.json`), base);
-  return { ...(await withCode(id, file, { python: "classes.py" }, read)), isClass: true };
-}
-
-/**
- * Adds the solutions, the library and the test nodes to an exercise.
- * @param {string} id
- * @param {ExerciseFile} file
- * @param {Partial<Record<Language, string>>} sources the file of each language's solution
- * @param {(path: string) => Promise<string>} read
- * @returns {Promise<Exercise>}
- */
-async function withCode(id, file, sources, read) {
-  const checks = file.checks.map((it) => (it.generate ? { ...it, scenario: generate(it.generate, 1) } : it));
-  const names = checks.flatMap((check) => Object.values(check.scenario.parts ?? {}));
-  const languages = Object.keys(sources);
-  /** @param {string[]} all @param {(name: string) => string} pathOf @returns {Promise<Record<string, string>>} */
-  const textsOf = async (all, pathOf) =>
-    Object.fromEntries(await Promise.all(all.map(async (name) => [name, await read(pathOf(name))])));
-  const sourceIn = (/** @type {string | undefined} */ folder) =>
-    textsOf(folder ? languages : [], (it) => `${folder}/${Reflect.get(sources, it)}`);
-  const [source, used, parts] = await Promise.all([
-    sourceIn(id),
-    sourceIn(file.uses),
-    textsOf([...new Set(names)], (it) => `${SHARED.includes(it) ? "" : `${id}/`}${it}.js`),
-  ]);
-  for (const [language, name] of Object.entries(sources)) validateMarks(`${id}/${name}`, source[language]);
-  const libraryOf = (/** @type {Language} */ it) =>
-    used[it] ? asLibrary(it, textOf(used[it], "library")) : "";
-  const library = { javascript: libraryOf("javascript"), python: libraryOf("python") };
-  return { ...file, checks, id, source: { javascript: "", python: "", ...source }, library, parts };
-}
-
 /**
  * The form of an exercise that fits some code: that of `classes.json` if the code defines the exercise's class.
  * @param {Exercise} exercise
@@ -155,16 +97,8 @@ export const exerciseFor = (exercise, language, code) =>
 /** The starter with a Python class; null if the exercise has none. @param {Exercise} exercise */
 export const classStarter = ({ classes }) => (classes ? textOf(classes.source.python, "starter") : null);
 
-/** Refuses a misspelt or missing mark, which would put the solution into the starter. @param {string} file @param {string} source */
-function validateMarks(file, source) {
-  const marks = source.split("\n").filter((line) => /^\s*(?:\/\/|#) ?-{3,} ?\w+\s*$/.test(line));
-  const wrong = marks.find((line) => !MARK.test(line));
-  if (wrong) throw new Error(`${file}: “${wrong.trim()}” is not a known mark.`);
-  if (/solution|starter/.test(marks.at(-1) ?? ""))
-    throw new Error(`${file}: the mark “---- end” is missing.`);
-}
-
-const MARK = /^\s*(?:\/\/|#) ---- (solution|starter|machine|library|end)\s*$/;
+/** The line that begins a section of a source file. */
+export const MARK = /^\s*(?:\/\/|#) ---- (solution|starter|machine|library|end)\s*$/;
 
 /** The sections of a source file that make up the solution, the starter and the library. */
 const SECTIONS = {

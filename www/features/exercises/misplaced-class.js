@@ -3,7 +3,8 @@
 import { errorWords, notice } from "../../lib/notices.js";
 import { CLASSES, classIn } from "../../protocols/custom/classes.js";
 import { routeHash } from "../../run/links/route.js";
-import { classStarter, readExercise } from "./format.js";
+import { classStarter } from "./format.js";
+import { readExercise } from "./read.js";
 import { inStyle, starterWork } from "./styles.js";
 
 /** @typedef {import("./work.js").Work} Work */
@@ -14,7 +15,7 @@ const pythonClassIn = (code) => (/^\s+def /m.test(code) ? classIn(code) : null);
 export class MisplacedClass {
   offer = new AbortController();
 
-  /** @param {import("./page.js").ExercisesPage} page @param {(path: string) => Promise<string>} read */
+  /** @param {import("./page.js").ExercisesPage} page @param {(path: string) => Promise<Uint8Array>} read */
   constructor(page, read) {
     this.page = page;
     this.read = read;

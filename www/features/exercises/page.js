@@ -7,7 +7,7 @@ import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../l
 import { prefer, preference } from "../../lib/preferences.js";
 import { checkOfTarget } from "./cost.js";
 import { drawChecks, drawHunt } from "./drawing.js";
-import { exerciseFor, readExercise, scenarioOf } from "./format.js";
+import { exerciseFor, scenarioOf } from "./format.js";
 import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
 import { drawHelp, drawHelpButtons } from "./help.js";
@@ -15,11 +15,13 @@ import { Hunter } from "./hunter.js";
 import { Meter } from "./meter.js";
 import { MisplacedClass } from "./misplaced-class.js";
 import { linkedPart } from "./parts.js";
+import { readExercise } from "./read.js";
 import { StagePanel } from "./stage-panel.js";
 import { inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
 import { drawExerciseMenu, drawReference, drawSteps, drawTask } from "./task.js";
 import { WorkStore, readWorks } from "./work.js";
-import { fetchText } from "../../protocols/custom/sandbox.js";
+import { fetched } from "../../protocols/custom/python-files.js";
+import { decodeText, fileText } from "../../lib/encoding.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { onRoute } from "../../run/links/route.js";
 
@@ -71,7 +73,7 @@ export class ExercisesPage {
   async go(route) {
     document.title = "Exercises · Synod";
     try {
-      if (this.list.length === 0) this.list = JSON.parse(await read("index.json"));
+      if (this.list.length === 0) this.list = JSON.parse(decodeText(await read("index.json")));
       if (!this.editor) {
         const { CodeEditor } = await import("./code-editor.js");
         this.editor = new CodeEditor(
@@ -244,7 +246,7 @@ export class ExercisesPage {
     if (!file) return;
     try {
       const known = this.list.map(({ id }) => id);
-      const { works, left } = readWorks(await file.text(), known);
+      const { works, left } = readWorks(await fileText(file), known);
       const replaced = this.shelf
         .differing(works)
         .map((id) => this.list.find((it) => it.id === id)?.title ?? id);
@@ -363,4 +365,5 @@ export class ExercisesPage {
   }
 }
 
-const read = (/** @type {string} */ path) => fetchText(`exercises/${path}`);
+const read = async (/** @type {string} */ path) =>
+  new Uint8Array(await (await fetched(`exercises/${path}`)).arrayBuffer());

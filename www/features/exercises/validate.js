@@ -1,181 +1,152 @@
 // Refuses an exercise with a mistake in it. Otherwise a check could always pass, or blame the learner for the teacher's mistake.
 
-import { isRecord } from "../../lib/unchecked.js";
+import { DataFile } from "../../lib/data/file.js";
+import { Mistake, anything, fields, flag, listOf, object, oneOf } from "../../lib/data/shapes.js";
+import { positive, positiveWhole, requireUnique, shape } from "../../lib/data/shapes.js";
 import { CLASSES } from "../../protocols/custom/classes.js";
 import { GENERATORS } from "./generators/index.js";
 import { ACTIVE, READ_MS } from "./random-run.js";
 import { MONITORS } from "./rules/index.js";
 
+/** @import { Path, Shape } from "../../lib/data/shapes.js" */
 /** @typedef {Omit<Exercise, "id" | "source" | "library" | "parts" | "classes">} ExerciseFile */
-/** @typedef {[description: string, test: (value: unknown) => boolean]} Kind */
 
-/** @type {Kind} */
-const TEXT = ["a string", (value) => typeof value === "string"];
-/** @type {Kind} */
-const COUNT = ["a whole number above 0", (value) => Number.isInteger(value) && Number(value) > 0];
-/** @type {Kind} */
-const POSITIVE = ["a number above 0", (value) => typeof value === "number" && value > 0];
-/** @type {Kind} */
-const FLAG = ["true or false", (value) => typeof value === "boolean"];
-/** @type {Kind} */
-const OBJECT = ["an object", isRecord];
-/** @type {Kind} */
-const LIST = ["a list", Array.isArray];
-/** @param {Kind} kind @returns {Kind} */
-const listOf = ([description, test]) => [
-  `a list in which each item is ${description}`,
-  (value) => Array.isArray(value) && value.every(test),
-];
-/** @param {unknown[]} names @returns {Kind} */
-const oneOf = (...names) => [names.map((name) => `“${name}”`).join(" or "), (value) => names.includes(value)];
-const MODEL = oneOf("consensus", "key_value");
+/** An exercise may leave any text empty. */
+const text = shape("a text", (value) => typeof value === "string");
+const list = listOf(anything);
+const model = oneOf("consensus", "key_value");
 
-const EXPECTATIONS = {
-  results: LIST,
-  extra_fields: FLAG,
-  rules: oneOf(...Object.keys(MONITORS)),
-  responds: FLAG,
-  linearizable: FLAG,
-  answered: FLAG,
-  prefixes: FLAG,
-  busy: COUNT,
-  longest: COUNT,
-  messages: COUNT,
-  figures: oneOf("locks"),
-  same: listOf(LIST),
-};
+const expect = fields(
+  {},
+  {
+    ...{ results: list, same: listOf(list), rules: oneOf(...Object.keys(MONITORS)), figures: oneOf("locks") },
+    ...{ extra_fields: flag, responds: flag, linearizable: flag, answered: flag, prefixes: flag },
+    ...{ busy: positiveWhole, longest: positiveWhole, messages: positiveWhole },
+  },
+);
+
+const scenario = fields(
+  { nodes: positiveWhole, script: listOf(object), until_ms: positiveWhole },
+  { parts: object, model, network: object, clients: object },
+);
+
+const EXPLANATION = { why: text, what: text, hints: listOf(text) };
+const task = fields(
+  { title: text, ...EXPLANATION },
+  { methods: listOf(text), shows: listOf(text), matches: listOf(positiveWhole) },
+);
+
+const exerciseFields = fields(
+  { title: text, goal: text, text: listOf(text), checks: listOf(check, 1) },
+  {
+    uses: text,
+    hunt,
+    hints: listOf(text),
+    tasks: listOf(task),
+    target,
+    class: oneOf(...Object.keys(CLASSES)),
+  },
+);
 
 /**
- * @param {string} file its name, for errors
- * @param {string} text
+ * Throws an error with the place of the first mistake.
+ * @param {string} name of the file, for errors
+ * @param {string} content
  * @param {Partial<ExerciseFile>} [base] the fields that the file need not repeat
  * @returns {ExerciseFile}
  */
-export function parseExercise(file, text, base = {}) {
-  try {
-    const exercise = { ...base, ...JSON.parse(text) };
-    validateExercise(exercise);
-    return { hints: [], ...exercise };
-  } catch (error) {
-    throw new Error(`${file}: ${/** @type {Error} */ (error).message}.`);
-  }
+export function parseExercise(name, content, base = {}) {
+  const file = new DataFile(name, content);
+  const exercise = { ...base, ...file.value };
+  file.read(() => checkExercise(exercise), { allowsRepeats: true });
+  return { hints: [], ...exercise };
 }
 
 /** @param {ExerciseFile} exercise */
-function validateExercise(exercise) {
-  const required = {
-    title: TEXT,
-    goal: TEXT,
-    text: listOf(TEXT),
-    checks: listOf(OBJECT),
-  };
-  validateFields("the exercise", exercise, required, {
-    uses: TEXT,
-    hunt: OBJECT,
-    hints: listOf(TEXT),
-    tasks: listOf(OBJECT),
-    target: OBJECT,
-    class: oneOf(...Object.keys(CLASSES)),
-  });
-  const { hunt, checks } = exercise;
-  if (hunt && "property" in hunt) validateRequestHunt(hunt);
-  else if (hunt)
-    validateFields("“hunt”", hunt, { nodes: COUNT, model: MODEL, workload: oneOf("proposals", "registers") });
-  if (checks.length === 0) throw new Error("the exercise has no checks");
-  for (const [index, check] of checks.entries()) {
-    validateCheck(`the check “${check.name ?? index + 1}”`, check);
-    if (checks.findIndex(({ name }) => name === check.name) < index)
-      throw new Error(`two checks are named “${check.name}”`);
-  }
-  validateTasks(exercise);
-  if (exercise.target) validateTarget(exercise.target);
+function checkExercise(exercise) {
+  exerciseFields(exercise, []);
+  const { tasks = [], checks } = exercise;
+  requireUnique(checks, "name", ["checks"]);
+  const unused = tasks.findIndex((_, index) => !checks.some(({ part }) => part === index + 1));
+  if (unused >= 0) throw new Mistake(["tasks", unused], `No check has “part” ${unused + 1}.`);
+  const lost = checks.findIndex(({ part }) => (part ? part > tasks.length : tasks.length > 0));
+  if (lost >= 0)
+    throw new Mistake(
+      ["checks", lost, "part"],
+      `The check “${checks[lost].name}” needs a “part” that is the number of a task.`,
+    );
 }
 
-const EXPLANATION = { why: TEXT, what: TEXT, hints: listOf(TEXT) };
-
-/** @param {ExerciseFile} exercise */
-function validateTasks({ tasks = [], checks }) {
-  const optional = { methods: listOf(TEXT), shows: listOf(TEXT), matches: listOf(COUNT) };
-  for (const [index, task] of tasks.entries()) {
-    validateFields(`task ${index + 1}`, task, { title: TEXT, ...EXPLANATION }, optional);
-    if (!checks.some(({ part }) => part === index + 1)) throw new Error(`no check has “part” ${index + 1}`);
-  }
-  const lost = checks.find(({ part }) => (part ? part > tasks.length : tasks.length > 0));
-  if (lost) throw new Error(`the check “${lost.name}” needs a “part” that is the number of a task`);
+/** @param {any} value @param {Path} path */
+function target(value, path) {
+  object(value, path);
+  const below = fields({ messages: positive, latency_ms: positive });
+  const goal = "below" in value || "what" in value ? { ...EXPLANATION, below } : null;
+  fields({ why: text, ...goal, scenario, expect }, { seeds: positiveWhole })(value, path);
+  checkRequests(value, path);
 }
 
-/** @param {import("./cost.js").Target} target */
-function validateTarget(target) {
-  const goal = "below" in target || "what" in target ? { ...EXPLANATION, below: OBJECT } : null;
-  const required = { why: TEXT, ...goal, scenario: OBJECT, expect: OBJECT };
-  validateFields("“target”", target, required, { seeds: COUNT });
-  if (target.below) validateFields("“below”", target.below, { messages: POSITIVE, latency_ms: POSITIVE });
-  validateFields("“expect” of “target”", target.expect, {}, EXPECTATIONS);
-  validateScenario("“target”", target);
+/** @param {any} value @param {Path} path */
+function hunt(value, path) {
+  object(value, path);
+  const cluster = fields({ nodes: positiveWhole, model, workload: oneOf("proposals", "registers") });
+  ("property" in value ? requestHunt : cluster)(value, path);
 }
 
-/** @param {import("./format.js").RequestHunt} hunt */
-function validateRequestHunt(hunt) {
+/** @param {import("./format.js").RequestHunt} value @param {Path} path */
+function requestHunt(value, path) {
   const property = oneOf("no_errors", "convergence", "prefixes", "reference", "answers");
-  const required = { nodes: COUNT, property, demands: TEXT, requests: LIST, until_ms: COUNT };
-  const faults = { crashes: FLAG, restarts: FLAG };
-  if (hunt.property === "convergence")
-    validateFields("“hunt”", hunt, { ...required, read: ["a request", () => true] }, { crashes: FLAG });
-  else if (hunt.property === "answers")
-    validateFields("“hunt”", hunt, { ...required, answers: LIST }, faults);
-  else validateFields("“hunt”", hunt, required, faults);
-  if (hunt.answers && hunt.answers.length !== hunt.requests.length)
-    throw new Error("“hunt” needs one answer for each request");
-  if (hunt.requests.length === 0) throw new Error("“hunt” has no requests");
   const shortest = ACTIVE.to + READ_MS;
-  if (hunt.until_ms < shortest) throw new Error(`in “hunt”, “until_ms” must be at least ${shortest}`);
-}
-
-/** @param {string} place @param {Check} check */
-function validateCheck(place, check) {
-  const required = { name: TEXT, demands: TEXT, expect: OBJECT };
-  const optional = { seeds: COUNT, part: COUNT };
-  if ("generate" in check)
-    validateFields(place, check, { ...required, generate: oneOf(...Object.keys(GENERATORS)) }, optional);
-  else validateFields(place, check, { ...required, scenario: OBJECT }, optional);
-  const { expect } = check;
-  validateFields(`“expect” of ${place}`, expect, {}, EXPECTATIONS);
-  if (expect.responds && !expect.rules) throw new Error(`${place} has “responds”, but names no “rules”`);
-  if (!check.generate) validateScenario(place, check);
-  else if (expect.results || expect.same)
-    throw new Error(`${place} has generated requests, so it cannot expect “results” or “same”`);
-}
-
-/** @param {string} place @param {Pick<Check, "scenario" | "expect">} check */
-function validateScenario(place, { scenario, expect }) {
-  validateFields(
-    `the scenario of ${place}`,
-    scenario,
-    { nodes: COUNT, script: listOf(OBJECT), until_ms: COUNT },
-    { parts: OBJECT, model: MODEL, network: OBJECT, clients: OBJECT },
+  const until_ms = shape(
+    `a whole number from ${shortest} on`,
+    (ms) => Number.isInteger(ms) && ms >= shortest,
   );
+  const required = { nodes: positiveWhole, property, demands: text, requests: listOf(anything, 1), until_ms };
+  const faults = { crashes: flag, restarts: flag };
+  if (value.property === "convergence")
+    fields({ ...required, read: anything }, { crashes: flag })(value, path);
+  else if (value.property === "answers") fields({ ...required, answers: list }, faults)(value, path);
+  else fields(required, faults)(value, path);
+  if (value.answers && value.answers.length !== value.requests.length)
+    throw new Mistake([...path, "answers"], "Give one answer for each request.");
+}
+
+/** @param {Check} value @param {Path} path */
+function check(value, path) {
+  object(value, path);
+  /** @type {Record<string, Shape>} */
+  const run = "generate" in value ? { generate: oneOf(...Object.keys(GENERATORS)) } : { scenario };
+  const optional = { seeds: positiveWhole, part: positiveWhole };
+  fields({ name: text, demands: text, expect, ...run }, optional)(value, path);
+  const { responds, rules, results, same } = value.expect;
+  if (responds && !rules) throw new Mistake([...path, "expect", "responds"], "This field needs “rules”.");
+  if (!value.generate) checkRequests(value, path);
+  else if (results || same)
+    throw new Mistake(
+      [...path, "expect", results ? "results" : "same"],
+      "A check with generated requests cannot expect this.",
+    );
+}
+
+/** Refuses expectations that do not fit the scenario. @param {Pick<Check, "scenario" | "expect">} check @param {Path} path */
+function checkRequests({ scenario, expect }, path) {
+  const mistake = (/** @type {Path} */ inner, /** @type {string} */ words) =>
+    new Mistake([...path, ...inner], words);
   if (expect.linearizable && !scenario.model)
-    throw new Error(`${place} expects “linearizable”, but its scenario has no “model”`);
+    throw mistake(["expect", "linearizable"], "The scenario has no “model” to check against.");
   const requests = scenario.script.filter((entry) => (entry.do ?? "request") === "request");
   const times = requests.map(({ at_ms }) => Number(at_ms));
   if (times.some((at_ms) => at_ms >= scenario.until_ms))
-    throw new Error(`${place} ends before one of its requests; raise “until_ms”`);
-  if ((expect.results || expect.same) && times.some((at_ms, index) => at_ms < times[index - 1]))
-    throw new Error(`${place} must list its requests in the order of “at_ms”`);
+    throw mistake(["scenario", "until_ms"], "The run ends before one of its requests. Raise this time.");
+  const early = requests.find((_, index) => times[index] < times[index - 1]);
+  if ((expect.results || expect.same) && early)
+    throw mistake(
+      ["scenario", "script", scenario.script.indexOf(early), "at_ms"],
+      "List the requests in the order of “at_ms”.",
+    );
   if ((expect.results?.length ?? 0) > requests.length)
-    throw new Error(`${place} has more results than requests`);
+    throw mistake(["expect", "results"], "There are more results than requests.");
   const missing = expect.same?.flat().find((index) => !requests[index]);
-  if (missing !== undefined) throw new Error(`${place} has no request ${missing}; “same” counts from 0`);
-}
-
-/** @param {string} place @param {object} object @param {Record<string, Kind>} required @param {Record<string, Kind>} [optional] */
-function validateFields(place, object, required, optional = {}) {
-  const kinds = { ...required, ...optional };
-  for (const [field, value] of Object.entries(object)) {
-    if (!Object.hasOwn(kinds, field)) throw new Error(`${place} has an unknown field “${field}”`);
-    const [description, test] = kinds[field];
-    if (!test(value)) throw new Error(`in ${place}, “${field}” must be ${description}`);
-  }
-  const missing = Object.keys(required).find((field) => !(field in object));
-  if (missing !== undefined) throw new Error(`${place} has no field “${missing}”`);
+  if (missing !== undefined)
+    throw mistake(["expect", "same"], `There is no request ${missing}. Requests count from 0.`);
 }

@@ -1,6 +1,7 @@
 // The histories page: checks a history of client operations and draws it.
 
 import { render } from "../../lib/dom.js";
+import { decodeText } from "../../lib/encoding.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
@@ -164,7 +165,7 @@ export class HistoriesPage {
   async openFile(file, check = () => this.judgeInput()) {
     if (!file) return;
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const text = textOf(bytes);
+    const text = decodeText(bytes);
     this.hold(text);
     this.file = { name: file.name, text, bytes };
     await check();
@@ -354,11 +355,4 @@ export class HistoriesPage {
   redraw = () => drawSoon(this.draw);
 
   draw = () => render(drawPage(this), this.host);
-}
-
-/** Decodes a file for display. A byte-order mark selects UTF-16. @param {Uint8Array} bytes */
-function textOf(bytes) {
-  const mark = `${bytes[0]} ${bytes[1]}`;
-  const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[mark] ?? "utf-8";
-  return new TextDecoder(encoding).decode(bytes);
 }

@@ -2,6 +2,7 @@
 
 import { ArrowDown, ArrowUp, Trash2 } from "lucide";
 import { html, nothing, onFile, onSubmit, render, saveFile, valueOf } from "../../lib/dom.js";
+import { fileText } from "../../lib/encoding.js";
 import { counted, fileName } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
@@ -166,7 +167,7 @@ export class PlaylistPage {
   /** Opens a file as a new playlist. @param {File} file */
   async openFile(file) {
     try {
-      const read = parsePlaylist(await file.text());
+      const read = parsePlaylist(await fileText(file));
       this.wrong = [];
       this.id = "";
       this.change(read);

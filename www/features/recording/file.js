@@ -1,5 +1,7 @@
 // Reads the file of a recording, and checks every field that the page uses.
 
+import { unicodeEncodingOf } from "../../lib/encoding.js";
+
 /** @import { Failure, Fault, Message, Operation, Recording, Run } from "./types" */
 
 const VERSION = 1;
@@ -32,10 +34,10 @@ export async function readRecording(file) {
 
 /** @param {Blob} file */
 async function textOf(file) {
-  const start = new Uint8Array(await file.slice(0, 2).arrayBuffer()).join();
-  const bytes =
-    start === "31,139" ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[start] ?? "utf-8";
+  const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  const isGzip = start.join() === "31,139";
+  const bytes = isGzip ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
+  const encoding = isGzip ? "utf-8" : unicodeEncodingOf(start);
   const reader = bytes.pipeThrough(new TextDecoderStream(encoding)).getReader();
   for (let json = ""; json.length <= MEGABYTES_MAX * 2 ** 20;) {
     const { done, value } = await reader.read().catch(() => Promise.reject(new Error(INCOMPLETE)));

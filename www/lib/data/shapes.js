@@ -33,6 +33,7 @@ export const text = shape("a text", (value) => typeof value === "string" && valu
 export const flag = shape("true or false", (value) => typeof value === "boolean");
 export const amount = shape("a number from 0 on", (value) => Number.isFinite(value) && value >= 0);
 export const whole = shape("a whole number from 0 on", (value) => Number.isSafeInteger(value) && value >= 0);
+export const positive = shape("a number above 0", (value) => Number.isFinite(value) && value > 0);
 export const positiveWhole = shape("a whole number above 0", (value) => Number.isInteger(value) && value > 0);
 export const object = shape("an object", isRecord);
 /** A name that can stand in an address. */

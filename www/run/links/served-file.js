@@ -1,5 +1,7 @@
 // Fetches the file that `synod open` serves (src/cli/commands/open.rs). The address names the file as `file=ID`.
 
+import { fileText } from "../../lib/encoding.js";
+
 /** The program serves the page under this path. A service worker must not store that copy of the page. */
 export const isServedByOpen = () => location.pathname.startsWith("/.open/");
 
@@ -37,7 +39,7 @@ async function fetchPart(id, part) {
 export async function openServedScenario(run, id, isLeft) {
   const { content, ahead_ms } = await fetchServedFile(id);
   /** @type {Scenario} */
-  const scenario = JSON.parse(await content.text());
+  const scenario = JSON.parse(await fileText(content));
   if (isLeft()) return "";
   const missing = await run.fetchRuns(scenario);
   if (isLeft()) return "";

@@ -1,6 +1,7 @@
 // The dialog that shares a run as a link, a frame or a file, and opens a scenario from a file or text.
 
 import { html, nothing, onFile, onSubmit, saveFile, selectField, valueOf } from "../../lib/dom.js";
+import { fileText } from "../../lib/encoding.js";
 import { fileName } from "../../lib/format.js";
 import { Store } from "../../lib/store.js";
 import { frameCode, lessonLink } from "../links/address.js";
@@ -113,7 +114,7 @@ export async function openSharing(run) {
               type="file"
               accept=".json,application/json"
               aria-label="Scenario file"
-              @change=${onFile(async (file) => load(await file.text(), close))}
+              @change=${onFile(async (file) => load(await fileText(file), close))}
             />
           </div>
         </form>
