@@ -1,6 +1,6 @@
 // The ready scenarios of every protocol give the same trace hashes in wasm as natively (tests/sim/gallery.rs).
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { TITLES } from "../../www/run/titles.js";
 import { started } from "./modules.js";
@@ -15,9 +15,13 @@ for (const protocol of Object.keys(TITLES).filter((name) => name !== "custom"))
     const { run } = await started(protocol);
     /** @type {string[]} */
     const names = read(`www/content/scenarios/${protocol}/index.json`);
-    assert.deepEqual(Object.keys(written[protocol]), names.toSorted());
-    for (const name of names) {
+    const files = readdirSync(`www/content/scenarios/${protocol}`).filter((file) => file !== "index.json");
+    const stored = files.map((file) => file.replace(/\.json$/, ""));
+    const hashes = written[protocol] ?? {};
+    for (const name of new Set([...names, ...stored, ...Object.keys(hashes)])) {
+      const advice = `The scenario is new, changed or deleted. If that is meant, run: node tools/scenario.js ${protocol}/${name}`;
+      assert.ok(names.includes(name) && stored.includes(name), advice);
       const { trace_hash } = run(read(`www/content/scenarios/${protocol}/${name}.json`));
-      assert.equal(trace_hash, written[protocol][name], name);
+      assert.equal(trace_hash, hashes[name], advice);
     }
   });

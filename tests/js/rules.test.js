@@ -37,34 +37,36 @@ function outcomeOf(runs, scenario) {
   return { broken, sees: JSON.stringify([availability.answered, elections, state, tallies]) };
 }
 
-for (const protocol of PROTOCOLS) {
-  test(`a rule of each scenario of ${protocol} is needed, and that is seen`, async () => {
+const lessons = PROTOCOLS.flatMap((protocol) =>
+  lessonsOf(protocol).map((lesson) => ({ protocol, ...lesson })),
+);
+
+for (const { protocol, name, scenario, rules } of lessons) {
+  test(`${protocol}/${name}: each rule is needed, and that is seen`, async () => {
     const runs = await started(protocol);
     /** @type {string[]} */
     const wrong = [];
-    for (const { name, scenario, rules } of lessonsOf(protocol)) {
-      const file = stepsPath(protocol, name);
-      const whole = outcomeOf(runs, scenario);
-      if (rules.length === 0 || rules.length > 2) wrong.push(`${file}: give it one or two “rules”.`);
-      for (const rule of rules) {
-        const changed = without(scenario, rule);
-        const { broken, sees } = outcomeOf(runs, changed);
-        const said = `${file}, “${rule.rule}”`;
-        const [first = Infinity] = broken.sort((a, b) => a - b);
-        if (rule.missing ? broken.length > 0 : broken.length === 0 && sees === whole.sees)
-          wrong.push(`${said}: ${rule.missing ? STILL_BROKEN : NO_CHANGE}`);
-        if (rule.missing && whole.broken.length === 0 && sees === whole.sees)
-          wrong.push(`${said}: ${NO_CHANGE}`);
-        const [kept, leftOut] = bothWays(scenario, rule);
-        if (isDeepStrictEqual({ ...kept, title: "", about: "" }, { ...leftOut, title: "", about: "" }))
-          wrong.push(`${said}: both sides of its comparison are the same run. Change “without”.`);
-        if (first < (changed.open_ms ?? 0))
-          wrong.push(
-            `${said}: the run breaks at ${first} ms, before it opens. Put a lower “open_ms” into “without”.`,
-          );
-      }
+    const file = stepsPath(protocol, name);
+    const whole = outcomeOf(runs, scenario);
+    if (rules.length === 0 || rules.length > 2) wrong.push(`${file}: give it one or two “rules”.`);
+    for (const rule of rules) {
+      const changed = without(scenario, rule);
+      const { broken, sees } = outcomeOf(runs, changed);
+      const said = `${file}, “${rule.rule}”`;
+      const [first = Infinity] = broken.sort((a, b) => a - b);
+      if (rule.missing ? broken.length > 0 : broken.length === 0 && sees === whole.sees)
+        wrong.push(`${said}: ${rule.missing ? STILL_BROKEN : NO_CHANGE}`);
+      if (rule.missing && whole.broken.length === 0 && sees === whole.sees)
+        wrong.push(`${said}: ${NO_CHANGE}`);
+      const [kept, leftOut] = bothWays(scenario, rule);
+      if (isDeepStrictEqual({ ...kept, title: "", about: "" }, { ...leftOut, title: "", about: "" }))
+        wrong.push(`${said}: both sides of its comparison are the same run. Change “without”.`);
+      if (first < (changed.open_ms ?? 0))
+        wrong.push(
+          `${said}: the run breaks at ${first} ms, before it opens. Put a lower “open_ms” into “without”.`,
+        );
     }
-    assert.deepEqual(wrong, []);
+    assert.ok(wrong.length === 0, wrong.join("\n"));
   });
 }
 
@@ -91,39 +93,38 @@ const RESULTS = [
 /** The actions that a box may name with their node, as the run tells them. */
 const ACTIONS = /Node \d+ (?:accepts|proposes|executes slot) \w+/g;
 
-for (const protocol of PROTOCOLS) {
-  test(`where a run of ${protocol} stops, its box tells what has happened by then`, async () => {
+for (const { protocol, name, scenario, rules } of lessons) {
+  test(`${protocol}/${name}: where the run stops, its box tells what has happened by then`, async () => {
     const runs = await started(protocol);
     /** @type {string[]} */
     const early = [];
-    for (const { name, scenario, rules } of lessonsOf(protocol))
-      for (const rule of rules) {
-        const { violations, milestones } = runs.run(without(scenario, rule));
-        if (violations.length === 0) continue;
-        const stop = Math.min(...violations.map((/** @type {any} */ { at_ms }) => at_ms));
-        const byThen = (/** @type {any} */ { at_ms }) => at_ms <= stop;
-        const broken = violations.filter(byThen).map((/** @type {any} */ { invariant }) => invariant);
-        const facts = [...milestones, ...violations].filter(byThen);
-        const reported = facts.map((/** @type {any} */ { text }) => text).join("\n");
-        // What may follow is no result.
-        const said = rule.then.replaceAll(/\bIf [^.]*\./g, "");
-        const wrong = RESULTS.some(([says, has]) => says.test(said) && !has({ broken, reported }));
-        const undone = (said.match(ACTIONS) ?? []).filter(
-          (/** @type {string} */ action) => !reported.includes(action),
+    for (const rule of rules) {
+      const { violations, milestones } = runs.run(without(scenario, rule));
+      if (violations.length === 0) continue;
+      const stop = Math.min(...violations.map((/** @type {any} */ { at_ms }) => at_ms));
+      const byThen = (/** @type {any} */ { at_ms }) => at_ms <= stop;
+      const broken = violations.filter(byThen).map((/** @type {any} */ { invariant }) => invariant);
+      const facts = [...milestones, ...violations].filter(byThen);
+      const reported = facts.map((/** @type {any} */ { text }) => text).join("\n");
+      // What may follow is no result.
+      const said = rule.then.replaceAll(/\bIf [^.]*\./g, "");
+      const wrong = RESULTS.some(([says, has]) => says.test(said) && !has({ broken, reported }));
+      const undone = (said.match(ACTIONS) ?? []).filter(
+        (/** @type {string} */ action) => !reported.includes(action),
+      );
+      if (wrong || undone.length > 0)
+        early.push(
+          `${stepsPath(protocol, name)}: playback stops at ${stop} ms. Let “then” say only what has happened by then: ${rule.then}`,
         );
-        if (wrong || undone.length > 0)
-          early.push(
-            `${stepsPath(protocol, name)}: playback stops at ${stop} ms. Let “then” say only what has happened by then: ${rule.then}`,
-          );
-      }
-    assert.deepEqual(early, []);
+    }
+    assert.ok(early.length === 0, early.join("\n"));
   });
 }
 
 test("no ready scenario sends its reader to the options for a rule that its own button leaves out", () => {
-  for (const { name, scenario } of PROTOCOLS.flatMap(lessonsOf))
+  for (const { name, scenario } of lessons)
     assert.doesNotMatch(
-      scenario.about,
+      scenario.about ?? "",
       /“Break a rule”/,
       `Remove “Break a rule” from the “about” of ${name}.`,
     );

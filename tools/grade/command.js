@@ -1,4 +1,4 @@
-// `npx synod grade`: grades a folder of submissions. docs/authoring/exercise.md describes it.
+// `npx synod grade`: grades a folder of submissions. docs/guides/grade.md describes it.
 import { accessSync, constants, existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";

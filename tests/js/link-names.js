@@ -1,0 +1,5 @@
+// The names that released links carry.
+
+import { readFileSync } from "node:fs";
+
+export const { names } = JSON.parse(readFileSync("tests/data/released/d60f3611/page-api.json", "utf8"));
