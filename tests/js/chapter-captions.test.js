@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Tour } from "../../www/features/course/article/tour.js";
+import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { chapterFile, sourceOf } from "./chapter-player.js";
 
 /** The variables of each node, at each stop of a step. */
 async function variablesIn(chapter, name) {
   const source = await sourceOf(chapterFile(chapter));
-  const tour = new Tour(source, source.chapter.steps.find((step) => step.name === name).watch, []);
+  const { tour } = new GuidedRun(source, source.chapter.steps.find((step) => step.name === name).watch, []);
   return tour.stops.map((_, stop) => {
     tour.goTo(stop);
     const { scenario, simulation } = tour.player;

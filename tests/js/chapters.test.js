@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { usersOf } from "../../www/features/course/article/events.js";
 import { Attack } from "../../www/features/course/article/attack.js";
 import { figuresOf, requiredSteps, scenariosOf } from "../../www/features/course/article/parts.js";
-import { Tour } from "../../www/features/course/article/tour.js";
+import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { resolveAddress } from "../../www/features/course/chapters.js";
 import { DataFile } from "../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../www/features/course/progress.js";
@@ -122,36 +122,36 @@ test("each mistake in a chapter is reported at its place", async () => {
 });
 
 test("a prediction holds its run at the question, also message by message", async () => {
-  const tour = new Tour(await sourceOf(chapterFile("paxos")), stepOf(paxos, "overlap").predict, []);
-  const [first, question] = tour.stops.map(({ place }) => place.position);
+  const run = new GuidedRun(await sourceOf(chapterFile("paxos")), stepOf(paxos, "overlap").predict, []);
+  const [first, question] = run.tour.stops.map(({ place }) => place.position);
   const captions = [];
-  for (; tour.hasNext; captions.push(tour.caption().say)) tour.step(1);
+  for (; run.tour.hasNext; captions.push(run.caption().say)) run.step(1);
   assert.ok(captions.includes("“Accepted A” from node 1 to node 3 is lost."), captions.join("\n"));
-  for (const onward of [() => tour.step(1), () => tour.move(1), () => tour.goTo(9)]) onward();
-  assert.equal(tour.player.position, question);
+  for (const onward of [() => run.step(1), () => run.tour.step(1), () => run.tour.goTo(9)]) onward();
+  assert.equal(run.player.position, question);
   let back = 0;
-  for (; tour.hasPrevious; back++) tour.step(-1);
-  assert.deepEqual([back, tour.player.position], [captions.length, first]);
+  for (; run.tour.hasPrevious; back++) run.step(-1);
+  assert.deepEqual([back, run.player.position], [captions.length, first]);
 });
 
 test("a line with “sends” is lit only for the nodes that have sent such a message", async () => {
   const source = await sourceOf(chapterFile("elections"));
-  const tour = new Tour(source, stepOf(source.chapter, "who-wins").predict, []);
-  const { position } = tour.player;
-  tour.unlock();
-  tour.move(1);
-  const events = tour.player.simulation.trace(position, tour.player.position);
-  const users = (sends) => usersOf({ when: { name: "RequestVote" }, sends }, events, tour.player).sort();
+  const run = new GuidedRun(source, stepOf(source.chapter, "who-wins").predict, []);
+  const { position } = run.player;
+  run.unlock();
+  run.tour.step(1);
+  const events = run.player.simulation.trace(position, run.player.position);
+  const users = (sends) => usersOf({ when: { name: "RequestVote" }, sends }, events, run.player).sort();
   assert.deepEqual([users("granted"), users("refused")], [[1], [2, 3]]);
 });
 
 test("a figure knows of a stale read from the stop at which it happens", async () => {
   const source = await sourceOf(chapterFile("stale-reads"));
-  const tour = new Tour(source, stepOf(source.chapter, "new-leader").predict, []);
-  tour.unlock();
+  const run = new GuidedRun(source, stepOf(source.chapter, "new-leader").predict, []);
+  run.unlock();
   const broken = [1, 2, 1].map((stop) => {
-    tour.goTo(stop);
-    return tour.player.violationNow?.invariant;
+    run.tour.goTo(stop);
+    return run.player.violationNow?.invariant;
   });
   assert.deepEqual(broken, [undefined, "linearizability", undefined]);
 });

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { GoalWatch } from "../../www/features/course/door/goal.js";
 import { canFinish, obstacleOf } from "../../www/features/course/door/stuck.js";
+import { watchFor } from "../../www/features/course/door/tasks.js";
 import { nodesIn, walk } from "../../www/features/course/door/walk.js";
 import { Frame } from "../../www/run/stage/frame.js";
 import { started } from "./modules.js";
@@ -31,7 +31,7 @@ test("the front door's steps can be done", () => {
   for (const slow_ms of THINKING) {
     const sim = runAt(door.run, door.open_ms);
     for (const { task, goal, way = [] } of door.steps) {
-      const watch = new GoalWatch(goal, sim.position);
+      const watch = watchFor(goal, sim);
       if (way.length > 0) sim.advance_ms(slow_ms);
       assert.ok(!watch.look(sim, nodesIn(sim, info)), task);
       assert.ok(walk(sim, info, door, way, watch), `${task} ${slow_ms}`);
@@ -42,7 +42,7 @@ test("the front door's steps can be done", () => {
 test("a cluster without a majority says so, and only a step that needs one cannot be done in it", () => {
   const sim = runAt(door.run, door.open_ms);
   const copy = () => runAt(sim.scenario(), sim.now_ms);
-  const canStill = (k) => canFinish(copy, info, door, k, new GoalWatch(door.steps[k].goal, sim.position));
+  const canStill = (k) => canFinish(copy, info, door, k, watchFor(door.steps[k].goal, sim));
   const nodes = nodesIn(sim, info);
   const leader = nodes.find(({ role }) => role === "leader").id;
   const others = nodes.map(({ id }) => id).filter((id) => id !== leader);
@@ -59,12 +59,12 @@ test("a cluster without a majority says so, and only a step that needs one canno
 });
 
 test("a goal asks for what happens since the step began, and for as long as it says", () => {
-  const events = [{ name: "elected" }];
+  const events = [{ name: "elected", at_ms: 0 }];
   const at = (now_ms) => ({ now_ms, position: events.length, trace: (from, to) => events.slice(from, to) });
   const leader = { role: "leader", status: "up" };
-  const goal = new GoalWatch({ happens: "elected", nodes: [{ role: "leader", least: 1 }], for_ms: 50 }, 1);
+  const goal = watchFor({ happens: "elected", nodes: [{ role: "leader", least: 1 }], for_ms: 50 }, at(0));
   for (const now of [0, 90]) assert.equal(goal.look(at(now), [leader]), false, "that was before the step");
-  events.push({ name: "elected" });
+  events.push({ name: "elected", at_ms: 100 });
   assert.equal(goal.look(at(100), [leader]), false);
   assert.equal(goal.look(at(140), [{ ...leader, status: "crashed" }]), false);
   assert.equal(goal.look(at(160), [leader]), false, "it has to stay so all the time");

@@ -140,7 +140,7 @@ test("PBFT counts no forged vote, and a test node lists what it has sent", async
 test("a lock manager that lets owners wait for each other shows the cycle", async () => {
   const edit = (code) => code.replace(/if \(is_deadlock\(.*/, "");
   const director = await failing("locks", "Deadlock", edit);
-  director.stops.goTo(director.stops.all[0]);
+  director.tour.goTo(0);
   assert.match(allTexts(painted(director, SIZE)), /1st in the queue.*Deadlock.*✕ \w+ asks for/);
   assert.doesNotMatch(allTexts(painted(await checkAt("locks", "Deadlock"), SIZE)), /Deadlock/);
 });
@@ -159,7 +159,7 @@ test("a failing run stops at the broken rule, and Next plays on to the harm", as
     "Stress test",
     replacing("last ? last.value : proposal.value", "proposal.value"),
   );
-  director.stops.playOn();
+  director.tour.playOn();
   playOut(director);
   const { headline, watch, mark } = director.story();
   assert.match(headline, /^Broken rule: A proposer takes the accepted value/);
@@ -184,7 +184,7 @@ test("a failing run stops at the broken rule, and Next plays on to the harm", as
 test("the stage marks the message that the sentence quotes, or the one that got no answer", async () => {
   const marked = async (...how) => {
     const director = await failing(...how);
-    director.stops.goTo(director.stops.all[0]);
+    director.tour.goTo(0);
     return painted(director, SIZE).messages.find(({ label }) => label.startsWith("✕")).label;
   };
   // The node also answers its client in that step.

@@ -1,7 +1,7 @@
 // What the pictures of the lock manager must show.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Tour } from "../../www/features/course/article/tour.js";
+import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { paintFigure } from "../../www/features/course/article/verify.js";
 import { sceneOf } from "../../www/protocols/locks/scene.js";
 import { graphOf } from "../../www/protocols/locks/wait-graph.js";
@@ -79,7 +79,7 @@ test("a presented client's short bar has a label, and the storage's bar ends now
 
 test("a renewal lengthens the drawn lease before the leader's next tick", async () => {
   const stops = [{ when: { kind: "answer", name: "renew" } }];
-  const tour = new Tour(
+  const tour = new GuidedRun(
     await sourceOf(chapterFile("locks")),
     { run: "new-leader", picture: "locks", stops },
     [],

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { Tour } from "../../www/features/course/article/tour.js";
+import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { paintFigure } from "../../www/features/course/article/verify.js";
 import { describe } from "../../www/pkg/pbft.js";
 import { isRefusal } from "../../www/protocols/pbft/messages.js";
@@ -162,7 +162,7 @@ test("both pictures are whole at any moment, and at any size of the cluster", as
 
 test("after a false new view, the picture shows the logs, the skipped request and only real lies", async () => {
   const stops = [{ when: 110, mark: { focus: { change: 1 } } }];
-  const tour = new Tour(await sourceOf(chapterFile("liars")), { run: "trusted-primary", stops }, []);
+  const tour = new GuidedRun(await sourceOf(chapterFile("liars")), { run: "trusted-primary", stops }, []);
   assert.ok(paintFigure(tour, SIZES.phone).parts.has("log 2"));
   assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text.startsWith("skipped")));
   // Node 1 had prepared nothing when it left view 0, so its view change was true.

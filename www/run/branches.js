@@ -8,6 +8,18 @@
  */
 
 /**
+ * A run that the user can return to: a scenario and how far it has run.
+ * @typedef {object} Branch
+ * @property {number} id
+ * @property {string} name
+ * @property {Scenario} scenario
+ * @property {number} fork_ms the time at which it diverged from its parent
+ * @property {number} end_ms how far it has run
+ * @property {number | null} parent
+ * @property {boolean} touched whether the user has changed this run
+ */
+
+/**
  * Maps a run and each of its ancestors to the time up to which it equals that run.
  * @param {Fork[]} forks
  * @param {number} id

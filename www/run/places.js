@@ -1,6 +1,26 @@
 // Finds positions in a run: the event that a link names, and the event in which a client received a response.
 
 import { firstWhere } from "../lib/search.js";
+import { errorKind, simulate } from "../wasm/simulator.js";
+
+/**
+ * Starts a simulation at a time, or at an exact event. Throws if the scenario is invalid or lacks that event.
+ * @param {string} protocol must be loaded
+ * @param {Scenario} scenario
+ * @param {number} at_ms
+ * @param {number} [position]
+ * @returns {{ sim: Simulation, exact: boolean }} `exact`: whether that event happens at that time
+ */
+export function simulateAt(protocol, scenario, at_ms, position) {
+  const sim = simulate(protocol, scenario);
+  try {
+    if (at_ms > 0) sim.seek_ms(at_ms);
+    return { sim, exact: position === undefined || seekToPosition(sim, position, at_ms) };
+  } catch (error) {
+    if (errorKind(error) !== "panic") sim.free();
+    throw error;
+  }
+}
 
 /**
  * Seeks to the exact event of a link. Returns whether the event happens at the link's time. If it does not, this build

@@ -1,25 +1,16 @@
-// Controls a run: time, speed, branches and the user's actions. It draws nothing.
+// Controls a run: time, speed, branches and the user's actions. It draws nothing. Other files read its fields, and
+// change them only through its methods.
 
 import { Ahead } from "./ahead.js";
+import { Findings } from "./findings.js";
 import { Frame } from "./stage/frame.js";
 import { freeName, isWorkedOn, without } from "./branches.js";
 import { LONG_WAIT_MS } from "./clients.js";
 import { actionWords } from "../lib/format.js";
-import { responseEvent, seekToPosition } from "./places.js";
+import { simulateAt } from "./places.js";
 import { withSimulation, simulate, errorKind } from "../wasm/simulator.js";
-import { staleRead } from "./stale-read.js";
 
-/**
- * A run that the user can return to: a scenario and how far it has run.
- * @typedef {object} Branch
- * @property {number} id
- * @property {string} name
- * @property {Scenario} scenario
- * @property {number} fork_ms the time at which it diverged from its parent
- * @property {number} end_ms how far it has run
- * @property {number | null} parent
- * @property {boolean} touched whether the user has changed this run
- */
+/** A moment of a run. Several events can have the same time. @typedef {{ position: number, now: number }} Place */
 
 /**
  * The player's callbacks.
@@ -43,16 +34,10 @@ const BRANCHES_MAX = 24;
  */
 const IDLE = { speed: 1 / 10, max_ms: 1600, lead_ms: 500 };
 /** Times that differ by less than this count as equal, in virtual milliseconds. */
-const SAME_MS = 0.0005;
+export const SAME_MS = 0.0005;
 /** During playback, checking the clients' history uses at most this share of real time. */
 const JUDGE_SHARE = 1 / 40;
 const JUDGE_MS = 250;
-
-/** The code of a violation's mark. */
-const VIOLATION = 9;
-
-/** The last value of `histories` that any player has used. */
-let histories = 0;
 
 export class Player {
   /** @param {ProtocolInfo} info @param {Listener} listener */
@@ -80,12 +65,10 @@ export class Player {
     /** The scenario's end time, and whether the user has continued past it. */
     this.until = Infinity;
     this.goesOn = false;
-    /** Whether playback skips idle time and stops at a violation. Pages that show a single run turn this on. */
+    /** Whether playback skips idle time and stops at a violation. */
     this.narrates = false;
-    /** A factor on the speed, for fast-forward through repeated steps. */
-    this.fastForward = 1;
-    /** Playback does not pass this time in one frame, because a step waits there. */
-    this.stop_ms = Infinity;
+    /** The factor on the speed that `hurry` has set, and the factor of the last frame. */
+    this.haste = this.fastForward = 1;
     /**
      * The user's last action, its time, and the positions before and after it.
      * @type {{ action: Action, now: number, before: number, position: number } | null}
@@ -98,40 +81,37 @@ export class Player {
     this.shownTo = 0;
     /** The simulator's error message after a panic, or "". */
     this.dead = "";
-    this.forgetMarks();
+    this.findings = new Findings();
+    /** The earliest real time for the next check of the clients' history. */
+    this.judgeAt = 0;
   }
 
   /** Clears everything that was derived from the recorded events, after they have changed. */
   forgetMarks() {
-    /** @type {number[]} triples: event, time, code */
-    this.marks = [];
-    /** The number of events whose marks have been read. @type {number} */
-    this.marked = 0;
-    /** @type {Violation[]} */
-    this.violations = [];
-    /**
-     * Identifies the recorded events: it changes when they are replaced, and is unique among all runs.
-     * @type {number}
-     */
-    this.histories = ++histories;
-    /** The position up to which the clients' history has been checked. @type {number} */
-    this.judgedTo = 0;
-    /** The earliest real time for the next check. @type {number} */
+    this.findings = new Findings();
     this.judgeAt = 0;
-    /**
-     * Whether the checked history is linearizable; null if the protocol does not guarantee that.
-     * @type {boolean | null}
-     */
-    this.linear = null;
-    /**
-     * The clients whose last request had no response at the last check.
-     * @type {{ client: number, call_ms: number }[]}
-     */
-    this.waiting = [];
-    /** Notes from the last check about anything that the run skipped or could not check. @type {string[]} */
-    this.notes = [];
-    /** The linearizability violation, if the check found one. @type {Violation | null} */
-    this.historyViolation = null;
+  }
+
+  get histories() {
+    return this.findings.histories;
+  }
+  get marks() {
+    return this.findings.marks;
+  }
+  get violations() {
+    return this.findings.violations;
+  }
+  get historyViolation() {
+    return this.findings.historyViolation;
+  }
+  get linear() {
+    return this.findings.linear;
+  }
+  get waiting() {
+    return this.findings.waiting;
+  }
+  get notes() {
+    return this.findings.notes;
   }
 
   /** Whether playback is at the scenario's end, and the user has not continued past it. */
@@ -158,6 +138,10 @@ export class Player {
   }
   get position() {
     return this.simulation.position;
+  }
+  /** @returns {Place} */
+  get place() {
+    return { position: this.position, now: this.now };
   }
   get length() {
     return this.simulation.length;
@@ -190,18 +174,7 @@ export class Player {
    * @returns {{ exact: boolean }} whether the requested event happens at the requested time
    */
   load(scenario, { at_ms = 0, position, keep = false, ahead_ms = 0 } = {}) {
-    let exact = true;
-    const next = this.attempt(() => {
-      const sim = simulate(this.info.name, scenario);
-      try {
-        if (at_ms > 0) sim.seek_ms(at_ms);
-        if (position !== undefined) exact = seekToPosition(sim, position, at_ms);
-      } catch (error) {
-        if (errorKind(error) !== "panic") sim.free();
-        throw error;
-      }
-      return sim;
-    });
+    const { sim: next, exact } = this.attempt(() => simulateAt(this.info.name, scenario, at_ms, position));
     if (this.sim) {
       this.remember();
       if (!keep && !isWorkedOn(this.branches, this.current))
@@ -257,6 +230,42 @@ export class Player {
     this.jumped();
   }
 
+  /** Frees the run. */
+  close() {
+    this.pause();
+    this.sim?.free();
+    this.sim = null;
+  }
+
+  /** Restores the user's changes in a run that has come from elsewhere. @param {boolean} touched @param {Player["acted"]} [acted] */
+  restoreChanges(touched, acted = null) {
+    this.branch.touched = touched;
+    this.acted = acted;
+  }
+
+  /** From now on, playback skips idle time and stops at a violation. */
+  narrate() {
+    this.narrates = true;
+  }
+
+  /** Sets the time at which playback stops. @param {number} ms */
+  endAt(ms) {
+    this.until = ms;
+    this.goesOn = false;
+  }
+
+  /** Speeds up playback through routine work. @param {number} factor */
+  hurry(factor) {
+    this.haste = factor;
+  }
+
+  /** Plays or waits as another player does, which sets the time. @param {{ playing: boolean, held: number }} other */
+  follow({ playing, held }) {
+    const isNew = playing !== this.playing || held > 0 !== this.held > 0;
+    [this.playing, this.held] = [playing, held];
+    if (isNew) this.changed();
+  }
+
   /** Holds virtual time for a while, without leaving the playing state. @param {number} ms in real time */
   hold(ms) {
     this.held = ms;
@@ -292,38 +301,48 @@ export class Player {
     this.changed();
   }
 
-  /**
-   * Advances virtual time to follow real time, and returns the current frame.
-   * @param {number} realNow
-   * @returns {Frame}
-   */
+  /** Advances virtual time to follow real time, and returns the current frame. @param {number} realNow */
   tick(realNow) {
+    this.playTo({ now: Infinity }, realNow);
+    return this.frameReader;
+  }
+
+  /**
+   * Plays one frame, but not past a place. Returns whether playback has arrived there.
+   * @param {Pick<Place, "now">} place
+   * @param {number} realNow
+   * @param {number} [speed] for this frame only
+   */
+  playTo(place, realNow, speed = this.speed * this.haste) {
     const passed = Math.min(FRAME_MS_MAX, Math.max(0, realNow - this.lastTick));
     this.lastTick = realNow;
+    this.fastForward = speed / this.speed;
     if (this.held > 0) {
       this.held -= passed;
       if (this.held <= 0) this.hold(0);
     } else if (this.playing && !this.dead) {
-      this.advance(passed);
+      this.advance(passed * speed, place.now);
     }
-    return this.frame();
+    this.frame();
+    return !this.dead && this.now > place.now - SAME_MS;
   }
 
   /**
    * Advances playback. Stops at the first violation and at the scenario's end.
-   * @param {number} passed in real milliseconds
+   * @param {number} ms how far, in virtual time
+   * @param {number} stop_ms a time that it does not pass
    */
-  advance(passed) {
+  advance(ms, stop_ms) {
     const { position, speed } = this;
-    const rest = Math.max(0, Math.min(this.stop_ms, this.goesOn ? Infinity : this.until) - this.now);
+    const rest = Math.max(0, Math.min(stop_ms, this.goesOn ? Infinity : this.until) - this.now);
     this.guard(() => {
       const idle = !this.narrates || speed > IDLE.speed ? 0 : this.ahead.idle(this);
       const over = idle > IDLE.max_ms * speed ? Math.min(idle - IDLE.lead_ms * speed, rest) : 0;
-      this.simulation.advance_ms(over || Math.min(passed * speed * this.fastForward, rest));
+      this.simulation.advance_ms(over || Math.min(ms, rest));
       if (over > 0) this.skipped = { ms: over, to: this.now };
     });
     if (this.dead) return;
-    if (this.length !== this.marked) this.readMarks();
+    this.readMarks();
     const [first] = this.violations;
     if (this.narrates && first && first.event >= position && first.event < this.position)
       this.seekEvent(first.event);
@@ -332,8 +351,7 @@ export class Player {
 
   /** Stops at the scenario's end, or at a stale response that came after the last check of the history. */
   finish() {
-    this.judgeAt = 0;
-    if (this.narrates) this.judge(0);
+    if (this.narrates) this.judgeNow();
     this.pause();
   }
 
@@ -346,7 +364,7 @@ export class Player {
     );
     if (this.frameReader.version !== seen) this.version++;
     this.shownTo = Math.max(this.shownTo, this.position);
-    if (this.length !== this.marked) this.readMarks();
+    this.readMarks();
     return this.frameReader;
   }
 
@@ -378,6 +396,15 @@ export class Player {
   /** @param {number} ms */
   seek(ms) {
     this.guard(() => this.simulation.seek_ms(Math.max(0, ms)));
+    this.jumped();
+  }
+
+  /** Seeks to an exact moment. Playback goes on if it plays. @param {Place} place */
+  seekPlace({ position, now }) {
+    this.guard(() => {
+      this.simulation.seek_ms(now);
+      if (this.position !== position && position > 0) this.simulation.seek_event(position - 1);
+    });
     this.jumped();
   }
 
@@ -477,51 +504,30 @@ export class Player {
   }
 
   readMarks() {
-    const { length } = this;
-    if (length < this.marked) this.forgetMarks();
-    this.guard(() => {
-      const fresh = this.simulation.marks(this.marked);
-      for (const part of fresh) this.marks.push(part);
-      this.marked = length;
-      if (fresh.some((code, k) => k % 3 === 2 && code === VIOLATION))
-        this.violations = this.simulation.violations();
-    });
-    this.addHistoryViolation();
+    if (this.dead || this.length === this.findings.marked) return;
+    if (this.length < this.findings.marked) this.forgetMarks();
+    this.guard(() => this.findings.readMarks(this.simulation));
   }
 
-  /**
-   * Checks the clients' history so far for linearizability. More operations cannot repair a violation, so this reports
-   * only one, at the response that completes it.
-   * @param {number} realNow
-   */
+  /** Checks the clients' history so far for linearizability. During playback, it does so only now and then. @param {number} realNow */
   judge(realNow) {
-    if (this.dead || this.historyViolation || this.position <= this.judgedTo) return;
+    if (this.dead || this.historyViolation || this.position <= this.findings.judgedTo) return;
     if (this.playing && realNow < this.judgeAt) return;
     const started = performance.now();
     const report = this.guard(() => this.simulation.report());
     if (!report) return;
     this.judgeAt = realNow + Math.max(JUDGE_MS, (performance.now() - started) / JUDGE_SHARE);
-    this.judgedTo = this.position;
-    if (this.linear !== report.linearizable || this.notes.length !== report.notes.length) this.version++;
-    this.notes = report.notes;
-    this.linear = report.linearizable;
-    // Use only each client's last request: a client may have given up on an earlier one.
-    const last = new Map(report.history.map((asked) => [asked.client, asked]));
-    this.waiting = [...last.values()].filter(({ return_ms }) => return_ms === null);
-    if (report.linearizable !== false || report.blamed === null) return;
-    const { client, return_ms: at_ms } = report.history[report.blamed];
-    if (at_ms === null) return;
-    this.historyViolation = {
-      event: responseEvent(this.simulation, client, at_ms),
-      at_ms,
-      invariant: "linearizability",
-      nodes: [],
-      text: staleRead(report.history, report.history[report.blamed]) || (report.blame ?? ""),
-    };
-    this.marks.push(this.historyViolation.event, at_ms, VIOLATION);
-    this.addHistoryViolation();
-    if (this.narrates && this.playing && this.violations[0] === this.historyViolation)
-      this.seekEvent(this.historyViolation.event);
+    if (this.findings.readReport(this.simulation, report)) this.version++;
+    const [first] = this.violations;
+    if (this.narrates && this.playing && first === this.findings.historyViolation)
+      this.seekEvent(first.event);
+  }
+
+  /** Reads the frame, and checks the clients' history at once. The simulator watches only the invariants. */
+  judgeNow() {
+    this.judgeAt = 0;
+    this.frame();
+    this.judge(0);
   }
 
   /** The client that has waited longest for a response to its last request, and for how long. */
@@ -535,14 +541,6 @@ export class Player {
     const last = this.scenario.script?.at(-1);
     if (last?.do !== "request" || this.now - last.at_ms < LONG_WAIT_MS) return false;
     return this.waiting.some(({ call_ms }) => call_ms >= last.at_ms);
-  }
-
-  /** Adds the linearizability violation to the list of violations. */
-  addHistoryViolation() {
-    const { historyViolation } = this;
-    if (!historyViolation || this.violations.includes(historyViolation)) return;
-    this.violations = [...this.violations, historyViolation].sort((a, b) => a.event - b.event);
-    this.version++;
   }
 
   /** Requests a redraw. */

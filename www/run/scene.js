@@ -120,7 +120,7 @@ export class Scene {
       player.load(scenario, how);
       this.director?.begin();
       this.restart = () => this.open(scenario, how);
-      player.speed = this.speed;
+      player.setSpeed(this.speed);
     } catch (error) {
       return errorWords(error);
     }

@@ -39,7 +39,7 @@ export function sketch(scenario, go, picture) {
         paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE),
       );
     } finally {
-      player.sim?.free();
+      player.close();
     }
   };
   return (queue = queue.then(draw, draw));

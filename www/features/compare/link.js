@@ -1,9 +1,8 @@
 // Reads the two runs that a link names, and the place in them.
 
-import { fileName } from "../../lib/format.js";
 import { readStored } from "../../run/counterexamples.js";
 import { withAndWithout } from "../../run/links/address.js";
-import { ruleIndex } from "../../run/links/place.js";
+import { findStep, ruleIndex, stepField } from "../../run/links/place.js";
 import { unpackRun } from "../../run/links/share.js";
 import { lessonsOf } from "../../run/story/lessons.js";
 import { bothWays } from "../../run/story/rules.js";
@@ -12,8 +11,6 @@ import { leftOut, loadProtocol, viewOf } from "../../run/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
 
 /** @typedef {import("./pair.js").Pair} Pair */
-
-const RECAP = "recap";
 
 /** Throws if the link is damaged. @param {Route} route @returns {Promise<{ scenarios: Scenario[], now_ms: number }>} */
 export async function readRuns({ query, protocol, lesson, rule, mutant }) {
@@ -50,18 +47,13 @@ async function readMutant(protocol, mutant) {
   return withAndWithout(stored, leftOut(viewOf(protocolInfo(protocol)), mutant) ?? "");
 }
 
-/** Returns the index of the stop that a link names, or -1. @param {Pair} pair @param {string} step a name or a number */
-function stopIndex({ stops }, step) {
-  if (step === RECAP) return stops.length;
-  return stops[Number(step) - 1]
-    ? Number(step) - 1
-    : stops.findIndex((stop) => fileName(stop.step.name) === step);
-}
+/** @param {Pair} pair */
+const stepsOf = ({ stops }) => stops.map(({ step }) => step);
 
 /** Goes to the step or the time that a link names. Returns an error message, or "". @param {Pair} pair @param {Pick<Route, "step" | "at">} route */
 export function goToPlace(pair, { step, at }) {
   pair.restart();
-  const index = step === null ? -1 : stopIndex(pair, step);
+  const index = step === null ? -1 : findStep(stepsOf(pair), step);
   if (index >= 0 && pair.isGuided) pair.goTo(index);
   else if (index >= 0) pair.seek(pair.end);
   else if (at !== null) pair.seek(Number(at));
@@ -71,8 +63,7 @@ export function goToPlace(pair, { step, at }) {
 
 /** Returns the fields that name the current step or time. @param {Pair} pair */
 export function placeFields(pair) {
-  const { stops, reached, isAtStop, isRecap, clock } = pair;
-  if (!isAtStop) return { step: "", at: String(Number(clock.now.toFixed(3))) };
-  const name = isRecap ? RECAP : fileName(stops[reached].step.name);
-  return { step: stopIndex(pair, name) === reached ? name : String(reached + 1), at: "" };
+  const { index, clock } = pair;
+  if (index < 0) return { step: "", at: String(Number(clock.now.toFixed(3))) };
+  return { step: stepField(stepsOf(pair), index), at: "" };
 }

@@ -105,7 +105,7 @@ export class ComparePage {
     const directors = sides.map((side, k) => {
       const director = /** @type {Director} */ (side.scene.director);
       director.begin(guides?.[k]?.lesson);
-      director.player.until = end;
+      director.player.endAt(end);
       director.player.seek(end);
       Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(director.player) });
       return director;

@@ -4,8 +4,8 @@ import { markupOf } from "../../run/picture/slide.js";
 import { SIZE as THUMBNAIL_SIZE, thumbnail } from "../../run/thumbnail.js";
 import { loadProtocol, viewOf } from "../../run/views.js";
 import { drawAnomaly, started } from "../../wasm/check.js";
+import { GuidedRun } from "./article/guided-run.js";
 import { scenarioOf } from "./article/parts.js";
-import { Tour } from "./article/tour.js";
 import { paintFigure } from "./article/verify.js";
 import { judgeStory } from "./story/verdict.js";
 
@@ -27,10 +27,10 @@ async function lastStopOf(chapter) {
   const figure = step?.watch ?? step?.predict;
   if (!figure) return "";
   await loadProtocol(scenarioOf(chapter, figure.run).protocol ?? "");
-  const tour = new Tour({ chapter, viewOf }, figure, []);
-  tour.goTo(tour.limit);
-  const markup = markupOf(paintFigure(tour, THUMBNAIL_SIZE));
-  tour.close();
+  const run = new GuidedRun({ chapter, viewOf }, figure, []);
+  run.tour.goTo(run.tour.limit);
+  const markup = markupOf(paintFigure(run, THUMBNAIL_SIZE));
+  run.close();
   return markup;
 }
 

@@ -98,7 +98,7 @@ export class EmbedPage {
   /** Gives the run an end that leaves time for the effects of what has just happened. */
   extend() {
     const { player } = this.scene;
-    if (player) player.until = Math.max(player.now + AFTER_MS, player.until < Infinity ? player.until : 0);
+    player?.endAt(Math.max(player.now + AFTER_MS, player.until < Infinity ? player.until : 0));
   }
 
   /** Advances playback. It stops at the end, and Play there starts again. @param {number} realNow */

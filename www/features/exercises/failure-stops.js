@@ -4,7 +4,7 @@ import { capital } from "../../lib/format.js";
 import { formatValue } from "./judge.js";
 import { isEqual } from "./rules/monitor.js";
 
-/** @typedef {import("../../run/story/stops.js").Stop} Stop */
+/** @typedef {import("../../run/story/tour.js").Stop} Stop */
 /** @typedef {import("./rules/index.js").BrokenStep} BrokenStep */
 
 /** Times that differ by less than this count as equal, in virtual milliseconds. */
@@ -34,9 +34,6 @@ function eventsAt({ simulation }, at_ms) {
   return simulation.trace(0, simulation.length).filter((event) => Math.abs(event.at_ms - at_ms) < SAME_MS);
 }
 
-/** @param {Player} player */
-const placeOf = ({ position, now }) => ({ position, now });
-
 /** @param {Player} player @param {string} rule @param {BrokenStep} step @param {number} at_ms @returns {Stop | undefined} */
 function ruleStop(player, rule, { node, action, input, output }, at_ms) {
   const { simulation } = player;
@@ -59,7 +56,7 @@ function ruleStop(player, rule, { node, action, input, output }, at_ms) {
     ...(cause === null ? [] : [{ id: cause, wrong: !sent }]),
   ];
   const headline = `Broken rule: ${rule.replace(/\.$/, "")}`;
-  return { place: placeOf(player), headline, why: action, mark: { wrong: [`node ${node}`], messages } };
+  return { place: player.place, headline, why: action, mark: { wrong: [`node ${node}`], messages } };
 }
 
 /** The ID of the latest request to a node that a sentence quotes. The node may have received it many steps ago. @param {Player} player @param {number} node @param {string} sentence */
@@ -92,7 +89,7 @@ function symptomStop(player, headline, why, at_ms) {
   const event = failed ?? events.find(({ kind }) => kind === "answer" || kind === "refused");
   if (!event) {
     player.seek(at_ms);
-    return { place: placeOf(player), headline, why, mark: {} };
+    return { place: player.place, headline, why, mark: {} };
   }
   player.seekEvent(event.id);
   const id = events.find((cause) => cause.id === event.cause)?.message ?? null;
@@ -100,7 +97,7 @@ function symptomStop(player, headline, why, at_ms) {
     wrong: [failed ? `node ${event.node}` : `client ${event.client}`],
     messages: id === null ? [] : [{ id, wrong: !failed }],
   };
-  if (!failed) return { place: placeOf(player), headline, why, mark };
+  if (!failed) return { place: player.place, headline, why, mark };
   const error = capital(why.replace(/^The code of node \d+ has failed: /, ""));
-  return { place: placeOf(player), headline: `The code of node ${event.node} fails`, why: error, mark };
+  return { place: player.place, headline: `The code of node ${event.node} fails`, why: error, mark };
 }

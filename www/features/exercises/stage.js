@@ -62,8 +62,7 @@ export class Stage {
 
   /** The line of the failure, while the stage shows the first stop. */
   get wrongLine() {
-    const stops = this.director?.stops;
-    return stops?.current && stops.current === stops.all[0] ? this.line : undefined;
+    return this.director?.tour.index === 0 ? this.line : undefined;
   }
 
   get moment() {
@@ -95,10 +94,10 @@ export class Stage {
     director.stopAt(failure ? stopsOf(player, failure) : []);
     this.line = failure?.line ?? undefined;
     player.seek(Math.max(0, first - BEFORE_MS));
-    const [stop] = director.stops.all;
-    if (!stop) player.play();
-    else if (director.stops.next === stop) director.stops.playOn();
-    else director.stops.goTo(stop);
+    const { tour } = director;
+    if (!tour.isOn) player.play();
+    else if (tour.reached < 0) tour.playOn();
+    else tour.goTo(0);
   }
 
   /** Shows a run paused, just after its first request or fault. It marks no lines yet. @param {CodeScenario} scenario */

@@ -38,7 +38,7 @@ export class ViolationScene extends Scene {
     const { player } = this;
     if (problem || !player) throw new Error(problem);
     if (isSilent) this.callbacks.followed = () => this.markWaiting(player);
-    player.narrates = true;
+    player.narrate();
     player.setSpeed(until_ms / PLAYS_MS);
     this.restart = () => {
       player.seek(0);

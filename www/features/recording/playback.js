@@ -2,6 +2,7 @@
 
 import { counted } from "../../lib/format.js";
 import { Player } from "../../run/player.js";
+import { Tour } from "../../run/story/tour.js";
 import { Excerpt } from "./excerpt.js";
 import { viewOf } from "./picture.js";
 import { Replay } from "./replay.js";
@@ -34,11 +35,9 @@ export class Playback {
     this.isGuided = this.steps.length > 1;
     this.view = viewOf(this.excerpt, this.trail);
     this.replay = new Replay(this.excerpt);
-    /** The step that is shown, or -1. */
-    this.index = -1;
     this.player = new Player(INFO, {
       onChange,
-      onJump: () => (this.index = -1),
+      onJump: () => this.tour?.leave(),
       onTrouble: (_, error) => reportError(error),
       onForgotten: () => {},
     });
@@ -47,20 +46,34 @@ export class Playback {
     const from = subject ? 0 : (run.operations[0]?.start ?? 0);
     /** The first event of the workload, or of the subject. */
     this.first = this.excerpt.events.findIndex(({ kind, at }) => kind === "send" && at >= from);
+    // Without steps, the only stop is the opening moment.
+    const events = this.steps.length > 0 ? this.steps.map(({ event }) => event) : [this.first];
+    // The overview shows the failure, but it counts as earlier than every event.
+    const stops = events.map((event, k) => ({
+      place: k === 0 ? { position: -1, now: 0 } : this.placeAfter(event),
+    }));
+    /** @type {Tour} */
+    this.tour = new Tour(this.player, stops, { seek: (index) => this.player.seekEvent(events[index]) });
     this.goTo(0);
   }
 
-  /** The last step at or before the current moment. */
-  get reached() {
-    if (this.index >= 0) return this.index;
-    return this.steps.findLastIndex(({ event }, k) => k === 0 || event < this.player.position);
+  /** @param {number} event */
+  placeAfter(event) {
+    return { position: event + 1, now: this.excerpt.events[event]?.at ?? 0 };
   }
 
-  /** Without steps, 0 is the opening moment. @param {number} wanted */
-  goTo(wanted) {
-    const index = Math.max(0, Math.min(wanted, this.steps.length - 1));
-    this.player.seekEvent(this.steps[index]?.event ?? this.first);
-    this.index = index;
+  /** The step that is shown, or -1. A user who goes to the same event in another way sees the words of the event. */
+  get index() {
+    return this.tour.isAtLast ? this.tour.last : -1;
+  }
+
+  get reached() {
+    return this.tour.reached;
+  }
+
+  /** @param {number} index */
+  goTo(index) {
+    this.tour.goTo(index);
   }
 
   /** @param {1 | -1} way */
@@ -73,24 +86,22 @@ export class Playback {
   /** Moves by a step, or by an event if the run has no steps. @param {1 | -1} way */
   move(way) {
     if (!this.isGuided) return this.eventMove(way);
-    const to = this.reached + (way < 0 && this.index < 0 ? 0 : way);
-    return { isPossible: to in this.steps, run: () => this.goTo(to) };
+    const { tour } = this;
+    return { isPossible: way > 0 ? tour.hasNext : tour.hasPrevious, run: () => tour.step(way) };
   }
 
   /** @param {number} realNow @param {number} speed a share of real time, or 0 for the automatic speed */
   tick(realNow, speed) {
     const { player } = this;
-    if (player.playing) {
-      // From the overview and from the end, Play starts at the beginning.
-      if (this.index === 0 || player.goesOn) this.replay.seek_event(this.first);
-      this.index = -1;
-      Object.assign(
-        player,
-        { goesOn: false },
-        speed > 0 ? { speed, stop_ms: Infinity } : this.automaticPace(),
-      );
+    if (!player.playing) return void player.tick(realNow);
+    // From the overview and from the end, Play starts at the beginning.
+    if (this.index === 0 || player.goesOn) {
+      player.seekPlace(this.placeAfter(this.first));
+      player.endAt(this.replay.end_ms);
     }
-    player.tick(realNow);
+    this.tour.leave();
+    const pace = speed > 0 ? { speed, stop_ms: Infinity } : this.automaticPace();
+    player.playTo({ now: pace.stop_ms }, realNow, pace.speed);
   }
 
   /** A message may take a thousandth of the time between two requests, so no fixed speed shows both. */

@@ -1,7 +1,6 @@
 // Describes the lecturer's run, and moves a follower's run to the same position. It draws nothing.
 
 import { scenarioOf } from "../story/director.js";
-import { seekPlace } from "../story/steps.js";
 import { leftOut } from "../views.js";
 import { SEND_MS } from "./slide.js";
 
@@ -49,8 +48,7 @@ export function mirrorRun(director, { scenario, steps, recap, touched, acted }) 
   const { player } = director;
   const guide = /** @type {Lesson["guide"]} */ ({ steps });
   director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide } : null);
-  player.branch.touched = touched;
-  player.acted = acted;
+  player.restoreChanges(touched, acted);
   // A step also loads its script.
   return new Mirror(player, (step) => void (steps.length > 0 && director.show(Math.max(0, step))));
 }
@@ -80,8 +78,8 @@ export class Mirror {
       [this.target, this.version] = [target, -1];
     }
     const share = (realNow - this.start.realNow) / GLIDE_MS;
-    player.until = target.isOver ? target.now : Infinity;
-    player.playing = target.isMoving;
+    player.endAt(target.isOver ? target.now : Infinity);
+    player.follow({ playing: target.isMoving, held: 0 });
     if (share < 1) this.advanceTo(this.start.now + share * (target.now - this.start.now));
     else if (player.version !== this.version) this.arrive(target);
   }
@@ -98,7 +96,7 @@ export class Mirror {
     player.seek(target.now);
     // A run with custom code stops where the sandbox has stopped. This asks it for more, and the player then changes.
     if (player.now < target.now - 1) this.advanceTo(target.now);
-    else seekPlace(player, target);
+    else player.seekPlace(target);
     player.frame();
     player.judge(0);
     this.version = player.version;

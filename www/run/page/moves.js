@@ -10,7 +10,8 @@ const isInPlaylist = () => document.body.classList.contains("lecturing");
 /** @param {RunPage} run @returns {Move} */
 export function nextOf(run) {
   const { director, player } = run;
-  const label = (director.stops.current && director.stops.next?.label) ?? "Next step";
+  const { stops, index } = director.tour;
+  const label = (index >= 0 && stops[index + 1]?.label) || "Next step";
   const step = { label, isPossible: director.hasNext, run: () => run.move(1) };
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())

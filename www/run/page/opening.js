@@ -173,7 +173,7 @@ async function openShared(run, packed, isLeft) {
   if (missing) return missing;
   const wrong = openScenario(run, scenario, { at_ms, position, ahead_ms });
   if (wrong) return `The run of this link cannot be played here. ${wrong}`;
-  run.player.branch.touched = run.workedOn;
+  run.player.restoreChanges(run.workedOn);
   run.workedOn = false;
   if (position === 0 && at_ms === 0) run.player.play();
   else run.player.pause();

@@ -2,7 +2,7 @@
 
 import { byId } from "../../lib/dom.js";
 import { setWords } from "../../lib/terms.js";
-import { READING_SPEED_MAX, readingTime } from "../story/director.js";
+import { READING_SPEED_MAX, readingTime } from "../story/tour.js";
 
 /** A routine headline stays at least this long, in real milliseconds. */
 const SEEN_MS = 900;
@@ -18,13 +18,10 @@ export function tellStory(run) {
   const [before, watched] = current.opens ? ["", ""] : [textOf("headline"), textOf("watch")];
   current.opens = false;
   const { calm = false } = write(run);
-  // The director sets the pace from step to step.
-  const isPaced = director.isGuided
-    ? director.reached < director.steps.length - 1
-    : director.stops.fastForward > 0;
+  const isPaced = director.tour.setsPace;
   if (!calm || player.now < current.newsAt) current.newsAt = player.now;
   const factor = Math.min(FAST_FORWARD_MAX, FAST_FORWARD + (player.now - current.newsAt) / FAST_FORWARD_MS);
-  if (!isPaced) player.fastForward = calm && player.speed <= READING_SPEED_MAX ? factor : 1;
+  player.hurry(calm && !isPaced && player.speed <= READING_SPEED_MAX ? factor : 1);
   if (textOf("headline") === before) return;
   followStory(run);
   if (!player.playing || player.speed > READING_SPEED_MAX || calm || isPaced || current.story.isStep) return;

@@ -1,28 +1,14 @@
 // Leads through a run. It follows the named steps of a ready scenario until the user changes the run, and then the
 // headlines of the trace. It draws nothing.
 
-import { PACES, paceNow } from "../pace.js";
 import { Narrator } from "./narrator.js";
 import { without } from "./rules.js";
-import { placeSteps, seekPlace } from "./steps.js";
-import { Stops } from "./stops.js";
+import { placeSteps } from "./steps.js";
+import { Tour } from "./tour.js";
 
 /** @typedef {import("./lessons.js").Lesson} Lesson */
 /** @typedef {import("./steps.js").PlacedStep} PlacedStep */
 /** The words and the marks of a moment. @typedef {import("./narrator.js").Words & { mark: Mark, isStep: boolean }} Story */
-
-/** Times that differ by less than this count as equal, in virtual milliseconds. */
-const SAME_MS = 0.0005;
-/** Above this speed, playback does not stop for reading. */
-export const READING_SPEED_MAX = 1 / 10;
-/** The time to read a headline and its sentence, in real milliseconds. */
-const READING = { base: 900, letter: 28, max: 7000 };
-/** Playback speeds up so that it reaches the next step within this time, in real milliseconds. */
-const GAP_MS_MAX = 4000;
-
-/** How long playback waits for the user to read a text, in real milliseconds. @param {number} letters */
-export const readingTime = (letters) =>
-  PACES[paceNow()].times * Math.min(READING.max, READING.base + letters * READING.letter);
 
 /** The scenario of a lesson, or of its variant with one rule changed. @param {Lesson} lesson @param {number} rule -1 for none */
 export const scenarioOf = ({ scenario, rules }, rule) =>
@@ -34,17 +20,14 @@ export class Director {
     this.player = player;
     this.view = view;
     this.narrator = new Narrator(player, view);
-    this.stops = new Stops(player);
+    /** Leads through the named steps, or through the stops of `stopAt`. @type {Tour} */
+    this.tour = new Tour(player);
     /** @type {Lesson | null} */
     this.lesson = null;
     /** The index of the lesson's rule that is left out, or put back; -1 for none. */
     this.rule = -1;
     /** @type {PlacedStep[]} */
     this.steps = [];
-    /** The step that was shown last. The index after the last step is the recap. */
-    this.last = -1;
-    /** The scenario that the player has loaded for the steps, and its branch. @type {{ scenario: Scenario, branch: number } | null} */
-    this.loaded = null;
     /** Set while a playlist shows this run. @type {import("./visit.js").Visit | null} */
     this.visit = null;
   }
@@ -55,18 +38,20 @@ export class Director {
    * @param {number} [rule]
    */
   begin(lesson = null, rule = -1) {
-    Object.assign(this, { lesson, rule, steps: [], last: -1, loaded: null, visit: null });
+    Object.assign(this, { lesson, rule, steps: [], visit: null });
     this.narrator = new Narrator(this.player, this.view);
-    this.stops = new Stops(this.player);
+    this.tour = new Tour(this.player);
     if (!lesson) return;
     const scenario = scenarioOf(lesson, rule);
-    this.loaded = { scenario, branch: this.player.current };
+    // If the search throws, the scenario still counts as loaded.
+    this.tour = new Tour(this.player, [], { scenario });
     this.steps = placeSteps(scenario, this.variant?.steps ?? []);
+    this.tour = new Tour(this.player, this.steps, { hasRecap: true, scenario });
   }
 
-  /** Gives stops to the current run, which has no named steps. @param {import("./stops.js").Stop[]} stops */
+  /** Gives stops to the current run, which has no named steps. Playback pauses at each. @param {import("./tour.js").Stop[]} stops */
   stopAt(stops) {
-    this.stops = new Stops(this.player, stops);
+    this.tour = new Tour(this.player, stops, { pauses: true });
   }
 
   get variant() {
@@ -75,49 +60,46 @@ export class Director {
 
   /** Whether the named steps describe the run that is shown. */
   get isGuided() {
-    const { player } = this;
-    return this.steps.length > 0 && player.current === this.loaded?.branch && !player.touched;
+    return this.steps.length > 0 && this.tour.isOn;
   }
 
   /** Whether a step lies before the current moment (negative), at it (0) or after it. @param {number} index */
   compare(index) {
-    const { steps, player } = this;
-    const { scenario, place } = steps[Math.min(index, steps.length - 1)];
-    if (scenario !== this.loaded?.scenario)
-      return index - steps.findIndex((step) => step.scenario === this.loaded?.scenario);
-    return (
-      place.position - player.position ||
-      (Math.abs(place.now - player.now) < SAME_MS ? 0 : place.now - player.now)
-    );
+    return this.tour.compare(Math.min(index, this.steps.length - 1));
   }
 
-  /** The index of the step at the current moment, or -1. */
+  /** The index of the step at the current moment, or -1. The index after the last step is the recap. */
   get index() {
-    if (!this.isGuided) return -1;
-    return this.last >= 0 && this.compare(this.last) === 0
-      ? this.last
-      : this.steps.findIndex((_, k) => this.compare(k) === 0);
+    return this.isGuided ? this.tour.index : -1;
   }
 
   /** The index of the current step, or else of the last one that has passed, or -1. */
   get reached() {
-    const { index } = this;
-    return index >= 0 || !this.isGuided ? index : this.steps.findLastIndex((_, k) => this.compare(k) < 0);
+    return this.isGuided ? this.tour.reached : -1;
+  }
+
+  /** The scenario that the player has loaded for the steps, and its branch. Null without a ready scenario. */
+  get loaded() {
+    return this.lesson && this.tour.loaded;
+  }
+
+  /** The index of the step that was shown last, or -1. */
+  get last() {
+    return this.steps.length > 0 ? this.tour.last : -1;
   }
 
   get isRecap() {
-    return this.isGuided && this.index === this.steps.length;
+    return this.isGuided && this.tour.isRecap;
   }
 
   get hasNext() {
-    return this.isGuided ? !this.isRecap : !this.player.isOver;
+    return this.isGuided ? this.tour.hasNext : !this.player.isOver;
   }
 
   get hasPrevious() {
-    const { player, index, reached, visit } = this;
+    const { player, visit } = this;
     if (visit?.isAtStart || visit?.isAtLatest) return !visit.isAtStart;
-    if (!this.isGuided) return player.position > player.frameReader.nodes;
-    return index >= 0 ? index > 0 : reached >= 0;
+    return this.isGuided ? this.tour.hasPrevious : player.position > player.frameReader.nodes;
   }
 
   /** @returns {import("./visit.js").Spot} */
@@ -135,8 +117,7 @@ export class Director {
 
   /** Pauses at a step. If the user has changed the run, that run remains as a branch. @param {number} index */
   goTo(index) {
-    this.player.pause();
-    this.show(index);
+    this.tour.goTo(index);
   }
 
   /** @param {import("./visit.js").Spot} spot */
@@ -144,26 +125,16 @@ export class Director {
     this.player.pause();
     // The step also loads its script.
     if (this.steps.length > 0 && !spot.isChanged) this.show(Math.max(0, spot.reached));
-    if (!spot.isAtStep) seekPlace(this.player, spot);
+    if (!spot.isAtStep) this.player.seekPlace(spot);
   }
 
   goToRecap() {
-    if (this.isGuided) this.goTo(this.steps.length);
+    if (this.isGuided) this.tour.goToRecap();
   }
 
   /** @param {number} index */
   show(index) {
-    const { player, steps } = this;
-    const { scenario, place } = steps[Math.min(index, steps.length - 1)];
-    if (!this.isGuided || scenario !== this.loaded?.scenario) {
-      player.load(scenario);
-      this.loaded = { scenario, branch: player.current };
-    }
-    this.last = Math.min(index, steps.length);
-    seekPlace(player, place);
-    player.judgeAt = 0;
-    player.frame();
-    player.judge(0);
+    this.tour.show(index);
   }
 
   /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
@@ -174,41 +145,20 @@ export class Director {
 
   /** @param {1 | -1} way */
   step(way) {
-    if (!this.isGuided) return this.stops.move(way, () => this.narrator.toHeadline(way));
-    const { index, reached } = this;
-    this.goTo(Math.max(0, way > 0 || index >= 0 ? reached + way : reached));
+    if (this.isGuided) this.tour.step(way);
+    else this.tour.stepWith(way, () => this.narrator.toHeadline(way));
   }
 
   /** Advances playback, and waits at each step for the user to read it. @param {number} realNow */
   tick(realNow) {
-    const { player, steps } = this;
-    const isOn = player.playing && player.held === 0 && this.isGuided;
-    const next = isOn ? this.reached + 1 : -1;
-    player.stop_ms = Infinity;
-    if (!this.isGuided) return this.stops.tick(realNow);
-    // The recap follows the last step at once. Playback that begins there runs on to the scenario's end.
-    if (next < 0 || next > steps.length || (next === steps.length && this.index < 0))
-      return player.tick(realNow);
-    if (next === steps.length) {
-      this.goTo(next);
-      return player.frame();
-    }
-    const { place, scenario, headline, why } = steps[next];
-    const isSlow = player.speed <= READING_SPEED_MAX;
-    const gap = place.now - (steps[next - 1]?.place.now ?? 0);
-    player.fastForward = isSlow ? Math.max(1, gap / (player.speed * GAP_MS_MAX)) : 1;
-    player.stop_ms = place.now;
-    if (scenario === this.loaded?.scenario) player.tick(realNow);
-    if (scenario === this.loaded?.scenario && player.now < place.now - SAME_MS) return player.frameReader;
-    this.show(next);
-    if (player.playing && isSlow) player.hold(readingTime(headline.length + why.length));
-    return player.frameReader;
+    this.tour.tick(realNow);
+    return this.player.frameReader;
   }
 
   /** Returns the words and marks of the current moment. The player's frame must have been read. @returns {Story} */
   story() {
     const { player, steps, index, reached } = this;
-    const stop = this.stops.story();
+    const stop = steps.length === 0 && storyOfStop(this.tour);
     if (stop) return stop;
     // Between two steps, playback keeps the earlier headline.
     const shown = index >= 0 ? index : player.playing && reached < steps.length - 1 ? reached : -1;
@@ -230,6 +180,13 @@ export class Director {
   get recap() {
     return (this.rule < 0 ? this.lesson?.answer : this.lesson?.rules[this.rule].then) ?? "";
   }
+}
+
+/** The words and marks of the current stop of `stopAt`. The words stay while `playOn` leaves it. @param {Tour} tour @returns {Story | undefined} */
+function storyOfStop({ stops, reached, isAtStop, setsPace }) {
+  if (reached < 0 || !(isAtStop || setsPace)) return undefined;
+  const { headline = "", why = "", mark = {} } = stops[reached];
+  return { headline, watch: why, broken: true, mark: isAtStop ? mark : {}, isStep: isAtStop };
 }
 
 /** The nodes of the first violation, or else the client that got the wrong response. @param {Player} player */

@@ -5,9 +5,8 @@ import { firstWhere } from "../../lib/search.js";
 import { headlineOf } from "../page/data.js";
 import { toNews } from "./news.js";
 import { Repeats } from "./repeats.js";
-import { seekPlace } from "./steps.js";
 
-/** @typedef {import("./steps.js").Place} Place */
+/** @typedef {import("../player.js").Place} Place */
 /** @typedef {Headline & { broken?: boolean }} Words `broken`: whether they describe a violation */
 
 /** How long a scenario's own sentence counts as news, in virtual milliseconds. */
@@ -71,14 +70,14 @@ export class Narrator {
   /** Goes to the next moment with another headline, or to the previous one. It skips routine work. @param {1 | -1} way */
   toHeadline(way) {
     const { player } = this;
-    const placeNow = () => ({ histories: player.histories, position: player.position, now: player.now });
+    const placeNow = () => ({ histories: player.histories, ...player.place });
     player.pause();
     const here = placeNow();
     const last = this.moves.at(-1);
     if (JSON.stringify(last?.to) !== JSON.stringify(here)) this.moves = [];
     // Going back undoes the last move. A search backwards could stop in between.
     const undone = way < 0 ? this.moves.pop() : undefined;
-    if (undone) seekPlace(player, undone.from);
+    if (undone) player.seekPlace(undone.from);
     else this.search(way);
     const to = placeNow();
     if (way > 0 && (to.position > here.position || to.now > here.now)) this.moves.push({ from: here, to });

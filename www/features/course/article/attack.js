@@ -2,8 +2,10 @@
 
 import { actionsOf, entriesOf, resolveNode } from "../../../run/press.js";
 import { Mistake } from "../../../lib/data/shapes.js";
-import { isReached, placesOf } from "./events.js";
-import { Playback } from "./playback.js";
+import { isReached } from "../../../run/story/goal.js";
+import { isMessage } from "../../../run/story/selector.js";
+import { placesOf } from "./events.js";
+import { Playback, SPEED_MIN, STRETCH_MS } from "./playback.js";
 
 /** @typedef {import("./types").Move} Move */
 
@@ -121,7 +123,7 @@ export class Attack extends Playback {
     const moment = this.earlier.pop();
     this.shows = [];
     if (moment) this.player.load(moment.scenario);
-    this.player.until = Infinity;
+    this.player.endAt(Infinity);
     this.seek(place);
     this.rest();
     this.isShown &&= this.hasPrevious;
@@ -139,9 +141,9 @@ export class Attack extends Playback {
   step(way) {
     const { player } = this;
     this.shows = [];
-    const here = this.place;
+    const here = player.place;
     if (way > 0) player.seek(here.now + this.turn_ms);
-    const bound = way > 0 ? this.place : this.beforeMove;
+    const bound = way > 0 ? player.place : this.beforeMove;
     this.seek(here);
     this.stepWithin(way, bound);
     if (way < 0 && player.position <= bound.position) this.undo();
@@ -168,13 +170,7 @@ export class Attack extends Playback {
     const nodes = this.player.frame().everyNode();
     if (wait !== undefined && this.turn_ms > 0) return [];
     if (drag && drags && ["partition", "drop", "mend", "heal"].includes(drag.do)) return [drag];
-    const message = this.held.find(
-      ({ from, to, kind, text }) =>
-        from.node === deliver?.from &&
-        to.node === deliver?.to &&
-        kind === deliver?.kind &&
-        text.includes(deliver.text ?? ""),
-    );
+    const message = deliver && this.held.find((each) => isMessage(deliver, each));
     if (message) return [{ do: "deliver", message: message.id }];
     const button = node === undefined && buttons.find(({ label }) => label === press);
     if (button) return actionsOf(button, nodes);
@@ -189,13 +185,21 @@ export class Attack extends Playback {
 
   /** Advances playback. @param {number} realNow */
   tick(realNow) {
-    const { player, turn } = this;
+    const { player } = this;
     if (!player.playing) return;
-    if (player.held === 0)
-      return void (this.advance(realNow, turn.end - this.turn_ms, turn.end) && this.finishTurn());
+    if (player.held === 0) return this.playTurn(realNow);
     player.tick(realNow);
     const move = player.held === 0 && this.shows.shift();
     if (move) this.apply(this.actionsOf(move));
+  }
+
+  /** @param {number} realNow */
+  playTurn(realNow) {
+    const { player, turn, turn_ms } = this;
+    const { position } = player;
+    const isOver = player.playTo({ now: turn.end }, realNow, Math.max(SPEED_MIN, turn_ms / STRETCH_MS));
+    if (player.position !== position) this.from = position;
+    if (isOver) this.finishTurn();
   }
 
   /** @returns {import("./playback.js").Caption} */

@@ -13,7 +13,7 @@ import { Stage } from "../../../run/stage/stage.js";
 import { inline } from "./prose.js";
 import { drawLitRules } from "./rules.js";
 
-/** @typedef {import("./tour.js").Tour | import("./attack.js").Attack} Shown */
+/** @typedef {import("./guided-run.js").GuidedRun | import("./attack.js").Attack} Shown */
 
 /**
  * What a step adds to its figure.

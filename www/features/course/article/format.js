@@ -1,7 +1,7 @@
 // Checks the fields of a chapter and the names that they refer to. verify.js checks the rest by playing the chapter.
 
 import { ENTRIES } from "../../../run/press.js";
-import { EVENT, eventShape, markShape, whenShape } from "../../../run/story/selector-shapes.js";
+import { EVENT, eventShape, markShape, messageShape, whenShape } from "../../../run/story/selector-shapes.js";
 import { TITLES } from "../../../run/titles.js";
 import {
   Mistake,
@@ -59,7 +59,7 @@ const entry = (value, path) =>
 
 /** @type {Shape} */
 function move(value, path) {
-  const deliver = fields({ from: whole, to: whole, kind: text }, { text });
+  const deliver = fields({ from: whole, to: whole, kind: text }, { body: anything, copy: flag, text });
   fields({}, { press: text, node, deliver, drag: object, wait: whole })(value, path);
   if (["press", "deliver", "drag", "wait"].filter((name) => name in value).length !== 1)
     throw new Mistake(path, "A move has exactly one of “press”, “deliver”, “drag” and “wait”.");
@@ -121,9 +121,11 @@ function step(value, path) {
   if (second) throw new Mistake([...path, second], "A step has at most one figure. Begin another step.");
 }
 
+/** @type {Shape} */
+const sends = (value, path) => (typeof value === "string" ? text : messageShape)(value, path);
 const line = fields(
   { code: text },
-  { when: oneOrMore(eventShape), on: eventShape, sends: text, from: slug, until: slug },
+  { when: oneOrMore(eventShape), on: eventShape, sends, from: slug, until: slug },
 );
 const href = shape("an address that begins with “#/” or “https://”", (value) =>
   /^(#\/|https:\/\/)/.test(typeof value === "string" ? value : ""),

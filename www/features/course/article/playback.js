@@ -4,16 +4,16 @@ import { capital, peerName } from "../../../lib/format.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { Player } from "../../../run/player.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
-import { isEffect, judgeNow } from "./events.js";
+import { isEffect } from "./events.js";
 import { scenarioOf } from "./parts.js";
 
-/** @typedef {import("../../../run/story/steps.js").Place} Place */
+/** @typedef {import("../../../run/player.js").Place} Place */
 /** The caption and the marks of a moment. @typedef {{ say: string, mark: Mark, isStep: boolean }} Caption */
 /** @typedef {{ chapter: Article, viewOf: (info: ProtocolInfo) => View }} Source */
 
 /** Playback is at least this fast, and takes at most this long to the next stop, in real milliseconds. */
-const SPEED_MIN = 1 / 80;
-const STRETCH_MS_MAX = 3000;
+export const SPEED_MIN = 1 / 80;
+export const STRETCH_MS = 3000;
 /** A caption describes at most this many events. */
 const SENTENCES_MAX = 3;
 /** These actions only decide the fate of a message. The message's own event follows. */
@@ -39,7 +39,8 @@ export class Playback {
       onForgotten() {},
     });
     this.player.load(scenario);
-    this.player.until = Infinity;
+    this.player.endAt(Infinity);
+    this.player.setSpeed(SPEED_MIN);
     /** The first of the events that led to this moment. */
     this.from = 0;
   }
@@ -54,11 +55,6 @@ export class Playback {
     return this.focus ? { ...mark, focus: { ...this.focus, ...mark.focus } } : mark;
   }
 
-  /** @returns {Place} */
-  get place() {
-    return { position: this.player.position, now: this.player.now };
-  }
-
   /** The events that led to this moment. They light the rules. */
   get events() {
     const { simulation, position } = this.player;
@@ -66,11 +62,9 @@ export class Playback {
   }
 
   /** @param {Place} place */
-  seek({ position, now }) {
-    const { player } = this;
-    player.seek(now);
-    if (player.position !== position) player.guard(() => player.simulation.seek_event(position - 1));
-    judgeNow(player);
+  seek(place) {
+    this.player.seekPlace(place);
+    this.player.judgeNow();
     this.from = this.instantStart();
   }
 
@@ -91,7 +85,7 @@ export class Playback {
     while (way * (bound.position - player.position) > 0 && !this.lastStep().some(isNews));
     if (way * (bound.position - player.position) <= 0) this.seek(bound);
     this.from = this.lastStep()[0]?.id ?? 0;
-    judgeNow(player);
+    player.judgeNow();
     player.changed();
   }
 
@@ -104,17 +98,6 @@ export class Playback {
         events.findLastIndex((event) => !isEffect(event)),
       ),
     );
-  }
-
-  /** Plays towards a time. Returns true when it has arrived. @param {number} realNow @param {number} from_ms @param {number} to_ms */
-  advance(realNow, from_ms, to_ms) {
-    const { player } = this;
-    const { position } = player;
-    player.speed = Math.max(SPEED_MIN, (to_ms - from_ms) / STRETCH_MS_MAX);
-    player.stop_ms = to_ms;
-    player.tick(realNow);
-    if (player.position !== position) this.from = position;
-    return player.held === 0 && to_ms - player.now < 0.002;
   }
 
   /** @param {MessageDetail} message */
@@ -168,9 +151,7 @@ export class Playback {
 
   close() {
     this.onChange = () => {};
-    this.player.pause();
-    this.player.sim?.free();
-    this.player.sim = null;
+    this.player.close();
   }
 }
 

@@ -4,11 +4,11 @@ import { Check, X } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { Figure } from "./figure.js";
+import { GuidedRun } from "./guided-run.js";
 import { inline } from "./prose.js";
 import { printTour } from "./step-watch.js";
 import { StepView } from "./step.js";
 import { drawTourControls } from "./tour-controls.js";
-import { Tour } from "./tour.js";
 
 /** @typedef {import("./types").ChoiceOption} ChoiceOption */
 
@@ -31,14 +31,14 @@ export class ChoiceStep extends StepView {
     this.draw();
     /** @type {Figure} */
     const figure = (this.figure ??= new Figure(this.box, { bar: () => drawTourControls(figure) }));
-    const tour = new Tour(this.context.source, option, [
+    const run = new GuidedRun(this.context.source, option, [
       ...this.path,
       "choice",
       "options",
       this.data.options.indexOf(option),
     ]);
-    figure.show(tour, this.rulesOf(option));
-    tour.toggle(true);
+    figure.show(run, this.rulesOf(option));
+    run.toggle(true);
     this.host.querySelector(".article-outcome")?.scrollIntoView({ block: "nearest" });
   }
 

@@ -2,12 +2,12 @@
 
 import { html, nothing } from "../../../lib/dom.js";
 import { Figure } from "./figure.js";
+import { GuidedRun } from "./guided-run.js";
 import { inline } from "./prose.js";
 import { drawCaptions, printTour } from "./step-watch.js";
 import { StepView } from "./step.js";
 import { targetStyle } from "./target.js";
 import { drawTourControls } from "./tour-controls.js";
-import { Tour } from "./tour.js";
 
 /** @typedef {import("./types").Guess} Guess */
 
@@ -28,33 +28,33 @@ export class PredictStep extends StepView {
       overlay: (drawing) => this.drawTargets(drawing),
       bar: () => html`${this.drawOtherGuesses()} ${drawTourControls(figure)}`,
     }));
-    const tour = new Tour(this.context.source, this.data, [...this.path, "predict"]);
-    if (this.isDone) tour.unlock();
-    figure.show(tour, this.rulesOf(this.data));
+    const run = new GuidedRun(this.context.source, this.data, [...this.path, "predict"]);
+    if (this.isDone) run.unlock();
+    figure.show(run, this.rulesOf(this.data));
   }
 
-  get tour() {
-    return /** @type {Tour} */ (this.figure?.shown);
+  get run() {
+    return /** @type {GuidedRun} */ (this.figure?.shown);
   }
 
   get isAtQuestion() {
-    return this.tour.isAtStop && this.tour.reached === this.data.stops.length - 1;
+    return this.run.tour.index === this.data.stops.length - 1;
   }
 
   get isAnswered() {
-    return this.guessed.some((guess) => this.tour.isRight(guess));
+    return this.guessed.some((guess) => this.run.isRight(guess));
   }
 
   /** @param {Guess} guess */
   guess(guess) {
-    const { tour } = this;
-    if (!this.guessed.includes(guess)) this.record(tour.isRight(guess));
+    const { run } = this;
+    if (!this.guessed.includes(guess)) this.record(run.isRight(guess));
     this.guessed.push(guess);
     this.figure?.redraw();
-    if (!tour.isRight(guess)) return;
-    tour.unlock();
-    tour.player.pause();
-    tour.toggle();
+    if (!run.isRight(guess)) return;
+    run.unlock();
+    run.player.pause();
+    run.toggle();
     // The targets disappear, and the keyboard needs a place.
     /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({
       preventScroll: true,
@@ -71,7 +71,8 @@ export class PredictStep extends StepView {
 
   /** @param {string} say */
   drawCaption(say) {
-    const { tour, isAnswered, data } = this;
+    const { isAnswered, data } = this;
+    const { tour } = this.run;
     const last = this.guessed.at(-1);
     if (isAnswered && tour.reached >= data.stops.length - 1)
       return html`<p>

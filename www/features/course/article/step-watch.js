@@ -2,10 +2,10 @@
 
 import { html } from "../../../lib/dom.js";
 import { Figure } from "./figure.js";
+import { GuidedRun } from "./guided-run.js";
 import { inline } from "./prose.js";
 import { StepView } from "./step.js";
 import { drawTourControls } from "./tour-controls.js";
-import { Tour } from "./tour.js";
 
 /** Paper cannot play a run, so it lists the captions. @param {import("./types").Stop[]} stops */
 export const drawCaptions = (stops) =>
@@ -15,8 +15,8 @@ export const drawCaptions = (stops) =>
 
 /** Shows a figure's last reachable stop. Returns a function that goes back. @param {Figure | null} figure @param {number} [index] */
 export function printTour(figure, index = Infinity) {
-  const tour = figure?.shown;
-  if (!figure || !(tour instanceof Tour)) return () => {};
+  if (!(figure?.shown instanceof GuidedRun)) return () => {};
+  const { tour } = figure.shown;
   const { reached } = tour;
   tour.goTo(index);
   figure.drawStill();
@@ -32,7 +32,10 @@ export class WatchStep extends StepView {
   begin() {
     /** @type {Figure} */
     const figure = (this.figure = new Figure(this.box, { bar: () => drawTourControls(figure) }));
-    figure.show(new Tour(this.context.source, this.data, [...this.path, "watch"]), this.rulesOf(this.data));
+    figure.show(
+      new GuidedRun(this.context.source, this.data, [...this.path, "watch"]),
+      this.rulesOf(this.data),
+    );
   }
 
   print() {

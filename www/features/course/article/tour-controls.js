@@ -7,13 +7,14 @@ import { control } from "./figure.js";
 
 /** @param {import("./figure.js").Figure} figure */
 export function drawTourControls(figure) {
-  const tour = /** @type {import("./tour.js").Tour} */ (figure.shown);
+  const run = /** @type {import("./guided-run.js").GuidedRun} */ (figure.shown);
+  const { tour } = run;
   const { hasNext, hasPrevious, reached, stops, player } = tour;
   return html`<div class="figure-transport">
       ${control(icon(RotateCcw), hasPrevious, () => tour.goTo(0), { name: "Rewind" })}
-      ${control("Back", hasPrevious, () => tour.move(-1))}
-      ${control(icon(player.playing ? Pause : Play), tour.limit > 0, () => tour.toggle(), { name: player.playing ? "Pause" : "Play" })}
-      ${control("Next", hasNext, () => tour.move(1), { kind: "figure-next" })}
+      ${control("Back", hasPrevious, () => tour.step(-1))}
+      ${control(icon(player.playing ? Pause : Play), tour.limit > 0, () => run.toggle(), { name: player.playing ? "Pause" : "Play" })}
+      ${control("Next", hasNext, () => tour.step(1), { kind: "figure-next" })}
       <span class="figure-count">${reached + 1} of ${stops.length}</span>
     </div>
     ${figure.drawTools(hasPrevious, hasNext)}`;

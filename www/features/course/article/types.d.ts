@@ -1,36 +1,9 @@
 // The format of a chapter. docs/authoring/chapter.md explains each field.
 
 import type { Button, Entry, NodeRef } from "../../../run/press.js";
+import type { Goal } from "../../../run/story/goal.js";
+import type { EventSelector, MessageSelector, When } from "../../../run/story/selector.js";
 import type { Puzzle } from "../puzzle/format.js";
-
-/** Selects events of the trace. `data` and `fact` name only the fields that matter. */
-export interface Pattern {
-  kind?: string;
-  name?: string;
-  node?: number;
-  client?: number;
-  text?: string;
-  data?: unknown;
-  fact?: unknown;
-  /** In a goal: how often the event must happen. */
-  times?: number;
-  /** In a moment: which of the matching events to take, and whether to stop just before it. */
-  nth?: number;
-  before?: boolean;
-}
-
-/** A moment: a time in virtual milliseconds, or events that are searched one after the other. */
-export type When = number | Pattern | Pattern[];
-
-export interface Goal {
-  violated?: string;
-  first?: Pattern[];
-  happens?: Pattern[];
-  never?: Pattern | Pattern[];
-  nodes?: { role?: string; status?: string; least?: number; most?: number }[];
-  views?: { node: number; has: unknown }[];
-  for_ms?: number;
-}
 
 /** A moment at which a figure stops, with its caption. */
 export interface Stop {
@@ -53,7 +26,7 @@ export interface Watch extends FigureData {
 export interface Move {
   press?: string;
   node?: NodeRef;
-  deliver?: { from: number; to: number; kind: string; text?: string };
+  deliver?: MessageSelector;
   drag?: Action;
   wait?: number;
 }
@@ -94,7 +67,7 @@ export interface Guess {
 
 export interface Prediction extends Watch {
   question: string;
-  answer: { when: Pattern; is: string; otherwise?: string };
+  answer: { when: EventSelector; is: string; otherwise?: string };
   guesses: Guess[];
   after: Stop[];
 }
@@ -138,9 +111,9 @@ export interface Step {
 
 export interface Line {
   code: string;
-  when?: Pattern | Pattern[];
-  on?: Pattern;
-  sends?: string;
+  when?: EventSelector | EventSelector[];
+  on?: EventSelector;
+  sends?: string | MessageSelector;
   from?: string;
   until?: string;
 }

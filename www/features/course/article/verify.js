@@ -2,22 +2,23 @@
 
 import { momentOf } from "../../../run/picture/moment.js";
 import { paint, picturesOf } from "../../../run/picture/paint.js";
+import { isReached, violationsOf } from "../../../run/story/goal.js";
 import { withSimulation } from "../../../wasm/simulator.js";
 import { Mistake, requireKnown, within } from "../../../lib/data/shapes.js";
 import { verifyStory } from "../story/verify.js";
 import { Attack } from "./attack.js";
-import { isReached, usersOf, violationsOf } from "./events.js";
+import { usersOf } from "./events.js";
+import { GuidedRun } from "./guided-run.js";
 import { figuresOf, rulesAt, scenarioOf } from "./parts.js";
 import { checkTerms } from "./terms.js";
-import { Tour } from "./tour.js";
 
 /** @typedef {import("../../../lib/data/shapes.js").Path} Path */
-/** Gets each moment at which a figure stands still. @typedef {(playback: Tour | Attack, path: Path) => void} Inspect */
+/** Gets each moment at which a figure stands still. @typedef {(playback: GuidedRun | Attack, path: Path) => void} Inspect */
 
 /** The sizes of a figure's picture on a laptop and on a phone. */
 export const SIZES = { wide: { width: 840, height: 390 }, narrow: { width: 366, height: 420 } };
 
-/** @param {Tour | Attack} playback @param {Size} size */
+/** @param {GuidedRun | Attack} playback @param {Size} size */
 export function paintFigure(playback, size) {
   const caption = playback.caption();
   playback.player.frame();
@@ -40,7 +41,7 @@ export function verifyChapter(source, inspect = () => {}) {
   for (const { figure, step, path } of figuresOf(chapter)) {
     const playback = step.attack
       ? new Attack(source, step.attack, path)
-      : new Tour(source, /** @type {import("./types").Watch} */ (figure), path);
+      : new GuidedRun(source, /** @type {import("./types").Watch} */ (figure), path);
     const start = playback.from;
     try {
       if (playback instanceof Attack) verifyAttack(playback, look);
@@ -85,14 +86,14 @@ function verifyPicture(playback, path) {
   if (missing) throw new Mistake([...path, "mark", "messages"], `At this moment, ${missing}.`);
 }
 
-/** @param {Tour} tour @param {Path} path @param {Inspect} look */
-function verifyTour(tour, path, look) {
-  const { figure, player } = tour;
-  if ("guesses" in figure) verifyGuesses(tour, /** @type {import("./types").Prediction} */ (figure), path);
-  tour.unlock();
+/** @param {GuidedRun} run @param {Path} path @param {Inspect} look */
+function verifyTour(run, path, look) {
+  const { figure, player, tour } = run;
+  if ("guesses" in figure) verifyGuesses(run, /** @type {import("./types").Prediction} */ (figure), path);
+  run.unlock();
   for (const [index, stop] of tour.stops.entries()) {
     tour.goTo(index);
-    look(tour, stop.path);
+    look(run, stop.path);
   }
   if (!("label" in figure)) return;
   const { breaks } = /** @type {import("./types").ChoiceOption} */ (figure);
@@ -102,19 +103,19 @@ function verifyTour(tour, path, look) {
   if (broken) throw new Mistake([...path, "run"], `The right option's run breaks “${broken}”.`);
 }
 
-/** @param {Tour} tour @param {import("./types").Prediction} prediction @param {Path} path */
-function verifyGuesses(tour, { guesses }, path) {
-  tour.goTo(tour.limit);
-  const parts = [...paintFigure(tour, SIZES.wide).parts.keys()];
-  const answer = `The run's answer is “${tour.answer}”.`;
-  if (!guesses.some((guess) => tour.isRight(guess)))
+/** @param {GuidedRun} run @param {import("./types").Prediction} prediction @param {Path} path */
+function verifyGuesses(run, { guesses }, path) {
+  run.tour.goTo(run.tour.limit);
+  const parts = [...paintFigure(run, SIZES.wide).parts.keys()];
+  const answer = `The run's answer is “${run.answer}”.`;
+  if (!guesses.some((guess) => run.isRight(guess)))
     throw new Mistake([...path, "guesses"], `${answer} No guess has it.`);
   for (const [k, guess] of guesses.entries()) {
     const place = [...path, "guesses", k];
     if (guess.part) requireKnown(guess.part, parts, "part", [...place, "part"]);
-    if (tour.isRight(guess) && guess.why)
+    if (run.isRight(guess) && guess.why)
       throw new Mistake(place, `${answer} So this guess is right, and needs no “why”.`);
-    if (!tour.isRight(guess) && !guess.why)
+    if (!run.isRight(guess) && !guess.why)
       throw new Mistake(place, `${answer} So this guess is wrong, and needs “why”.`);
   }
 }

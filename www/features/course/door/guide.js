@@ -1,14 +1,15 @@
 // Guides the reader through the front door. It plays the run in a scene, checks each step's goal, and solves the step
 // if the reader asks for that.
 
-import { GoalWatch } from "./goal.js";
 import { entriesOf, resolveNode } from "../../../run/press.js";
 import { canFinish, obstacleOf } from "./stuck.js";
-import { actionOf } from "./tasks.js";
+import { actionOf, watchFor } from "./tasks.js";
 import { walk } from "./walk.js";
-import { seekToPosition } from "../../../run/places.js";
+import { simulateAt } from "../../../run/places.js";
 import { protocolInfo, simulate, startRuns } from "../../../wasm/simulator.js";
 import { Scene } from "../../../run/scene.js";
+
+/** @typedef {import("../../../run/story/goal.js").GoalWatch} GoalWatch */
 
 export class Guide {
   /**
@@ -66,7 +67,7 @@ export class Guide {
     const sim = simulate(protocol, door.run);
     sim.seek_ms(door.open_ms);
     for (const { way = [], goal } of door.steps.slice(0, number))
-      walk(sim, info, door, way, new GoalWatch(goal, sim.position));
+      walk(sim, info, door, way, watchFor(goal, sim));
     const start = { scenario: sim.scenario(), position: sim.position, now_ms: sim.now_ms };
     sim.free();
     this.door = door;
@@ -87,7 +88,7 @@ export class Guide {
     const { player } = this.scene;
     if (!player || !this.door) return;
     this.start = player.moment;
-    this.watch = new GoalWatch(this.step.goal, player.position);
+    this.watch = watchFor(this.step.goal, player.simulation);
     this.done = false;
     this.stuck = this.whyStuck();
     this.beganStuck = this.stuck !== "";
@@ -129,12 +130,7 @@ export class Guide {
     const lack = obstacleOf(frame.everyNode(), frame.everyCut());
     if (!lack) return "";
     // Some steps want the reader to break the cluster, so try to finish the step in a hidden run.
-    const begin = () => {
-      const sim = simulate(info.name, simulation.scenario());
-      sim.seek_ms(now);
-      seekToPosition(sim, position, now);
-      return sim;
-    };
+    const begin = () => simulateAt(info.name, simulation.scenario(), now, position).sim;
     return canFinish(begin, info, door, number, watch) ? "" : lack;
   }
 
@@ -163,7 +159,7 @@ export class Guide {
     if (!press) return;
     const action = actionOf(/** @type {Door} */ (this.door), press, nodes);
     if (action) this.scene.act(action);
-    this.until = press.until ? new GoalWatch(press.until, player.position) : null;
+    this.until = press.until ? watchFor(press.until, player.simulation) : null;
   }
 
   /** Until the reader acts, marks the node whose menu the solution opens first. @param {NodeSummary[]} nodes */

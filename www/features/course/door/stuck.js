@@ -30,7 +30,7 @@ export function obstacleOf(nodes, cuts) {
  * @param {ProtocolInfo} info
  * @param {Door} door
  * @param {number} number the step's index
- * @param {import("./goal.js").GoalWatch} goal the progress towards the goal
+ * @param {import("../../../run/story/goal.js").GoalWatch} goal the progress towards the goal
  */
 export function canFinish(begin, info, door, number, goal) {
   const step = door.steps[number];

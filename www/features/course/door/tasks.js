@@ -1,8 +1,14 @@
 // The format of the front door, www/content/course/door.json: tasks beside a running cluster, one at a time.
 
 import { entriesOf, resolveNode } from "../../../run/press.js";
+import { GoalWatch } from "../../../run/story/goal.js";
 
-/** @typedef {import("./goal.js").Goal} Goal */
+/**
+ * @typedef {object} Goal
+ * @property {string} [happens] the name of an event that must happen after the step began
+ * @property {import("../../../run/story/goal.js").Count[]} [nodes] counts that must all hold at the same time
+ * @property {number} [for_ms] how long the goal must stay true
+ */
 
 /**
  * One click in the solution of a step.
@@ -34,6 +40,12 @@ export async function readDoor() {
   const response = await fetch(new URL("learn/door.json", document.baseURI));
   if (!response.ok) throw new Error("The start page's tasks cannot be fetched.");
   return response.json();
+}
+
+/** Watches for a goal from a simulation's moment on. @param {Goal} goal @param {Pick<Simulation, "position" | "now_ms">} sim */
+export function watchFor({ happens, nodes, for_ms }, { position, now_ms: now }) {
+  const goal = { happens: happens === undefined ? [] : [{ name: happens }], nodes, stays_ms: for_ms };
+  return new GoalWatch(goal, { position, now });
 }
 
 /** The action of a click, if a node's menu offers it now. @param {Door} door @param {Press} press @param {NodeSummary[]} nodes */

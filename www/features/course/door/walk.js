@@ -1,8 +1,7 @@
 // Solves a step of the front door in a hidden run.
 
 import { Frame } from "../../../run/stage/frame.js";
-import { GoalWatch } from "./goal.js";
-import { actionOf } from "./tasks.js";
+import { actionOf, watchFor } from "./tasks.js";
 
 /** The interval between checks of the goal, in virtual milliseconds. */
 const CHECK_INTERVAL_MS = 10;
@@ -21,7 +20,7 @@ export function nodesIn(sim, info) {
  * @param {ProtocolInfo} info
  * @param {Door} door
  * @param {import("./tasks.js").Press[]} way
- * @param {GoalWatch} goal
+ * @param {import("../../../run/story/goal.js").GoalWatch} goal
  */
 export function walk(sim, info, door, way, goal) {
   let done = false;
@@ -35,7 +34,7 @@ export function walk(sim, info, door, way, goal) {
     waitFor(PRESS_TIMEOUT_MS, () => Boolean(offered()));
     const action = offered();
     if (action) sim.apply(action);
-    const until = press.until && new GoalWatch(press.until, sim.position);
+    const until = press.until && watchFor(press.until, sim);
     if (until) waitFor(PRESS_TIMEOUT_MS, () => until.look(sim, nodesIn(sim, info)));
   }
   waitFor(GOAL_TIMEOUT_MS);

@@ -18,18 +18,14 @@ export class Answering {
 
   /** @param {import("./question.js").LoadedQuestion} question @param {string} poll @param {import("../../../run/lecture/follower.js").Follower} follower */
   constructor(question, poll, follower) {
-    const { tour } = question;
+    const { run } = question;
     this.poll = poll;
     this.follower = follower;
-    tour.unlock();
-    const mirror = new Mirror(tour.player, (index) => tour.goTo(index));
+    run.unlock();
+    const mirror = new Mirror(run.player, (index) => run.tour.goTo(index));
     /** @type {QuestionView} */
     this.view = new QuestionView(question, {
-      tick: (realNow) => {
-        if (!this.target) return;
-        mirror.tick(this.target, realNow);
-        tour.isAtStop = this.target.isAtStep;
-      },
+      tick: (realNow) => void (this.target && mirror.tick(this.target, realNow)),
       counts: () => this.counts,
       footer: () => html`<p class="class-feedback" role="status">${this.feedback}</p>`,
       student: { chosen: () => this.vote?.answer ?? -1, choose: (answer) => this.choose(answer) },
@@ -61,7 +57,7 @@ export class Answering {
     const guess = view.data.guesses[this.vote?.answer ?? -1];
     if (!view.isAsked) return "";
     if (guess && view.isSolved)
-      return view.tour.isRight(guess) ? "You were right." : inline(`No. ${guess.why}`);
+      return view.run.isRight(guess) ? "You were right." : inline(`No. ${guess.why}`);
     if (this.counts) return "The vote is closed.";
     if (!guess) return "Point at your answer. It is anonymous.";
     const isConnected = follower.connection.state === "open" && follower.hasLecturer;

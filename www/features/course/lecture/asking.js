@@ -22,19 +22,20 @@ export class Asking {
 
   /** @param {import("./question.js").LoadedQuestion} question @param {Asked} asked @param {{ onChange: () => void, onClose: () => void }} callbacks */
   constructor(question, { chapter, step, poll, votes, isOpen, reached }, { onChange, onClose }) {
-    const { tour, data } = question;
+    const { run, data } = question;
     this.name = { chapter, step, poll };
-    this.tour = tour;
+    this.run = run;
+    this.tour = run.tour;
     this.onChange = onChange;
     this.poll = new Poll(poll, data.guesses.length, votes);
     /** @type {QuestionView} */
     this.view = new QuestionView(question, {
-      tick: (realNow) => tour.tick(realNow),
+      tick: (realNow) => run.tick(realNow),
       counts: () => this.counts,
       footer: () => this.drawBar(),
     });
     if (!isOpen) this.closePoll();
-    tour.goTo(reached);
+    run.tour.goTo(reached);
     const { dialog } = this;
     dialog.append(this.view.host);
     // After another dialog has closed, the focus can be outside this one.
@@ -43,7 +44,7 @@ export class Asking {
     dialog.onclose = () => {
       document.removeEventListener("keydown", onKey);
       onClose();
-      tour.close();
+      run.close();
       dialog.remove();
     };
     document.body.append(dialog);
@@ -63,10 +64,10 @@ export class Asking {
 
   /** @returns {import("../../../run/lecture/slide.js").Slide} */
   get slide() {
-    const { player, reached, isAtStop, picture } = this.tour;
+    const { player, reached, isAtStop } = this.tour;
     return {
       content: { runs: [], question: { ...this.name, counts: this.counts } },
-      positions: [positionOf(player, { reached, isAtStep: isAtStop }, picture)],
+      positions: [positionOf(player, { reached, isAtStep: isAtStop }, this.run.picture)],
     };
   }
 
@@ -79,7 +80,7 @@ export class Asking {
 
   closePoll() {
     this.poll.isOpen = false;
-    this.tour.unlock();
+    this.run.unlock();
     this.view.redraw();
   }
 
@@ -87,16 +88,16 @@ export class Asking {
   get next() {
     const { tour, view, poll } = this;
     if (view.isSolved) return { label: "Back to the lecture", run: () => this.dialog.close() };
-    if (!view.isAtQuestion || tour.player.playing) return { label: "Next step", run: () => tour.move(1) };
+    if (!view.isAtQuestion || tour.player.playing) return { label: "Next step", run: () => tour.step(1) };
     if (poll.isOpen) return { label: "Show the tally", run: () => this.closePoll() };
-    return { label: "Play on", run: () => tour.toggle() };
+    return { label: "Play on", run: () => this.run.toggle() };
   }
 
   /** @param {KeyboardEvent} event */
   onKey(event) {
     if (document.querySelector("#dialog[open]")) return;
     if (NEXT_KEYS.includes(event.key)) this.next.run();
-    else if (BACK_KEYS.includes(event.key)) this.tour.move(-1);
+    else if (BACK_KEYS.includes(event.key)) this.tour.step(-1);
     else return;
     // The page behind the question must not move.
     event.preventDefault();
@@ -105,7 +106,7 @@ export class Asking {
   drawBar() {
     const { tour, next, view, poll } = this;
     return html`<div class="class-bar">
-      ${control("Back", tour.hasPrevious, () => tour.move(-1))}
+      ${control("Back", tour.hasPrevious, () => tour.step(-1))}
       ${control(next.label, true, () => this.next.run(), { kind: "primary" })}
       <b role="status">${view.isAsked ? counted(poll.votes.size, "answer") : ""}</b>
       ${lectureControls("question")} ${control("Close", true, () => this.dialog.close(), { kind: "quiet" })}

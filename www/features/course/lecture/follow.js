@@ -117,7 +117,7 @@ export class FollowPage {
 
   /** @param {FollowedRun[]} runs @param {Answering | null} answering */
   display(runs, answering, error = "") {
-    this.answering?.view.tour.close();
+    this.answering?.view.run.close();
     [this.runs, this.answering, this.error] = [runs, answering, error];
   }
 

@@ -82,7 +82,7 @@ export class FollowedRun {
     const { player, state } = this.scene;
     [this.mirror, this.isOwn] = [null, true];
     if (!player) return;
-    player.until = Infinity;
+    player.endAt(Infinity);
     player.pause();
     // The space-time diagram has no nodes to act on.
     if (state.now.picture === TIMELINE) this.showPicture("");

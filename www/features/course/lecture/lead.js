@@ -136,7 +136,7 @@ export class Lecture {
 
   /** @param {import("./question.js").LoadedQuestion} question @param {import("./asking.js").Asked} asked */
   ask(question, asked) {
-    if (this.asking || current !== this) return question.tour.close();
+    if (this.asking || current !== this) return question.run.close();
     for (const { director } of this.shownRuns()) director?.player.pause();
     this.asking = new Asking(question, asked, {
       onChange: () => this.changed(),

@@ -6,14 +6,14 @@ import { Stage } from "../../../run/stage/stage.js";
 import { viewOf } from "../../../run/views.js";
 import { prepareReadyRun } from "../../../wasm/simulator.js";
 import { chapterShape } from "../article/format.js";
+import { GuidedRun } from "../article/guided-run.js";
 import { scenarioOf } from "../article/parts.js";
 import { inline } from "../article/prose.js";
 import { targetStyle } from "../article/target.js";
-import { Tour } from "../article/tour.js";
 import { loadProtocolsOf } from "../chapters.js";
 import { fetchData } from "../fetch-data.js";
 
-/** @typedef {{ tour: Tour, data: import("../article/types").Prediction }} LoadedQuestion */
+/** @typedef {{ run: GuidedRun, data: import("../article/types").Prediction }} LoadedQuestion */
 /**
  * @typedef {object} Parts
  * @property {(realNow: number) => void} tick advances playback
@@ -31,15 +31,15 @@ export async function loadQuestion(name) {
   if (!data) throw new Error("This version of the course lacks the question. Reload the page.");
   await loadProtocolsOf(chapter);
   await prepareReadyRun(scenarioOf(chapter, data.run));
-  return { data, tour: new Tour({ chapter, viewOf }, data, ["steps", index, "predict"]) };
+  return { data, run: new GuidedRun({ chapter, viewOf }, data, ["steps", index, "predict"]) };
 }
 
 export class QuestionView {
   host = Object.assign(document.createElement("div"), { className: "class-question" });
 
   /** @param {LoadedQuestion} question @param {Parts} parts */
-  constructor({ tour, data }, parts) {
-    this.tour = tour;
+  constructor({ run, data }, parts) {
+    this.run = run;
     this.data = data;
     this.parts = parts;
     const ignore = () => {};
@@ -50,21 +50,21 @@ export class QuestionView {
         redraw: () => this.redraw(),
       },
     );
-    tour.onChange = () => this.redraw();
+    run.onChange = () => this.redraw();
     this.redraw();
   }
 
   get isAsked() {
-    return this.tour.reached >= this.data.stops.length - 1;
+    return this.run.tour.reached >= this.data.stops.length - 1;
   }
 
   get isAtQuestion() {
-    return this.tour.isAtStop && this.tour.reached === this.data.stops.length - 1;
+    return this.run.tour.index === this.data.stops.length - 1;
   }
 
   /** Whether the run has shown the right answer. */
   get isSolved() {
-    return this.tour.reached === this.tour.stops.length - 1;
+    return this.run.tour.reached === this.run.tour.stops.length - 1;
   }
 
   redraw() {
@@ -73,16 +73,16 @@ export class QuestionView {
 
   /** @type {import("../../../lib/frames.js").Draw} */
   draw = (realNow) => {
-    const { tour, stage, host, parts } = this;
-    if (!tour.player.sim || !host.isConnected) return;
+    const { run, stage, host, parts } = this;
+    if (!run.player.sim || !host.isConnected) return;
     parts.tick(realNow);
-    tour.player.frame();
-    const caption = tour.caption();
+    run.player.frame();
+    const caption = run.caption();
     // The stage needs its size before it draws, and the targets need the drawing.
     if (!stage.host.isConnected) render(this.template(caption.say), host);
-    stage.draw(tour, caption, realNow, { presents: !parts.student, keepsDetails: true });
+    stage.draw(run, caption, realNow, { presents: !parts.student, keepsDetails: true });
     render(this.template(caption.say), host);
-    if (tour.player.playing || stage.isMoving) this.redraw();
+    if (run.player.playing || stage.isMoving) this.redraw();
   };
 
   /** @param {string} say */
@@ -123,7 +123,7 @@ export class QuestionView {
   drawAnswer(index) {
     const { student } = this.parts;
     const [guess, counts] = [this.data.guesses[index], this.parts.counts()];
-    const isRight = this.isSolved && this.tour.isRight(guess);
+    const isRight = this.isSolved && this.run.isRight(guess);
     const kind = `class-answer ${isRight ? "right" : ""}`;
     const style = `--share: ${percentOf(counts, index) || "0%"}`;
     const content = html`<span>${isRight ? "✓ " : ""}${guess.label}</span> <b>${counts?.[index]}</b>`;

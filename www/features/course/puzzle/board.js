@@ -27,7 +27,7 @@ export class Board {
   }
 
   close() {
-    this.player.sim?.free();
+    this.player.close();
   }
 
   /** @param {Game} game */
@@ -35,15 +35,12 @@ export class Board {
     const { player, view } = this;
     const { sim, next } = game;
     player.load(sim.scenario(), { at_ms: sim.now_ms, position: sim.position });
-    player.frame();
-    player.judge(0);
+    player.judgeNow();
     const { breaks } = game.puzzle.goal;
     const broken = player.violations.find(({ invariant }) => game.isSolved && invariant === breaks);
     const headline = broken ? brokenWords(broken.invariant, broken.text) : headlineOf(player, view).headline;
     this.headline = view.reword?.(headline, game.puzzle.focus) ?? headline;
-    const messages = next
-      ? [{ kind: next.kind, from: peerName(next.from), to: peerName(next.to), text: next.text }]
-      : [];
+    const messages = next ? [{ id: next.id }] : [];
     const wrong = broken ? this.partsAtFault(broken) : [];
     this.story = { mark: { messages, wrong, focus: game.puzzle.focus }, isStep: true };
   }
