@@ -1,5 +1,6 @@
 // Reads a figure's run: the moments of its stops, the answer of a prediction, and the lines of rules that it has used.
 
+import { peerName } from "../../../lib/format.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { Mistake } from "../../../lib/data/shapes.js";
 import { Search, eventsIn, isEvent, isMessage } from "../../../run/story/selector.js";
@@ -39,7 +40,8 @@ function firstEvent(selector, sim, from, to) {
 }
 
 /**
- * Computes the answer of a prediction: `is`, with each "{field.field}" replaced from the first matching event.
+ * Computes the answer of a prediction: `is`, with each "{field.field}" replaced from the first matching event. The
+ * event also has `from` and `body` of its message.
  * @param {import("./types").Prediction["answer"]} answer
  * @param {Simulation} sim
  * @param {Place} asked the moment of the question
@@ -51,14 +53,16 @@ export function answerIn({ when, is, otherwise }, sim, asked, solved, path) {
   if (!event && otherwise !== undefined) return otherwise;
   if (!event)
     throw new Mistake([...path, "when"], "No such event happens between the question and the last stop.");
+  const message = event.message === null ? null : sim.message(event.message);
+  const fields = { ...event, ...(message && { from: peerName(message.from), body: message.body }) };
   return is.replaceAll(/\{([^}]*)\}/g, (_, /** @type {string} */ names) => {
     const value = names
       .split(".")
-      .reduce((within, name) => fieldsOf(within)[name], /** @type {unknown} */ (event));
+      .reduce((within, name) => fieldsOf(within)[name], /** @type {unknown} */ (fields));
     if (value === undefined)
       throw new Mistake(
         [...path, "is"],
-        `The event has no “${names}”: ${JSON.stringify(event.fact ?? event.data)}.`,
+        `The event has no “${names}”: ${JSON.stringify(event.fact ?? event.data ?? message?.body)}.`,
       );
     return typeof value === "string" ? value : JSON.stringify(value);
   });
