@@ -1,4 +1,5 @@
 // Finds the tools that a verb needs. If one is missing, installs it or says how to install it.
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
@@ -107,13 +108,18 @@ export async function installPackages(step) {
   copyFileSync("package-lock.json", "node_modules/.installed.json");
 }
 
+/** Whether a program is wasm-bindgen in the version of the modules. @param {string} path */
+const isMatchingBindgen = (path) =>
+  spawnSync(path, ["--version"], { encoding: "utf8" }).stdout?.split(/\s+/)[1] === bindgen;
+
 /**
- * What writes the JavaScript around wasm modules: wasm-bindgen itself where the tests have installed it, or the small
- * program of tools/bindgen, whose path is returned either way.
+ * Returns the path of the program that writes the JavaScript around wasm modules. That is wasm-bindgen itself, if the tests have
+ * installed it or PATH has the right version. Otherwise it is the small program of tools/bindgen, which may not exist yet.
  */
 export function bindgenPath() {
-  const whole = join(bindgenTools, "bin", "wasm-bindgen");
-  if (existsSync(whole)) return whole;
+  const installed = join(bindgenTools, "bin", "wasm-bindgen");
+  const whole = existsSync(installed) ? installed : placesOf("wasm-bindgen").find(isMatchingBindgen);
+  if (whole) return whole;
   const sources = ["tools/bindgen/src/main.rs", "tools/bindgen/Cargo.toml"].map((file) => readFileSync(file));
   const made = createHash("sha256").update(Buffer.concat(sources)).digest("hex").slice(0, 8);
   return join(cache, `bindgen-${bindgen}-${made}`);

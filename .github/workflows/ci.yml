@@ -1,4 +1,4 @@
-# Tests each change, publishes the page from main, and attaches the release files to a tag such as v0.1.0.
+# Tests each change, runs the long tests each week, publishes the page from main, and attaches the release files to a tag such as v0.1.0.
 # docs/CONTRIBUTING.md lists the settings that the repository needs.
 name: CI
 
@@ -7,12 +7,16 @@ on:
   push:
     branches: [main]
     tags: ["v*"]
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
   test:
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     # The tests install Debian's browsers. Ubuntu offers them only as snaps.
     container: rust:1-bookworm
@@ -26,6 +30,22 @@ jobs:
       - name: Download the public test data
         run: node tools/public-data.js
       - run: bash .ci/run
+
+  long:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    container: rust:1-bookworm
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      # The checkout belongs to another user than the container's, and the tests of the packages call git.
+      - run: git config --global --add safe.directory '*'
+      - name: Download the public test data
+        run: node tools/public-data.js
+      - run: ./build.sh test long
 
   page:
     if: github.ref == 'refs/heads/main'

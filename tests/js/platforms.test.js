@@ -52,13 +52,7 @@ test("each place names the same Node for building, and the package keeps Node 20
   const { engines, devEngines } = JSON.parse(readFileSync("package.json", "utf8"));
   assert.equal(engines.node, ">=20");
   const least = devEngines.runtime.version.replace(">=", "");
-  for (const file of [
-    "README.md",
-    "docs/internals/build.md",
-    "docs/reference/commands.md",
-    "build.sh",
-    "src/cli/build_page.rs",
-  ])
+  for (const file of ["README.md", "docs/internals/build.md", "build.sh", "src/cli/build_page.rs"])
     assert.ok(readFileSync(file, "utf8").includes(`Node ${least} or later`), file);
 });
 

@@ -59,6 +59,20 @@ test("the tests get the browser's whole path, without which Playwright does not 
   assert.equal(process.env.CHROMIUM, join(folder, "chromium-headless-shell"));
 });
 
+test("a wasm-bindgen from PATH is used only if it has the version of the modules", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "synod-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const [, locked] = /"wasm-bindgen"\r?\nversion = "(.*)"/.exec(readFileSync("Cargo.lock", "utf8"));
+  const program = join(folder, "wasm-bindgen");
+  const isUsed = (version) => {
+    writeFileSync(program, `#!/bin/sh\necho wasm-bindgen ${version}\n`, { mode: 0o755 });
+    const code = 'import("./tools/needs.js").then((needs) => console.log(needs.bindgenPath()))';
+    const env = { PATH: folder, SYNOD_CACHE: folder };
+    return `${spawnSync(process.execPath, ["-e", code], { env }).stdout}`.trim() === program;
+  };
+  assert.deepEqual([locked, `${locked}0`].map(isUsed), [true, false]);
+});
+
 test("a missing wasm target names its cause", async (t) => {
   const { PATH } = process.env;
   t.after(() => Object.assign(process.env, { PATH }));
