@@ -1,8 +1,9 @@
 // Other people's data that some tests and benchmarks read. `node tools/public-data.js` downloads what is missing.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { cache } from "./files.js";
 
 /**
  * @typedef {object} Source
@@ -17,15 +18,20 @@ export const SOURCES = JSON.parse(
   readFileSync(new URL("../tests/data/public.json", import.meta.url), "utf8"),
 );
 
-/** The data is beside the checkout, because its licences differ from ours. */
-const FOLDER = fileURLToPath(new URL("../../shared", import.meta.url));
+/** The data is outside the checkout, because its licences differ from ours. */
+const FOLDER = resolve(cache, "public");
+/** A file that is here needs no download. */
+const BESIDE_CHECKOUT = fileURLToPath(new URL("../../shared", import.meta.url));
 
-/** Returns where a listed file belongs on this machine. @param {string} file */
+/**
+ * Returns where a listed file is, or where it belongs if it is missing. tests/common/public_path.rs does the same for Rust.
+ * @param {string} file
+ */
 export function pathOf(file) {
   const traces = process.env.SYNOD_TRACES;
-  return traces && file.startsWith("traces/")
-    ? join(traces, file.slice("traces/".length))
-    : join(FOLDER, file);
+  if (traces && file.startsWith("traces/")) return join(traces, file.slice("traces/".length));
+  const cached = join(FOLDER, file);
+  return [cached, join(BESIDE_CHECKOUT, file)].find(existsSync) ?? cached;
 }
 
 /** Returns the paths of the listed files that this machine lacks. */
@@ -64,7 +70,7 @@ export async function download(sources, place, get) {
 const script = process.argv[1];
 if (script && existsSync(script) && realpathSync(script) === fileURLToPath(import.meta.url)) {
   try {
-    console.log(`Downloaded ${await download(SOURCES, pathOf, fetch)} files. The data is in ${FOLDER}.`);
+    console.log(`Downloaded ${await download(SOURCES, pathOf, fetch)} files into ${FOLDER}.`);
   } catch (error) {
     console.error(`The download failed. ${error instanceof Error ? error.message : error}`);
     process.exitCode = 1;

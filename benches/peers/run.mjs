@@ -1,17 +1,16 @@
 // Synod's sequence CRDT and the field's best libraries, all in one run on one machine. `./build.sh bench text`
 // installs what this needs and runs it; QUICK=1 measures less often. Figures are medians of rounds, and of each round its
 // best run. Fails on a wrong text or a crash, and on nothing else.
-import { fileURLToPath } from "node:url";
 import { COLLAPSES } from "./js/collapses.mjs";
 import { demands } from "./js/demands.mjs";
 import { NATIVE, NODE } from "./js/libraries.mjs";
 import { measure, said, wrongs } from "./js/measure.mjs";
-import { absent, FOLDER, read, RECORDINGS } from "./js/recordings.mjs";
+import { absent, read, RECORDINGS } from "./js/recordings.mjs";
 import { collapsed, probed, recorded } from "./js/tables.mjs";
 
 if (absent().length > 0) {
   console.log(`Recordings are absent (${absent().join(", ")}): nothing is measured against others.`);
-  console.log(`They belong in ${fileURLToPath(FOLDER)}. See docs/internals/testing.md.`);
+  console.log("To download them, run: node tools/public-data.js");
   process.exit(0);
 }
 

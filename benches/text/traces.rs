@@ -1,7 +1,9 @@
 //! Recorded editing sessions, read before anything is measured.
 
+#[path = "../../tests/common/public_path.rs"]
+mod public_path;
+
 use serde_json::Value;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// One edit: where, how much is deleted there, and what is put there.
@@ -34,27 +36,15 @@ impl Trace {
     }
 }
 
-/// Those recordings that this machine has, in `SYNOD_TRACES` or in `../shared/traces` beside the
-/// repository; says which are absent.
+/// Returns the recordings that this machine has, and names the missing ones.
 pub fn all() -> Vec<Trace> {
     let names = ["automerge-paper", "sveltecomponent", "rustcode", "friendsforever"];
     names.into_iter().filter_map(read).collect()
 }
 
-fn folder() -> PathBuf {
-    match std::env::var_os("SYNOD_TRACES") {
-        Some(folder) => folder.into(),
-        None => Path::new(env!("CARGO_MANIFEST_DIR"))
-            .ancestors()
-            .map(|folder| folder.join("../shared/traces"))
-            .find(|folder| folder.exists())
-            .unwrap_or_default(),
-    }
-}
-
 /// The recording called `name`, if this machine has it.
 pub fn read(name: &str) -> Option<Trace> {
-    let path = folder().join(format!("{name}.json.gz"));
+    let path = public_path::public_path(&format!("traces/{name}.json.gz"));
     if !path.exists() {
         println!("Left out: the recording {name} is missing. See docs/internals/testing.md.");
         return None;

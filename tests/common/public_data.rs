@@ -1,11 +1,14 @@
 //! The histories that tests/data/public.json lists. The files themselves are not in the repository.
 
+#[path = "public_path.rs"]
+mod public_path;
+
 use serde::Deserialize;
 
 /// A public history with the verdict of another checker.
 #[derive(Deserialize)]
 pub struct History {
-    /// The path below `../shared`.
+    /// The path below the folder of the public data.
     pub file: String,
     /// `yes` or `no` for linearizability or strict serializability, or why Synod refuses the file.
     #[serde(default)]
@@ -17,8 +20,9 @@ pub struct History {
 impl History {
     /// Returns the file's text, or a message that says how to get the file.
     pub fn read(&self) -> Result<String, String> {
-        let path = format!("../shared/{}", self.file);
-        std::fs::read_to_string(&path).map_err(|why| format!("{path}: {why}. See docs/internals/testing.md."))
+        let path = public_path::public_path(&self.file);
+        std::fs::read_to_string(&path)
+            .map_err(|why| format!("{}: {why}. See docs/internals/testing.md.", path.display()))
     }
 }
 

@@ -1,21 +1,15 @@
 //! Public recordings of people who edit texts. docs/internals/testing.md says how to get them.
 
+#[path = "../common/public_path.rs"]
+mod public_path;
+
 use crate::pair::Rng;
 use std::io::Read;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 use synod::text::{Replica, ReplicaId};
 
-/// The folder of recordings: `SYNOD_TRACES`, or `../shared/traces` beside the repository.
-fn folder() -> PathBuf {
-    match std::env::var_os("SYNOD_TRACES") {
-        Some(folder) => folder.into(),
-        None => Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/traces"),
-    }
-}
-
 fn trace(name: &str) -> serde_json::Value {
-    let path = folder().join(format!("{name}.json.gz"));
+    let path = public_path::public_path(&format!("traces/{name}.json.gz"));
     assert!(path.exists(), "{} is missing: see docs/internals/testing.md", path.display());
     let unzip = Command::new("gzip").arg("-dc").arg(&path).output();
     let output = unzip.expect("gzip runs");

@@ -1,13 +1,11 @@
 // Recorded editing sessions, read before anything is measured.
 import { existsSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { pathOf } from "../../../tools/public-data.js";
 
 export const RECORDINGS = ["automerge-paper", "sveltecomponent", "rustcode", "friendsforever"];
-export const FOLDER = process.env.SYNOD_TRACES
-  ? new URL(`${process.env.SYNOD_TRACES}/`, "file:")
-  : new URL("../../../../shared/traces/", import.meta.url);
 
-const file = (/** @type {string} */ name) => new URL(`${name}.json.gz`, FOLDER);
+const file = (/** @type {string} */ name) => pathOf(`traces/${name}.json.gz`);
 
 /** Those recordings that this machine does not have. */
 export const absent = () => RECORDINGS.filter((name) => !existsSync(file(name)));

@@ -1,11 +1,14 @@
-//! Histories with known verdicts, from the folder beside the checkout.
+//! Public histories with known verdicts.
+
+#[path = "../../../../tests/common/public_path.rs"]
+mod public_path;
 
 use crate::{assert_excerpts, forbidden, judge};
 use serde::Deserialize;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 fn path(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/histories").join(file)
+    public_path::public_path(&format!("histories/{file}"))
 }
 
 fn read(file: &str) -> String {
