@@ -1,6 +1,7 @@
 //! Helpers for the monitors of the built-in protocols.
 
 use super::core::NodeId;
+use super::explain::Subject;
 use super::monitor::Violation;
 use super::seq::Seq;
 use std::ops::Range;
@@ -29,6 +30,19 @@ pub fn report(found: &mut Vec<Violation>, invariant: usize, nodes: &[NodeId], te
         }
     }
     found.push(Violation { invariant, nodes: distinct, text });
+}
+
+/// Like [`report`], and says what the violation is about.
+pub fn report_about(
+    found: &mut Vec<Violation>,
+    invariant: usize,
+    nodes: &[NodeId],
+    text: String,
+    subject: Subject,
+) {
+    report(found, invariant, nodes, text);
+    let violation = found.pop().map(|violation| violation.about(subject));
+    found.extend(violation);
 }
 
 /// Returns a node's entry in a list. Extends the list if it is too short.

@@ -4,6 +4,7 @@
 //! [`Input`] at a time with a [`Context`], and then performs its [`Effects`]. Only [`Core::Disk`] survives a crash.
 
 use super::chance::{Chance, Draws};
+use super::cluster::Cluster;
 use super::conduct::Conduct;
 use super::cost::Cost;
 use super::describe::{Details, mutants_of};
@@ -96,7 +97,8 @@ impl Display for RequestId {
 /// # The page and reports
 ///
 /// - Required: [`Core::View`], [`Core::ROLES`], [`Core::GLANCE`], [`Core::view`], [`Core::glance`]
-/// - Optional: [`Core::weight`], [`Core::details`], [`Core::show_stamp`], [`Core::timer_label`]
+/// - Optional: [`Core::weight`], [`Core::details`], [`Core::show_stamp`], [`Core::timer_label`],
+///   [`Core::cluster_facts`]
 pub trait Core: Clone + Sized + 'static {
     // ---- The node ----
 
@@ -319,6 +321,16 @@ pub trait Core: Clone + Sized + 'static {
     /// A description for the page: options, messages, roles and facts in words.
     fn details() -> Details {
         Details::default()
+    }
+
+    /// Returns what is true of the whole cluster at this moment, such as the values that are chosen. A picture draws
+    /// these facts, so that it need not repeat the protocol's rules. The page may narrow them with `query`, which is
+    /// otherwise null. For facts about one event, see [`explain`](super::explain).
+    fn cluster_facts(
+        _cluster: &Cluster<'_, Self>,
+        _query: &serde_json::Value,
+    ) -> serde_json::Value {
+        serde_json::Value::Null
     }
 
     /// The stamp of an operation as the page shows it; null if there is none.

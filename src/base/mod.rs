@@ -12,13 +12,16 @@
 mod chance;
 #[cfg_attr(not(feature = "hunt"), allow(unused))] // only `hunt` has all protocols
 pub(crate) mod checks;
+mod cluster;
 mod conduct;
 mod core;
 mod core_of;
 mod cost;
 mod describe;
 mod digest;
+pub mod explain;
 mod monitor;
+mod printable;
 mod protocol;
 pub mod quorum;
 #[cfg(feature = "runs")]
@@ -29,6 +32,7 @@ mod setup;
 pub(crate) mod wiring;
 
 pub use chance::{Chance, Draws, Ratio};
+pub use cluster::{ClientState, Cluster, NodeState};
 pub use conduct::Conduct;
 pub use core::{
     Class, Context, Core, Effect, Effects, Input, Judgement, Membership, Milestone, NodeId,
@@ -40,6 +44,7 @@ pub use describe::{
     DescribeChoices, DescribeFacts, DescribeMessages, DescribeOptions, beyond_limits,
 };
 pub use digest::Digest;
+pub use explain::Subject;
 pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
 pub use seq::Seq;
@@ -56,6 +61,7 @@ pub use {
         Details, FactInfo, FactTable, FieldInfo, Kinds, Named, OptionInfo, OptionKind, OptionTable,
         Setting, mutants_of,
     },
+    printable::{printable, printable_lines},
     serde as __serde,
     synod_macros::{
         DebugDisplay, Display, HashAs, Identity, SerializeAs, SerializeDisplay, Timers,

@@ -45,6 +45,9 @@ pub trait Monitor<C: Core>: Clone + Default {
         size_of::<Self>()
     }
 
+    /// `node`, whose state is `core`, is about to crash. [`Monitor::crashed`] follows.
+    fn crashing(&mut self, _node: NodeId, _core: &C) {}
+
     /// `node` has crashed and lost its memory. With `disk_lost` it has lost its disk too.
     fn crashed(&mut self, _node: NodeId, _disk_lost: bool) {}
 }

@@ -17,6 +17,7 @@ use crate::sim::Simulation;
 
 pub(crate) mod builtin;
 mod expect;
+mod export;
 mod facts;
 mod format;
 mod history;
@@ -35,6 +36,7 @@ mod versions;
 pub use crate::base::ScenarioError;
 pub use builtin::builtin_protocol;
 pub use expect::{Expect, ExpectNode, ExpectResult, ExpectTally};
+pub use export::TraceExport;
 pub use facts::{ExpectFact, ExpectMilestone};
 pub use format::{FORMAT_VERSION, Network, Scenario, ScriptEntry};
 #[doc(hidden)]

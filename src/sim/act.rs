@@ -240,6 +240,7 @@ impl<C: Core> World<C> {
     fn crash(&mut self, node: NodeId, disk_lost: bool, event: u32, trace: &mut Trace<C>) {
         let slot = &mut self.nodes[node.index()];
         if let Life::Up(core) = &slot.life {
+            self.monitor.crashing(node, core);
             slot.last_summary.clear();
             core.glance(&mut slot.last_summary);
             let nothing = Life::Down(C::Disk::default());

@@ -8,7 +8,8 @@ use super::network::Loss;
 use super::trace::{Body, EventKind, Flight, NONE, Peer, Place, Reply, Request, Trace};
 use super::world::World;
 use crate::base::{
-    Chance, ClientId, Core, Draws, Judgement, Micros, Monitor, NodeId, RequestId, Target,
+    Chance, ClientId, ClientState, Core, Draws, Judgement, Micros, Monitor, NodeId, RequestId,
+    Target,
 };
 use std::sync::Arc;
 
@@ -80,6 +81,17 @@ impl<C: Core> Client<C> {
     pub(super) fn reseed(&mut self, seed: u64, number: ClientId) {
         let Client { rng, latency, .. } = Client::<C>::new(seed, number, self.scripted);
         (self.rng, self.latency) = (rng, latency);
+    }
+
+    pub(super) fn state(&self, id: ClientId, now: Micros) -> ClientState<'_, C::Memory> {
+        ClientState {
+            id,
+            memory: &self.memory,
+            clock: self.clock.shows(now),
+            drift_ppm: self.clock.drift_ppm(),
+            is_paused: self.paused.is_some(),
+            pending: self.asking.as_ref().map(|asking| asking.id),
+        }
     }
 
     /// The list of waiting messages, while the client is paused.
@@ -180,12 +192,13 @@ impl<C: Core> World<C> {
         };
         let target = first.or(client.favourite).unwrap_or(any);
         let stamp = C::stamp(&self.setup.options, &client.memory, id, &op);
-        if self.setup.watch {
+        if self.watches(trace) {
             self.monitor.asked(id, &op, &stamp);
         }
         let request = trace.request(&mut self.mark, Request { id, op, stamp });
         let place = Place::Client(number as u16);
         let event = self.event(trace, place, cause, EventKind::Request(request));
+        trace.explain(event);
         self.clients[number as usize].asking = Some(PendingRequest {
             id,
             request,
@@ -411,11 +424,13 @@ impl<C: Core> World<C> {
                 client.asking = None;
                 let event = self.event(trace, place, cause, EventKind::Answer(reply_number));
                 self.judge_answer(id, reply_number, event, trace);
+                trace.explain(event);
                 self.client_goes_on(number);
             }
             Judgement::Refused(_) => {
                 client.asking = None;
-                self.event(trace, place, cause, EventKind::Refused(reply_number));
+                let event = self.event(trace, place, cause, EventKind::Refused(reply_number));
+                trace.explain(event);
                 self.client_goes_on(number);
             }
             Judgement::Redirect(hint) => {
@@ -432,11 +447,12 @@ impl<C: Core> World<C> {
                 }
             }
         }
+        trace.explain(cause);
     }
 
     /// Reports to the monitor the response that a client has accepted.
     fn judge_answer(&mut self, id: RequestId, reply: u32, event: u32, trace: &mut Trace<C>) {
-        if self.setup.watch {
+        if self.watches(trace) {
             let reply = &trace.replies[reply as usize].reply;
             self.monitor.answered(id, reply, &mut self.found);
             self.record_violations(Place::Client(id.client as u16), event, trace);

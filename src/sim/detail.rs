@@ -3,6 +3,8 @@
 use super::action::{Action, Entry};
 use super::forger::conducts;
 use super::in_flight::InFlight;
+use super::json::{exact, to_value};
+use super::meaning::{EventExplanation, MessageRequest};
 use super::network::Loss;
 use super::node::timer_name;
 use super::node::{Life, Slot};
@@ -16,7 +18,6 @@ use super::traffic::Traffic;
 use crate::base::{
     ActionError, Class, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, Wire,
 };
-use serde::Serialize;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
@@ -83,6 +84,18 @@ impl<C: Core> Simulation for Run<C> {
     }
     fn options(&self) -> Value {
         C::write_options(&self.world.setup.options)
+    }
+    fn explain(&mut self) {
+        Run::explain(self);
+    }
+    fn explanation(&self, event: u32) -> Option<EventExplanation> {
+        self.trace.explanation(event)
+    }
+    fn request_of(&self, flight: u32) -> Option<MessageRequest> {
+        self.trace.request_of(flight)
+    }
+    fn cluster_facts(&self, query: &Value) -> Value {
+        exact(C::cluster_facts(&self.world.cluster(), query))
     }
 
     fn frame(&self, out: &mut Vec<f64>) {
@@ -186,6 +199,12 @@ impl<C: Core> Simulation for Run<C> {
         (from.min(to)..to).map(|id| self.describe_event(id)).collect()
     }
 
+    fn events_without_traffic(&self, from: u32, to: u32) -> Vec<TraceEvent> {
+        let to = to.min(self.trace.events.len() as u32);
+        let ids = (from..to).filter(|id| !self.trace.is_plain_traffic(*id));
+        ids.map(|id| self.describe_event(id)).collect()
+    }
+
     fn marks(&self, from: u32, out: &mut Vec<f64>) {
         out.clear();
         let from = (from as usize).min(self.trace.events.len());
@@ -228,10 +247,11 @@ impl<C: Core> Simulation for Run<C> {
 
     fn tallies(&self) -> Vec<Tally> {
         let names = C::Invariants::TALLIES.iter().copied();
-        names
-            .zip(self.world.monitor.tallies())
-            .map(|(name, count)| Tally { name: name.to_owned(), count })
-            .collect()
+        let counts = match self.world.setup.watch {
+            true => self.world.monitor.tallies(),
+            false => C::Invariants::default().tallies(),
+        };
+        names.zip(counts).map(|(name, count)| Tally { name: name.to_owned(), count }).collect()
     }
 
     fn milestones(&self) -> Vec<MilestoneRecord> {
@@ -486,33 +506,6 @@ fn fields_of(fact: Value) -> Map<String, Value> {
     match tagged.into_values().next() {
         Some(Value::Object(mut fields)) => fields.remove("fact").map_or(fields, fields_of),
         value => value.into_iter().map(|value| ("value".to_owned(), value)).collect(),
-    }
-}
-
-fn to_value<T: Serialize>(value: &T) -> Value {
-    // A view that cannot be written as JSON is a defect of its type, and the error is shown.
-    let value = serde_json::to_value(value);
-    exact(value.unwrap_or_else(|error| Value::String(error.to_string())))
-}
-
-/// A value whose numbers every JSON reader keeps exactly. Numbers that JavaScript would round, such
-/// as hashes, become sixteen hexadecimal digits.
-fn exact(mut value: Value) -> Value {
-    make_exact(&mut value);
-    value
-}
-
-fn make_exact(value: &mut Value) {
-    const GREATEST: u64 = (1 << 53) - 1;
-    match value {
-        Value::Number(number) => {
-            if let Some(whole) = number.as_u64().filter(|whole| *whole > GREATEST) {
-                *value = Value::String(format!("{whole:016x}"));
-            }
-        }
-        Value::Array(list) => list.iter_mut().for_each(make_exact),
-        Value::Object(fields) => fields.values_mut().for_each(make_exact),
-        _ => {}
     }
 }
 

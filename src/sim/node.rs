@@ -2,7 +2,7 @@
 //! generator.
 
 use super::clock::Clock;
-use crate::base::{Conduct, Context, Core, Draws, Micros, NodeId};
+use crate::base::{Conduct, Context, Core, Draws, Micros, NodeId, NodeState};
 
 /// The state of a node's process.
 #[derive(Clone)]
@@ -64,6 +64,21 @@ impl<C: Core> Slot<C> {
         match &self.life {
             Life::Up(core) => Some(core),
             Life::Down(_) => None,
+        }
+    }
+
+    pub(super) fn state(&self, id: NodeId, now: Micros) -> NodeState<'_, C> {
+        NodeState {
+            id,
+            core: self.core(),
+            disk: match &self.life {
+                Life::Up(_) => None,
+                Life::Down(disk) => Some(disk),
+            },
+            clock: self.clock.shows(now),
+            drift_ppm: self.clock.drift_ppm(),
+            is_paused: self.paused,
+            is_honest: self.conduct.is_honest(),
         }
     }
 

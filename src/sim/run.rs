@@ -9,6 +9,7 @@ use super::spacetime::Overview;
 use super::step::Step;
 use super::trace::Trace;
 use super::world::World;
+use crate::base::explain::Recording;
 use crate::base::{ActionError, Core, Micros};
 use std::fmt;
 use std::sync::Arc;
@@ -116,8 +117,28 @@ impl<C: Core> Run<C> {
         })
     }
 
+    /// See [`Simulation::explain`](super::Simulation::explain).
+    pub(super) fn explain(&mut self) {
+        if self.trace.explanations.is_some() {
+            return;
+        }
+        self.trace.explanations = Some(Box::default());
+        let (now, position, start) = (self.now(), self.position(), self.founding_events());
+        let length = self.trace.events.len() as u32;
+        self.keyframes.cut(start);
+        self.replay_until(start, |world| world.mark.events >= length);
+        self.replay_until(position, |world| world.mark.events >= position);
+        if now > self.world.now {
+            // No event happens on the way, so the budget cannot run out.
+            let _ = self.advance(now);
+        }
+    }
+
     /// Carries out the next entry of the script or the agenda.
     fn proceed(&mut self) {
+        let events = self.world.mark.events;
+        let is_unexplained = self.trace.explanations.as_ref().is_some_and(|it| it.events <= events);
+        let _recording = is_unexplained.then(Recording::start);
         self.world.begins_step = true;
         if self.script_is_next() {
             let entry = &self.script.entries()[self.world.script_done];
@@ -129,6 +150,9 @@ impl<C: Core> Run<C> {
             self.world.step(&mut self.trace);
         }
         let events = self.world.mark.events;
+        if let Some(explanations) = &mut self.trace.explanations {
+            explanations.events = explanations.events.max(events);
+        }
         if self.keyframes.wants(events) {
             self.keyframes.offer(events, &self.world, World::weight);
         }

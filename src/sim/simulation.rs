@@ -1,6 +1,7 @@
 //! A run without the types of its protocol, and the plain records that it returns.
 
 use super::action::{Action, Entry};
+use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
 use super::traffic::Traffic;
 use crate::base::{ActionError, Class, ClientId, Micros, NodeId};
@@ -67,6 +68,12 @@ pub trait Simulation {
     fn message(&self, flight: u32) -> Option<MessageDetail>;
     /// The recorded events `from..to`.
     fn events(&self, from: u32, to: u32) -> Vec<TraceEvent>;
+    /// The same without deliveries, losses and timers, unless the protocol has attached a note to them.
+    fn events_without_traffic(&self, from: u32, to: u32) -> Vec<TraceEvent> {
+        let mut events = self.events(from, to);
+        events.retain(|event| !["deliver", "lose", "fire"].contains(&event.kind.as_str()));
+        events
+    }
     /// Writes the marks that the timeline shows for the recorded events from `from` on: triples of
     /// event, time in milliseconds and [`MarkCode`].
     fn marks(&self, from: u32, out: &mut Vec<f64>);
@@ -108,6 +115,25 @@ pub trait Simulation {
     fn weight(&self) -> usize;
     /// The protocol's options in this run.
     fn options(&self) -> Value;
+
+    /// Makes the run record what its protocol says through [`crate::base::explain`]. Events that are already recorded
+    /// are replayed for that, except the start at time zero. The monitor then runs even if the scenario switches the
+    /// invariants off, but its violations do not count. The trace stays the same.
+    fn explain(&mut self) {}
+    /// What a recorded event means. `None` if there is nothing to say, or before [`Simulation::explain`].
+    fn explanation(&self, _event: u32) -> Option<EventExplanation> {
+        None
+    }
+    /// The request that a message belongs to. `None` between nodes, or before [`Simulation::explain`].
+    fn request_of(&self, _flight: u32) -> Option<MessageRequest> {
+        None
+    }
+    /// What is true of the whole cluster at this moment: see [`Core::cluster_facts`].
+    ///
+    /// [`Core::cluster_facts`]: crate::base::Core::cluster_facts
+    fn cluster_facts(&self, _query: &Value) -> Value {
+        Value::Null
+    }
 }
 
 /// An entry of the script that has had no effect.

@@ -2,6 +2,7 @@
 //! clients' history are made from it alone.
 
 use super::action::Action;
+use super::explanations::Explanations;
 use super::network::Loss;
 use crate::base::{ClientId, Core, Digest, Micros, NodeId, RequestId, Violation, Wire};
 use std::hash::{Hash, Hasher};
@@ -235,6 +236,8 @@ pub struct Trace<C: Core> {
     pub reasons: Vec<&'static str>,
     /// The numbers of the actions that had no effect, in order, each with the reason.
     pub(super) no_effect: Vec<(u32, String)>,
+    /// What the protocol has explained, if the run records that.
+    pub(super) explanations: Option<Box<Explanations>>,
 }
 
 impl<C: Core> Default for Trace<C> {
@@ -249,6 +252,7 @@ impl<C: Core> Default for Trace<C> {
             actions: Vec::new(),
             reasons: Vec::new(),
             no_effect: Vec::new(),
+            explanations: None,
         }
     }
 }
@@ -309,6 +313,14 @@ impl<C: Core> Trace<C> {
         }
     }
 
+    /// Attaches all pending rules and notes to `event`, if the run records explanations.
+    #[inline]
+    pub(super) fn explain(&mut self, event: u32) {
+        if let Some(explanations) = &mut self.explanations {
+            explanations.attach_all(event);
+        }
+    }
+
     /// The node that forged a message, if its sender is not the node that it names.
     pub(super) fn forger(&self, flight: &Flight<C>) -> Option<NodeId> {
         let Place::Node(sender) = self.events.get(flight.sent_by as usize)?.place() else {
@@ -336,6 +348,9 @@ impl<C: Core> Trace<C> {
         self.violations.truncate(mark.violations as usize);
         self.actions.truncate(mark.actions as usize);
         self.no_effect.retain(|(action, _)| *action < mark.actions);
+        if let Some(explanations) = &mut self.explanations {
+            explanations.cut(mark.events);
+        }
         for flight in &mut self.flights {
             if flight.ended != NONE && flight.ended >= mark.events {
                 flight.ended = NONE;
@@ -421,6 +436,7 @@ impl<C: Core> Trace<C> {
             + self.requests.capacity() * size_of::<Request<C>>()
             + self.replies.capacity() * size_of::<Reply<C>>()
             + self.milestones.capacity() * size_of::<C::Milestone>()
+            + self.explanations.as_ref().map_or(0, |explanations| explanations.weight())
     }
 
     /// Returns a message's name in sentences, its canonical line, and its epoch.

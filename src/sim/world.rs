@@ -10,8 +10,8 @@ use super::setup::Setup;
 use super::trace::{Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Request, Trace};
 use super::uplink::Uplinks;
 use crate::base::{
-    Chance, Class, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone, Monitor,
-    NodeId, Violation, Wire,
+    Chance, Class, Cluster, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone,
+    Monitor, NodeId, Violation, Wire,
 };
 use std::sync::Arc;
 
@@ -60,6 +60,26 @@ impl<C: Core> World<C> {
         NodeId::first(count).for_each(|id| world.boot(id, NONE, trace));
         world.start_clients();
         world
+    }
+
+    /// Whether the monitor runs. A run that explains itself needs it for [`Core::cluster_facts`].
+    #[inline]
+    pub(super) fn watches(&self, trace: &Trace<C>) -> bool {
+        self.setup.watch || trace.explanations.is_some()
+    }
+
+    /// The whole cluster at this moment.
+    pub(super) fn cluster(&self) -> Cluster<'_, C> {
+        let nodes = self.nodes.iter().zip(NodeId::first(self.nodes.len()));
+        let clients = self.clients.iter().zip(0..);
+        Cluster {
+            now: self.now,
+            options: &self.setup.options,
+            monitor: &self.monitor,
+            members: &self.setup.members,
+            nodes: nodes.map(|(slot, id)| slot.state(id, self.now)).collect(),
+            clients: clients.map(|(client, id)| client.state(id, self.now)).collect(),
+        }
     }
 
     /// Records an event at this moment.
@@ -155,6 +175,7 @@ impl<C: Core> World<C> {
             }
         }
         self.effects = out;
+        trace.explain(event);
         if timers {
             self.schedule_wake(id);
         }
@@ -163,15 +184,18 @@ impl<C: Core> World<C> {
     /// Records a fact and passes it to the monitor.
     fn state(&mut self, id: NodeId, fact: C::Milestone, event: u32, trace: &mut Trace<C>) {
         let place = Place::Node(id.0);
-        if self.setup.watch
+        if self.watches(trace)
             && let Some(core) = self.nodes[id.index()].core()
         {
             self.monitor.observe(id, core, &fact, &mut self.found);
         }
         let mut cause = event;
         if fact.class() != Class::Quiet {
-            let fact = trace.milestone(&mut self.mark, fact);
-            cause = self.event(trace, place, event, EventKind::Milestone(fact));
+            let number = trace.milestone(&mut self.mark, fact);
+            cause = self.event(trace, place, event, EventKind::Milestone(number));
+            if let Some(explanations) = &mut trace.explanations {
+                explanations.attach_note(cause, trace.milestones[number as usize].kind());
+            }
         }
         self.record_violations(place, cause, trace);
     }
@@ -187,9 +211,16 @@ impl<C: Core> World<C> {
     #[cold]
     #[inline(never)]
     fn record_each_violation(&mut self, place: Place, cause: u32, trace: &mut Trace<C>) {
-        for violation in std::mem::take(&mut self.found) {
-            let violation = trace.violation(&mut self.mark, violation);
-            self.event(trace, place, cause, EventKind::Violation(violation));
+        let found = std::mem::take(&mut self.found);
+        if !self.setup.watch {
+            return;
+        }
+        for violation in found {
+            let number = trace.violation(&mut self.mark, violation);
+            let event = self.event(trace, place, cause, EventKind::Violation(number));
+            if let Some(explanations) = &mut trace.explanations {
+                explanations.attach_subject(event, &trace.violations[number as usize].text);
+            }
         }
     }
 
@@ -230,7 +261,7 @@ impl<C: Core> World<C> {
         sent_by: u32,
         trace: &mut Trace<C>,
     ) -> u32 {
-        if self.setup.watch {
+        if self.watches(trace) {
             self.monitor.sent(&message);
         }
         let flight = trace.flight(&mut self.mark, || Flight {
@@ -305,7 +336,7 @@ impl<C: Core> World<C> {
     fn message_ended(&mut self, number: u32, event: u32, trace: &mut Trace<C>) {
         let flight = &trace.flights[number as usize];
         if let (true, Peer::Node(to), Body::Message(message)) =
-            (self.setup.watch, flight.to(), &flight.body)
+            (self.watches(trace), flight.to(), &flight.body)
         {
             self.monitor.ended(to, message, &mut self.found);
             self.record_violations(Place::Node(to.0), event, trace);

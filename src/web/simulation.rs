@@ -1,14 +1,17 @@
 //! A run, as the page walks it.
 
+mod export;
+
 use super::error::thrown;
 use super::runs::{JsReport, open_scenario};
 use super::{plain, to_js};
 use crate::base::{Micros, NodeId};
 use crate::scenario::{self, Opened, Scenario, ScriptEntry};
 use crate::sim::Simulation;
-use js_sys::Float64Array;
+use js_sys::{Array, Float64Array, Object, Reflect};
+use serde::Serialize;
 use serde_json::{Map, Value};
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
 /// The maximum number of time buckets in one response: more than a screen has pixels across.
 const PARTS_MAX: u32 = 10_000;
@@ -178,7 +181,11 @@ impl WebSimulation {
     /// When the message cannot cross to JavaScript, which is a defect.
     #[wasm_bindgen(unchecked_return_type = "MessageDetail | undefined")]
     pub fn message(&self, id: u32) -> Result<JsValue, JsValue> {
-        to_js(&self.run.message(id))
+        let message = to_js(&self.run.message(id))?;
+        if let Some(request) = self.run.request_of(id) {
+            Reflect::set(&message, &"request".into(), &to_js(&request)?)?;
+        }
+        Ok(message)
     }
 
     /// The recorded events with numbers from `from` up to, not including, `to`.
@@ -187,7 +194,16 @@ impl WebSimulation {
     /// When an event cannot cross to JavaScript, which is a defect.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn trace(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
-        to_js(&self.run.events(from, to))
+        self.explained(&self.run.events(from, to), |event| event.id)
+    }
+
+    /// Like `trace`, without deliveries, losses and timers, unless the protocol has attached a note to them.
+    ///
+    /// # Errors
+    /// When an event cannot cross to JavaScript, which is a defect.
+    #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
+    pub fn trace_without_traffic(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
+        self.explained(&self.run.events_without_traffic(from, to), |event| event.id)
     }
 
     /// The violations found in the recorded run.
@@ -196,7 +212,26 @@ impl WebSimulation {
     /// When a violation cannot cross to JavaScript, which is a defect.
     #[wasm_bindgen(unchecked_return_type = "ViolationRecord[]")]
     pub fn violations(&self) -> Result<JsValue, JsValue> {
-        to_js(&self.run.violations())
+        self.explained(&self.run.violations(), |violation| violation.event)
+    }
+
+    /// Makes the run explain itself, also for the events so far. Events then have the `rules` that a node has applied,
+    /// the protocol's `notes`, and a client's `request` and `response`. A client's messages have their `request`, and
+    /// violations their `subject`. The trace and its hash stay the same.
+    pub fn explain(&mut self) {
+        self.run.explain();
+    }
+
+    /// What is true of the whole cluster now, such as the values that are chosen; null if the protocol does not say.
+    /// The protocol defines the answer, and the `query` that narrows it.
+    ///
+    /// # Errors
+    /// When `query` is no plain value.
+    #[wasm_bindgen(unchecked_return_type = "unknown")]
+    pub fn cluster_facts(&self, query: Option<Object>) -> Result<JsValue, JsValue> {
+        let query = query.map_or(JsValue::NULL, JsValue::from);
+        let query = plain::read(query, "a query").map_err(|error| thrown(&error))?;
+        to_js(&self.run.cluster_facts(&query))
     }
 
     /// The protocol's counters by name, up to the current time.
@@ -248,6 +283,23 @@ impl WebSimulation {
 }
 
 impl WebSimulation {
+    /// Converts records to JavaScript, and adds to each the explanation of its event.
+    fn explained<T: Serialize>(
+        &self,
+        records: &[T],
+        event_of: impl Fn(&T) -> u32,
+    ) -> Result<JsValue, JsValue> {
+        let list: Array = to_js(&records)?.unchecked_into();
+        for (record, place) in records.iter().zip(0..) {
+            if let Some(explanation) = self.run.explanation(event_of(record)) {
+                let target: Object = list.get(place).unchecked_into();
+                let source: Object = to_js(&explanation)?.unchecked_into();
+                Object::assign(&target, &source);
+            }
+        }
+        Ok(list.into())
+    }
+
     fn give(&self, into: Option<Float64Array>) -> Float64Array {
         let length = self.numbers.len() as u32;
         match into {

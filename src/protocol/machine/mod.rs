@@ -8,4 +8,4 @@ mod traits;
 
 pub use registers::{KvMachine, KvOp, KvOutput};
 pub use sessions::{INTERNAL, Outcome, Replicated, Session};
-pub use traits::{Answer, Described, Fact, NoFact, StateMachine, Step, Switches, Watch};
+pub use traits::{Answer, Described, Fact, NoFact, Service, StateMachine, Step, Switches, Watch};

@@ -1,10 +1,11 @@
 //! What a replicated state machine must implement.
 
 use crate::base::{
-    Class, ClientId, Draws, FactInfo, InvalidValue, Micros, NodeId, OptionInfo, Pace, RequestId,
-    Schema, TestSetup, Violation, mutants_of,
+    Class, ClientId, ClientState, Draws, FactInfo, InvalidValue, Micros, NodeId, OptionInfo, Pace,
+    RequestId, Schema, TestSetup, Violation, mutants_of,
 };
 use serde::{Serialize, de::DeserializeOwned};
+use serde_json::Value;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
@@ -235,6 +236,9 @@ pub trait Watch<M: StateMachine>: Clone + Default {
     /// `node` continues from a snapshot that covers the entries up to `index`.
     fn goes_on_from(&mut self, _node: NodeId, _index: u64) {}
 
+    /// A node is about to crash, and to lose `machine`, which has applied the entries up to `applied`.
+    fn crashing(&mut self, _applied: u64, _machine: &M) {}
+
     /// `node` has crashed. It will apply its log again, from its snapshot on.
     fn crashed(&mut self, _node: NodeId) {}
 
@@ -248,9 +252,30 @@ pub trait Watch<M: StateMachine>: Clone + Default {
     fn weight(&self) -> usize {
         size_of::<Self>()
     }
+
+    /// Returns what is true of the whole service at this moment: see
+    /// [`Core::cluster_facts`](crate::base::Core::cluster_facts).
+    fn cluster_facts(&self, _service: &Service<'_, M>, _query: &Value) -> Value {
+        Value::Null
+    }
 }
 
 impl<M: StateMachine> Watch<M> for () {}
+
+/// A replicated state machine and its clients at one moment.
+#[non_exhaustive]
+pub struct Service<'a, M: StateMachine> {
+    /// The true time.
+    pub now: Micros,
+    /// The machine's options.
+    pub options: &'a M::Options,
+    /// The greatest drift of a clock that the protocol assumes, in parts per million.
+    pub drift_ppm: u32,
+    /// The copy of each running node, after the index of the last entry that it has applied.
+    pub machines: Vec<(u64, &'a M)>,
+    /// All clients, by number.
+    pub clients: &'a [ClientState<'a, M::Memory>],
+}
 
 /// When an operation gets its output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
