@@ -26,6 +26,7 @@ type StageView = import("./types").StageView;
 type OwnView = import("./types").OwnView;
 type Headline = ReturnType<OwnView["headline"]>;
 type DiagramData<V = unknown> = import("./types").DiagramData<V>;
+type TableControls<V = unknown> = import("./types").TableControls<V>;
 type RequestKind = import("./types").RequestKind;
 type RequestField = import("./types").RequestField;
 
@@ -57,6 +58,7 @@ type Box = import("./run/picture/types").Box;
 type Colour = import("./run/picture/types").Colour;
 type Picture<V = any> = import("./run/picture/types").Picture<V>;
 type Moment<V = any> = import("./run/picture/types").Moment<V>;
+type Reader<State> = import("./run/picture/types").Reader<State>;
 type Mark = import("./run/picture/types").Mark;
 type MessageLabel = import("./run/picture/types").MessageLabel;
 type Drawing = import("./run/picture/drawing.js").Drawing;

@@ -16,9 +16,36 @@ export type Named = import("./pkg/types").Named;
 export type Details = import("./pkg/types").ProtocolDetails;
 
 /** An event. The protocol defines the contents of a milestone's `fact` and of a client's `data`. */
-export type TraceEvent = import("./pkg/types").TraceEvent;
+export type TraceEvent = import("./pkg/types").TraceEvent & {
+  /** The rules that the node or client has applied. A milestone or an ignored input has the rules of the input. */
+  rules?: string[];
+  /** The data that the protocol has attached, by name. */
+  notes?: Record<string, any>;
+  /** What a violation is about. */
+  subject?: Subject;
+  /** The request that a client sends, repeats or ends. */
+  request?: RequestId;
+  /** The response that ends a request, in words. */
+  response?: string;
+};
 
-export type Violation = import("./pkg/types").ViolationRecord;
+export type RequestId = { client: number; serial: number };
+
+/** What a violation is about. The protocol may add parts. */
+export interface Subject {
+  /** The way in which the property is violated, if it has several. */
+  case?: string;
+  /** The key or the lock. */
+  key?: string;
+  /** The log index, slot or sequence number. */
+  slot?: number;
+  /** The term or view. */
+  epoch?: number;
+  clients?: number[];
+  [part: string]: any;
+}
+
+export type Violation = import("./pkg/types").ViolationRecord & { subject: Subject };
 
 export type Report = import("./pkg/types").Report;
 
@@ -65,10 +92,16 @@ export type MessageDetail = Omit<import("./pkg/types").MessageDetail, "body" | "
   body: Record<string, unknown> | null;
   from: Peer;
   to: Peer;
+  /** Between a client and a node: the request, and its operation or the response in words. A late reply has no `op`. */
+  request?: RequestId & { op?: unknown; words: string };
 };
 
 /** A run. All protocols' modules have this interface. */
-export type Simulation = Omit<import("./pkg/raft").Simulation, "node" | "message" | "trace"> & {
+export type Simulation = Omit<
+  import("./pkg/raft").Simulation,
+  "node" | "message" | "trace" | "violations"
+> & {
+  violations: () => Violation[];
   node: (id: number) => NodeDetail;
   message: (id: number) => MessageDetail;
   trace: (from: number, to: number) => TraceEvent[];
@@ -111,6 +144,8 @@ export interface MessageLook {
 }
 
 export interface StageState<V = unknown> {
+  /** The same moment as a picture gets it. */
+  moment: Moment<V>;
   now: number;
   nodes: NodeSummary[];
   cuts: [number, number][];
@@ -131,7 +166,9 @@ export interface StageState<V = unknown> {
 }
 
 /** Everything that the page knows about a protocol: its appearance and its description. */
-export type View = OwnView & Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> & Description;
+export type View = OwnView &
+  Required<Pick<OwnView, "wantsDetail" | "actions" | "requests" | "tables">> &
+  Description;
 
 /** The part of a view that the stage and the kit for pictures use. */
 export type StageView = Pick<View, "protocol" | "pictures" | "label" | "message" | "node" | "wantsDetail">;
@@ -189,13 +226,20 @@ export interface OwnView {
     /** The kind of a recurring step. Playback stops only for the first few steps of each kind. */
     step?: string;
   };
-  explain(detail: NodeDetail, now?: number, options?: ProtocolOptions, details?: Details): string[];
+  explain(
+    detail: NodeDetail,
+    now?: number,
+    options?: ProtocolOptions,
+    details?: Details,
+    moment?: Moment,
+  ): string[];
   facts(detail: NodeDetail, details?: Details): [name: string, value: string][];
   /** A question that the user can ask about a node that has not crashed. */
   question: (node: NodeSummary) => string;
   /** How many nodes of a large cluster the diagram shows. Overrides the page's default. */
   diagramNodes?: number;
-  diagram(host: HTMLElement, data: DiagramData, details?: Details): void;
+  tables?(host: HTMLElement, moment: Moment, controls: TableControls<any>, details?: Details): void;
+  diagram?(host: HTMLElement, data: DiagramData, details?: Details): void;
   /** Describes whether a message really comes from its claimed sender. */
   seal?: (message: MessageDetail) => { text: string; good: boolean } | null;
   /** The protocol's own entries in a node's menu. */
@@ -249,6 +293,13 @@ export interface DiagramChoices {
   tombstones?: boolean;
   /** A sequence number of PBFT, and the run in which it was chosen. */
   number?: { seq: number; histories: number };
+}
+
+/** What the tables have beside their moment: the nodes to show, the user's choices, and what the user can do. */
+export interface TableControls<V = unknown> extends Omit<DiagramCallbacks, "options" | "tallies" | "script"> {
+  /** In a large cluster, these are only some of the nodes. */
+  nodes: NodeDetail<V>[];
+  choices: DiagramChoices;
 }
 
 export interface DiagramCallbacks {

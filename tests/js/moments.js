@@ -1,23 +1,28 @@
 // Moments of a run, as the page has them, for the tests of the views.
 
 import assert from "node:assert/strict";
-import { pausedClients } from "../../www/run/clients.js";
+import { stageStateOf } from "../../www/run/page/data.js";
 import { Frame } from "../../www/run/stage/frame.js";
+
+/** What stands in for the player of each run. */
+const players = new WeakMap();
 
 /** What a headline is made from as a run stands now. @param {ProtocolInfo} info @param {any} sim @returns {StageState} */
 export function momentOf({ glance, roles, conducts }, sim) {
-  const { options, script = [] } = sim.scenario();
-  const frame = new Frame(glance, roles, conducts).read(sim.frame(), script);
-  return {
-    now: frame.now,
-    nodes: frame.everyNode(),
-    cuts: frame.everyCut(),
-    recent: sim.trace(Math.max(0, sim.position - 160), sim.position),
-    violation: null,
-    detail: (id) => sim.node(id) ?? null,
-    options,
-    still: pausedClients(script, frame.now),
-  };
+  sim.explain?.();
+  const scenario = sim.scenario();
+  const player = players.get(sim) ?? { simulation: sim, playing: false, held: 0 };
+  players.set(sim, player);
+  Object.assign(player, {
+    scenario,
+    position: sim.position,
+    // An action may have replaced the recorded events.
+    histories: JSON.stringify(scenario.script),
+    frameReader: new Frame(glance, roles, conducts).read(sim.frame(), scenario.script),
+    violations: sim.violations(),
+  });
+  // A test that wants the words for a violation adds it to the state.
+  return { ...stageStateOf(player), violation: null, violations: undefined, inFlight: undefined };
 }
 
 /** Plays a run to its end, step by step. @param {ProtocolInfo} info @param {any} sim @param {number} step in milliseconds */
@@ -37,7 +42,7 @@ export function holdWords(view, state, run) {
   for (const node of state.nodes) {
     const detail = /** @type {NodeDetail} */ (state.detail(node.id));
     const { label, spoken } = view.node(node, detail);
-    said.push(`${spoken} (${label})`, ...view.explain(detail));
+    said.push(`${spoken} (${label})`, ...view.explain(detail, undefined, undefined, undefined, state.moment));
     for (const fact of view.facts(detail)) said.push(fact.join(" "));
   }
   for (const text of said)

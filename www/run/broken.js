@@ -1,7 +1,6 @@
 // Plain descriptions of violated properties, for readers who do not know the properties' names.
 
 import { capital } from "../lib/format.js";
-import { STALE } from "./stale-read.js";
 import { PROTOCOLS } from "./titles.js";
 
 /** The keys are the properties' names in reports and scenarios. @type {Record<string, string>} */
@@ -62,12 +61,10 @@ const BROKEN = {
   "changes as told": "A replica reports the wrong changes",
 };
 
-/** @param {string} property @param {string} [text] the sentence of one violation, for a property that can break in several ways */
-export function brokenWords(property, text = "") {
-  if (property === "certificate validity" && /prepared (two )?different requests/.test(text))
-    return "Two requests are prepared for the same number";
-  if (property === "linearizability" && text.endsWith(STALE))
-    return `Stale read: ${text.split(" read ")[0]} got an old value`;
+/** @param {string} property @param {Violation["subject"]} [subject] that of one violation, for a property that can break in several ways */
+export function brokenWords(property, subject = {}) {
+  if (subject.case === "two_prepared") return "Two requests are prepared for the same number";
+  if (subject.case === "stale_read") return `Stale read: client ${subject.clients?.[0]} got an old value`;
   return BROKEN[property] ?? `“${property}” is violated`;
 }
 

@@ -1,7 +1,7 @@
 // What a player has found in the recorded events of its run: marks, violations, and the verdict on the clients' history.
 
 import { responseEvent } from "./places.js";
-import { staleRead } from "./stale-read.js";
+import { describeBlamed } from "./stale-read.js";
 
 /** The code of a violation's mark. */
 const VIOLATION = 9;
@@ -61,7 +61,7 @@ export class Findings {
       at_ms,
       invariant: "linearizability",
       nodes: [],
-      text: staleRead(report.history, report.history[report.blamed]) || (report.blame ?? ""),
+      ...describeBlamed(report.history, report.history[report.blamed], report.blame ?? ""),
     };
     this.marks.push(this.historyViolation.event, at_ms, VIOLATION);
     this.addHistoryViolation();

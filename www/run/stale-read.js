@@ -3,9 +3,6 @@
 /** @typedef {Pick<import("../pkg/types").Operation, "client" | "call_ms" | "return_ms"> & { op: unknown, result: unknown }} Operation */
 /** @typedef {{ put?: [string, unknown], get?: string, cas?: [string, unknown, unknown], delete?: string }} RegisterOp */
 
-/** The end of each sentence that `staleRead` returns. */
-export const STALE = "after a newer write had finished";
-
 /** The key and the value that an operation writes if it succeeds. @param {Operation} operation */
 function writeOf({ op }) {
   const { put, cas, delete: deleted } = /** @type {RegisterOp} */ (op ?? {});
@@ -32,5 +29,19 @@ export function staleRead(history, read) {
     (write) => write.result === "ok" && write.call_ms > lastWritten && endOf(write) < read.call_ms,
   );
   if (!isOverwritten) return "";
-  return `client ${read.client} read ${value === null ? `no value for ${key}` : `${key} = ${value}`} ${STALE}`;
+  return `client ${read.client} read ${value === null ? `no value for ${key}` : `${key} = ${value}`} after a newer write had finished`;
+}
+
+/**
+ * Describes the operation that the checker blames for a violation of linearizability.
+ * @param {Operation[]} history
+ * @param {Operation} blamed
+ * @param {string} blame the checker's sentence
+ * @returns {Pick<Violation, "text" | "subject">}
+ */
+export function describeBlamed(history, blamed, blame) {
+  const stale = staleRead(history, blamed);
+  const key = /** @type {RegisterOp} */ (blamed.op ?? {}).get ?? writeOf(blamed)?.key;
+  const subject = { case: stale ? "stale_read" : undefined, key, clients: [blamed.client] };
+  return { text: stale || blame, subject };
 }

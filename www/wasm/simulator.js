@@ -51,6 +51,16 @@ export function startRuns(protocol) {
       /** @type {SimulatorModule} */
       const runs = await import(/* @vite-ignore */ address.href);
       await runs.default();
+      // TEMPORARY, for modules that were built before these methods.
+      const methods = /** @type {any} */ (runs.Simulation).prototype;
+      methods.explain ??= () => {};
+      methods.cluster_facts ??= () => null;
+      methods.trace_without_traffic ??= function (/** @type {number[]} */ ...range) {
+        return this.trace(...range).filter(
+          (/** @type {any} */ e) => !["deliver", "lose", "fire"].includes(e.kind),
+        );
+      };
+      // END
       if (runs.setProgram) {
         own = await loadOwnCode();
         runs.setProgram(own.known);
@@ -74,12 +84,15 @@ export function protocolInfo(protocol) {
 }
 
 /**
+ * Starts a run that explains its events, as the views need it.
  * @param {string} protocol must be loaded, and must match the scenario
  * @param {Scenario} scenario
  */
 export function simulate(protocol, scenario) {
   const { Simulation, setProgram } = moduleOf(protocol);
-  return setProgram && own ? own.shownRun(Simulation, scenario) : new Simulation(scenario);
+  const simulation = setProgram && own ? own.shownRun(Simulation, scenario) : new Simulation(scenario);
+  simulation.explain();
+  return simulation;
 }
 
 /**

@@ -199,6 +199,7 @@ class ShownRun {
     const corrected = known.lacks;
     const next = new this.Simulation(now);
     known.lacks = false;
+    next.explain();
     next.seek_ms(this.inner.now_ms);
     this.inner.free();
     this.inner = next;

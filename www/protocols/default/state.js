@@ -41,7 +41,7 @@ export function valueWords(value) {
 /**
  * One row a node, one column a field. Fields that are empty at every node have none.
  * @param {HTMLElement} host
- * @param {Pick<DiagramData, "nodes" | "summaries">} data
+ * @param {{ nodes: NodeDetail[], summaries: NodeSummary[] }} data
  */
 export function drawState(host, { nodes, summaries }) {
   const said = nodes.flatMap(fieldsOf).filter(({ value }) => valueWords(value));

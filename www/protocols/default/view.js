@@ -67,7 +67,7 @@ export function defaultView(info) {
       ),
     },
     label: (message) => messageLabel(message, info),
-    diagram: drawState,
+    tables: (host, moment, { nodes }) => drawState(host, { nodes, summaries: moment.nodes }),
     requests: requests.length > 0,
     asks: () => requestKinds(requests),
   };

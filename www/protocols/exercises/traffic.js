@@ -1,39 +1,30 @@
-// The messages of a run up to a moment. It reads each event only once.
+// The messages of a run up to a moment.
 
 import { firstWhere } from "../../lib/search.js";
 
 /** A message whose body can have any form. @typedef {Omit<MessageDetail, "body"> & { body: import("./types").Json }} Message */
 
-/** The messages that have arrived or were lost, by the first event of their run. @type {WeakMap<TraceEvent, { to: number, ended: Message[] }>} */
-const runs = new WeakMap();
-/** @type {WeakMap<Moment, Message[]>} */
-const moments = new WeakMap();
-
-/** @param {Moment} moment */
-function endedBy(moment) {
-  const [first] = moment.facts();
-  if (!first) return [];
-  const known = runs.get(first) ?? { to: 0, ended: [] };
-  runs.set(first, known);
-  const { position } = moment;
-  const { ended } = known;
-  for (const { id, kind, message } of position > known.to ? moment.trace(known.to, position) : [])
+/** The messages that have arrived or were lost, in that order. @type {Reader<Message[]>} */
+const ENDED = {
+  lookBack: Infinity,
+  readsAhead: true,
+  start: () => [],
+  take(ended, { id, kind, message }, moment) {
     if (message !== null && (kind === "deliver" || kind === "lose"))
       ended.push({ ...moment.message(message), event: id });
-  known.to = Math.max(known.to, position);
-  return ended.slice(
-    0,
-    firstWhere(ended.length, (k) => Number(ended[k].event) >= position),
-  );
+  },
+};
+
+/** @param {Moment} moment @returns {Message[]} */
+function allMessages(moment) {
+  const ended = moment.fold(ENDED);
+  const count = firstWhere(ended.length, (k) => Number(ended[k].event) >= moment.position);
+  const flying = moment.flights.map(({ id }) => ({ ...moment.message(id), event: null }));
+  return [...ended.slice(0, count), ...flying];
 }
 
-/** All messages so far: those that have ended, in that order, and then those in flight. @param {Moment} moment @returns {Message[]} */
-export function messagesOf(moment) {
-  const flying = () => moment.flights.map(({ id }) => ({ ...moment.message(id), event: null }));
-  const all = moments.get(moment) ?? [...endedBy(moment), ...flying()];
-  moments.set(moment, all);
-  return all;
-}
+/** All messages so far: those that have ended, in that order, and then those in flight. @param {Moment} moment */
+export const messagesOf = (moment) => moment.memo(allMessages);
 
 /** @param {Message} message */
 export const hasArrived = ({ event, fate }) => event !== null && fate === "delivered";

@@ -105,8 +105,7 @@ function ownLabel(message, moment) {
     return isRecord(body) ? picture.label(body, message, moment) : undefined;
   // A client only drives a test node.
   const routine = testNodesOf(moment).includes(from.node ?? to.node ?? -1) || body?.ask !== undefined;
-  const request =
-    (isRecord(body) && picture.request?.(body)) || capital(message.text.replace(/^\w+ c\d+#\d+ /, ""));
+  const request = (isRecord(body) && picture.request?.(body)) || capital(message.request?.words ?? "");
   return { text: from.node == null ? request : `Answer: ${valueText(body)}`, colour: "soft", routine };
 }
 

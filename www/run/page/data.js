@@ -1,14 +1,33 @@
 // What a run gives to the code that shows it: its own page, and the scenes in other pages.
 
 import { brokenWords, violationWords } from "../broken.js";
-import { pausedClients } from "../clients.js";
 import { peerName } from "../../lib/format.js";
 import { openDialog } from "../../lib/dialog.js";
-import { recentEvents } from "../picture/moment.js";
+import { momentOf } from "../picture/moment.js";
 import { toResponse } from "../story/news.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
+
+/** Returns what a view makes its headline from. @param {import("../picture/moment.js").Source} player @returns {StageState} */
+export function stageStateOf(player) {
+  const moment = momentOf(player);
+  const { now, nodes, cuts, flights, violations, options } = moment;
+  /** A moment keeps a node's state until the next event, but a headline may read its running clock. @type {NodeDetail[]} */
+  const details = [];
+  return {
+    ...{ moment, now, nodes, cuts, violations, options },
+    still: moment.pausedClients,
+    recent: moment.recent(),
+    inFlight: ({ id, node, at_ms }) =>
+      flights
+        .filter(({ from, sent }) => from === node && sent === at_ms)
+        .map((flight) => moment.message(flight.id))
+        .flatMap(({ sent_by, kind }) => (sent_by === id ? [kind] : [])),
+    violation: violations[0] ?? null,
+    detail: (id) => (details[id] ??= player.simulation.node(id)) ?? null,
+  };
+}
 
 /**
  * What happens now, and what to watch for.
@@ -17,35 +36,14 @@ const BROKEN_MS = 60;
  * @returns {ReturnType<View["headline"]> & { broken?: boolean }} `broken`: whether both describe a violation
  */
 export function headlineOf(player, view) {
-  const { simulation, violationNow, frameReader: frame, scenario } = player;
-  /** @type {Map<number, NodeDetail>} */
-  const details = new Map();
-  const story = view.headline({
-    still: pausedClients(scenario.script ?? [], frame.now),
-    now: frame.now,
-    nodes: frame.everyNode(),
-    cuts: frame.everyCut(),
-    recent: recentEvents(player),
-    inFlight: ({ id, node, at_ms }) =>
-      frame
-        .everyFlight()
-        .filter(({ from, sent }) => from === node && sent === at_ms)
-        .map((flight) => simulation.message(flight.id))
-        .flatMap(({ sent_by, kind }) => (sent_by === id ? [kind] : [])),
-    violation: violationNow,
-    violations: player.violations.filter(({ event }) => event < player.position),
-    detail: (id) => {
-      if (!details.has(id)) details.set(id, simulation.node(id));
-      return details.get(id) ?? null;
-    },
-    options: scenario.options ?? {},
-  });
+  const { violationNow, frameReader: frame } = player;
+  const story = view.headline(stageStateOf(player));
   if (!violationNow) return story;
   const isNews = frame.now - violationNow.at_ms < BROKEN_MS;
   // A run that broke a property must not end as if all were well.
   if (!isNews && !(story.calm && player.isOver)) return story;
-  const { invariant, text, nodes } = violationNow;
-  const words = brokenWords(invariant, text);
+  const { invariant, subject, nodes } = violationNow;
+  const words = brokenWords(invariant, subject);
   return {
     headline: isNews ? words : `Earlier in this run: ${words.charAt(0).toLowerCase()}${words.slice(1)}`,
     watch: violationWords(violationNow),
@@ -55,37 +53,24 @@ export function headlineOf(player, view) {
 }
 
 /**
- * What a protocol's diagram is drawn from.
+ * Returns what a protocol's tables have beside their moment.
  * @param {Player} player
- * @param {import("../../lib/store.js").Store<{ diagram: DiagramData["choices"] }>} state
- * @param {Pick<DiagramData["callbacks"], "act" | "go" | "openClient">} callbacks
- * @param {(node: NodeSummary) => boolean} [isSeen] whether a node is drawn
- * @returns {DiagramData}
+ * @param {import("../../lib/store.js").Store<{ diagram: TableControls["choices"] }>} state
+ * @param {Pick<TableControls, "act" | "go" | "openClient">} callbacks
+ * @param {(node: NodeSummary) => boolean} isShown
+ * @returns {TableControls}
  */
-export function diagramData(player, state, callbacks, isSeen = () => true) {
-  const { simulation, position, now, histories, frameReader: frame, scenario } = player;
-  const summaries = frame.everyNode();
+export function tableControls(player, state, callbacks, isShown) {
+  const shown = player.frameReader.everyNode().filter(isShown);
   return {
-    nodes: summaries.filter(isSeen).map(({ id }) => simulation.node(id)),
-    summaries,
-    violation: player.violations.find(({ event }) => event === position - 1),
-    position,
-    now,
-    histories,
-    trace: (from, to) => simulation.trace(from, to),
-    flights: () => frame.everyFlight(),
-    message: (id) => simulation.message(id),
+    // A moment keeps a node's state until the next event, but the tables show its running clock.
+    nodes: shown.map(({ id }) => player.simulation.node(id)),
     choices: state.now.diagram,
-    callbacks: {
-      choose: (change) => state.set({ diagram: { ...state.now.diagram, ...change } }),
-      options: scenario.options ?? {},
-      script: scenario.script ?? [],
-      tallies: () => simulation.tallies(),
-      play: () => player.play(),
-      awaitResponse: () => toResponse(player),
-      openDialog,
-      ...callbacks,
-    },
+    choose: (change) => state.set({ diagram: { ...state.now.diagram, ...change } }),
+    play: () => player.play(),
+    awaitResponse: () => toResponse(player),
+    openDialog,
+    ...callbacks,
   };
 }
 

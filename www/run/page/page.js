@@ -28,7 +28,8 @@ import { Stage } from "../stage/stage.js";
 import { Timeline } from "../stage/timeline.js";
 import { leftOut } from "../views.js";
 import { commandsOf } from "./commands.js";
-import { diagramData } from "./data.js";
+import { momentOf } from "../picture/moment.js";
+import { tableControls } from "./data.js";
 import { RunNoReturn } from "./no-return.js";
 import { openFailure, takeOver } from "./failure.js";
 import { Callbacks } from "./callbacks.js";
@@ -65,7 +66,7 @@ const INITIAL_STATE = {
   faceBefore: "", // the one that the space-time diagram has replaced
   follows: true, // whether the space-time diagram moves with time
   quiet: false, // whether it leaves out heartbeats
-  diagram: /** @type {DiagramData["choices"]} */ ({}),
+  diagram: /** @type {TableControls["choices"]} */ ({}),
   panels: rememberedPanels(), // the open panels, separated by spaces
   filter: { kind: "milestone", node: "", text: "" }, // which events it lists
   legend: false, // whether the legend of the space-time diagram is open
@@ -375,7 +376,7 @@ export class RunPage {
     if (player.dead) return;
     // In a large cluster, show the first nodes, the notable ones and the selected one.
     const most = view.diagramNodes ?? DIAGRAM_NODES;
-    const data = diagramData(
+    const controls = tableControls(
       player,
       this.state,
       {
@@ -385,7 +386,7 @@ export class RunPage {
       },
       (node) => node.id < most || node.id === shown.marked || ["leader", "primary"].includes(node.role),
     );
-    view.diagram(byId("diagram"), data);
+    view.tables(byId("diagram"), momentOf(player), controls);
   }
 
   // Selection.

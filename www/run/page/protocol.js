@@ -12,7 +12,7 @@ export class ProtocolState {
     this.info = protocolInfo(protocol);
     this.view = viewOf(this.info);
     this.player = new Player(this.info, listener);
-    this.player.narrates = true;
+    this.player.narrate();
     this.director = new Director(this.player, this.view);
     /** The ready scenarios, once they have arrived. @type {Lesson[]} */
     this.lessons = [];

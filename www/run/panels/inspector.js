@@ -4,6 +4,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { capital, duration, inMs, peerName, spaced } from "../../lib/format.js";
 import { memoizeLast } from "../../lib/memo.js";
 import { withTerms } from "../../lib/terms.js";
+import { momentOf } from "../picture/moment.js";
 import { conductPart } from "./conduct.js";
 import { eventRow } from "./event-row.js";
 import { rootOf, whyPart } from "./why.js";
@@ -66,6 +67,7 @@ function nodePart(run, recent) {
   const glance = frame.node(shown.node < frame.nodes ? shown.node : 0);
   const node = simulation.node(glance.id);
   const rows = node.view ? view.facts(node) : [];
+  const lines = view.explain(node, now, scenario.options ?? {}, undefined, momentOf(player));
   const drift = node.drift_ppm ? `, ${node.drift_ppm} ppm` : "";
   /** @type {Rows} */
   const timers = node.timers.map(({ timer, due_ms }) => [
@@ -74,7 +76,7 @@ function nodePart(run, recent) {
   ]);
   return html`<section>
       <h2>Node ${node.id}</h2>
-      ${view.explain(node, now, scenario.options ?? {}).map((line) => html`<p>${withTerms(line, view.terms)}</p>`)}
+      ${lines.map((line) => html`<p>${withTerms(line, view.terms)}</p>`)}
       ${buttons(callbacks.nodeActions(glance).slice(0, ACTIONS_MAX))} ${conductPart(run, node)}
     </section>
     <section>

@@ -21,7 +21,7 @@ export function drawVerdict(run) {
   const [first] = now.length ? now : violations;
   if (first) {
     const more = violations.length > 1 ? `${counted(violations.length - 1, "more violation")}.` : "";
-    const words = brokenWords(first.invariant, first.text);
+    const words = brokenWords(first.invariant, first.subject);
     return html`<span class="broken ${now.length ? "now" : ""}"
         >✕
         ${now.length ? words : `Later in this run: ${words.charAt(0).toLowerCase()}${words.slice(1)}`}.</span

@@ -2,6 +2,7 @@
 
 import { capital, peerName } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
+import { isMessage } from "../story/selector.js";
 import { colourOf } from "./drawing.js";
 import { clamp } from "./geometry.js";
 
@@ -43,7 +44,7 @@ export function chooseMessages(drawing, moment, view) {
   /** @param {import("./types").MessagePattern} pattern */
   const selected = (pattern) => {
     if (pattern.id !== undefined) return [moment.message(pattern.id)];
-    const found = (pattern.past ? pastMessages(moment) : flying()).filter((each) => matches(each, pattern));
+    const found = (pattern.past ? pastMessages(moment) : flying()).filter((each) => isMessage(pattern, each));
     if (found.length === 0) drawing.problems.push(`no message matches ${JSON.stringify(pattern)}`);
     return pattern.past ? latestOfEachLink(found) : found;
   };
@@ -78,10 +79,9 @@ const inRed = (message) => ({
 });
 
 /** The label of a message that the protocol does not describe. @param {MessageDetail} message @param {StageView} view @returns {MessageLabel} */
-function plainLabel({ kind, from, to, text }, view) {
+export function plainLabel({ kind, from, to, request }, view) {
   if (from.node != null && to.node != null) return { text: capital(view.message(kind).label) };
-  // The text of a client's message is its kind, the request's id, and the operation or its result.
-  return { text: text.replace(/^\w+ c\d+#\d+ /, ""), colour: "soft" };
+  return { text: request?.words ?? kind, colour: "soft" };
 }
 
 /** The messages that have recently arrived or were lost, oldest first. @param {Moment} moment */
@@ -92,15 +92,3 @@ const pastMessages = (moment) =>
 const latestOfEachLink = (messages) => [
   ...new Map(messages.map((each) => [`${peerName(each.from)}>${peerName(each.to)}`, each])).values(),
 ];
-
-/** @param {MessageDetail} message @param {import("./types").MessagePattern} pattern */
-function matches(message, { kind, from, to, text }) {
-  const is = (/** @type {Peer} */ peer, /** @type {number | string | undefined} */ wanted) =>
-    wanted === undefined || wanted === peer.node || wanted === peerName(peer);
-  return (
-    (kind ?? message.kind) === message.kind &&
-    is(message.from, from) &&
-    is(message.to, to) &&
-    message.text.includes(text ?? "")
-  );
-}

@@ -1,16 +1,20 @@
 // Collects what a picture is drawn from. It caches the values that come from the simulator, until the next event.
 
-import { firstWhere } from "../../lib/search.js";
 import { clientCuts, pausedClients } from "../clients.js";
+import { Folds } from "./folds.js";
+
+/**
+ * The parts of a player that a moment is made from.
+ * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held">} Source
+ */
 
 /** How many events `recent` returns. */
 const RECENT = 160;
-const TRAFFIC = ["deliver", "lose", "fire"];
 
 /** The cached values of one player. */
 class Cache {
-  /** @param {number} histories */
-  constructor(histories) {
+  /** @param {Source} player */
+  constructor({ histories, simulation }) {
     this.histories = histories;
     /** Identifies the moment that `details` and `messages` belong to. */
     this.moment = "";
@@ -19,30 +23,34 @@ class Cache {
     /** @type {Map<number, MessageDetail>} */
     this.messages = new Map();
     this.recent = { from: 0, to: 0, events: /** @type {TraceEvent[]} */ ([]) };
-    this.facts = { to: 0, events: /** @type {TraceEvent[]} */ ([]) };
+    this.folds = new Folds(simulation);
+    /** The facts about the cluster, by query. They may depend on the time. */
+    this.cluster = { now: NaN, answers: /** @type {Map<string, any>} */ (new Map()) };
   }
 }
 
-/** @type {WeakMap<Player, Cache>} */
+/** @type {WeakMap<Source, Cache>} */
 const caches = new WeakMap();
 
-/** @param {Player} player */
+/** @param {Source} player */
 function cacheOf(player) {
   const old = caches.get(player);
-  const cache = old?.histories === player.histories ? old : new Cache(player.histories);
+  const cache = old?.histories === player.histories ? old : new Cache(player);
   caches.set(player, cache);
   const moment = `${player.position} ${player.scenario.script?.length}`;
-  if (moment !== cache.moment) Object.assign(cache, { moment, details: new Map(), messages: new Map() });
+  if (moment === cache.moment) return cache;
+  Object.assign(cache, { moment, details: new Map(), messages: new Map() });
+  cache.cluster.now = NaN;
   return cache;
 }
 
-/** @template T @param {Map<number, T>} map @param {number} id @param {(id: number) => T} read */
+/** @template Key, T @param {Map<Key, T>} map @param {Key} id @param {(id: Key) => T} read */
 function cached(map, id, read) {
   if (!map.has(id)) map.set(id, read(id));
   return /** @type {T} */ (map.get(id));
 }
 
-/** Returns the last events up to now, oldest first. @param {Player} player */
+/** Returns the last events up to now, oldest first. @param {Source} player */
 export function recentEvents(player) {
   const { simulation, position: to } = player;
   const cache = cacheOf(player);
@@ -57,44 +65,43 @@ export function recentEvents(player) {
   return events;
 }
 
-/** @param {Player} player */
-function factsSoFar(player) {
-  const { simulation, position } = player;
-  const { facts } = cacheOf(player);
-  if (position > facts.to) {
-    for (const event of simulation.trace(facts.to, position))
-      if (!TRAFFIC.includes(event.kind)) facts.events.push(event);
-    facts.to = position;
-  }
-  return facts.events.slice(
-    0,
-    firstWhere(facts.events.length, (k) => facts.events[k].id >= position),
-  );
-}
-
 /**
- * @param {Player} player its frame must have been read
+ * @param {Source} player its frame must have been read
  * @param {{ mark?: Mark, isStep?: boolean, hasDots?: boolean }} [story]
  * @returns {Moment}
  */
 export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep } = {}) {
   const { simulation, frameReader: frame, scenario, position, histories } = player;
-  const { details, messages } = cacheOf(player);
+  const cache = cacheOf(player);
+  const { details, messages, folds } = cache;
   const { script = [], options = {} } = scenario;
-  return {
-    ...{ now: frame.now, position, histories, scenario, options, mark, isStep, hasDots },
+  const { now } = frame;
+  /** @type {Map<(moment: Moment) => any, any>} */
+  const memos = new Map();
+  /** @type {Moment} */
+  const moment = {
+    ...{ now, position, histories, scenario, options, mark, isStep, hasDots },
     nodes: frame.everyNode(),
     detail: (id) => cached(details, id, (node) => simulation.node(node)),
     clients: frame.clients,
-    pausedClients: pausedClients(script, frame.now),
-    clientCuts: clientCuts(script, frame.now),
+    pausedClients: pausedClients(script, now),
+    clientCuts: clientCuts(script, now),
     cuts: frame.everyCut(),
     flights: frame.everyFlight(),
     message: (id) => cached(messages, id, (message) => simulation.message(message)),
+    cluster(query) {
+      if (cache.cluster.now !== now) cache.cluster = { now, answers: new Map() };
+      const ask = () => simulation.cluster_facts(query ?? undefined);
+      return cached(cache.cluster.answers, JSON.stringify(query ?? null), ask);
+    },
+    tallies: () => simulation.tallies(),
     recent: () => recentEvents(player),
-    facts: () => factsSoFar(player),
+    facts: () => folds.factsBefore(position),
     trace: (from, to) => simulation.trace(from, to),
+    fold: (reader) => folds.fold(reader, moment),
+    memo: (compute) => cached(memos, compute, () => compute(moment)),
     violations: player.violations.filter(({ event }) => event < position),
     isStill: !player.playing || player.held > 0,
   };
+  return moment;
 }

@@ -1,5 +1,6 @@
 // The types of pictures and steps. docs/authoring/pictures.md explains them.
 
+import type { MessageSelector, When } from "../story/selector.js";
 import type { Drawing } from "./drawing.js";
 
 export type Point = { x: number; y: number };
@@ -32,16 +33,11 @@ export interface MessageLabel {
 }
 
 /** Selects messages. Nodes are numbers; a client is a name such as "client 0". */
-export interface MessagePattern {
+export interface MessagePattern extends MessageSelector {
   /** Selects this one message, whether it is in flight or not. */
   id?: number;
   /** Draws the selected messages in red. */
   wrong?: boolean;
-  kind?: string;
-  from?: number | string;
-  to?: number | string;
-  /** A part of the message's `text`. */
-  text?: string;
   /** Selects the latest matching message on each link that has arrived or was lost, and none in flight. */
   past?: boolean;
 }
@@ -62,7 +58,22 @@ export interface Mark {
 
 export type Flight = ReturnType<import("../stage/frame.js").Frame["flight"]>;
 
-/** Everything that a picture is drawn from. */
+/** Collects what a view needs from the past of a run. It is a constant of its module, and `Moment.fold` runs it. */
+export interface Reader<State> {
+  /** Returns the state before the first event. */
+  start(moment: Moment): State;
+  /** Adds the next event. `moment` may be a later one: use only its options and the contents of its messages. */
+  take(state: State, event: TraceEvent, moment: Moment): void;
+  /**
+   * Without it, the reader gets the events of `Moment.facts`. With it, the reader gets every event, but starts only
+   * this many events before the moment, or up to four times as many.
+   */
+  lookBack?: number | ((moment: Moment) => number);
+  /** Whether the state may hold events after the moment, because its users compare event ids. Going back is then free. */
+  readsAhead?: boolean;
+}
+
+/** Everything that a picture, a table or a headline is made from. */
 export interface Moment<V = any> {
   /** In virtual milliseconds. */
   now: number;
@@ -83,11 +94,19 @@ export interface Moment<V = any> {
   cuts: [from: number, to: number][];
   flights: Flight[];
   message(id: number): MessageDetail;
+  /** What is true of the whole cluster now, from the protocol's `Core::cluster_facts`; null if it says nothing. */
+  cluster(query?: object | null): any;
+  /** The protocol's counts of anomalies that violate nothing. */
+  tallies(): import("../../pkg/types").Tally[];
   /** The last events, oldest first. */
   recent(): TraceEvent[];
-  /** All events so far, without deliveries, losses and timers. */
+  /** All events so far, without deliveries, losses and timers that have no notes. */
   facts(): TraceEvent[];
   trace(from: number, to: number): TraceEvent[];
+  /** Returns the state of a reader at this moment. It is valid until the run moves; only the reader may change it. */
+  fold<State>(reader: Reader<State>): State;
+  /** Returns `compute(moment)`, and calls each function only once for this moment. */
+  memo<T>(compute: (moment: Moment<V>) => T): T;
   /** All violations so far. */
   violations: Violation[];
   mark: Mark;
@@ -99,26 +118,14 @@ export interface Moment<V = any> {
   isStill: boolean;
 }
 
-/** Selects an event of the trace. */
-export interface EventPattern {
-  kind?: string;
-  name?: string;
-  node?: number;
-  client?: number;
-  /** A part of the event's `text` or `line`. */
-  text?: string;
-  /** Which of the matching events to take, counted from 1. */
-  nth?: number;
-  /** Stops just before the event. */
-  before?: boolean;
-}
-
 /** A step, as www/content/steps has it. */
 export interface Step {
+  /** Names the step in links. */
+  id?: string;
   /** Two or three words for the timeline. */
   name: string;
   /** The search begins after the previous step's event. A list is matched in order. The default is the previous moment. */
-  when?: "start" | "end" | EventPattern | EventPattern[];
+  when?: When;
   headline: string;
   why: string;
   mark?: Mark;
