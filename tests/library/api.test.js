@@ -1,69 +1,96 @@
-// Code that was written against the crate `synod` of 27b35a5c still compiles and runs.
+// Code that was written against the crates of a release still compiles and runs.
+//
+// The compiler gets the libraries that the native tests have built, so this file builds no dependency again.
 import assert from "node:assert/strict";
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import test from "node:test";
 import { gunzipSync } from "node:zlib";
+import { CRATES as PUBLISHED } from "../../tools/crates.js";
+import { CRATES as TESTED } from "../../tools/program.js";
 import { METADATA, cargo } from "./cargo.js";
 
-const RELEASE = "tests/data/released/27b35a5c";
+const RELEASES = "tests/data/released";
+const OUTPUT = join(METADATA.target_directory, "tmp", "released-api");
 
-/**
- * These types have gained fields or variants since the release. Code that builds one with a struct literal, or that
- * matches on one without a wildcard, no longer compiles. Their released fields and variants are still checked.
- * Do not add to these lists.
- */
-const GROWN_STRUCTS = [
-  "check::Judgement",
-  "protocol::raft::Config",
-  "scenario::Expect",
-  "scenario::ProtocolInfo",
-  "scenario::Report",
-  "sim::MilestoneRecord",
-  "sim::Trace",
-];
-const GROWN_ENUMS = ["check::Kind", "protocol::raft::Admin", "sim::Action"];
+/** The crates whose types occur in the API. */
+const DEPENDENCIES = ["axum", "clap", "schemars", "serde", "serde_json"];
 
-/** Parts of the listing's lines that are not checked. */
-const EXEMPT = [
-  ...GROWN_STRUCTS.map((name) => `= synod::${name} {`),
-  ...GROWN_ENUMS.map((name) => `match it { synod::${name}::`),
-  "[synod::check::Kind; 15]",
-];
+const FEATURES = {
+  synod: "default runs parts paxos raft pbft kv locks sequence custom text check hunt cli".split(" "),
+  "synod-check": ["schemas"],
+  "synod-types": ["schemas"],
+};
 
-/**
- * Writes a crate outside the workspace that depends on this checkout. Returns cargo's arguments for it.
- * @param {string} name @param {string[]} features of `synod` @param {"lib.rs" | "main.rs"} file @param {string} code
- */
-function outsideCrate(name, features, file, code) {
-  const folder = join(METADATA.target_directory, "tmp", name);
-  mkdirSync(join(folder, "src"), { recursive: true });
-  writeFileSync(join(folder, "src", file), code);
-  copyFileSync("Cargo.lock", join(folder, "Cargo.lock"));
-  const manifest = `
-    [workspace]
-    [package]
-    name = "${name}"
-    edition = "2024"
-    [dependencies]
-    synod = { path = ${JSON.stringify(process.cwd())}, default-features = false, features = ${JSON.stringify(features)} }
-    schemars = "1"
-    serde = { version = "1", features = ["derive"] }
-    serde_json = "1"`;
-  writeFileSync(join(folder, "Cargo.toml"), manifest);
-  return ["--manifest-path", join(folder, "Cargo.toml"), "--target-dir", METADATA.target_directory];
+const artifacts = cargo(
+  "test",
+  ...TESTED,
+  "--test",
+  "cli",
+  "--no-run",
+  "--message-format=json-render-diagnostics",
+)
+  .trim()
+  .split("\n")
+  .map((line) => JSON.parse(line))
+  .filter(({ reason }) => reason === "compiler-artifact");
+
+/** Returns the compiler's arguments that make a library available. @param {string} crate */
+function linkTo(crate) {
+  const name = crate.replaceAll("-", "_");
+  const isLibrary = ({ target }) =>
+    target.name === name && ["lib", "rlib", "proc-macro"].includes(target.kind[0]);
+  const built = artifacts.filter(isLibrary);
+  assert.equal(built.length, 1, `the native tests must build ${crate} once`);
+  const [file] = built[0].filenames;
+  return ["--extern", `${name}=${file}`, "-L", `dependency=${dirname(file)}`];
 }
 
-test("each public item of the release exists with its types", () => {
-  const lines = gunzipSync(readFileSync(`${RELEASE}/api.rs.gz`))
-    .toString()
-    .split("\n");
-  const listing = lines.filter((line) => !EXEMPT.some((part) => line.includes(part))).join("\n");
-  cargo("check", ...outsideCrate("released-api", ["hunt", "custom", "text", "check"], "lib.rs", listing));
+/** Compiles a file as a crate outside the workspace. @param {string} file @param {string[]} args */
+function compile(file, ...args) {
+  const libraries = [...PUBLISHED, ...DEPENDENCIES].flatMap(linkTo);
+  const all = [file, "--edition=2024", "--out-dir", OUTPUT, "--error-format=short", ...libraries, ...args];
+  const { status, stderr, error } = spawnSync("rustc", all, { encoding: "utf8", maxBuffer: Infinity });
+  const lines = readFileSync(file, "utf8").split("\n");
+  const withCode = (message, number) => `${message}\n    ${lines[number - 1]}`;
+  assert.ok(status === 0, String(error ?? stderr.replaceAll(/^.*?\.rs:(\d+):.*$/gm, withCode)));
+}
+
+mkdirSync(OUTPUT, { recursive: true });
+
+test("each public item of each release exists with its types, and no exhaustive type or trait has grown", () => {
+  const listings = readdirSync(RELEASES)
+    .map((release) => join(RELEASES, release, "api.rs.gz"))
+    .filter(existsSync);
+  // Most lines are the same in all releases.
+  const lines = new Set(listings.flatMap((file) => gunzipSync(readFileSync(file)).toString().split("\n")));
+  for (const crate of [
+    "synod",
+    "synod_check",
+    "synod_harness",
+    "synod_relay",
+    "synod_supervisor",
+    "synod_types",
+  ])
+    assert.ok(
+      [...lines].some((line) => line.startsWith(`use ${crate}::`)),
+      `no listing has ${crate}`,
+    );
+  const file = join(OUTPUT, "listing.rs");
+  writeFileSync(file, [...lines].join("\n"));
+  compile(file, "--crate-type=lib", "--emit=metadata");
 });
 
-test("a program written against the release runs", () => {
-  const program = readFileSync(`${RELEASE}/uses-library.rs`, "utf8");
-  const crate = outsideCrate("released-program", ["raft", "check", "text"], "main.rs", program);
-  assert.equal(cargo("run", ...crate), "ok\n");
+test("a program written against 27b35a5c runs", () => {
+  compile(join(RELEASES, "27b35a5c", "uses-library.rs"));
+  const { stdout, stderr } = spawnSync(join(OUTPUT, "uses-library"), { encoding: "utf8" });
+  assert.equal(stdout, "ok\n", stderr);
+});
+
+test("each released feature exists", () => {
+  for (const [crate, released] of Object.entries(FEATURES)) {
+    const { features } = METADATA.packages.find(({ name }) => name === crate);
+    for (const feature of released) assert.ok(feature in features, `${crate}: ${feature}`);
+  }
 });

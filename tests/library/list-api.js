@@ -1,18 +1,24 @@
-// Turns rustdoc's JSON of a release into Rust code that uses each public item with its types, one item a line.
+// Turns rustdoc's JSON of a release's crates into Rust code that uses each public item with its types, one item a line.
 // A later version keeps the API if that code still compiles. docs/internals/testing.md has the command.
 import { readFileSync } from "node:fs";
 import { RustWriter, Unnameable, variantOf } from "./rust-writer.js";
 
-const { root, index, paths } = JSON.parse(readFileSync(process.argv[2], "utf8"));
+const crates = process.argv.slice(2).map((file) => JSON.parse(readFileSync(file, "utf8")));
 
 /** Traits that the compiler implements, and that stable Rust cannot name or that users do not rely on. */
 const UNCHECKED = /^(StructuralPartialEq|TrivialClone|Freeze|Unpin|UnsafeUnpin|(Ref)?UnwindSafe)$/;
 
 /** @type {string[]} */
 const lines = [];
-/** The first public path of each item, by its id. @type {Map<number, string>} */
-const names = new Map();
-const writerFor = (self = "") => new RustWriter(names, paths, self);
+/** The first public path of each item of all crates, by the path of its definition. @type {Map<string, string>} */
+const publicPaths = new Map();
+/** The crate that is being listed. Its `names` have the first public path of each of its items, by id. */
+let { index, paths, names } = crates[0];
+
+const definitionOf = (/** @type {number} */ id) => paths[id]?.path.join("::");
+const nameOf = (/** @type {number} */ id) => names.get(id) ?? publicPaths.get(definitionOf(id));
+/** @param {string} [self] @param {string[]} [ownTypes] */
+const writerFor = (self = "", ownTypes = []) => new RustWriter(nameOf, paths, self, ownTypes);
 
 /** Records the public paths in a module. @param {any} module @param {string} prefix */
 function walk(module, prefix) {
@@ -26,6 +32,8 @@ function walk(module, prefix) {
     const path = `${prefix}::${use?.name ?? item.name}`;
     lines.push(`use ${path} as _;`);
     if (target && !names.has(target.id)) names.set(target.id, path);
+    const definition = definitionOf(use?.id ?? item.id);
+    if (definition && !publicPaths.has(definition)) publicPaths.set(definition, path);
     if (target?.inner.module) walk(target, path);
   }
 }
@@ -111,29 +119,89 @@ function addType(item, path) {
 }
 
 /** @param {any} trait @param {string} path */
-function addTrait({ generics, items }, path) {
+function addTrait(trait, path) {
+  const { generics, is_dyn_compatible } = trait;
+  const items = trait.items.map((/** @type {number} */ id) => index[id]);
   const bound = `${path}<${generics.params.map((/** @type {any} */ it) => it.name).join(", ")}>`;
-  const self = { params: [{ name: `This: ${bound}`, kind: { type: { bounds: [] } } }], where_predicates: [] };
-  for (const id of items)
-    addUse(index[id], `<This as ${bound}>::${index[id].name}`, writerFor("This"), [generics, self]);
+  const self = { params: [typeParameter(`This: ${bound}`)], where_predicates: [] };
+  for (const item of items)
+    addUse(item, `<This as ${bound}>::${item.name}`, writerFor("This"), [generics, self]);
+  const isForAll = trait.implementations.some((/** @type {number} */ id) => index[id].inner.impl.for.generic);
+  if (!isForAll) add(`An implementation of ${path}`, () => implementation(trait, items, bound));
+  if (is_dyn_compatible && !items.some(({ inner }) => inner.assoc_type))
+    add(`dyn ${path}`, () => `${writerFor().head("f", [generics], `_: &dyn ${bound}`)} {}`);
 }
 
-walk(index[root], "synod");
-const impls = new Map();
-for (const [id, path] of names) {
-  const item = index[id];
-  const [kind, it] = variantOf(item.inner);
-  if (kind === "function" || kind === "constant") addUse(item, path, writerFor(), []);
-  if (kind === "struct" || kind === "enum") addType(item, path);
-  if (kind === "trait") addTrait(it, path);
-  for (const impl of it.impls ?? it.implementations ?? []) impls.set(impl, path);
+const typeParameter = (/** @type {string} */ name) => ({ name, kind: { type: { bounds: [] } } });
+
+/**
+ * Implements a trait with only its required items, for any types that have the released bounds. A new required item, a new
+ * supertrait or a stricter bound breaks this code.
+ * @param {any} trait @param {any[]} items @param {string} bound the trait with its parameters
+ */
+function implementation({ generics, bounds }, items, bound) {
+  const types = items.filter(({ inner }) => inner.assoc_type);
+  const parameters = [...types.map(({ name }) => `The${name}`), "Any"];
+  const probe = `Probe<${parameters.join(", ")}>`;
+  const writer = writerFor(
+    probe,
+    types.map(({ name }) => name),
+  );
+  const predicates = [
+    `${probe}: ${writer.bounds(bounds)}`,
+    ...types.map(({ name, inner }) => `The${name}: ${writer.bounds(inner.assoc_type.bounds)}`),
+  ];
+  const own = { params: parameters.map(typeParameter), where_predicates: [] };
+  const { declared, clause } = writer.generics([generics, own], predicates.join(", "));
+  const body = items
+    .map((item) => requiredItem(item, writer))
+    .filter(Boolean)
+    .join(" ");
+  return `struct ${probe}(${parameters.join(", ")}); impl<${declared}> ${bound} for ${probe}${clause} { ${body} }`;
 }
-for (const [id, path] of impls) addImpl(index[id].inner.impl, path);
-let code = ["#![allow(warnings)]", ...lines].join("\n");
-// A type such as `Invalid<VALUE>` names a private constant. Users write its alias.
-for (const [id, path] of names) {
-  const type = index[id].inner.type_alias?.type;
-  if (type?.resolved_path?.args?.angle_bracketed.args.some((/** @type {any} */ arg) => arg.const))
-    code = code.replaceAll(writerFor().type(type), path);
+
+/** Returns the code of a trait's item, or nothing if the trait provides it. @param {any} item @param {RustWriter} writer */
+function requiredItem({ name, inner }, writer) {
+  const [kind, it] = variantOf(inner);
+  if (kind === "assoc_type") return `type ${name} = The${name};`;
+  if (kind === "assoc_const") return it.value ? "" : `const ${name}: ${writer.type(it.type)} = panic!();`;
+  if (it.has_body) return "";
+  const inputs = /** @type {[string, any][]} */ (it.sig.inputs);
+  const parameters = inputs.map(([name, type]) => `${name === "self" ? name : "_"}: ${writer.type(type)}`);
+  const output = it.sig.output ? writer.type(it.sig.output) : "()";
+  return `${writer.head(name, [it.generics], parameters.join(", "), "", output)} { panic!() }`;
 }
-console.log(code);
+
+/** Lists the items of the current crate. Returns each type that users must write as its alias, with that alias. */
+function addItems() {
+  const [impls, aliases] = [new Map(), new Map()];
+  for (const [id, path] of names) {
+    const item = index[id];
+    const [kind, it] = variantOf(item.inner);
+    if (kind === "function" || kind === "constant") addUse(item, path, writerFor(), []);
+    if (kind === "struct" || kind === "enum") addType(item, path);
+    if (kind === "trait") addTrait(it, path);
+    if (kind === "type_alias") addAlias(it, path, aliases);
+    for (const impl of it.impls ?? it.implementations ?? []) impls.set(impl, path);
+  }
+  for (const [id, path] of impls) addImpl(index[id].inner.impl, path);
+  return aliases;
+}
+
+/** @param {any} alias @param {string} path @param {Map<string, string>} aliases */
+function addAlias({ type }, path, aliases) {
+  // A type such as `Invalid<VALUE>` names a private constant.
+  if (type.resolved_path?.args?.angle_bracketed.args.some((/** @type {any} */ arg) => arg.const))
+    aliases.set(writerFor().type(type), path);
+}
+
+for (const crate of crates) {
+  ({ index, paths, names } = Object.assign(crate, { names: new Map() }));
+  walk(index[crate.root], index[crate.root].name);
+}
+const aliases = crates.flatMap((crate) => {
+  ({ index, paths, names } = crate);
+  return [...addItems()];
+});
+const code = ["#![allow(warnings)]", ...lines].join("\n");
+console.log(aliases.reduce((all, [type, alias]) => all.replaceAll(type, alias), code));

@@ -7,23 +7,35 @@ export class Unnameable extends Error {}
 export const variantOf = (value) =>
   typeof value === "string" ? [value, undefined] : Object.entries(value)[0];
 
-/** Returns the public path of another crate's item. Rustdoc gives the private one. @param {string[]} path */
+/** The types of dependencies that are not public at their crate's root, by their private path. */
+const FOREIGN = {
+  "clap_builder::builder::command::Command": "clap::Command",
+  "clap_builder::parser::matches::arg_matches::ArgMatches": "clap::ArgMatches",
+};
+
+/** The manual hides these items of `synod::base`, so rustdoc has no path for them. Public items name them. */
+const HIDDEN = /(?:^|::)(Details|FactInfo|FactTable|Kinds|Named|OptionInfo|OptionTable|Setting)$/;
+
+/** Returns the public path of a dependency's item. Rustdoc gives the private one. @param {string[]} path */
 function foreignPath(path) {
   const [crate, module, name] = [path[0], path[1], path.at(-1)];
   if (["core", "alloc", "std"].includes(crate)) return `std::${module}::${name}`;
-  return crate === "serde_core" ? `serde::${module}::${name}` : `${crate}::${name}`;
+  if (crate === "serde_core") return `serde::${module}::${name}`;
+  return FOREIGN[path.join("::")] ?? `${crate}::${name}`;
 }
 
 export class RustWriter {
   /**
-   * @param {Map<number, string>} names the public path of each of the crate's items
+   * @param {(id: number) => string | undefined} nameOf returns the public path of an item of the listed crates
    * @param {Record<number, { crate_id: number, path: string[] }>} paths where each item is defined
    * @param {string} self the type that replaces `Self`
+   * @param {string[]} [ownTypes] associated types of `Self` that a type parameter such as `TheName` replaces
    */
-  constructor(names, paths, self) {
-    this.names = names;
+  constructor(nameOf, paths, self, ownTypes = []) {
+    this.nameOf = nameOf;
     this.paths = paths;
     this.self = self;
+    this.ownTypes = ownTypes;
   }
 
   /** @param {any} type @param {boolean} [isResult] leaves `impl Trait` to inference @returns {string} */
@@ -56,6 +68,7 @@ export class RustWriter {
         return `fn${this.args({ parenthesized: { inputs, output: it.sig.output } })}`;
       }
       case "qualified_path":
+        if (it.self_type.generic === "Self" && this.ownTypes.includes(it.name)) return `The${it.name}`;
         return `<${inner(it.self_type)} as ${this.path(it.trait)}>::${it.name}${this.args(it.args)}`;
       default:
         throw new Error(`Unknown kind of type: ${kind}`);
@@ -65,7 +78,11 @@ export class RustWriter {
   /** @param {any} path @param {boolean} [isResult] */
   path({ id, args, path }, isResult) {
     const defined = this.paths[id];
-    const name = this.names.get(id) ?? (defined?.crate_id > 0 ? foreignPath(defined.path) : undefined);
+    const isForeign = defined?.crate_id > 0 && !defined.path[0].startsWith("synod");
+    const hidden = HIDDEN.exec(path)?.[1];
+    const name = isForeign
+      ? foreignPath(defined.path)
+      : (this.nameOf(id) ?? (hidden && `synod::base::${hidden}`));
     if (!name) throw new Unnameable(`${path} has no public path`);
     return name + this.args(args, isResult);
   }
@@ -106,8 +123,15 @@ export class RustWriter {
   /**
    * Returns the head of a function that has all the given generics.
    * @param {string} name @param {any[]} generics @param {string} [parameters] @param {string} [predicate] one more
+   * @param {string} [output]
    */
-  head(name, generics, parameters = "", predicate = "") {
+  head(name, generics, parameters = "", predicate = "", output = "()") {
+    const { declared, clause } = this.generics(generics, predicate);
+    return `fn ${name}<${declared}>(${parameters})${output === "()" ? "" : ` -> ${output}`}${clause}`;
+  }
+
+  /** Returns the parameters and the where clause of all the given generics. @param {any[]} generics @param {string} predicate one more */
+  generics(generics, predicate) {
     const all = generics.flatMap(({ params }) => params).filter(({ kind }) => !kind.type?.is_synthetic);
     const lifetimesFirst = all.toSorted((a, b) => Number(!a.kind.lifetime) - Number(!b.kind.lifetime));
     const declared = lifetimesFirst.map(({ name, kind }) => {
@@ -119,6 +143,6 @@ export class RustWriter {
       .flatMap(({ where_predicates }) => where_predicates)
       .map(({ bound_predicate: it }) => `${this.type(it.type)}: ${this.bounds(it.bounds)}`);
     const clause = [...predicates, predicate].filter(Boolean).join(", ");
-    return `fn ${name}<${declared.join(", ")}>(${parameters})${clause && ` where ${clause}`}`;
+    return { declared: declared.join(", "), clause: clause && ` where ${clause}` };
   }
 }
