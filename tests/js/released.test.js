@@ -2,16 +2,18 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import * as npmPackage from "../../www/package/node.js";
+import { goToPlace, ruleIndex } from "../../www/run/links/place.js";
+import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
-import { started } from "./modules.js";
+import { picturesOf } from "../../www/run/picture/paint.js";
+import { guided, lessonsOf } from "./lessons.js";
+import { started, viewFor } from "./modules.js";
+import { read, readJson } from "./released-samples.js";
 
-/** @param {string} release @param {string} name */
-const read = (release, name) => readFileSync(`tests/data/released/${release}/${name}`, "utf8");
-/** @param {string} release @param {string} name */
-const readJson = (release, name) => JSON.parse(read(release, name));
 const bytesOf = (/** @type {string} */ base64) => new Uint8Array(Buffer.from(base64, "base64"));
 
-for (const [release, count] of Object.entries({ cb12141: 9, "27b35a5c": 12 })) {
+for (const [release, count] of Object.entries({ cb12141: 9, "27b35a5c": 12, d60f3611: 11 }))
   test(`each wasm module has the exports of ${release}`, async () => {
     const modules = Object.entries(readJson(release, "wasm-api.json"));
     assert.equal(modules.length, count);
@@ -27,6 +29,7 @@ for (const [release, count] of Object.entries({ cb12141: 9, "27b35a5c": 12 })) {
     }
   });
 
+for (const release of ["cb12141", "27b35a5c"])
   test(`texts that ${release} stored open whole`, async () => {
     const { TextReplica } = await started("text");
     for (const { name, document, updates, version, text, authors, cursor } of readJson(
@@ -45,7 +48,6 @@ for (const [release, count] of Object.entries({ cb12141: 9, "27b35a5c": 12 })) {
       }
     }
   });
-}
 
 test("links open the run that they were made of", async () => {
   const links = readJson("cb12141", "links.json");
@@ -70,5 +72,50 @@ test("histories of 27b35a5c keep their models and verdicts", async () => {
   for (const { file, model, linearizable } of histories) {
     const judged = check(read("27b35a5c", file), undefined);
     assert.deepEqual([judged.model, judged.linearizable], [model, linearizable], file);
+  }
+});
+
+for (const release of ["27b35a5c", "d60f3611"]) {
+  test(`the npm package has the exports and types of ${release}`, () => {
+    const { exports, types } = readJson(release, "package-api.json");
+    for (const name of exports) assert.equal(typeof npmPackage[name], "function", name);
+    const declared = readFileSync("www/package/index.d.ts", "utf8");
+    for (const name of [...exports, ...types])
+      assert.match(declared, new RegExp(`^export (type )?(\\{[^}]*|function )\\b${name}\\b`, "m"));
+  });
+
+  test(`a route has the fields of ${release}`, () => {
+    for (const field of readJson(release, "page-api.json").route_fields)
+      assert.ok(field in parseRoute("#/"), field);
+  });
+}
+
+const lessonAt = ({ page, lesson }) => lessonsOf(page).find(({ name }) => name === lesson);
+
+test("links of d60f3611 lead to their moments", async () => {
+  const links = readJson("d60f3611", "links.json").filter(({ run }) => run);
+  assert.equal(links.length, 4);
+  for (const { hash, run } of links) {
+    const route = parseRoute(hash);
+    if (route.run) {
+      const { scenario, now_ms, position } = await unpackRun(route.run);
+      const sim = new (await started(run.protocol)).Simulation(scenario);
+      sim.seek_ms(now_ms);
+      assert.deepEqual([sim.now_ms, sim.position], [run.now_ms, position]);
+      sim.free();
+    } else {
+      const director = await guided(lessonAt(route), ruleIndex(lessonAt(route), route.rule));
+      assert.deepEqual([goToPlace(director, route), director.player.now], ["", run.now_ms], hash);
+    }
+  }
+});
+
+test("each scenario offers the pictures that links of d60f3611 name", async () => {
+  for (const [link, released] of Object.entries(readJson("d60f3611", "page-api.json").names.pictures)) {
+    const route = parseRoute(link);
+    const { player } = await guided(lessonAt(route));
+    const pictures = picturesOf(await viewFor(route.page), player.scenario.options);
+    const offered = ["time", ...pictures.map(([name]) => name)];
+    for (const name of released) assert.ok(offered.includes(name), `${link}: ${name}`);
   }
 });

@@ -14,7 +14,7 @@ export async function storeReleased(page, release) {
     (items) => Object.entries(items).forEach((item) => localStorage.setItem(...item)),
     items,
   );
-  return texts ? Object.entries(texts) : expected.texts.map(({ doc, text }) => [doc, text]);
+  return texts ? Object.entries(texts) : (expected?.texts ?? []).map(({ doc, text }) => [doc, text]);
 }
 
 /**

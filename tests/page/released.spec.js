@@ -1,25 +1,23 @@
 // The page opens the texts and links of each release.
 import { expect, test } from "@playwright/test";
-import { readFileSync } from "node:fs";
 import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
+import { pathOf, readJson as read, restoreRelay } from "../js/released-samples.js";
+import { saved, test as withRelay, visit } from "./devices.js";
 import { RELEASES, storeReleased } from "./released-storage.js";
-import { openIn, textOf, watchErrors } from "./tabs.js";
+import { drawn, openIn, textOf, watchErrors } from "./tabs.js";
 
 watchErrors();
 
-/** @param {string} release @param {string} name */
-const read = (release, name) => JSON.parse(readFileSync(`tests/data/released/${release}/${name}`, "utf8"));
-
 for (const release of RELEASES)
-  test(`texts that ${release} stored open whole`, async ({ page }) => {
+  test(`texts that ${release} stored open whole @journey`, async ({ page }) => {
     for (const [name, text] of await storeReleased(page, release)) {
       await openIn(page, encodeURIComponent(name));
       await expect.poll(() => textOf(page)).toBe(text);
     }
   });
 
-test("links of the released version open at their moment", async ({ page }) => {
+test("links of the released version open at their moment @journey", async ({ page }) => {
   for (const { hash, protocol, now_ms, title } of read("cb12141", "links.json")) {
     await page.goto("about:blank");
     await page.goto(`./${hash}`);
@@ -32,7 +30,7 @@ test("links of the released version open at their moment", async ({ page }) => {
   }
 });
 
-test("released frames, comparisons and playlists open at their moment", async ({ page }) => {
+test("released frames, comparisons and playlists open at their moment @journey", async ({ page }) => {
   const links = read("27b35a5c", "links.json").filter(({ hash }) =>
     /^#\/(embed|compare|playlist)/.test(hash),
   );
@@ -52,3 +50,42 @@ test("released frames, comparisons and playlists open at their moment", async ({
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.now === 700);
 });
+
+test("links of d60f3611 open their pictures, frames and comparisons @journey", async ({ page }) => {
+  const headlines = new Map();
+  for (const { hash, run, same_headline_as } of read("d60f3611", "links.json")) {
+    await page.goto("about:blank");
+    await page.goto(`./${hash}`);
+    if (same_headline_as) {
+      const shown = page.locator(".scene-headline", { hasText: headlines.get(same_headline_as) });
+      await expect(shown.first()).toBeVisible();
+      continue;
+    }
+    const seen = () => page.evaluate(() => [window.synod?.player?.now, window.synod?.page?.picture]);
+    await expect.poll(seen).toEqual([run.now_ms, run.picture]);
+    await drawn(page);
+    headlines.set(hash, await page.locator("#headline").textContent());
+  }
+});
+
+withRelay(
+  "a browser of d60f3611 keeps its texts, keys, name and panel @journey",
+  async ({ device, relay }) => {
+    const { text, storage, relay: links } = read("d60f3611", "expected.json");
+    await restoreRelay(relay, pathOf("d60f3611", links.folder));
+    const owner = await device();
+    await storeReleased(owner, "d60f3611");
+    await visit(owner, `./#/editor?doc=${storage.doc}`);
+    await saved(owner);
+    expect(await owner.evaluate(() => window.synod.editor.text.person.name)).toBe(storage.name);
+    for (const comment of text.comments) await expect(owner.locator("#editor")).toContainText(comment);
+    // The relay's data lacks one sentence, which only this browser has.
+    const reader = await device(`./${links.read}`);
+    await expect.poll(() => textOf(reader)).toContain(storage.unsent);
+    expect((await textOf(reader)).replace(storage.unsent, "").trim()).toBe(text.text.trim());
+    await visit(owner, `./#/editor?doc=${storage.unshared.doc}`);
+    expect(await textOf(owner)).toBe(storage.unshared.text);
+    await owner.goto("./#/raft");
+    await expect(owner.locator(`[data-panel=${storage.panel}]`)).toBeVisible();
+  },
+);

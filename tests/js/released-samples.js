@@ -1,0 +1,24 @@
+// Reads the files that each release left in tests/data/released.
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+export const pathOf = (release, name) => join("tests/data/released", release, name);
+export const read = (release, name) => readFileSync(pathOf(release, name), "utf8");
+export const readJson = (release, name) => JSON.parse(read(release, name));
+
+/** Returns a copy of a release's files for a program that writes beside them. The copy ends with the test. */
+export function copyOf(t, release) {
+  const folder = mkdtempSync(join(tmpdir(), "synod-released-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  cpSync(pathOf(release, ""), folder, { recursive: true });
+  return folder;
+}
+
+/** Replaces the data of a running relay (relay-program.js) with a copy of a released folder. */
+export async function restoreRelay(relay, folder) {
+  await relay.kill();
+  rmSync(relay.folder, { recursive: true });
+  cpSync(folder, relay.folder, { recursive: true });
+  await relay.restart();
+}
