@@ -137,8 +137,10 @@ test("a move that follows a wait is recorded by the message before which it was 
 
 test("a damaged link says what is wrong with it", () => {
   const puzzle = puzzles.typo;
-  assert.equal(packChoices(unpackSolution(puzzle, "n1hn3r0")), "n1hn3r0");
-  for (const packed of ["", "n1hn3r", "n1 h", "x", "n".repeat(1e5)])
+  for (const packed of ["n1hn3r0", "v1-n1hn3r0"])
+    assert.equal(packChoices(unpackSolution(puzzle, packed)), "v1-n1hn3r0");
+  assert.throws(() => unpackSolution(puzzle, "v2-other~moves"), /has version 2, .* newer Synod/);
+  for (const packed of ["", "v1-", "v0-n1hn3r0", "n1hn3r", "n1 h", "x", "n".repeat(1e5)])
     assert.throws(() => unpackSolution(puzzle, packed), /cannot be read/);
   assert.throws(() => unpackSolution(puzzle, "n1hn3"), /end before the puzzle is solved/);
   assert.throws(() => unpackSolution(puzzle, "n1hn3r1"), /turn 6 is not possible/);

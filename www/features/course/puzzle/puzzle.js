@@ -27,7 +27,7 @@ import {
 import { puzzleAddress, readPuzzle } from "./files.js";
 import { shortestOf } from "./format.js";
 import { drawOutcome } from "./outcome.js";
-import { packChoices, unpackSolution } from "./solution.js";
+import { NewerMovesError, packChoices, unpackSolution } from "./solution.js";
 import { recordSolved } from "./solved.js";
 import { Table } from "./table.js";
 
@@ -121,7 +121,10 @@ export class PuzzleView {
       const choices = unpackSolution(this.table.puzzle, packed);
       this.replay((table) => table.replayLink(choices));
     } catch (error) {
-      this.mistake = `The solution in this link is damaged. ${errorWords(error)} Ask for the link again, or solve the puzzle yourself.`;
+      this.mistake =
+        error instanceof NewerMovesError
+          ? error.message
+          : `The solution in this link is damaged. ${errorWords(error)} Ask for the link again, or solve the puzzle yourself.`;
       this.update();
     }
   }

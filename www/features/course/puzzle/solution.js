@@ -12,6 +12,12 @@ import { Game, played } from "./game.js";
 /** The maximum number of turns in one game. */
 export const TURNS_MAX = 500;
 
+/** The version of the moves in a link. Moves without a version have the first. */
+const MOVES_VERSION = 1;
+
+/** Thrown for a link that a later version of Synod has made. */
+export class NewerMovesError extends Error {}
+
 /** @type {Record<Choice["do"], string>} */
 const LETTERS = { next: "n", drop: "d", hold: "h", duplicate: "t", release: "r", crash: "c", restart: "s" };
 
@@ -58,15 +64,25 @@ export function withRule(puzzle) {
   return { ...puzzle, run: { ...puzzle.run, options: run.options } };
 }
 
-/** Such as "n3dn2c1n4": a number counts the turns after "n", and is `which` after the other letters. @param {Choice[]} choices */
+/**
+ * Such as "v1-n3dn2c1n4": the version, and then the moves. A number counts the turns after "n", and is `which` after the
+ * other letters.
+ * @param {Choice[]} choices
+ */
 export const packChoices = (choices) =>
+  `v${MOVES_VERSION}-` +
   choices
     .map((choice) => `${LETTERS[choice.do]}${choice.which ?? ""}`)
     .join("")
     .replaceAll(/n+/g, ({ length }) => `n${length}`);
 
-/** Returns the choices in a link. Throws unless they solve the puzzle. @param {Puzzle} puzzle @param {string} packed */
-export function unpackSolution(puzzle, packed) {
+/** Returns the choices in a link. Throws unless they solve the puzzle. @param {Puzzle} puzzle @param {string} versioned */
+export function unpackSolution(puzzle, versioned) {
+  const [, version = 1, packed] = /^(?:v([1-9]\d{0,5})-)?(.*)$/s.exec(versioned) ?? [];
+  if (Number(version) > MOVES_VERSION)
+    throw new NewerMovesError(
+      `The solution in this link has version ${version}, and this Synod reads version ${MOVES_VERSION}. Open the link in a newer Synod, or solve the puzzle yourself.`,
+    );
   if (!/^([dht]|[rcs]\d|n\d{1,3}){1,200}$/.test(packed)) throw new Error("Its moves cannot be read.");
   /** @type {Choice[]} */
   const choices = [...packed.matchAll(/(\D)(\d*)/g)].flatMap(([, letter, number]) => {
