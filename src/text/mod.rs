@@ -31,6 +31,7 @@
 //! - `encode` writes changes and whole documents, and validates every byte that it reads. `lazy` opens a
 //!   document without reading its history yet.
 //! - `edits` gives the same changes as plain values, for the simulator. It also has the mutants.
+//! - [`sync`] is the protocol by which replicas on a broadcast channel repair each other's losses.
 //! - `lab` has the algorithms that the page's text lab compares. Nothing here depends on it.
 //!
 //! # Units
@@ -54,6 +55,7 @@ mod oplog;
 mod order;
 mod remote;
 mod revert;
+pub mod sync;
 mod tree;
 mod undo;
 

@@ -23,5 +23,6 @@ mod oracle;
 mod order;
 mod pair;
 mod revert;
+mod sync;
 mod traces;
 mod undo;
