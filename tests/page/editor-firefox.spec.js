@@ -52,7 +52,7 @@ test("Firefox: Enter takes no space, and Backspace takes a whole emoji", async (
   await put(page, 0, "one two 👍🏽");
   await select(page, 3);
   await page.keyboard.press("Enter");
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.press("Backspace");
   expect(await textOf(page)).toBe("one\n two ");
   for (const sign of ["🏄🏼‍♂️", "1️⃣", "🏴󠁧󠁢󠁳󠁣󠁴󠁿"]) {

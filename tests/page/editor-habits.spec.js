@@ -17,10 +17,10 @@ test("one undo takes back a sentence", async ({ context }) => {
     }
   }, "We met on Monday. Then we agreed.\nEverybody left");
   for (const left of ["We met on Monday. Then we agreed.\n", "We met on Monday. ", ""]) {
-    await page.keyboard.press("Control+z");
+    await page.keyboard.press("ControlOrMeta+z");
     expect(await textOf(page)).toBe(left);
   }
-  await page.keyboard.press("Control+Shift+Z");
+  await page.keyboard.press("ControlOrMeta+Shift+Z");
   expect(await textOf(page)).toBe("We met on Monday. ");
 });
 

@@ -79,7 +79,8 @@ test("a comment moves with its line, and is answered, edited and resolved", asyn
   await put(ann, 0, "Costs come later.\nThe roof leaks.");
   await comment(ann, 22, 26, "Since when?");
   await select(ann, 18, 33);
-  for (const key of ["Control+x", "Backspace", "Home", "Control+v", "Enter"]) await ann.keyboard.press(key);
+  for (const key of ["ControlOrMeta+x", "Backspace", "Home", "ControlOrMeta+v", "Enter"])
+    await ann.keyboard.press(key);
   await expect.poll(() => textOf(bob)).toBe("The roof leaks.\nCosts come later.");
   await expect(bob.locator(".commented")).toHaveText("roof");
   await expect(button(bob, "Edit the comment")).toHaveCount(0);

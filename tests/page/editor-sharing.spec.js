@@ -50,7 +50,7 @@ async function confirm(page, label) {
   await button(page, label).click();
 }
 
-test("two devices write together and apart, and the relay learns no word", async ({
+test("two devices write together and apart, and the relay learns no word @journey", async ({
   device,
   relay,
   traffic,
@@ -104,7 +104,15 @@ test("a reader follows the text, and cannot write until they get the link to edi
   await converge([ann, reader], START);
   await expect(headline(reader)).toHaveText("You can read this text");
   await select(reader, 0, 9);
-  for (const key of ["Control+x", "x", "Enter", "Backspace", "Delete", "Control+v", "Control+z"])
+  for (const key of [
+    "ControlOrMeta+x",
+    "x",
+    "Enter",
+    "Backspace",
+    "Delete",
+    "ControlOrMeta+v",
+    "ControlOrMeta+z",
+  ])
     await reader.keyboard.press(key);
   await reader
     .locator("#editor-file")
@@ -121,7 +129,7 @@ test("a reader follows the text, and cannot write until they get the link to edi
   await expect(reader.locator("dialog input")).toHaveValue(links.read);
   await button(reader, "Copy the link to read").click();
   await button(reader, "Close").click();
-  await reader.locator("#new-doc").press("Control+v");
+  await reader.locator("#new-doc").press("ControlOrMeta+v");
   await expect(reader.locator("#new-doc")).toHaveValue(links.read);
   await put(ann, 0, "More. ");
   await converge([ann, reader], "More. ");

@@ -103,6 +103,10 @@ async function expectSame(page, text, ...keys) {
   expect(seen, `${keys} in ${JSON.stringify(text)}`).toEqual(expected);
 }
 
+const IS_MAC = process.platform === "darwin";
+const BY_WORD = IS_MAC ? "Alt" : "Control";
+const REDO = IS_MAC ? "Meta+Shift+Z" : "Control+y";
+
 /** Texts, each with the keys to press in it. */
 const KEYS = [
   ["one| two", "Enter"],
@@ -119,21 +123,21 @@ const KEYS = [
   ["    one tw|o", "Home", "Home"],
   ["    one tw|o", "Shift+Home"],
   ["on|e two", "End"],
-  ["one\nt|wo", "Control+Home"],
-  ["o|ne\ntwo", "Control+End"],
-  ["one\nt|wo\nthree", "Control+x"],
-  ["one\nt|wo\nthree", "Control+c", "Control+v"],
-  ["|one| two", "Control+x", "End", "Control+v"],
-  ["one\nt|wo\nthree", "Control+d"],
-  ["one\nt|wo\nthree", "Control+/"],
-  ["one\nt|wo\nthree", "Control+]"],
-  ["one\n  t|wo\nthree", "Control+["],
-  ["one\nt|wo\nthree", "Control+i"],
-  ["one\nt|wo\nthree", "Control+b"],
-  ["one\nt|wo\nthree", "Shift+Control+k"],
+  ["one\nt|wo", "ControlOrMeta+Home"],
+  ["o|ne\ntwo", "ControlOrMeta+End"],
+  ["one\nt|wo\nthree", "ControlOrMeta+x"],
+  ["one\nt|wo\nthree", "ControlOrMeta+c", "ControlOrMeta+v"],
+  ["|one| two", "ControlOrMeta+x", "End", "ControlOrMeta+v"],
+  ["one\nt|wo\nthree", "ControlOrMeta+d"],
+  ["one\nt|wo\nthree", "ControlOrMeta+/"],
+  ["one\nt|wo\nthree", "ControlOrMeta+]"],
+  ["one\n  t|wo\nthree", "ControlOrMeta+["],
+  ["one\nt|wo\nthree", "ControlOrMeta+i"],
+  ["one\nt|wo\nthree", "ControlOrMeta+b"],
+  ["one\nt|wo\nthree", "Shift+ControlOrMeta+k"],
   ["one\nt|wo\nthree", "Alt+ArrowUp"],
   ["one\nt|wo\nthree", "Shift+Alt+ArrowDown"],
-  ["one\nt|wo\nthree", "Control+Enter"],
+  ["one\nt|wo\nthree", "ControlOrMeta+Enter"],
   ["one\n|two| three", "Escape"],
   // By words, which some scripts do not part by spaces.
   ...[
@@ -146,7 +150,7 @@ const KEYS = [
   ].flatMap((words) =>
     ["ArrowLeft", "ArrowRight", "Shift+ArrowLeft", "Backspace", "Delete"].map((key) => [
       words,
-      `Control+${key}`,
+      `${BY_WORD}+${key}`,
     ]),
   ),
 ];
@@ -292,8 +296,8 @@ test("undo and redo put the cursor where they change the text, and bring it into
   await ann.bringToFront();
   await select(ann, 0);
   await ann.keyboard.type("Hello World");
-  await ann.keyboard.press("Control+z");
-  await ann.keyboard.press("Control+Shift+Z");
+  await ann.keyboard.press("ControlOrMeta+z");
+  await ann.keyboard.press("ControlOrMeta+Shift+Z");
   expect(await selectionOf(ann)).toEqual([11, 11]);
   await select(ann, 1, 5);
   await ann.keyboard.press("Delete");
@@ -301,15 +305,15 @@ test("undo and redo put the cursor where they change the text, and bring it into
   await put(bob, 0, "Hi ");
   await put(bob, 4, "ii");
   await converge([ann, bob], "Hi Hii World");
-  await ann.keyboard.press("Control+z");
+  await ann.keyboard.press("ControlOrMeta+z");
   await converge([ann, bob], "Hi Hiiello World");
   expect(await selectionOf(ann)).toEqual([10, 10]);
   await put(bob, 16, "\n".repeat(400));
   await expect.poll(() => textOf(ann)).toHaveLength(416);
-  await ann.keyboard.press("Control+End");
+  await ann.keyboard.press("ControlOrMeta+End");
   await ann.keyboard.type("last words");
-  for (const key of ["Control+z", "Control+y"]) {
-    await ann.keyboard.press("Control+Home");
+  for (const key of ["ControlOrMeta+z", REDO]) {
+    await ann.keyboard.press("ControlOrMeta+Home");
     await expect(ann.getByText("Hi Hiiello World")).toBeInViewport();
     await ann.keyboard.press(key);
     await expect(ann.locator("#editor-text .cm-line").last()).toBeInViewport();

@@ -20,7 +20,7 @@ import {
 
 watchErrors();
 
-test("two tabs type at the same place at once, and no word is torn apart", async ({ context }) => {
+test("two tabs type at the same place at once, and no word is torn apart @journey", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
   await Promise.all([ann.locator(".cm-content").focus(), bob.locator(".cm-content").focus()]);
@@ -117,7 +117,7 @@ test("a duplicated tab is somebody else", async ({ context }) => {
   await expect.poll(async () => (await person(copy)) !== (await person(ann))).toBe(true);
 });
 
-test("a hostile channel loses, doubles and reorders, and all converge", async ({ context }) => {
+test("a hostile channel loses, doubles and reorders, and all converge @journey", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
   test.slow();
@@ -148,11 +148,11 @@ test("undo takes back one's own words and nobody else's", async ({ context }) =>
   await put(bob, 4, "and Bob ");
   await converge([ann, bob], "Ann and Bob wrote this.");
   await ann.locator(".cm-content").focus();
-  await ann.keyboard.press("Control+z");
+  await ann.keyboard.press("ControlOrMeta+z");
   await converge([ann, bob], "and Bob ");
   expect(await textOf(ann)).toBe("and Bob ");
   expect(await ann.evaluate(() => window.synod.editor.view.state.selection.main.head)).toBeLessThanOrEqual(8);
-  await ann.keyboard.press("Control+Shift+Z");
+  await ann.keyboard.press("ControlOrMeta+Shift+Z");
   await converge([ann, bob], "Ann and Bob wrote this.");
 });
 
@@ -351,7 +351,7 @@ test("undo waits for the end of a composition, and then takes it back as one ste
   await ann.waitForFunction(() => window.synod.editor.view.composing);
   const undo = ann.getByRole("button", { name: "Undo" });
   await undo.dispatchEvent("click");
-  await ann.locator(".cm-content").press("Control+z");
+  await ann.locator(".cm-content").press("ControlOrMeta+z");
   expect(await textOf(ann)).toBe("before に");
   expect(await replicaText(ann)).toBe("before に");
   await session.send("Input.insertText", { text: "日本" });
@@ -377,7 +377,7 @@ test("the past is shown with its authors, and brought back as one more edit", as
   await ann.getByRole("button", { name: "remove their text" }).click();
   await converge([ann, bob], "first draft");
   await ann.locator(".cm-content").focus();
-  await ann.keyboard.press("Control+z");
+  await ann.keyboard.press("ControlOrMeta+z");
   await converge([ann, bob], "second draft");
 });
 
@@ -398,7 +398,7 @@ for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
   ]) {
     test(
       `is accessible: ${colorScheme}, ${viewport.width}`,
-      longUnless((colorScheme === "dark") === (viewport.width === 390)),
+      longUnless(colorScheme === "light" && viewport.width === 1440),
       async ({ browser, baseURL }) => {
         const context = await browser.newContext({ colorScheme, viewport, baseURL });
         const [ann, bob] = [await openTab(context), await openTab(context)];
