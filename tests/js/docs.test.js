@@ -1,51 +1,61 @@
-// The manual points only to what exists: files, headings and source paths.
+// The manual points only to what exists, and its index leads to every page.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { PAGES, proseOf } from "./manual.js";
 
-const docs = readdirSync("docs").filter((file) => file.endsWith(".md"));
-const pages = ["README.md", ...docs.map((file) => join("docs", file))];
-
-/** A page without its code blocks. */
-const prose = (/** @type {string} */ page) => readFileSync(page, "utf8").replaceAll(/^```.*?^```/gms, "");
+const PICTURE_BYTES_MAX = { png: 100_000, gif: 400_000 };
 
 /** The anchors that GitHub gives to the headings of a page. */
-const anchorsOf = (/** @type {string} */ page) =>
-  [...prose(page).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+const anchorsOf = (page) =>
+  [...proseOf(page).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
     heading
       .toLowerCase()
       .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
       .replaceAll(" ", "-"),
   );
 
+const linksOf = (page) =>
+  [...proseOf(page).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)].map(([link, file, anchor]) => ({
+    link,
+    target: file ? join(dirname(page), file) : page,
+    anchor,
+  }));
+
 test("each link in the manual leads to a file and a heading that exist", () => {
-  const broken = pages.flatMap((page) =>
-    [...prose(page).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)].flatMap(([link, file, anchor]) => {
-      const target = file ? join(dirname(page), file) : page;
-      const found = existsSync(target) && (!anchor || anchorsOf(target).includes(anchor));
-      return found ? [] : [`${page}: ${link}`];
-    }),
+  const broken = [...PAGES, "exercises/README.md", "tests/data/README.md"].flatMap((page) =>
+    linksOf(page)
+      .filter(({ target, anchor }) => !existsSync(target) || (anchor && !anchorsOf(target).includes(anchor)))
+      .map(({ link }) => `${page}: ${link}`),
   );
   assert.deepEqual(broken, []);
 });
 
-test("each source file that the manual names exists", () => {
-  const path = /`((?:src|crates|examples|www|tests|tools|benches)\/[\w/-]+\.(?:rs|m?js|ts|css|json))`/g;
-  // The reader of a tutorial creates these.
-  const example = /NAME|\/echo\b/;
-  const missing = pages.flatMap((page) =>
-    [...prose(page).matchAll(path)].flatMap(([, file]) =>
+test("each source file or folder that the manual names exists", () => {
+  const path = /`((?:src|crates|examples|www|tests|tools|benches)\/[\w./-]+)`/g;
+  // The reader of a tutorial creates these, or a tool does.
+  const example = /NAME|PROTOCOL|TARGET|COMMIT|\/echo\b|early-bird|content\/points|\/artifacts$/;
+  const missing = PAGES.flatMap((page) =>
+    [...proseOf(page).matchAll(path)].flatMap(([, file]) =>
       existsSync(file) || example.test(file) ? [] : [`${page}: ${file}`],
     ),
   );
   assert.deepEqual(missing, []);
 });
 
-test("the guide for contributors lists each other page of the manual", () => {
-  const guide = prose("docs/CONTRIBUTING.md");
+test("the index lists each page", () => {
+  const listed = ["README.md", "docs/README.md", ...linksOf("docs/README.md").map(({ target }) => target)];
   assert.deepEqual(
-    docs.filter((file) => file !== "CONTRIBUTING.md" && !guide.includes(`(${file})`)),
+    PAGES.filter((page) => !listed.includes(page)),
     [],
   );
+});
+
+test("each picture is small, and a page shows it", () => {
+  const shown = PAGES.flatMap(linksOf).map(({ target }) => target);
+  for (const file of readdirSync("docs/pictures").map((name) => join("docs/pictures", name))) {
+    assert.ok(shown.includes(file), `no page shows ${file}`);
+    assert.ok(statSync(file).size <= PICTURE_BYTES_MAX[file.split(".").at(-1)], `${file} is too large`);
+  }
 });

@@ -1,6 +1,6 @@
 """Keeps a node's code from changing what all nodes share, and from reaching the runtime or its driver.
 
-This closes the direct ways. Python has no way to close all of them: docs/authoring/exercise.md says what stays open.
+This closes the direct ways. Python has no way to close all of them: docs/guides/grade.md says what stays open.
 """
 
 import gc

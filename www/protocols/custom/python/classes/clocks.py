@@ -1,4 +1,4 @@
-"""Drives `VectorClockStore`. docs/authoring/exercise.md lists the requests."""
+"""Drives `VectorClockStore`. docs/reference/exercises.md lists the requests."""
 
 import re
 

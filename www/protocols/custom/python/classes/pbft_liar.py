@@ -1,6 +1,6 @@
 """A Byzantine node of `PBFTNode`. It makes its messages with the learner's class, so they fit any format.
 
-It signs only as itself. docs/authoring/exercise.md lists the requests that tell it what to do.
+It signs only as itself. docs/reference/exercises.md lists the requests that tell it what to do.
 """
 
 import contextlib
