@@ -24,6 +24,13 @@ fn gallery(protocol: &str) -> Vec<(String, Scenario)> {
     names.into_iter().map(read).collect()
 }
 
+/// Trace hashes by protocol and scenario.
+type Hashes = BTreeMap<String, BTreeMap<String, String>>;
+
+fn names_in(hashes: &Hashes) -> impl Iterator<Item = (&String, &String)> {
+    hashes.iter().flat_map(|(protocol, runs)| runs.keys().map(move |name| (protocol, name)))
+}
+
 /// The same here and in Node (tests/js). `UPDATE=1` writes tests/data/gallery-hashes.json again.
 #[test]
 fn runs_have_the_hashes_that_were_written_down() {
@@ -32,17 +39,22 @@ fn runs_have_the_hashes_that_were_written_down() {
         (name, report.trace_hash)
     };
     let of = |protocol: &str| gallery(protocol).into_iter().map(hash).collect();
-    let found: BTreeMap<String, BTreeMap<String, String>> =
-        protocols().map(|protocol| (protocol.to_owned(), of(protocol))).collect();
+    let found: Hashes = protocols().map(|protocol| (protocol.to_owned(), of(protocol))).collect();
     let path = path("tests/data/gallery-hashes.json");
     if std::env::var_os("UPDATE").is_some() {
         let text = serde_json::to_string_pretty(&found).expect("JSON");
         fs::write(&path, format!("{text}\n")).expect("it can be written");
     }
     let text = fs::read_to_string(&path).expect("tests/data/gallery-hashes.json is there");
-    let written: BTreeMap<String, BTreeMap<String, String>> =
-        serde_json::from_str(&text).expect("it is JSON");
-    assert_eq!(found, written, "a run has changed; if that is meant, run with UPDATE=1");
+    let written: Hashes = serde_json::from_str(&text).expect("it is JSON");
+    for (protocol, name) in [&found, &written].into_iter().flat_map(names_in) {
+        assert_eq!(
+            found.get(protocol).and_then(|hashes| hashes.get(name)),
+            written.get(protocol).and_then(|hashes| hashes.get(name)),
+            "a run is new or has changed; if that is meant, run `node tools/scenario.js {protocol}/{name}`, \
+             or this test with UPDATE=1 for all runs"
+        );
+    }
 }
 
 #[test]

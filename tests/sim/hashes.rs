@@ -1,30 +1,27 @@
 //! Fifty scenarios and their trace hashes: the same natively here, in Node (tests/js) and in Chrome
 //! (tests/web.rs). `UPDATE=1` writes tests/data/hashes.json again.
 
-use crate::common;
 use serde_json::{Value, json};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use synod::base::Micros;
 use synod::scenario::{BUDGET, Scenario, build, run};
 use synod::sim::Simulation;
 
 const COUNT: usize = 50;
 
-/// The gallery, and made-up scenarios up to fifty.
+fn path() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/hashes.json")
+}
+
+/// Each scenario with its hash. The file has its own copies, so a new ready scenario does not change it.
+fn written() -> Vec<Value> {
+    let text = fs::read_to_string(path()).expect("tests/data/hashes.json is there");
+    serde_json::from_str(&text).expect("it is JSON")
+}
+
 fn fifty() -> Vec<Value> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/content/scenarios/raft");
-    let index = fs::read_to_string(folder.join("index.json")).expect("the gallery is there");
-    let names: Vec<String> = serde_json::from_str(&index).expect("a list of names");
-    let gallery = names.iter().map(|name| {
-        let text = fs::read_to_string(folder.join(format!("{name}.json"))).expect("a scenario");
-        let mut document: Value = serde_json::from_str(&text).expect("it is JSON");
-        for words in ["version", "title", "about", "watch", "expect"] {
-            document.as_object_mut().expect("an object").remove(words);
-        }
-        document
-    });
-    gallery.chain((900_000..).map(common::raft::scenario)).take(COUNT).collect()
+    written().iter().map(|entry| entry["scenario"].clone()).collect()
 }
 
 #[test]
@@ -37,15 +34,12 @@ fn fifty_scenarios_have_the_hashes_that_were_written_down() {
             json!({ "scenario": document, "trace_hash": report.trace_hash })
         })
         .collect();
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/hashes.json");
     if std::env::var_os("UPDATE").is_some() {
         let lines: Vec<String> = found.iter().map(Value::to_string).collect();
-        fs::write(&path, format!("[\n{}\n]\n", lines.join(",\n"))).expect("it can be written");
+        fs::write(path(), format!("[\n{}\n]\n", lines.join(",\n"))).expect("it can be written");
     }
-    let text = fs::read_to_string(&path).expect("tests/data/hashes.json is there");
-    let written: Vec<Value> = serde_json::from_str(&text).expect("it is JSON");
-    assert_eq!(found.len(), written.len());
-    for (found, written) in found.iter().zip(&written) {
+    assert_eq!(found.len(), COUNT);
+    for (found, written) in found.iter().zip(&written()) {
         assert_eq!(found, written, "a run has changed; if that is meant, run with UPDATE=1");
     }
 }

@@ -69,12 +69,12 @@ fn scenarios_meet_their_expectations() {
         let text = fs::read_to_string(path).expect("it can be read");
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let stored: Value = serde_json::from_str(&text).expect("it is JSON");
-        assert_eq!(stored["version"], FORMAT_VERSION, "{name}");
+        assert_eq!(stored["version"], FORMAT_VERSION, "{name}: give it the current `version`");
         assert!(stored["expect"]["milestones"].is_null(), "{name}: match fields with `facts`");
         let once = report(&scenario, path);
         assert_eq!(once.trace_hash, report(&scenario, path).trace_hash, "{name} runs differently");
         let Some(expect) = scenario.expect.clone() else {
-            failures.push(format!("{name}: expects nothing"));
+            failures.push(format!("{name}: give it an `expect`; see docs/authoring/scenario.md"));
             continue;
         };
         let built_in = scenario.clients.count;
@@ -112,12 +112,18 @@ fn the_gallery_lists_its_scenarios() {
         let mut present: Vec<String> = paths.iter().filter_map(stem).collect();
         listed.sort();
         present.sort();
-        assert_eq!(listed, present);
+        assert_eq!(
+            listed, present,
+            "run `node tools/scenario.js {protocol}/NAME` for the missing name"
+        );
         for path in paths {
             let scenario =
                 Scenario::parse(&fs::read_to_string(&path).expect("a file")).expect("sound");
             let words = [&scenario.title, &scenario.about, &scenario.watch];
-            assert!(words.iter().all(|words| words.is_some()), "{path:?} lacks words");
+            assert!(
+                words.iter().all(|words| words.is_some()),
+                "{path:?}: give it `title`, `about` and `watch`"
+            );
         }
     }
 }
