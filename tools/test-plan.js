@@ -1,7 +1,7 @@
 // Which tests each suite of `./build.sh test` runs.
 import { readFileSync, readdirSync } from "node:fs";
 
-/** The default suite runs the browser tests with this tag (tests/page/suites.js). */
+/** The default suite runs the browser tests with this tag (tests/page/long.js). */
 const JOURNEY = "@journey";
 
 /** The default suite leaves out these files of tests/js. They test the build's tools, or repeat one check for many programs. */

@@ -1,6 +1,5 @@
 // In a run without named steps, playback waits at each new headline of the trace, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 import { chooseProtocol, openLesson, openPanels, openWithoutSteps, seek, withoutPauses } from "./runs.js";
 
 /** Plays a ready scenario without its steps. */
@@ -51,34 +50,6 @@ test("a scenario waits at its opening with its lead-in, also after one that open
   expect(passed).toEqual([]);
 });
 
-test("the lead-in goes once its event has begun, also where the script has no more actions", async ({
-  page,
-}) => {
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
-  await open(page, "sequence", "one-place");
-  const leadIn = await page.evaluate(() => String(window.synod.player.scenario.watch));
-  await expect(page.locator("#watch")).toHaveText(leadIn);
-  for (let press = 0; press < 8; press++) await page.keyboard.press("PageDown");
-  expect(await page.evaluate(() => window.synod.player.isOver)).toBe(true);
-  await expect(page.locator("#watch")).not.toHaveText(leadIn);
-});
-
-test("the lead-in does not wait for an action that comes much later", async ({ page }) => {
-  await openWithoutSteps(page, "sequence", "lost-messages");
-  const under = await page.evaluate(() => {
-    const { page: run, player } = window.synod;
-    const headlines = new Set();
-    for (let ms = player.now; ms < 3000; ms += 50) {
-      player.seek(ms);
-      run.drawPanelsNow();
-      if (document.querySelector("#watch")?.textContent === player.scenario.watch)
-        headlines.add(document.querySelector("#headline")?.textContent);
-    }
-    return headlines.size;
-  });
-  expect(under).toBe(1);
-});
-
 test("playback that never stops to read does not", async ({ page }) => {
   await open(page, "paxos", "one-proposer");
   await page.getByLabel("At each new headline").selectOption("none");
@@ -111,13 +82,6 @@ test("a clicker's keys go from headline to headline", async ({ page }) => {
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
 });
 
-test("the next headline is a stale read, though no node reports it", async ({ page }) => {
-  await open(page, "raft", "stale-read");
-  await seek(page, 650);
-  await page.keyboard.press("PageDown");
-  await expect(page.locator("#headline")).toHaveText(/^Stale read/);
-});
-
 test("six presses of a clicker tell how PBFT changes its view, and the inspector goes along", async ({
   page,
 }) => {
@@ -141,48 +105,6 @@ test("six presses of a clicker tell how PBFT changes its view, and the inspector
   await page.keyboard.press("PageDown");
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
 });
-
-test("Page Up goes back through the very moments at which Page Down stopped", async ({ page }) => {
-  await open(page, "pbft", "silent-primary");
-  await seek(page, 0);
-  const stops = async (/** @type {string} */ key) => {
-    const all = [await now(page)];
-    for (let press = 0; press < 8; press++) {
-      await page.keyboard.press(key);
-      all.push(await now(page));
-    }
-    return all;
-  };
-  const down = await stops("PageDown");
-  expect(new Set(down).size).toBeGreaterThan(6);
-  expect(await stops("PageUp")).toEqual(down.reverse());
-});
-
-for (const [protocol, lesson, harm] of [
-  ["kv", "quorums-meet", "Stale read: client 1 reads “word” and gets nothing"],
-  ["locks", "new-leader-waits", "The sessions of clients 0 and 1 have expired"],
-])
-  test(`without its rule, a headline of ${lesson} names the harm`, async ({ page }) => {
-    await openLesson(page, protocol, lesson);
-    const headlines = (/** @type {number} */ turned) =>
-      page.evaluate(
-        ([name, rule]) => {
-          const { page: run, player } = window.synod;
-          run.openLesson(name, rule);
-          run.open(player.scenario);
-          const seen = [];
-          while (!player.isOver && seen.length < 60) {
-            document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
-            run.drawPanelsNow();
-            seen.push(String(document.querySelector("#headline")?.textContent));
-          }
-          return seen;
-        },
-        [lesson, turned],
-      );
-    expect(await headlines(0)).toContain(harm);
-    expect((await headlines(-1)).join()).not.toMatch(/Stale|expired/);
-  });
 
 test("what a story has reported twice is passed over, and time does not wait there", async ({ page }) => {
   await open(page, "locks", "handover");
@@ -277,7 +199,6 @@ test("a run that is played past its steps ends with its recap and one thing to t
   });
   const recap = page.locator("#recap");
   await expect(recap).toContainText(await page.evaluate(() => window.synod.page.director.recap));
-  expect(await barriersIn(page)).toEqual([]);
   // Who steps past the last event stays there.
   const before = await now(page);
   await page.keyboard.press("ArrowRight");

@@ -1,6 +1,5 @@
 // Two-phase commit has no code of its own on the page: this is the default view, used as a person would.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -46,24 +45,10 @@ test("an option is changed, and the run is another one", async ({ page }) => {
   await expect(page.locator("#headline")).toContainText("commits");
 });
 
-for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(`the page can be read by everybody (${colorScheme})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await open(page, "coordinator-returns", 250);
-    expect(await barriersIn(page)).toEqual([]);
-  });
-
 test("a message of a user's own code is labelled with its type", async ({ page }) => {
   await openLesson(page, "custom", undefined, 101);
   // The sandbox has to run the code first.
   await page.waitForFunction(() => window.synod.player.frame().flights > 0);
   await page.getByRole("button", { name: /^Messages/ }).click();
   await expect(page.getByRole("menuitem").first()).toContainText("0 → 1 pass");
-});
-
-test("on a phone nothing is wider than the screen", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, "coordinator-crashes", 500);
-  await expect(rowOf(page, 1)).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });

@@ -2,9 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { resolveNode } from "../../www/run/press.js";
-import { barriersIn } from "./barriers.js";
 import { keyboard, mouse } from "./gestures.js";
-import { longUnless } from "./long.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -45,7 +43,7 @@ const eventsSince = (page, position) =>
 for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   test(
     `the front door leads to a first insight and to the course, by ${name}`,
-    longUnless(hand === mouse),
+    { tag: hand === mouse ? "@journey" : "@long" },
     async ({ page }) => {
       test.slow(hand === keyboard, "the Tab key has many stops");
       await page.goto("./");
@@ -117,20 +115,3 @@ for (const viewport of [
       ),
     );
   });
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(
-    `the front door and the list of chapters have no barriers, ${colorScheme}`,
-    longUnless(colorScheme === "dark"),
-    async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width: 390, height: 844 });
-      for (const address of ["./", "./#/learn"]) {
-        await page.goto(address);
-        await expect(page.locator("main h1:visible").first()).toBeVisible();
-        if (!address.endsWith("learn")) await expect(page.locator(".step:visible")).toBeVisible();
-        expect(await barriersIn(page)).toEqual([]);
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-      }
-    },
-  );

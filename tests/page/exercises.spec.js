@@ -70,7 +70,7 @@ test("the first visit shows the learner's nodes, paused, beside a readable task"
   await expect(page).toHaveURL(/#\/histories\?run=/);
 });
 
-test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
+test("a failing check is watched on the stage, with the lines that ran @journey", async ({ page }) => {
   await open(page);
   await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
   const failing = await showCheck(page, "Stress test");
@@ -92,7 +92,7 @@ test("a failing check is watched on the stage, with the lines that ran", async (
   await page.waitForFunction(() => window.synod.histories?.judgement?.keys[0].linearizable === "no");
 });
 
-test("an endless loop is stopped with its line, and the code is safe", async ({ page }) => {
+test("an endless loop is stopped with its line, and the code is safe @journey", async ({ page }) => {
   await open(page);
   await type(page, "function on_start() {\n  while (true) {}\n}\n");
   await expect(check(page, "Promise")).toContainText("Endless loop");
@@ -107,7 +107,7 @@ test("an endless loop is stopped with its line, and the code is safe", async ({ 
   await expectGreen(page);
 });
 
-test("code reaches no network, storage, channel or page", async ({ page }) => {
+test("code reaches no network, storage, channel or page @journey", async ({ page }) => {
   await open(page);
   const verdict = await page.evaluate(async () => {
     const { sandbox } = /** @type {any} */ (window).synod.exercises.hunter; // a check would refuse this code
@@ -159,7 +159,7 @@ test("code cannot take over its worker, but can add a method to arrays", async (
   await expectGreen(page);
 });
 
-test("a learner solves Paxos in Python, and is shown the line of an error", async ({ page }) => {
+test("a learner solves Paxos in Python, and is shown the line of an error @journey", async ({ page }) => {
   await open(page, "python");
   await type(page, pythonSolution.replace("promised = ballot", "promised = ballots"));
   await expect(check(page, "Promise")).toContainText("name 'ballots' is not defined");

@@ -70,7 +70,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);
 });
 
-test("a chart has no barriers, and each point is a link to its run", async ({ page }) => {
+test("a chart has no barriers, and each point is a link to its run @journey", async ({ page }) => {
   await openQuestion(page, "question=rules");
   expect(await barriersIn(page)).toEqual([]);
   const point = page.locator("#experiment-chart svg a").last();
@@ -197,7 +197,6 @@ test("each question has its page, from the list", async ({ page }) => {
   await page.goto("./#/experiments");
   await expect(page.getByRole("listitem").getByRole("link")).toHaveCount(6);
   await expect(page.locator(".experiment-thumbnail:has(path)")).toHaveCount(6);
-  expect(await barriersIn(page)).toEqual([]);
   await page.getByRole("link", { name: /How does consensus scale/ }).click();
   await expect(page.locator("#experiment-question")).toHaveText("How does consensus scale?");
   // The list was scrolled down to the link.

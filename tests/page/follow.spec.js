@@ -107,7 +107,7 @@ test("a student follows, branches off and returns, through reloads and a restart
   await expect(status(student)).toHaveText("The lecture has ended");
 });
 
-test("the class answers a prediction, with one vote for each browser", async ({ page, browser }) => {
+test("the class answers a prediction, with one vote for each browser @journey", async ({ page, browser }) => {
   await withoutPauses(page);
   const link = await invite(page);
   const [ada, bo] = [await join(browser, link), await join(browser, link)];

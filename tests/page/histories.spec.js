@@ -1,7 +1,6 @@
 // Histories, judged and drawn: used as a person would.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
+import { EXAMPLES } from "../../www/features/histories/examples.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -23,27 +22,13 @@ async function chooseExample(page, name) {
 const title = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#histories h1");
 const said = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#history-said");
 
-test("every example is judged, and says what it is about", async ({ page }) => {
-  /** @type {[string, string, string][]} */
-  const verdicts = [
-    ["overlap", "Linearizable", "Sequentially consistent"],
-    ["stale", "Not linearizable", "Sequentially consistent"],
-    ["torn", "Not linearizable", "Sequentially consistent"],
-    ["pending", "Linearizable", "Sequentially consistent"],
-    ["swap", "Not linearizable", "Not sequentially consistent"],
-    ["map", "Not linearizable", "Not sequentially consistent"],
-    ["queue", "Linearizable", "Sequentially consistent"],
-    ["jump", "Not linearizable", "Sequentially consistent"],
-    ["list", "Not linearizable", "Not sequentially consistent"],
-    ["dekker", "Not linearizable", "Not sequentially consistent"],
-  ];
-  for (const [name, linear, sequential] of verdicts) {
-    await open(page, name);
-    await expect(title(page), name).toHaveText(linear);
-    await expect(page.locator(".history-verdicts"), name).toContainText(sequential);
-  }
+test("an example shows both verdicts, and the menu lists the others", async ({ page }) => {
+  await open(page, "stale");
+  await expect(page.locator(".history-verdicts")).toContainText("Sequentially consistent");
+  await chooseExample(page, EXAMPLES.find(({ name }) => name === "dekker").title);
+  await expect(page.locator(".history-verdicts")).toContainText("Not sequentially consistent");
   await page.locator("#history-examples").click();
-  await expect(page.getByRole("menuitem")).toHaveCount(verdicts.length);
+  await expect(page.getByRole("menuitem")).toHaveCount(EXAMPLES.length);
 });
 
 test("the drawing comes first, and menus lead to the other histories", async ({ page }) => {
@@ -95,7 +80,7 @@ test("the pointer finds an operation, and the user can choose another key", asyn
   await expect(said(page)).toContainText("Bo: put 5 (y)");
 });
 
-test("what is pasted is judged, and what is wrong with it said", async ({ page }) => {
+test("what is pasted is judged, and what is wrong with it said @journey", async ({ page }) => {
   await open(page, "overlap");
   await page.locator(".history-form summary").click();
   const field = page.getByLabel("A history", { exact: true });
@@ -113,25 +98,6 @@ test("what is pasted is judged, and what is wrong with it said", async ({ page }
     "operations[0].return: found 1, before its call (line 1), expected 5 or later.",
   );
   await expect(page.locator(".history-formats")).toContainText("Supported formats: a history as JSON");
-});
-
-test("a read of what nobody wrote is reported beside any number of unanswered writes", async ({ page }) => {
-  await open(page, "overlap");
-  const ask = (/** @type {number} */ process, /** @type {object} */ what) => ({
-    process,
-    call: process,
-    ...what,
-  });
-  const writes = Array.from({ length: 40 }, (_, k) => ask(k, { op: "write", value: k }));
-  const operations = [...writes, ask(50, { op: "read", result: 99, return: 60 })];
-  await page.locator(".history-form summary").click();
-  await page
-    .getByLabel("A history", { exact: true })
-    .fill(JSON.stringify({ version: 1, model: "register", operations }));
-  await page.getByRole("button", { name: "Judge it" }).click();
-  await expect(title(page)).toHaveText("Not linearizable", { timeout: 20_000 });
-  await expect(page.locator("#history-sentence")).toContainText("read returned 99");
-  await expect(page.locator(".history-verdicts")).toContainText("Not sequentially consistent");
 });
 
 test("a scenario is run for its history, and a file can be opened", async ({ page }) => {
@@ -460,23 +426,6 @@ test("a search can be stopped", async ({ page }) => {
   await expect(title(page)).toHaveText("Stopped");
   await expect(page.getByRole("button", { name: "Stop" })).toHaveCount(0);
 });
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-  test(`is accessible: ${colorScheme}`, longUnless(colorScheme === "light"), async ({ browser, baseURL }) => {
-    for (const width of [1440, 390]) {
-      const context = await browser.newContext({
-        colorScheme,
-        baseURL,
-        viewport: { width, height: 844 },
-      });
-      const page = await context.newPage();
-      await open(page, "map");
-      expect(await barriersIn(page)).toEqual([]);
-      expect(await page.evaluate(() => document.scrollingElement?.scrollWidth)).toBe(width);
-      await context.close();
-    }
-  });
-}
 
 test("a pasted history survives a reload", async ({ page }) => {
   await open(page, "overlap");

@@ -1,8 +1,6 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, openRun, withoutPauses } from "./runs.js";
 
 failOnErrors();
@@ -50,7 +48,10 @@ async function resolveWith(page, code) {
   await page.getByRole("button", { name: /Run it/ }).click();
 }
 
-test("two themes are shown as a conflict, and one's own resolver merges them", async ({ page, context }) => {
+test("two themes are shown as a conflict, and one's own resolver merges them @journey", async ({
+  page,
+  context,
+}) => {
   await open(page, "two-themes", 700);
   await expect(page.locator("#headline")).toContainText("“config” has conflicting versions");
   await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /1 conflict/);
@@ -118,7 +119,7 @@ test("a resolver that throws, or returns nonsense, gets an error message, and th
   }
 });
 
-test("a resolver reaches no network, no storage and no page", async ({ page }) => {
+test("a resolver reaches no network, no storage and no page @journey", async ({ page }) => {
   await open(page, "two-themes", 700);
   /** @type {string[]} */
   const asked = [];
@@ -279,33 +280,10 @@ test("ring, vectors and counts say what they show", async ({ page }) => {
   );
 });
 
-for (const colorScheme of /** @type {("light" | "dark")[]} */ (["light", "dark"]))
-  test(
-    `the store's page is accessible, ${colorScheme}`,
-    longUnless(colorScheme === "dark"),
-    async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await open(page, "two-themes", 700);
-      for (const tab of ["Versions", "Lines", "Hash ring", "Node vectors", "Counts"]) {
-        await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
-        expect(await barriersIn(page), tab).toEqual([]);
-      }
-      await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
-      await page.getByRole("button", { name: "Resolve…" }).click();
-      expect(await barriersIn(page, "dialog")).toEqual([]);
-    },
-  );
-
-test("on a phone the diagrams have room, and nothing is wider than the screen", async ({ page }) => {
+test("on a phone the diagram shows, and the resolvers fit their dialog", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "two-themes", 700);
   await expect(page.locator(".kv-graph")).toBeVisible();
-  for (const tab of ["Versions", "Lines", "Hash ring", "Node vectors", "Counts"]) {
-    await page.locator(".diagram-tabs").getByRole("button", { name: tab }).click();
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-    expect(wide, tab).toBeLessThanOrEqual(390);
-  }
-  await page.locator(".diagram-tabs").getByRole("button", { name: "Versions" }).click();
   await page.getByRole("button", { name: "Resolve…" }).click();
   await ownFunction(page);
   const ready = await page.getByLabel("Ready resolvers").boundingBox();

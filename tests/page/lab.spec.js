@@ -1,6 +1,5 @@
 // The lab of ordered texts, used as a person would.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 
 /** @param {import("@playwright/test").Page} page */
 async function open(page) {
@@ -50,7 +49,7 @@ test("shows who mixes letters and who keeps words whole", async ({ page }) => {
   expect(errors).toEqual([]);
 });
 
-test("replicas differ while the network is off, and agree whatever order changes come in", async ({
+test("replicas differ while the network is off, and agree whatever order changes come in @journey", async ({
   page,
 }) => {
   const errors = await open(page);
@@ -73,13 +72,3 @@ test("replicas differ while the network is off, and agree whatever order changes
   }
   expect(errors).toEqual([]);
 });
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-  test(`is accessible: ${colorScheme}`, async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ colorScheme, baseURL });
-    const page = await context.newPage();
-    await open(page);
-    expect(await barriersIn(page)).toEqual([]);
-    await context.close();
-  });
-}

@@ -1,7 +1,5 @@
 // Links to runs, their titles and notes, and playlists of them.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
 import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
@@ -71,7 +69,7 @@ test("a link that is damaged or too long says what is wrong, at the front door",
   }
 });
 
-test("a playlist is made of links, presented by key, and opens again from its own link", async ({
+test("a playlist is made of links, presented by key, and opens again from its own link @journey", async ({
   page,
   context,
 }) => {
@@ -231,25 +229,3 @@ test("a moment that cannot be opened says so until the next one, and other pages
   await page.getByRole("button", { name: "at 3 of 3" }).click();
   await expect(bar).toContainText("3 of 3");
 });
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(
-    `notes, playlists, comparisons and frames have no barriers, ${colorScheme}`,
-    longUnless(colorScheme === "light"),
-    async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width: 390, height: 844 });
-      for (const [hash, there] of [
-        ["#/raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]"],
-        ["#/playlist", ".playlist"],
-        ["#/compare?protocol=raft&mutant=half_quorum", "#compare [data-node]"],
-        ["#/embed?protocol=raft&lesson=leader-crash&title=A+crash", "#embed [data-node]"],
-      ]) {
-        await page.goto("about:blank");
-        await page.goto(`./${hash}`);
-        await expect(page.locator(there).first()).toBeVisible();
-        expect(await barriersIn(page), hash).toEqual([]);
-        expect(await page.evaluate(() => document.documentElement.scrollWidth), hash).toBe(390);
-      }
-    },
-  );

@@ -42,7 +42,7 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
-test("a run opens with few requests, and at most 700 KB gzipped", async ({ page }) => {
+test("a run opens with few requests, and at most 700 KB gzipped @journey", async ({ page }) => {
   /** @type {string[]} */
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));

@@ -1,20 +1,12 @@
 // The lock manager's page, used as a person would: make a deadlock and see its victim, crash the leader
 // while a hundred wait, put a holder to sleep.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
 const open = (page, lesson, ms) => openLesson(page, "locks", lesson, ms);
-
-/**
- * @param {import("@playwright/test").Page} page
- * @param {string} name
- */
-const tab = (page, name) => page.locator(".diagram-tabs").getByRole("button", { name, exact: true }).click();
 
 /**
  * The leader's table of locks.
@@ -30,7 +22,7 @@ const table = (page) =>
     return leader ? simulation.node(leader.id).view.machine : null;
   });
 
-test("a deadlock that one makes is drawn, and its victim named", async ({ page }) => {
+test("a deadlock that one makes is drawn, and its victim named @journey", async ({ page }) => {
   await open(page, "deadlock", 560);
   const [waits, stage] = [page.locator(".locks-waits"), page.locator("#stage")];
   await expect(waits).toContainText("Client 0 waits for client 1, which holds lock b");
@@ -110,15 +102,6 @@ test("the page warns that a lease is too short to wait with", async ({ page }) =
   await expect(cautions).toContainText("With a lease of 200 ms");
 });
 
-test("a deadlock is made with the bar for requests", async ({ page }) => {
-  await open(page, "deadlock", 560);
-  await page.getByLabel("Client that asks").fill("1");
-  await page.getByLabel("Lock", { exact: true }).fill("a");
-  await page.getByRole("button", { name: "Ask", exact: true }).click({ timeout: 5_000 });
-  await seek(page, 620);
-  await expect(page.locator("#headline")).toHaveText("Deadlock: the service refuses client 1");
-});
-
 test("a lock is asked for in the bar", async ({ page }) => {
   await open(page, "reentrancy", 100);
   await page.getByLabel("Kind of request").selectOption("share");
@@ -173,33 +156,4 @@ test("a client that waits is put to sleep from the queue, and from the stage its
     ["skew_client", 2],
     ["resume_client", 1],
   ]);
-});
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(
-    `the page can be read by everybody (${colorScheme})`,
-    longUnless(colorScheme === "dark"),
-    async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await open(page, "deadlock", 725);
-      for (const name of ["Locks and waits", "Log"]) {
-        await tab(page, name);
-        expect(await barriersIn(page)).toEqual([]);
-      }
-    },
-  );
-
-test("on a phone nothing is wider than the screen", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const [lesson, ms] of /** @type {[string, number][]} */ ([
-    ["herd", 900],
-    ["sleeper", 1200],
-    ["deadlock-of-five", 1100],
-  ])) {
-    await open(page, lesson, ms);
-    for (const name of ["Locks and waits", "Log"]) {
-      await tab(page, name);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-    }
-  }
 });

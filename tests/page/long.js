@@ -1,4 +1,5 @@
-// Some tests repeat one check for many chapters, protocols or colours. CI runs a sample of them, and `./build.sh test long` runs the rest.
+// A tag in a test's title or options chooses its suite. The default suite runs the tests with `@journey`: together they cover each
+// route, the stored data and the sandbox. `./build.sh test all` adds those without a tag, and `./build.sh test long` those with `@long`.
 
-/** Marks a test as long, unless it belongs to the sample. @param {boolean} isInSample */
+/** Marks one of many similar tests as long, unless it belongs to the sample. @param {boolean} isInSample */
 export const longUnless = (isInSample) => (isInSample ? {} : { tag: "@long" });

@@ -19,7 +19,6 @@ import { listen } from "../../tools/listen.js";
 import { writeServiceWorker } from "../../tools/offline.js";
 import { serveFolder } from "../../tools/serve.js";
 import { expectFonts } from "./fonts.js";
-import { longUnless } from "./long.js";
 import { controlled, installed } from "./service-worker.js";
 import { errors, openIn, put, reload, stored, textOf, watchErrors } from "./tabs.js";
 
@@ -33,7 +32,7 @@ const SAMPLE = ["kv", "learn", "histories"];
 for (const isSample of [true, false])
   test(
     `${isSample ? "a sample of the pages" : "each page"} opens without a network after one visit`,
-    longUnless(isSample),
+    { tag: isSample ? "@journey" : "@long" },
     async ({ page, context }) => {
       test.slow(!isSample, "it loads the page some twenty times");
       page.on("pageerror", (error) => errors.push(String(error)));

@@ -82,7 +82,7 @@ test("a long history in a test's folder has the program's verdict, and the servi
   await expect(page.locator("#notices")).toContainText("Run that command again");
 });
 
-test("a counterexample and a ready scenario are played", async ({ page }) => {
+test("a counterexample and a ready scenario are played @journey", async ({ page }) => {
   const stored = JSON.parse(readFileSync("www/content/scenarios/raft/stale-read.json", "utf8"));
   await page.goto(await open(write("found.json", utf16(JSON.stringify({ ...stored, title: "Mine, é" })))));
   await expect.poll(() => page.evaluate(() => window.synod?.player?.branch?.name)).toBe("Mine, é");

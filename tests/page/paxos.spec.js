@@ -1,6 +1,5 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 import { chooseMore, failOnErrors, openLesson, openRun, seek } from "./runs.js";
 
 failOnErrors();
@@ -31,7 +30,7 @@ async function propose(page, value, node) {
   await form.getByRole("button", { name: "Ask" }).click();
 }
 
-test("two proposers that are asked by hand come to one value", async ({ page }) => {
+test("two proposers that are asked by hand come to one value @journey", async ({ page }) => {
   await open(page);
   await page.evaluate(() =>
     window.synod.load({ protocol: "paxos", nodes: 5, seed: 6, options: { mode: "single" }, until_ms: 3000 }),
@@ -158,12 +157,4 @@ test("quorums that can miss each other are refused, and why is said", async ({ p
   await page.getByRole("button", { name: "Run with these" }).click();
   await expect(page.locator("#options-error")).toContainText("at least 5");
   await expect(page.locator("#options-error")).toContainText("share an acceptor");
-});
-
-test("a run of Paxos can be read by everybody", async ({ page }) => {
-  for (const lesson of ["two-proposers", "leader-gap"]) {
-    await open(page, lesson);
-    await page.evaluate(() => window.synod.player.seek(150));
-    expect(await barriersIn(page)).toEqual([]);
-  }
 });

@@ -1,6 +1,5 @@
 // PBFT on the page, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -22,7 +21,7 @@ async function playUntil(page, holds) {
   await page.evaluate(() => window.synod.player.pause());
 }
 
-test("silence the primary, and force a view change", async ({ page }) => {
+test("silence the primary, and force a view change @journey", async ({ page }) => {
   await open(page, "three-phases", 90);
   await page.evaluate(async () => {
     await window.synod.load({ protocol: "pbft", nodes: 4, until_ms: 5000 });
@@ -122,17 +121,4 @@ test("a replica that has left its view alone says why", async ({ page }) => {
   await expect(page.locator("#inspector")).toContainText(
     /At [\d.]+ ms node 1 leaves its view and asks for view 1\./,
   );
-});
-
-test("is accessible, light and dark, wide and narrow", async ({ page }) => {
-  for (const [colorScheme, width] of /** @type {const} */ ([
-    ["light", 1440],
-    ["dark", 390],
-  ])) {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height: 900 });
-    await open(page, "two-liars", 128);
-    await page.waitForFunction(() => document.querySelector("#inspector .facts"));
-    expect(await barriersIn(page)).toEqual([]);
-  }
 });

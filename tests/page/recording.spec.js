@@ -2,7 +2,6 @@
 import { expect, test } from "@playwright/test";
 import { gzipSync } from "node:zlib";
 import { sample, treeBroadcast } from "../js/recordings.js";
-import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -17,7 +16,9 @@ async function drop(page, bytes) {
   }, bytes.toString("base64"));
 }
 
-test("a dropped recording opens on its failure, and a node's output stays text", async ({ page }) => {
+test("a dropped recording opens on its failure, and a node's output stays text @journey", async ({
+  page,
+}) => {
   const file = gzipSync(
     JSON.stringify({ synod_recording: 1, whole: treeBroadcast(25, 50), shrunk: sample().whole }),
   );
@@ -29,7 +30,6 @@ test("a dropped recording opens on its failure, and a node's output stays text",
   await drop(page, file);
   await expect(headline).toHaveText("Node n3 never got value 7");
   await expect(page.getByRole("textbox")).toHaveValue("7");
-  expect(await barriersIn(page)).toEqual([]);
 
   await button("Lost: gossip 7, from n1 to n3").click();
   await expect(page.locator("[aria-current=true] code")).toHaveText('{"type":"gossip","message":7}');
@@ -50,5 +50,4 @@ test("a dropped recording opens on its failure, and a node's output stays text",
   for (const key of ["ArrowRight", "ArrowDown", "Enter"]) await page.getByRole("application").press(key);
   await expect(headline).toHaveText("n0 gets “broadcast 31” from c1");
   await button("Details").click();
-  expect(await barriersIn(page)).toEqual([]);
 });

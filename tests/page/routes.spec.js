@@ -1,53 +1,64 @@
-// Every page that an address can name has the same top bar, and passes axe in both themes.
-import { readFileSync } from "node:fs";
+// Every route and state of states.js passes axe and fits a phone. Every page has the same top bar.
 import { expect, test } from "@playwright/test";
 import { TITLES } from "../../www/run/titles.js";
 import { barriersIn } from "./barriers.js";
 import { expectFonts } from "./fonts.js";
-import { longUnless } from "./long.js";
+import { failOnErrors } from "./runs.js";
+import { PAGES, ROUTES, STATES, visit } from "./states.js";
 
-/** The pages that are no run of a protocol, as www/index.html has them; and what some are asked for. */
-const others = [...readFileSync("www/index.html", "utf8").matchAll(/id="(\w+)" class="\1-page" hidden/g)];
-/** @type {Record<string, string>} */
-const ASKED = {
-  home: "",
-  compare: "compare?protocol=raft&mutant=half_quorum",
-  embed: "embed?protocol=raft&lesson=leader-crash",
-};
+failOnErrors();
 
-const names = others.map(([, name]) => name);
-const protocols = Object.keys(TITLES).filter((name) => name !== "custom");
+const [DESK, PHONE] = [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+];
+/** The usual tests have each theme and each size once. The long tests have the other two pairs. */
+const USUAL = [
+  ["light", DESK],
+  ["dark", PHONE],
+];
+const SWAPPED = [
+  ["dark", DESK],
+  ["light", PHONE],
+];
 
-/** The other pages have a check with axe in their own tests. */
-const SAMPLE = ["crdt", "hunt", "exercises"];
+/** By how many pixels the document, or the page in it, is too wide. */
+const overflowOf = (page) =>
+  page.evaluate(() => {
+    const parts = [document.documentElement, ...document.querySelectorAll("body > [class$=-page]")];
+    return Math.max(...parts.map((part) => part.scrollWidth - part.clientWidth));
+  });
 
-/** Goes to a page, waits until it shows, and pauses its run. @param {import("@playwright/test").Page} page @param {string} name */
-async function visit(page, name) {
-  await page.goto(`./#/${ASKED[name] ?? name}`);
-  if (name in TITLES)
-    await page.waitForFunction(
-      (protocol) => window.synod?.page?.info.name === protocol && window.synod.player.sim,
-      name,
-    );
-  else await expect(page.locator(`#${name} :is(h1, [data-node])`).first()).toBeVisible();
-  await page.evaluate(() => window.synod.player?.pause());
+/** Takes the steps at a desk, and checks the page after each. */
+const check =
+  (steps, looks) =>
+  async ({ page }) => {
+    for (const [k, step] of steps.entries()) {
+      await page.setViewportSize(DESK);
+      await step(page);
+      for (const [colorScheme, size] of looks) {
+        const place = `step ${k + 1}, ${colorScheme}, ${size.width} px`;
+        await page.emulateMedia({ colorScheme });
+        await page.setViewportSize(size);
+        await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
+        await expect.poll(() => overflowOf(page), place).toBe(0);
+        expect(await barriersIn(page), place).toEqual([]);
+      }
+    }
+  };
+
+test("the pages are found", () => expect(PAGES).toEqual(expect.arrayContaining(["editor", "home", "embed"])));
+
+for (const name of ROUTES) {
+  const steps = [(page) => visit(page, name)];
+  test(`the route “${name}” opens, has no barriers, and fits a phone @journey`, check(steps, USUAL));
+  test(`the route “${name}” has no barriers with the themes swapped @long`, check(steps, SWAPPED));
 }
 
-test("the pages are found", () => expect(names).toEqual(expect.arrayContaining(["editor", "home", "embed"])));
-
-for (const name of [...protocols, ...names])
-  test(
-    `axe finds nothing on the page “${name}”, light or dark`,
-    longUnless(SAMPLE.includes(name)),
-    async ({ page }) => {
-      await visit(page, name);
-      for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-        await page.emulateMedia({ colorScheme });
-        await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
-        expect(await barriersIn(page), colorScheme).toEqual([]);
-      }
-    },
-  );
+for (const [name, steps] of Object.entries(STATES)) {
+  test(`${name}: no barriers, and nothing is too wide`, check(steps, USUAL));
+  test(`${name}: no barriers with the themes swapped @long`, check(steps, SWAPPED));
+}
 
 const TOP_BAR = ["Synod", "Learn", "Playground", "Exercises", "Editor", "Tools", "Light or dark"];
 const WINDOWS = [
@@ -78,7 +89,7 @@ test("the top bar has the same items in the same places on every page", async ({
   for (const bar of expected)
     expect(bar.filter(({ width }) => width > 0).map(({ name }) => name)).toEqual(TOP_BAR);
   // An embedded run is part of another site, and has no top bar.
-  for (const name of [...Object.keys(TITLES), ...names.filter((name) => name !== "embed")]) {
+  for (const name of [...Object.keys(TITLES), ...PAGES.filter((name) => name !== "embed")]) {
     await visit(page, name);
     expect.soft(await measure(), name).toEqual(expected);
   }

@@ -1,7 +1,5 @@
 // The page of a run, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
 import { chooseLesson, chooseProtocol, failOnErrors, openLesson } from "./runs.js";
 
 const errors = failOnErrors();
@@ -53,7 +51,7 @@ test("opens at the first step, with a headline and its sentence, and plays on re
   await page.waitForFunction((then) => window.synod.player.now > then, first);
 });
 
-test("crash the leader, see another; go back, branch, and share the very event", async ({
+test("crash the leader, see another; go back, branch, and share the very event @journey", async ({
   page,
   context,
 }) => {
@@ -407,26 +405,6 @@ test("after a panic there is no way but on, and the same scenario starts again",
   expect((await runs())[1]).toMatchObject([{ at_ms: 600, do: "crash", node: 1 }]);
   errors.length = 0;
 });
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-  for (const viewport of [
-    { width: 1440, height: 900 },
-    { width: 390, height: 844 },
-  ]) {
-    test(
-      `is accessible: ${colorScheme}, ${viewport.width}`,
-      longUnless((colorScheme === "dark") === (viewport.width === 390)),
-      async ({ browser, baseURL }) => {
-        const context = await browser.newContext({ colorScheme, viewport, baseURL });
-        const page = await context.newPage();
-        await open(page);
-        await page.evaluate(() => window.synod.player.pause());
-        expect(await barriersIn(page)).toEqual([]);
-        await context.close();
-      },
-    );
-  }
-}
 
 test("a protocol that cannot be fetched is said to be missing, and comes when it can", async ({ page }) => {
   await open(page);

@@ -1,8 +1,6 @@
 // The replicated text's page, used as a person would: type at two nodes at once, cut one off and bring it
 // back, look at deleted letters and version vectors, leave a rule out.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
-import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, seek } from "./runs.js";
 
 failOnErrors();
@@ -36,7 +34,7 @@ test("two people type in one place: texts differ, and become one", async ({ page
   expect(new Set(await texts(page)).size).toBe(1);
 });
 
-test("what is typed in the bar comes to all", async ({ page }) => {
+test("what is typed in the bar comes to all @journey", async ({ page }) => {
   await open(page, "by-comparison-alone", 400);
   await page.getByLabel("Kind of request").selectOption("insert");
   await page.getByLabel("Text", { exact: true }).fill("ahead of a ");
@@ -75,32 +73,4 @@ test("a rule that is left out is found out", async ({ page }) => {
     window.synod.simulation.violations().map((/** @type {any} */ each) => each.invariant),
   );
   expect(verdicts).toContain("strong eventual consistency");
-});
-
-for (const colorScheme of /** @type {const} */ (["light", "dark"]))
-  test(
-    `the page can be read by everybody (${colorScheme})`,
-    longUnless(colorScheme === "light"),
-    async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await open(page, "five-typists", 2600);
-      for (const name of ["Vectors", "Texts"]) {
-        await tab(page, name);
-        expect(await barriersIn(page)).toEqual([]);
-      }
-    },
-  );
-
-test("on a phone nothing is wider than the screen", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const [lesson, ms] of /** @type {[string, number][]} */ ([
-    ["five-typists", 4400],
-    ["one-place", 700],
-  ])) {
-    await open(page, lesson, ms);
-    for (const name of ["Texts", "Vectors"]) {
-      await tab(page, name);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-    }
-  }
 });

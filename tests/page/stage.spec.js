@@ -1,6 +1,5 @@
 // The page of a run is quiet, its picture is large, and a lecture hall can read it.
 import { expect, test } from "@playwright/test";
-import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
 
@@ -142,7 +141,6 @@ test("the gallery starts with five scenarios, groups the others by idea, and has
   await cards.last().scrollIntoViewIfNeeded();
   await expect(cards.last().locator("text").first()).toBeAttached();
   await expect(page.locator('[data-lesson="commit-rule"]')).toHaveCount(0);
-  expect(await barriersIn(page)).toEqual([]);
   await page.locator('[data-lesson="figure-8"]').click();
   await expect(page).toHaveURL(/lesson=figure-8/);
 });
@@ -154,7 +152,6 @@ test("light and dark can be chosen, and stay so", async ({ page }) => {
   expect(await theme()).toBe("dark");
   await page.getByRole("button", { name: "Light or dark" }).click();
   expect(await theme()).toBe("light");
-  expect(await barriersIn(page)).toEqual([]);
   await page.reload();
   expect(await theme()).toBe("light");
 });

@@ -2,7 +2,6 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { barriersIn } from "./barriers.js";
 import { failOnErrors, openRun } from "./runs.js";
 
 failOnErrors();
@@ -19,11 +18,11 @@ for (const [protocol, name] of [
   ["locks", "sleeper"],
 ])
   test(`a clicker presents ${name}, then its variant without the rule, and goes back`, async ({ page }) => {
-    const { steps, without } = guideOf(protocol, name);
+    const { steps, rules } = guideOf(protocol, name);
     const [headline, sentence, count] = ["#headline", "#watch", ".step-count"].map((it) => page.locator(it));
     await openRun(page, `${protocol}?lesson=${name}`);
     await page.keyboard.press("F");
-    for (const part of [steps, without[0].steps]) {
+    for (const part of [steps, rules[0].steps]) {
       for (const [k, step] of part.entries()) {
         await expect(headline).toHaveText(step.headline);
         await expect(sentence).toHaveText(step.why);
@@ -36,14 +35,16 @@ for (const [protocol, name] of [
       await expect(sentence).toBeInViewport({ ratio: 1 });
       await page.keyboard.press(part === steps ? "PageDown" : "PageUp");
     }
-    const before = [...steps, { headline: RECAP }, ...without[0].steps];
+    const before = [...steps, { headline: RECAP }, ...rules[0].steps];
     for (const step of before.reverse()) {
       await expect(headline).toHaveText(step.headline);
       await page.keyboard.press("PageUp");
     }
   });
 
-test("the timeline names the steps, and a reload returns to the step and the picture", async ({ page }) => {
+test("the timeline names the steps, and a reload returns to the step and the picture @journey", async ({
+  page,
+}) => {
   const { steps } = guideOf("pbft", "three-phases");
   await openRun(page, "pbft");
   const timeline = page.getByRole("slider", { name: "Steps" });
@@ -54,7 +55,6 @@ test("the timeline names the steps, and a reload returns to the step and the pic
   await page.reload();
   await expect(page.locator("#headline")).toHaveText(steps[2].headline);
   await expect(page.locator('#faces [aria-pressed="true"]')).toHaveText("Cluster");
-  expect(await barriersIn(page)).toEqual([]);
 });
 
 test("playback waits at each step, and ends at the recap", async ({ page }) => {

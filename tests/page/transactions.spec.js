@@ -26,7 +26,6 @@ test("an anomaly is drawn, judged at another level, and saved", async ({ page })
     "does not see",
     "does not see",
   ]);
-  expect(await barriersIn(page, "#histories")).toEqual([]);
   await page.getByRole("button", { name: /^Snapshot isolation:/ }).click();
   await expect(page.locator(".history-case")).toContainText("Allowed at the chosen level.");
   await expect(page.getByLabel("Level", { exact: true })).toHaveValue("snapshot-isolation");
@@ -36,7 +35,9 @@ test("an anomaly is drawn, judged at another level, and saved", async ({ page })
   await expect(page.locator(".history-case h2")).toHaveText("Write skew G2-item");
 });
 
-test("the folder of a test is judged at its level, and its long keys fit a phone", async ({ page }, info) => {
+test("the folder of a test is judged at its level, and its long keys fit a phone @journey", async ({
+  page,
+}, info) => {
   const folder = info.outputPath("test");
   mkdirSync(folder);
   writeFileSync(

@@ -1,0 +1,105 @@
+// The routes of the page, and states that they can be in. routes.spec.js checks each for barriers and for its width on a phone.
+import { expect } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { TITLES } from "../../www/run/titles.js";
+import { sample } from "../js/recordings.js";
+import { openLesson, openWithoutSteps, seek } from "./runs.js";
+
+const hosts = readFileSync("www/index.html", "utf8").matchAll(/id="(\w+)" class="\1-page" hidden/g);
+/** The pages that are no run of a protocol. */
+export const PAGES = [...hosts].map(([, name]) => name);
+/** The protocol `custom` has no page without code. */
+export const ROUTES = [...Object.keys(TITLES).filter((name) => name !== "custom"), ...PAGES];
+
+const ADDRESSES = {
+  home: "",
+  compare: "compare?protocol=raft&mutant=half_quorum",
+  embed: "embed?protocol=raft&lesson=leader-crash&title=A+crash",
+};
+/** What a page shows last, if that is not its heading. */
+const LAST_SHOWN = {
+  home: ".step",
+  compare: "[data-node]",
+  embed: "[data-node]",
+  lab: ".lab-table tbody tr",
+  experiments: ".experiment-thumbnail:has(path)",
+};
+
+/** Goes to a route, waits until it shows, and pauses its run. */
+export async function visit(page, name) {
+  await page.goto(`./#/${ADDRESSES[name] ?? name}`);
+  if (name in TITLES)
+    await page.waitForFunction((it) => window.synod?.page?.info.name === it && window.synod.player.sim, name);
+  else await shown(page, `#${name} ${LAST_SHOWN[name] ?? ":is(h1, [data-node])"}`);
+  await page.evaluate(() => window.synod.player?.pause());
+}
+
+const shown = (page, selector) => expect(page.locator(`${selector}:visible`).first()).toBeVisible();
+const at = (address, selector) => (page) => page.goto(`./#/${address}`).then(() => shown(page, selector));
+const lesson = (protocol, name, ms) => (page) => openLesson(page, protocol, name, ms);
+const press = (name) => (page) => page.getByRole("button", { name, exact: true }).click();
+const tab = (name) => (page) =>
+  page.locator(".diagram-tabs").getByRole("button", { name, exact: true }).click();
+
+async function dropRecording(page) {
+  await page.goto("./#/recording");
+  await expect(page.locator(".recording-start")).toBeAttached();
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(bytes)], "run.gz"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    },
+    [...gzipSync(JSON.stringify(sample()))],
+  );
+  await expect(page.locator("#recording h1:visible")).toHaveText("Node n3 never got value 7");
+}
+
+async function playToEnd(page) {
+  await openLesson(page, "paxos", "one-proposer");
+  await page.keyboard.press("End");
+  await seek(page, await page.evaluate(() => window.synod.player.until));
+  await expect(page.locator("#recap")).toContainText("Leave it out");
+}
+
+async function openTimeline(page) {
+  await openWithoutSteps(page, "raft", "leader-crash");
+  await page.evaluate(() => ["tables", "act"].forEach((name) => window.synod.page.togglePanel(name, false)));
+  await seek(page, 1000);
+  await press("Timeline")(page);
+  await press("Legend")(page);
+}
+
+/** Each state with the steps that lead to it. The page is checked after each step. */
+export const STATES = {
+  "the tables of Paxos": [lesson("paxos", "two-proposers", 150), lesson("paxos", "leader-gap", 150)],
+  "the tables of PBFT": [
+    (page) => openLesson(page, "pbft", "two-liars", 128).then(() => shown(page, "#inspector .facts")),
+  ],
+  "the tables of two-phase commit": [
+    lesson("commit", "coordinator-returns", 250),
+    lesson("commit", "coordinator-crashes", 500),
+  ],
+  "the tables of the store": [
+    lesson("kv", "two-themes", 700),
+    ...["Lines", "Hash ring", "Node vectors", "Counts"].map(tab),
+    (page) => tab("Versions")(page).then(() => press("Resolve…")(page)),
+  ],
+  "a deadlock": [lesson("locks", "deadlock", 725), tab("Log")],
+  "a long queue": [lesson("locks", "herd", 900), tab("Log")],
+  "a paused holder, and a long cycle": [
+    lesson("locks", "sleeper", 1200),
+    lesson("locks", "deadlock-of-five", 1100),
+  ],
+  "the tables of the text": [lesson("sequence", "five-typists", 4400), tab("Vectors")],
+  "a recap": [playToEnd],
+  "the gallery": [(page) => visit(page, "raft").then(() => page.locator("#scenarios").click())],
+  "the timeline with its legend": [openTimeline],
+  "the note of a link": [at("raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]")],
+  "a history with several keys": [at("histories?lesson=map", ".history-drawing")],
+  "an anomaly": [at("histories?lesson=write-skew", ".anomaly svg")],
+  "a prediction": [at("learn?chapter=paxos&step=highest", '[data-step="highest"] .figure-caption')],
+  "the list of puzzles": [at("learn?puzzle", "#learn h1")],
+  "a recording": [dropRecording, press("Details")],
+};
