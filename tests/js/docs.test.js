@@ -1,9 +1,10 @@
 // The manual points only to what exists, and its index leads to every page.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
-import { PAGES, proseOf } from "./manual.js";
+import { filesBelow } from "../../tools/files.js";
+import { PAGES, proseOf, read } from "./manual.js";
 
 const PICTURE_BYTES_MAX = { png: 100_000, gif: 400_000 };
 
@@ -42,6 +43,37 @@ test("each source file or folder that the manual names exists", () => {
     ),
   );
   assert.deepEqual(missing, []);
+});
+
+test("each test file that the manual names without its folder exists", () => {
+  const known = filesBelow("tests").map((path) => basename(path));
+  const named = PAGES.flatMap((page) => proseOf(page).match(/(?<=`)[\w-]+\.(?:test|spec)\.js(?=`)/g) ?? []);
+  assert.deepEqual(
+    named.filter((name) => !known.includes(name)),
+    [],
+  );
+});
+
+test("each page that a source file names exists", () => {
+  const sources = ["src", "crates", "www", "tools", "examples"]
+    .flatMap((folder) => filesBelow(folder).map((path) => `${folder}/${path}`))
+    .filter((path) => /\.(rs|js|ts|py|conf)$/.test(path) && !path.startsWith("www/pkg/"));
+  const missing = sources.flatMap((source) =>
+    (read(source).match(/\bdocs\/[\w/-]+\.md\b/g) ?? [])
+      .filter((page) => !existsSync(page))
+      .map((page) => `${source}: ${page}`),
+  );
+  assert.deepEqual(missing, []);
+});
+
+test("the README's figures are on the page of measurements", () => {
+  const numbersIn = (text) => text.match(/\d+(?:[.,]\d+)*/g);
+  const [, figures] = /^## Figures$(.*?)^## /ms.exec(read("README.md"));
+  const measured = numbersIn(read("docs/internals/measurements.md"));
+  assert.deepEqual(
+    numbersIn(figures).filter((number) => !measured.includes(number)),
+    [],
+  );
 });
 
 test("the index lists each page", () => {
