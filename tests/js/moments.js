@@ -9,7 +9,7 @@ const players = new WeakMap();
 
 /** What a headline is made from as a run stands now. @param {ProtocolInfo} info @param {any} sim @returns {StageState} */
 export function momentOf({ glance, roles, conducts }, sim) {
-  sim.explain?.();
+  sim.explain();
   const scenario = sim.scenario();
   const player = players.get(sim) ?? { simulation: sim, playing: false, held: 0 };
   players.set(sim, player);

@@ -51,16 +51,6 @@ export function startRuns(protocol) {
       /** @type {SimulatorModule} */
       const runs = await import(/* @vite-ignore */ address.href);
       await runs.default();
-      // TEMPORARY, for modules that were built before these methods.
-      const methods = /** @type {any} */ (runs.Simulation).prototype;
-      methods.explain ??= () => {};
-      methods.cluster_facts ??= () => null;
-      methods.trace_without_traffic ??= function (/** @type {number[]} */ ...range) {
-        return this.trace(...range).filter(
-          (/** @type {any} */ e) => !["deliver", "lose", "fire"].includes(e.kind),
-        );
-      };
-      // END
       if (runs.setProgram) {
         own = await loadOwnCode();
         runs.setProgram(own.known);
