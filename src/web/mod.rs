@@ -20,6 +20,8 @@ mod runs;
 #[cfg(feature = "runs")]
 mod simulation;
 #[cfg(feature = "text")]
+mod tabs;
+#[cfg(feature = "text")]
 mod text;
 
 use serde::Serialize;
@@ -38,6 +40,8 @@ pub use lab::{WebTextLab, lab_algorithms};
 pub use runs::{JsReport, describe, earlier_default, panic_for_test, protocols, run};
 #[cfg(feature = "runs")]
 pub use simulation::WebSimulation;
+#[cfg(feature = "text")]
+pub use tabs::WebTabSync;
 #[cfg(feature = "text")]
 pub use text::WebTextReplica;
 

@@ -4,6 +4,8 @@
 use super::shown;
 use crate::text::{Anchor, Bias, Error, LazyReplica, Patch, Replica, ReplicaId, Snapshot, Version};
 use serde::Serialize;
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 use wasm_bindgen::throw_val;
 
@@ -28,21 +30,41 @@ extern "C" {
     pub type JsAuthors;
 }
 
+/// A replica that JavaScript edits, and that a `TabSync` uses when a message arrives.
+pub(super) type SharedReplica = Rc<RefCell<LazyReplica>>;
+
 /// One copy of a document. Free it when it is no longer needed.
 #[wasm_bindgen(js_name = TextReplica)]
 pub struct WebTextReplica {
-    replica: LazyReplica,
+    replica: SharedReplica,
 }
 
-/// Both throw if the history of a decoded document turns out to be invalid.
 impl WebTextReplica {
-    fn replica(&self) -> &Replica {
-        self.replica.get().unwrap_or_else(|error| throw_val(wrong(error).into()))
+    fn of(replica: LazyReplica) -> WebTextReplica {
+        WebTextReplica { replica: Rc::new(RefCell::new(replica)) }
+    }
+
+    pub(super) fn shared(&self) -> SharedReplica {
+        Rc::clone(&self.replica)
+    }
+
+    fn replica(&self) -> Ref<'_, Replica> {
+        let replica = Ref::filter_map(self.replica.borrow(), |lazy| lazy.get().ok()).ok();
+        replica.unwrap_or_else(|| self.throw_invalid_history())
     }
 
     #[inline]
-    fn replica_mut(&mut self) -> &mut Replica {
-        self.replica.get_mut().unwrap_or_else(|error| throw_val(wrong(error).into()))
+    fn replica_mut(&mut self) -> RefMut<'_, Replica> {
+        let replica =
+            RefMut::filter_map(self.replica.borrow_mut(), |lazy| lazy.get_mut().ok()).ok();
+        replica.unwrap_or_else(|| self.throw_invalid_history())
+    }
+
+    /// Throws the error in the history of a decoded document. Throwing runs no destructors, so nothing may be borrowed then.
+    #[cold]
+    fn throw_invalid_history(&self) -> ! {
+        let error = self.replica.borrow().get().err();
+        throw_val(wrong(error.unwrap_or(Error::Corrupt("a history"))).into())
     }
 }
 
@@ -75,7 +97,7 @@ impl WebTextReplica {
     /// When `name` is not 16 hexadecimal digits.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str) -> Result<WebTextReplica, JsError> {
-        Ok(WebTextReplica { replica: Replica::new(read_name(name)?).into() })
+        Ok(WebTextReplica::of(Replica::new(read_name(name)?).into()))
     }
 
     /// A replica called `name` of the document that [`encode`](WebTextReplica::encode) wrote.
@@ -86,7 +108,7 @@ impl WebTextReplica {
     /// When the bytes are damaged or are not a whole document.
     pub fn decode(bytes: &[u8], name: &str) -> Result<WebTextReplica, JsError> {
         let replica = LazyReplica::decode(bytes, read_name(name)?).map_err(wrong)?;
-        Ok(WebTextReplica { replica })
+        Ok(WebTextReplica::of(replica))
     }
 
     /// The name under which this replica edits.
@@ -103,7 +125,7 @@ impl WebTextReplica {
 
     /// The whole text.
     pub fn text(&self) -> String {
-        self.replica.text()
+        self.replica.borrow().text()
     }
 
     /// Puts `text` before unit `index`.
@@ -185,7 +207,8 @@ impl WebTextReplica {
 
     /// Takes in everything that another replica knows. Returns how the text changed.
     pub fn merge(&mut self, other: &WebTextReplica) -> JsPatches {
-        show_patches(&self.replica_mut().merge(other.replica()))
+        let other = other.replica();
+        show_patches(&self.replica_mut().merge(&other))
     }
 
     /// Our own changes since this was last called, to be sent to everybody else; empty if none.
@@ -343,7 +366,7 @@ fn read_name(name: &str) -> Result<ReplicaId, JsError> {
     }
 }
 
-fn show_name(name: ReplicaId) -> String {
+pub(super) fn show_name(name: ReplicaId) -> String {
     format!("{:016x}", name.0)
 }
 
@@ -351,7 +374,7 @@ fn web_author(author: &crate::text::Author) -> WebAuthor {
     WebAuthor { replica: show_name(author.replica), len: author.len.utf16 }
 }
 
-fn show_patches(patches: &[Patch]) -> JsPatches {
+pub(super) fn show_patches(patches: &[Patch]) -> JsPatches {
     let patches: Vec<WebPatch<'_>> = patches.iter().map(web_patch).collect();
     shown(&patches).into()
 }
@@ -360,6 +383,6 @@ fn web_patch(patch: &Patch) -> WebPatch<'_> {
     WebPatch { at: patch.at.utf16, deleted: patch.deleted.utf16, text: &patch.text }
 }
 
-fn wrong(error: Error) -> JsError {
+pub(super) fn wrong(error: Error) -> JsError {
     JsError::new(&error.to_string())
 }

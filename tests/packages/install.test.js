@@ -262,14 +262,16 @@ test(
 );
 
 const USE = `
-import { TextReplica, check, run } from "synod";
+import { TabSync, TextReplica, check, run } from "synod";
 const { linearizable } = check(${JSON.stringify(STALE)});
 const { verdict } = await run({ protocol: "raft", until_ms: 2000 });
 for (const protocol of ["paxos", "pbft", "kv", "locks", "sequence", "commit", "crdt"]) await run({ protocol, until_ms: 10 });
 const [ann, bob] = [new TextReplica("0000000000000001"), new TextReplica("0000000000000002")];
 ann.insert(0, "Hello");
 bob.insert(0, "World");
-bob.apply(ann.takeChanges());
+const syncs = [];
+await new Promise((onPatches) => syncs.push(new TabSync(ann, "notes"), new TabSync(bob, "notes", { onPatches })));
+for (const sync of syncs) sync.close();
 console.log(linearizable, verdict, bob.text());
 `;
 const USED = "no ok HelloWorld";
@@ -305,10 +307,11 @@ async function bundled(folder) {
 
 /** The same with types, as strict as they come. */
 const TYPED = `
-import { TextReplica, check, run, type Judgement, type Report } from "synod";
+import { TabSync, TextReplica, check, run, type Judgement, type Report } from "synod";
 const judged: Judgement = check("", { steps: 5 });
 const report: Report = await run({ protocol: "raft" });
 console.log(judged.linearizable, report.verdict, new TextReplica("1").text());
+new TabSync(new TextReplica("1"), "notes", { onPatches: ([patch]) => console.log(patch.at) }).close();
 `;
 const TSC = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--types", "", "use.ts"];
 

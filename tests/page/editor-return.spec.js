@@ -85,7 +85,7 @@ test("a tab that comes into sight again reads what was stored meanwhile", async 
   await put(ann, 0, "one ");
   await converge([ann, bob, eve], "one ");
   // Messages do not reach a page that is suspended.
-  await ann.evaluate(() => (window.synod.editor.text.room.wire.onMessage = () => {}));
+  await ann.evaluate(() => (window.synod.editor.text.wire.delays = () => []));
   await put(bob, 4, "two ");
   await converge([bob, eve], "one two ");
   await stored(bob);
@@ -157,7 +157,7 @@ test("restoring keeps what others wrote meanwhile, and everybody is notified", a
   const eve = await openTab(context);
   await expect(eve.locator("#editor-status")).toContainText("In sync with 2 other tabs");
   await expect(eve.locator("#notices")).toHaveText("");
-  await ann.locator(".cm-content").press("Control+z");
+  await ann.locator(".cm-content").press("ControlOrMeta+z");
   await converge([ann, bob, eve], "Minutes. Nonsense. A whole paragraph.");
   // Now Bob's text was there before Ann opened the history, so the page asks.
   await restoreFirst(ann);

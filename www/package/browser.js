@@ -1,9 +1,9 @@
 // The package for bundlers, which find the wasm modules by their addresses.
-import startCheck, { check, checkFile, drawAnomaly } from "../pkg/check.js";
-import startText, { TextReplica } from "../pkg/text.js";
+import startCheck, { check, checkFile, checkFolder, drawAnomaly } from "../pkg/check.js";
+import startText, { TabSync, TextReplica } from "../pkg/text.js";
 import { runner } from "./runs.js";
 
 await Promise.all([startCheck(), startText()]);
 
 export const run = runner((module) => module.default());
-export { TextReplica, check, checkFile, drawAnomaly };
+export { TabSync, TextReplica, check, checkFile, checkFolder, drawAnomaly };

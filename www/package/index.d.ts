@@ -1,9 +1,10 @@
 /// <reference lib="esnext.disposable" />
 import type { Report, Scenario } from "../pkg/types.js";
 
-export { check, checkFile, drawAnomaly } from "../pkg/check.js";
+export { check, checkFile, checkFolder, drawAnomaly } from "../pkg/check.js";
 export type { CheckOptions } from "../pkg/check.js";
-export { TextReplica } from "../pkg/text.js";
+export { TabSync, TextReplica } from "../pkg/text.js";
+export type { TabHooks, TabMessage, TabPeer, TextPatch } from "../pkg/text.js";
 export type { AnomalyExample, AnomalyRecord, LevelJudgement, TransactionJudgement } from "../pkg/types.js";
 export type { Judgement, Report, Scenario } from "../pkg/types.js";
 

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { built } from "./built.js";
 
 const pkg = built("../pkg/");
-const { check, checkFile, drawAnomaly, initSync: startCheck } = await import("../pkg/check.js");
-const { TextReplica, initSync: startText } = await import("../pkg/text.js");
+const { check, checkFile, checkFolder, drawAnomaly, initSync: startCheck } = await import("../pkg/check.js");
+const { TabSync, TextReplica, initSync: startText } = await import("../pkg/text.js");
 const { runner } = await import("./runs.js");
 
 const wasm = (/** @type {string} */ name) => ({ module: readFileSync(new URL(`${name}_bg.wasm`, pkg)) });
@@ -12,4 +12,4 @@ startCheck(wasm("check"));
 startText(wasm("text"));
 
 export const run = runner((module, name) => module.initSync(wasm(name)));
-export { TextReplica, check, checkFile, drawAnomaly };
+export { TabSync, TextReplica, check, checkFile, checkFolder, drawAnomaly };

@@ -1,7 +1,7 @@
 // The only file that imports the wasm module of the text types, for the editor and the lab.
 
 import { once } from "../lib/once.js";
-import start, { TextLab, TextReplica, labAlgorithms } from "../pkg/text.js";
+import start, { TabSync, TextLab, TextReplica, labAlgorithms } from "../pkg/text.js";
 
 export { TextLab, labAlgorithms };
 export const { siteName } = TextLab;
@@ -14,4 +14,14 @@ export const startTexts = once(start);
  */
 export function textReplica(name) {
   return new TextReplica(name);
+}
+
+/**
+ * Starts to sync a replica with the other tabs on a channel.
+ * @param {TextReplica} replica
+ * @param {string} channel
+ * @param {import("../pkg/text.js").TabHooks} hooks
+ */
+export function tabSync(replica, channel, hooks) {
+  return new TabSync(replica, channel, hooks);
 }

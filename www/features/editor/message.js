@@ -1,12 +1,7 @@
-// The messages that tabs exchange about a text. A message is a plain object. Invalid messages and those
-// of another protocol version are filtered out before use.
+// The fields that the editor adds to the messages of `TabSync`. Presence on a relay has the same fields.
 
-import { cleanPerson, isReplicaName } from "./people.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 
-/** The version of the messages. The page reports tabs with another version, and ignores their messages. */
-const PROTOCOL = 1;
-const MARK = "synod-text";
 const NAME_MAX = 200;
 const CURSORS_MAX = 100;
 
@@ -21,19 +16,9 @@ const CURSORS_MAX = 100;
  */
 
 /**
- * - `hello`: announces the sender's version, and asks the other tabs for their presence and for missing operations
- * - `here`: a heartbeat with the sender's version
- * - `ping`: asks the tab `to` for a heartbeat
- * - `changes`: the sender's latest edits
- * - `missing`: the operations that `to` lacks, up to `version`; other tabs may apply them too
- * - `cursors`: the sender's cursor positions
- * - `bye`: the sender is leaving
  * @typedef {object} Message
- * @property {"hello" | "here" | "ping" | "changes" | "missing" | "cursors" | "bye"} kind
+ * @property {string} kind
  * @property {string} from the replica that sends it
- * @property {string} [to]
- * @property {Uint8Array} [version]
- * @property {Uint8Array} [changes]
  * @property {Person} [person]
  * @property {Cursors} [cursors]
  * @property {number} [reverted] how many operations the sender had made when it last restored a
@@ -42,48 +27,11 @@ const CURSORS_MAX = 100;
  * @property {import("./annotations.js").Entry[]} [entries] annotations that others may lack
  */
 
-/** @type {Record<Message["kind"], (keyof Message)[]>} the required fields of each kind */
-const REQUIRED_FIELDS = {
-  hello: ["version", "person", "cursors"],
-  here: ["version", "person", "cursors"],
-  ping: ["to"],
-  changes: ["changes"],
-  missing: ["to", "changes", "version"],
-  cursors: ["cursors"],
-  bye: [],
-};
+/** @type {Record<string, string[]>} the fields that each kind needs */
+const REQUIRED_FIELDS = { hello: ["person", "cursors"], here: ["person", "cursors"], cursors: ["cursors"] };
 
-/** @param {Message} message */
-export const packMessage = (message) => ({ mark: MARK, protocol: PROTOCOL, ...message });
-
-/**
- * Validates data from the channel.
- * @param {unknown} received
- * @returns {Message | "foreign" | "garbage"} `foreign`: from another version of Synod
- */
-export function readMessage(received) {
-  const data = fieldsOf(received);
-  if (data.mark !== MARK) return "garbage";
-  if (data.protocol !== PROTOCOL) return Number.isInteger(data.protocol) ? "foreign" : "garbage";
-  const needs =
-    typeof data.kind === "string" && Object.hasOwn(REQUIRED_FIELDS, data.kind)
-      ? REQUIRED_FIELDS[/** @type {Message["kind"]} */ (data.kind)]
-      : null;
-  // Optional fields must be valid too, if they are present.
-  const isValid = Object.entries(CHECKS).every(
-    ([part, check]) => data[part] === undefined || check(data[part]),
-  );
-  if (!isValid || !isReplicaName(data.from) || !needs?.every((part) => data[part] !== undefined))
-    return "garbage";
-  const message = /** @type {Message} */ (data);
-  return message.person ? { ...message, person: cleanPerson(message.person) } : message;
-}
-
-/** @type {Partial<Record<keyof Message, (value: unknown) => boolean>>} */
+/** @type {Record<string, (value: unknown) => boolean>} */
 const CHECKS = {
-  to: isReplicaName,
-  version: isBytes,
-  changes: isBytes,
   reverted: Number.isSafeInteger,
   digest: Number.isSafeInteger,
   entries: Array.isArray,
@@ -94,10 +42,16 @@ const CHECKS = {
   cursors: (value) =>
     Array.isArray(value) &&
     value.length <= CURSORS_MAX &&
-    value.every((cursor) => isBytes(cursor?.anchor) && isBytes(cursor?.head)),
+    // `every` would skip the holes of a sparse array.
+    Array.from(value).every((each) => each?.anchor instanceof Uint8Array && each.head instanceof Uint8Array),
 };
 
-/** @param {unknown} value */
-function isBytes(value) {
-  return value instanceof Uint8Array;
-}
+/**
+ * Whether a message has the editor's fields that its kind needs. Other fields must be valid too, if they are present.
+ * @param {{ kind: string, from: string } & Record<string, unknown>} message
+ * @returns {message is Message}
+ */
+export const hasValidPresence = (message) =>
+  Object.entries(CHECKS).every(([field, isValid]) =>
+    message[field] === undefined ? !REQUIRED_FIELDS[message.kind]?.includes(field) : isValid(message[field]),
+  );

@@ -12,7 +12,7 @@ import { Identity } from "./people/identity.js";
 import { Roster } from "./people/roster.js";
 import { USER_KEY, newUser } from "./people/users.js";
 import { Restores } from "./restores.js";
-import { Room } from "./room.js";
+import { TabRoom } from "./tab-room.js";
 import { mergeFile, takeRescued } from "./text-intake.js";
 import { TextStore, storageErrorWords, withTimeout } from "./text-store.js";
 import { UndoSteps } from "./undo-steps.js";
@@ -45,7 +45,7 @@ const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000
 
 /** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
 
-/** @typedef {Pick<import("./room.js").Peer, "person" | "cursors">} Presence */
+/** @typedef {Pick<import("./tab-room.js").Peer, "person" | "cursors">} Presence */
 /**
  * The text's connection to a relay.
  * @typedef {{ peers: Map<string, Presence>, checkSize(edits: { text: string }[]): void, update(): void, close(): void }} Sync
@@ -117,7 +117,7 @@ export class SharedText {
       this.hooks.onStatus();
     });
     this.annotations = new Annotations(doc, this.name, (own) => {
-      if (own) this.room.say("here", [own]);
+      if (own) this.room.shareAnnotations([own]);
       else this.repairRestore();
       this.notify({ kind: "annotations", origin: own ? "own" : "others" });
       this.hooks.onStatus();
@@ -133,8 +133,7 @@ export class SharedText {
     this.identity = new Identity(remembered, this.people, () => this.onPerson());
     globalThis.addEventListener?.("storage", this.onStorage);
     this.restores = new Restores(this.replica, this.annotations);
-    this.room = new Room({
-      name: this.name,
+    this.room = new TabRoom({
       text: this.replica,
       person: this.person,
       apply: (changes) => this.takeIn(changes, "tab"),
@@ -229,7 +228,7 @@ export class SharedText {
     this.room.leave();
     // A write to the storage may still use the old replica, so the garbage collector frees it.
     const document = this.replica.encode();
-    this.name = this.room.name = this.annotations.by = freshReplicaName();
+    this.name = this.annotations.by = freshReplicaName();
     this.replica = this.room.text = textReplica(this.name);
     this.guard(() => this.replica.applyQuietly(document));
     this.restores = new Restores(this.replica, this.annotations);
@@ -503,9 +502,7 @@ export class SharedText {
     if (this.closed || this.suspended) return;
     try {
       if (IS_FILE) throw new TypeError("tabs of a file cannot sync");
-      const wire = new Wire(new BroadcastChannel(`synod-text/${this.doc}`));
-      wire.hostile = this.hostile;
-      this.room.enter(wire);
+      this.room.enter(this.doc, new Wire(this.hostile));
       this.channelWorks = true;
     } catch {
       this.channelWorks = false;
@@ -534,7 +531,7 @@ export class SharedText {
 
   /** Catches up after the page was hidden. */
   async wakeUp() {
-    this.room.say("hello");
+    this.room.catchUp();
     // The edits of a tab with its Offline switch on must not appear until it is online again.
     if (!(await isAnyTabOffline(this.doc))) this.comeBack();
   }

@@ -46,5 +46,5 @@ export function mergeFile(text, { document, authors, annotations }) {
   if (before.size > 0) reviewOf(text).addMerge(own, versionOf(document));
   text.updatePeople();
   text.keep();
-  text.room.say("hello");
+  text.room.catchUp();
 }

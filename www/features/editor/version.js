@@ -36,18 +36,6 @@ export function writeVersion(counts) {
 }
 
 /**
- * Counts the operations that `of` has and `version` lacks.
- * @param {Uint8Array} version
- * @param {Uint8Array} of
- */
-export function missingFrom(version, of) {
-  const known = readVersion(version);
-  let missing = 0;
-  for (const [name, count] of readVersion(of)) missing += Math.max(0, count - (known.get(name) ?? 0));
-  return missing;
-}
-
-/**
  * Whether a value is a version vector in the form that annotations use.
  * @param {unknown} value
  * @returns {value is Record<string, number>}

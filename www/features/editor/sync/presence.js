@@ -2,7 +2,8 @@
 // not store. Signals have no signature, so they cost little however many people are in a room.
 
 import { fieldsOf } from "../../../lib/unchecked.js";
-import { packMessage, readMessage } from "../message.js";
+import { hasValidPresence } from "../message.js";
+import { cleanPerson, isReplicaName } from "../people.js";
 
 /** @typedef {import("../message.js").Cursors} Cursors */
 /** @typedef {{ person: Person, cursors: Cursors, isRemote: true, connection: number, reverted: number }} RemotePeer */
@@ -40,14 +41,16 @@ export class Presence {
     if (hello || !isWriter) return;
     if (replica === undefined) return this.leave(from);
     // An announcement has the fields of a tab's heartbeat, so the same checks apply.
-    const heartbeat = packMessage({ kind: "here", from: "", version: new Uint8Array() });
-    const message = readMessage({ ...heartbeat, from: replica, person, cursors, reverted });
-    if (typeof message !== "string" && message.from !== this.text.name) this.note(message, from);
+    if (typeof replica !== "string") return;
+    const message = { kind: "here", from: replica, person, cursors, reverted };
+    if (isReplicaName(replica) && replica !== this.text.name && hasValidPresence(message))
+      this.note(message, from);
   }
 
   /** @param {import("../message.js").Message} message @param {number} connection */
-  note({ from, person, cursors = [], reverted = 0 }, connection) {
-    if (!person) return;
+  note({ from, person: announced, cursors = [], reverted = 0 }, connection) {
+    if (!announced) return;
+    const person = cleanPerson(announced);
     const known = this.peers.get(from);
     if (known?.connection !== connection) this.remove(connection);
     this.peers.set(from, { person, cursors, isRemote: true, connection, reverted });
