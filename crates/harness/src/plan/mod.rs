@@ -12,10 +12,20 @@ pub use settings::{Distribution, Limits, Settings};
 use crate::random::Random;
 use serde::{Deserialize, Serialize};
 
+/// The version of the format of `plan.json`.
+const VERSION: u64 = 1;
+
+/// A plan without a version has the first one.
+fn first_version() -> u64 {
+    1
+}
+
 /// The content of `plan.json`. It does not name the program, so replaying somebody's plan runs only your own code.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
+    #[serde(rename = "synod_plan", default = "first_version")]
+    pub version: u64,
     #[serde(rename = "flags")]
     pub settings: Settings,
     pub faults: Vec<Fault>,
@@ -79,6 +89,7 @@ impl Plan {
     pub fn new(settings: Settings) -> Plan {
         let random = Random::new(settings.seed);
         Plan {
+            version: VERSION,
             faults: faults::generate(&settings, random.of("faults")),
             last_worker: random.of("last worker").index(settings.concurrency),
             requests: None,
@@ -88,8 +99,9 @@ impl Plan {
 
     /// Reads a plan, which may have been edited by hand.
     pub fn parse(json: &str) -> Result<Plan, String> {
-        let plan: Plan = serde_json::from_str(json.trim_start_matches('\u{feff}'))
-            .map_err(|error| error.to_string())?;
+        let json = json.trim_start_matches('\u{feff}');
+        check_version(json)?;
+        let plan: Plan = serde_json::from_str(json).map_err(|error| error.to_string())?;
         let Settings { concurrency, time_limit_ns, nodes, .. } = &plan.settings;
         if plan.last_worker >= *concurrency {
             return Err(format!("there is no worker {}", plan.last_worker));
@@ -116,5 +128,34 @@ impl Plan {
 
     pub fn requests(&self) -> &[Request] {
         self.requests.as_deref().unwrap_or_default()
+    }
+}
+
+/// Reads only the version, because another version may have other fields.
+fn check_version(json: &str) -> Result<(), String> {
+    #[derive(Deserialize)]
+    struct Versioned {
+        synod_plan: u64,
+    }
+    match serde_json::from_str(json) {
+        Ok(Versioned { synod_plan: other }) if other != VERSION => Err(format!(
+            "this plan has version {other}, and this Synod reads version {VERSION}. Update Synod."
+        )),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_plan_without_a_version_keeps_its_meaning_and_a_newer_one_is_refused() {
+        let plan = Plan::new(Settings::of("--node-count 3 --nemesis partition"));
+        let json = serde_json::to_string(&plan).unwrap();
+        let fields = json.strip_prefix(r#"{"synod_plan":1,"#).expect("the version comes first");
+        assert_eq!(Plan::parse(&format!("{{{fields}")), Ok(plan));
+        let error = Plan::parse(r#"{"new_field":[],"synod_plan":2}"#).unwrap_err();
+        assert!(error.contains("has version 2") && error.ends_with("Update Synod."), "{error}");
     }
 }
