@@ -4,11 +4,14 @@ use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
 use crate::check::transactions::{Example, Workload};
-use crate::check::{Budget, CheckOptions, Extras, FORMS, Kind, Limits, judge_file_with_progress};
-use js_sys::{Date, Function};
+use crate::check::workloads::{Folder, judge_folder};
+use crate::check::{
+    Budget, CheckOptions, Extras, FORMS, Judgement, Kind, Limits, judge_file_with_progress,
+};
+use js_sys::{Date, Function, Object, Reflect, Uint8Array};
 use serde::Deserialize;
 use serde::de::{IntoDeserializer, value};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::borrow::Cow;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
@@ -17,7 +20,7 @@ const TYPES: &str = r#"import type { AnomalyExample, Judgement } from "./types.j
 /** What judging may take: steps of each search, milliseconds of all together, and megabytes. What is left out has a
  * default. Without `sequential_steps`, the search for sequential consistency after a violation is brief.
  * `model` and `initial` are for histories that do not name them. `workload` and `may_have_initial` are what the other
- * files of a Jepsen or Maelstrom test say about its history.
+ * files of a Jepsen or Maelstrom test say about its history; `checkFolder` finds them itself.
  * For transactions, `consistency` names the isolation levels and `anomalies` what else to forbid, each with commas.
  * `progress` gets the part of the work that is done, from 0 to 1. */
 export interface CheckOptions {
@@ -25,7 +28,9 @@ export interface CheckOptions {
   model?: string | null; initial?: unknown; linearizable_only?: boolean;
   workload?: string | null; may_have_initial?: boolean;
   consistency?: string | null; anomalies?: string | null; progress?: (done: number) => void;
-}"#;
+}
+/** The files of a folder, by their paths in it. */
+export type FolderFiles = Record<string, Uint8Array | string | undefined>;"#;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -97,6 +102,73 @@ pub fn check_file(
     bytes: Vec<u8>,
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
+    judge_with(options, |terms, extras, on_progress| {
+        judge_file_with_progress(Cow::Owned(bytes), terms, extras, on_progress)
+    })
+}
+
+/// Judges the folder of a Jepsen or Maelstrom test, as `synod check` does. `name` should include the folder above it, as in
+/// `g-set/1`: that may name the workload. `history` chooses the file to judge; by default the judge chooses.
+///
+/// # Errors
+/// As `checkFile`; or the folder has no history.
+#[wasm_bindgen(js_name = checkFolder, unchecked_return_type = "Judgement")]
+pub fn check_folder(
+    name: &str,
+    #[wasm_bindgen(unchecked_param_type = "FolderFiles")] files: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "string")] history: JsValue,
+) -> Result<JsValue, JsValue> {
+    let mut folder = Folder::new(name);
+    for path in Folder::paths() {
+        if let Some(bytes) = bytes_in(&files, &path).map_err(|invalid| thrown(&invalid))? {
+            folder.insert(&path, bytes);
+        }
+    }
+    if let Some(path) = history.as_string() {
+        folder.choose_history(&path);
+    }
+    judge_with(options, |terms, extras, on_progress| {
+        judge_folder(folder, terms, extras, on_progress)
+    })
+}
+
+/// The content of a file in `FolderFiles`, if it is there.
+fn bytes_in(files: &JsValue, path: &str) -> Result<Option<Vec<u8>>, InvalidValue> {
+    let wrong = |path, expected| InvalidValue::new(path, "another kind of value", expected);
+    let file = Reflect::get(files, &path.into())
+        .map_err(|_| wrong("files", "an object with the content of each file"))?;
+    if file.is_undefined() {
+        return Ok(None);
+    }
+    let bytes = file.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+    let bytes = bytes.or_else(|| file.as_string().map(String::into_bytes));
+    bytes.map(Some).ok_or_else(|| wrong(path, "a Uint8Array or a string"))
+}
+
+/// The paths of the files that `checkFolder` may read, and how many bytes it needs of each one other than the history.
+#[wasm_bindgen(js_name = folderFiles, unchecked_return_type = "{ paths: string[]; start_bytes: number }")]
+pub fn folder_files() -> Result<JsValue, JsValue> {
+    to_js(&json!({ "paths": Vec::from_iter(Folder::paths()), "start_bytes": Folder::START_BYTES }))
+}
+
+/// Returns the path of the history in a folder whose files have these sizes.
+///
+/// # Errors
+/// The folder has no history.
+#[wasm_bindgen(js_name = historyInFolder)]
+pub fn history_in_folder(
+    #[wasm_bindgen(unchecked_param_type = "Record<string, number>")] sizes: &Object,
+) -> Result<String, JsValue> {
+    let size_of = |path: &str| Some(Reflect::get(sizes, &path.into()).ok()?.as_f64()? as u64);
+    Folder::find_history(size_of).map_err(|invalid| thrown(&invalid))
+}
+
+/// Reads the options, calls a judge with them, and converts its result.
+fn judge_with(
+    options: JsValue,
+    judge: impl FnOnce(&CheckOptions<'_>, Extras, &dyn Fn(f64)) -> Result<Judgement, InvalidValue>,
+) -> Result<JsValue, JsValue> {
     let options: Option<Options> = serde_wasm_bindgen::from_value(options)
         .map_err(|error| thrown(&invalid_options(&error)))?;
     let options = options.unwrap_or_default();
@@ -122,8 +194,8 @@ pub fn check_file(
             let _ = progress.call1(&JsValue::NULL, &done.into());
         }
     };
-    let judge = |extras| judge_file_with_progress(Cow::Owned(bytes), &terms, extras, &on_progress);
-    to_js(&options.extras().and_then(judge).map_err(|invalid| thrown(&invalid))?)
+    let judgement = options.extras().and_then(|extras| judge(&terms, extras, &on_progress));
+    to_js(&judgement.map_err(|invalid| thrown(&invalid))?)
 }
 
 /// The formats that `check` reads, as a phrase for error messages.

@@ -133,7 +133,7 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
         (&["check", &program][..], "found binary data"),
         (&["check", &packed], "unpack the file first"),
         (&["check", "missing"], "missing: there is no such file"),
-        (&["check", folder], "this folder has none of history.edn,"),
+        (&["check", folder], "found a folder without a history"),
         (&["check", &history, "--model", "set"], "expected add or read"),
         (&["run", &history], "this is not a scenario. For a history, use `synod check`"),
         (&["run", &empty], "the file is empty"),

@@ -1,4 +1,4 @@
-// Transactions in the page and the npm package: the drawing, the examples, folders, and the stories of the course.
+// Transactions in the page and the npm package: the drawing, the examples, and the stories of the course.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -7,7 +7,6 @@ import { storyShape } from "../../www/features/course/story/format.js";
 import { variantsOf } from "../../www/features/course/story/story.js";
 import { judgeStory, standingOf } from "../../www/features/course/story/verdict.js";
 import { verifyStory } from "../../www/features/course/story/verify.js";
-import { readFolder } from "../../www/features/histories/folder.js";
 import { TRANSACTION_EXAMPLES } from "../../www/features/histories/transaction-examples.js";
 import { check, drawAnomaly } from "../../www/package/node.js";
 import { concurrent, ring } from "./transaction-histories.js";
@@ -86,20 +85,6 @@ test("each example shows the anomaly of its title", () => {
     const worst = check(document, { consistency: level }).transactions.anomalies.find((it) => it.forbidden);
     assert.equal(worst?.common_name ?? "no anomaly", title.toLowerCase());
   }
-});
-
-test("a folder gives its first history that is not empty, and the level of its command line", async () => {
-  const folder = (files) => ({
-    name: "store",
-    file: async (path) => (path in files ? new File([files[path]], path.split("/").at(-1)) : undefined),
-  });
-  const log =
-    "INFO Command line:\nlein run test --consistency-models 'read-committed , serializable' --rate 5\n";
-  const { file, level } = await readFolder(
-    folder({ "latest/history.edn": "", "latest/history.txt": "a", "latest/jepsen.log": log }),
-  );
-  assert.deepEqual([file.name, level], ["store/latest/history.txt", "read-committed,serializable"]);
-  await assert.rejects(readFolder(folder({})), /has no history/);
 });
 
 test("each story begins with its anomaly, at the level that its text names", () => {

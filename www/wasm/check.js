@@ -1,9 +1,17 @@
 // The only file that imports the history checker's wasm module.
 
 import { once } from "../lib/once.js";
-import start, { check, checkFile, drawAnomaly, historyFormats } from "../pkg/check.js";
+import start, {
+  check,
+  checkFile,
+  checkFolder,
+  drawAnomaly,
+  folderFiles,
+  historyFormats,
+  historyInFolder,
+} from "../pkg/check.js";
 
-export { drawAnomaly, historyFormats };
+export { checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder };
 
 export const started = once(start);
 

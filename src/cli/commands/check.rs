@@ -1,7 +1,7 @@
 //! `synod check`: checks histories and explains violations.
 
 use super::files::{self, name_of};
-use super::folder::{Context, LEVEL_IN_LOG, context_of, history_in};
+use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
 use super::text::{self, Text};
@@ -17,8 +17,10 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 use synod::base::InvalidValue;
 use synod::check::transactions::ElleResult;
-use synod::check::workloads::judge_test;
-use synod::check::{CheckOptions, FORMS, Judgement, Kind, Limits, judge_file_with_progress};
+use synod::check::workloads::{Folder, judge_folder};
+use synod::check::{
+    CheckOptions, Extras, FORMS, Judgement, Kind, Limits, judge_file_with_progress,
+};
 
 /// The default limits of a search.
 const TIMEOUT_SECONDS: u64 = 60;
@@ -114,11 +116,12 @@ struct JsonLine<'a> {
 fn check_file(args: &ArgMatches, file: &Path, is_stdout_taken: bool) -> Result<Outcome, String> {
     let name = name_of(file);
     let is_json = args.get_flag("json");
-    let read = history_in(file).and_then(|file| Ok((files::read(&file)?, context_of(&file))));
+    let read = history_in(file).and_then(|file| Ok((files::read(&file)?, Surroundings::of(&file))));
     let result = match read {
-        Ok((bytes, mut context)) => {
-            context.extras.long_excerpts = args.contains_id("explain");
-            judge(args, bytes.into(), context)
+        Ok((bytes, folder)) => {
+            let mut extras = Extras::default();
+            extras.long_excerpts = args.contains_id("explain");
+            judge(args, bytes.into(), folder.as_ref(), extras)
         }
         Err(message) if is_json => {
             batch::print_json_error(file, &InvalidValue::new("", &message, "a history"))?;
@@ -164,7 +167,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
     let advice = match path.as_str() {
         "initial" if expected.starts_with("nothing") => "Leave the initial value out.".to_owned(),
         "initial" => "Set the initial value with --initial.".to_owned(),
-        LEVEL_IN_LOG => "Choose another level with --consistency.".to_owned(),
+        Folder::LEVEL_IN_LOG => "Choose another level with --consistency.".to_owned(),
         _ => format!("Supported formats: {FORMS}."),
     };
     let text = Text::new().styled(text::BAD, &format!("{name}:")).plain(" ").line(&summary);
@@ -175,7 +178,8 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
 pub fn judge(
     args: &ArgMatches,
     bytes: Cow<'_, [u8]>,
-    Context { mut extras, test, unsupported_level }: Context,
+    folder: Option<&Surroundings>,
+    mut extras: Extras,
 ) -> Result<Judgement, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
         None => Value::Null,
@@ -203,20 +207,16 @@ pub fn judge(
     if number_of(args, "memory").is_some() {
         terms.budget.sequential.bytes = memory << 20;
     }
-    extras.may_have_initial &= !args.contains_id("initial");
+    extras.has_initial = args.contains_id("initial");
     extras.brief_sequential = !args.get_flag("sequential");
     isolation::apply(args, &mut extras)?;
     let on_progress = |done: f64| progress.update(format_args!("{:.0} %", 100.0 * done));
-    let result = match test
-        .filter(|_| model.is_none() && initial.is_null() && extras.transactions.is_none())
-    {
-        Some(test) => judge_test(bytes, &test, &terms, extras, &on_progress),
+    let result = match folder {
+        Some(folder) => judge_folder(folder.with_history(bytes), &terms, extras, &on_progress),
         None => judge_file_with_progress(bytes, &terms, extras, &on_progress),
     };
     progress.clear();
-    let judgement = result?;
-    let needs_level = judgement.transactions.is_some() && !args.contains_id("consistency");
-    unsupported_level.filter(|_| needs_level).map_or(Ok(judgement), Err)
+    result
 }
 
 /// Shows the progress of a long check.

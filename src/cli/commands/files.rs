@@ -45,13 +45,18 @@ fn read_stdin() -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The first bytes of a regular file as text. Empty if there is no such file, or if it cannot be read.
-pub fn start_of(path: &Path, bytes_max: u64) -> String {
+/// The first bytes of a regular file. Empty if there is no such file, or if it cannot be read.
+pub fn bytes_at_start(path: &Path, bytes_max: u64) -> Vec<u8> {
     let mut bytes = Vec::new();
     if path.is_file() {
         let _ = File::open(path).and_then(|file| file.take(bytes_max).read_to_end(&mut bytes));
     }
-    String::from_utf8_lossy(&bytes).into_owned()
+    bytes
+}
+
+/// Like [`bytes_at_start`], as text.
+pub fn start_of(path: &Path, bytes_max: u64) -> String {
+    String::from_utf8_lossy(&bytes_at_start(path, bytes_max)).into_owned()
 }
 
 pub fn write(path: &Path, document: &str) -> Result<(), String> {

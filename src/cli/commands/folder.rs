@@ -1,89 +1,67 @@
-//! Finds the history and the workload in the folder of a Jepsen or Maelstrom test.
+//! Fetches a history, and the files beside it if it is in the folder of a test.
 
-use super::files::start_of;
+use super::files::{bytes_at_start, in_file};
+use serde::Serialize;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use synod::base::InvalidValue;
-use synod::check::workloads::{Test, Workload, consistency_in_log};
-use synod::check::{Extras, Kind};
+use synod::check::workloads::Folder;
 
-/// The files that may hold the history, the best first.
-const HISTORIES: [&str; 3] = ["history.edn", "history.txt", "jepsen.log"];
-
-/// The place of the error [`Context::unsupported_level`].
-pub const LEVEL_IN_LOG: &str = "the command line in jepsen.log";
-
-/// Fields of `results.edn` that show which of Maelstrom's checkers wrote it.
-const FIELDS: [(&str, Workload); 3] = [
-    (":final-reads", Workload::PnCounter),
-    (":stable-count", Workload::GSet),
-    (":bad-error-types", Workload::Kafka),
-];
-
-/// What the other files of a test say about its history.
-#[derive(Default)]
-pub struct Context {
-    pub extras: Extras,
-    /// The settings, if the test has one of Maelstrom's workloads.
-    pub test: Option<Test>,
-    /// The error, if the test asked for an isolation level that Synod does not check.
-    pub unsupported_level: Option<InvalidValue>,
+/// The folder that holds a history. `synod open` sends it to the page, which can then check the history again.
+#[derive(Serialize)]
+pub struct Surroundings {
+    /// The folder's name, after that of the folder above it.
+    name: String,
+    /// The name of the history's file.
+    history: String,
+    /// The starts of the other files.
+    files: BTreeMap<String, Vec<u8>>,
 }
 
-/// Returns the history in the folder of a test, or the path itself if it is no folder. Prefers a file that is not empty,
-/// because a test that crashed may leave empty files.
+impl Surroundings {
+    /// Returns `None` unless the history has the name that a test gives it.
+    pub fn of(history: &Path) -> Option<Surroundings> {
+        // `store/latest` is a link to `store/WORKLOAD/TIME`.
+        let path = history.canonicalize().ok()?;
+        let history = path.file_name()?.to_str().filter(|name| Folder::is_history(name))?;
+        let folder = path.parent()?;
+        let name_of = |path: Option<&Path>| {
+            path.and_then(Path::file_name)
+                .map_or(".".into(), |it| it.to_string_lossy().into_owned())
+        };
+        let others = Folder::paths().filter(|other| other != history && !other.contains('/'));
+        let files = others.map(|other| {
+            let start = bytes_at_start(&folder.join(&other), Folder::START_BYTES as u64);
+            (other, start)
+        });
+        Some(Surroundings {
+            name: format!("{}/{}", name_of(folder.parent()), name_of(Some(folder))),
+            history: history.to_owned(),
+            files: files.filter(|(_, start)| !start.is_empty()).collect(),
+        })
+    }
+
+    pub fn with_history<'a>(&'a self, bytes: Cow<'a, [u8]>) -> Folder<'a> {
+        let mut folder = Folder::new(&self.name);
+        self.files.iter().for_each(|(path, start)| folder.insert(path, start.as_slice()));
+        folder.insert(&self.history, bytes);
+        folder.choose_history(&self.history);
+        folder
+    }
+}
+
+/// Returns the history in the folder of a test, or the path itself if it is no folder.
 pub fn history_in(file: &Path) -> Result<PathBuf, String> {
     if !file.is_dir() {
         return Ok(file.to_owned());
     }
-    let is_empty = |file: &PathBuf| file.metadata().is_ok_and(|it| it.len() == 0);
-    let found = [file.to_owned(), file.join("latest")].into_iter().find_map(|place| {
-        let files = HISTORIES.iter().map(|name| place.join(name));
-        files.filter(|file| file.is_file()).min_by_key(is_empty)
-    });
-    found.ok_or_else(|| {
-        let names = HISTORIES.join(", ");
-        format!("{}: this folder has none of {names}, nor has `latest` in it", file.display())
-    })
-}
-
-/// Reads the files beside a history.
-pub fn context_of(history: &Path) -> Context {
-    // `store/latest` is a link to `store/WORKLOAD/TIME`.
-    let history = history.canonicalize().unwrap_or_default();
-    let Some(folder) =
-        history.parent().filter(|_| HISTORIES.iter().any(|it| history.ends_with(it)))
-    else {
-        return Context::default();
-    };
-    let [log, results] =
-        ["jepsen.log", "results.edn"].map(|name| start_of(&folder.join(name), 1 << 20));
-    let is_maelstrom = log.contains(" maelstrom.") || results.contains(":msg-count");
-    let by_name =
-        folder.ancestors().take(2).find_map(|it| Workload::named(it.file_name()?.to_str()?));
-    let by_results = FIELDS.into_iter().find(|(field, _)| is_maelstrom && results.contains(field));
-    let workload = by_name.or(by_results.map(|(_, workload)| workload));
-    let (logged, consistency) = (Test::from_log(&log), consistency_in_log(&log));
-    let mut extras = Extras::default();
-    extras.consistency = match &logged {
-        Some(test) => test.consistency,
-        None => consistency.clone().unwrap_or_default(),
-    };
-    let test = logged.or(workload.map(Test::new));
-    match &test {
-        Some(test) => extras.workload = model_of(test.workload),
-        // Maelstrom's registers start empty.
-        None => extras.may_have_initial = !(is_maelstrom || log.is_empty() && results.is_empty()),
-    }
-    let unsupported_level =
-        consistency.err().map(|invalid| InvalidValue { path: LEVEL_IN_LOG.to_owned(), ..invalid });
-    Context { extras, test, unsupported_level }
-}
-
-/// The model of a workload, if the operations alone do not show it.
-fn model_of(workload: Workload) -> Option<Kind> {
-    match workload {
-        Workload::GCounter | Workload::PnCounter => Some(Kind::EventualCounter),
-        Workload::GSet | Workload::Broadcast => Some(Kind::EventualSet),
-        _ => None,
+    let size_of =
+        |path: &str| Some(file.join(path).metadata().ok().filter(|it| it.is_file())?.len());
+    match Folder::find_history(size_of) {
+        Ok(path) => Ok(file.join(path)),
+        Err(InvalidValue { found, expected, .. }) => {
+            Err(in_file(file, format!("found {found}, expected {expected}")))
+        }
     }
 }

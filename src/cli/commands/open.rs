@@ -5,7 +5,7 @@
 
 use super::console::{eprint, eprint_line, print};
 use super::files::{self, in_file, name_of};
-use super::folder::{context_of, history_in};
+use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, path_of};
 use super::outcome::Exit;
 use super::server::{self, Private, Server, UNCACHED};
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::thread;
 use synod::base::{InvalidValue, Micros};
-use synod::check::{Judgement, Kind};
+use synod::check::{Extras, Judgement};
 use synod::scenario::{self, Scenario, Verdict};
 use synod_harness::recording;
 
@@ -46,17 +46,10 @@ struct About<'a> {
     name: String,
     /// The verdict on a history.
     judgement: Option<&'a Judgement>,
-    /// What the other files of a test say about a history. The page needs it to check the history again.
-    folder: Option<Folder>,
+    /// The folder of the test that a history belongs to.
+    folder: Option<Surroundings>,
     /// The end of a short run with a violation.
     ahead_ms: Option<Micros>,
-}
-
-/// Options of the page's checker.
-#[derive(Serialize)]
-struct Folder {
-    workload: Option<&'static str>,
-    may_have_initial: bool,
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
@@ -75,13 +68,11 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         return show_recording(args, &path, bytes);
     }
     let name = name_of(file);
-    let context = context_of(&path);
-    let extras = context.extras;
-    let (page, private) = match check::judge(args, bytes.as_slice().into(), context) {
+    let folder = Surroundings::of(&path);
+    let judged = check::judge(args, bytes.as_slice().into(), folder.as_ref(), Extras::default());
+    let (page, private) = match judged {
         Ok(judgement) => {
             print(&verdict::describe(&name, &judgement))?;
-            let workload = extras.workload.map(Kind::name);
-            let folder = Some(Folder { workload, may_have_initial: extras.may_have_initial });
             let about = About { name, judgement: Some(&judgement), folder, ahead_ms: None };
             ("histories".to_owned(), private(file, bytes, &about)?)
         }

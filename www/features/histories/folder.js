@@ -1,16 +1,13 @@
-// Finds the history and the isolation level in the folder of a Jepsen or Maelstrom test.
+// Fetches the files of a Jepsen or Maelstrom test. The checker says which files it needs, and judges them.
 
-import { listed } from "../../lib/format.js";
-
-/** The files that may hold the history, the best first. */
-const HISTORIES = ["history.edn", "history.txt", "jepsen.log"];
-/** The command line is near the start of a log. */
-const LOG_START = 1 << 20;
-/** Maelstrom's list has spaces around its commas. */
-const LEVELS_IN_LOG =
-  /Command line:\s*.*--(?:consistency-models|expected-consistency-model)[ =][\\"']*([\w-]+(?: *, *[\w-]+)*)/;
+import { folderFiles, historyInFolder, started } from "../../wasm/check.js";
+import { NOT_LOADED } from "./judge.js";
 
 /** @typedef {{ name: string, file: (path: string) => Promise<File | undefined> }} Folder */
+/**
+ * The folder that holds a history: its name, the path of the history, and the starts of the other files.
+ * @typedef {{ name: string, history: string, files: Record<string, Uint8Array> }} Surroundings
+ */
 
 /** Lets the user choose a folder. @param {(folder: Folder) => unknown} take */
 export function chooseFolder(take) {
@@ -38,16 +35,26 @@ export function droppedFolder({ dataTransfer }) {
   return { name: entry.name, file };
 }
 
-/** Throws if the folder has no history. @param {Folder} folder */
-export async function readFolder(folder) {
-  for (const place of ["", "latest/"]) {
-    const files = await Promise.all(HISTORIES.map((name) => folder.file(place + name)));
-    // A test that crashed may leave empty files.
-    const history = files.find((file) => file?.size);
-    if (!history) continue;
-    const log = (await files.at(-1)?.slice(0, LOG_START).text()) ?? "";
-    const level = LEVELS_IN_LOG.exec(log)?.[1].replaceAll(" ", "") ?? null;
-    return { file: new File([history], `${folder.name}/${place}${history.name}`), level };
+/**
+ * Throws if the folder has no history.
+ * @param {Folder} folder
+ * @returns {Promise<{ file: File, folder: Surroundings }>} the history, and the rest
+ */
+export async function readFolder({ name, file }) {
+  await started().catch(() => Promise.reject(NOT_LOADED));
+  const { paths, start_bytes } = folderFiles();
+  /** @type {Record<string, File>} */
+  const found = {};
+  for (const path of paths) {
+    const each = await file(path);
+    if (each) found[path] = each;
   }
-  throw new Error(`This folder has no history in ${listed(HISTORIES, "or")}. Choose the folder of one test.`);
+  const history = historyInFolder(
+    Object.fromEntries(Object.entries(found).map(([path, { size }]) => [path, size])),
+  );
+  /** @type {Surroundings["files"]} */
+  const files = {};
+  for (const [path, other] of Object.entries(found))
+    if (path !== history) files[path] = new Uint8Array(await other.slice(0, start_bytes).arrayBuffer());
+  return { file: new File([found[history]], `${name}/${history}`), folder: { name, history, files } };
 }

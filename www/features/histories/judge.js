@@ -3,7 +3,7 @@
 import { printable } from "./printable.js";
 import { loadAdvice } from "../../lib/single-file.js";
 
-/** @typedef {import("./check-worker.js").Question} Question */
+/** @typedef {import("./answer.js").Question} Question */
 
 /**
  * Why a history could not be checked.

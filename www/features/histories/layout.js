@@ -60,7 +60,7 @@ function headlineOf({ judge, judgement, wrong, stopped }) {
       "The checker searches for an order that explains every response. By default, a search for linearizability gives up after half a minute.",
     ];
   if (wrong) {
-    const where = `${wrong.path || "The text"}: found ${wrong.found}, expected ${wrong.expected}.`;
+    const where = `${wrong.path ? `${wrong.path}: found` : "Found"} ${wrong.found}, expected ${wrong.expected}.`;
     const what = wrong.missing ? "The history could not be checked" : "This history cannot be judged";
     return [what, wrong.found ? where : wrong.message, "bad"];
   }
@@ -134,9 +134,9 @@ const drawForm = (page) =>
       <button class=${page.example ? nothing : "primary"}>Judge it</button>
       ${drawOptions()}
       <p class="soft">
-        The page reads JSON, JSON Lines and CSV (see docs/reference/history.md), a run’s report and a scenario. It also
-        reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You can drop a file or
-        the folder of a test anywhere on this page.
+        The page reads JSON, JSON Lines and CSV (see docs/reference/history.md), a run’s report and a
+        scenario. It also reads the history.edn, history.txt or jepsen.log of a Jepsen or Maelstrom test. You
+        can drop a file or the folder of a test anywhere on this page.
       </p>
     </form>
   </details>`;

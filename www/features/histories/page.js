@@ -16,6 +16,7 @@ import { printable } from "./printable.js";
 import { openServedHistory } from "./served.js";
 import { ALL_KEYS } from "./tools.js";
 import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
+import { blamesOrder } from "./words.js";
 import { offerOtherDefault, withdrawOffer } from "../../run/panels/earlier-default.js";
 import { notice } from "../../lib/notices.js";
 import { routeHash } from "../../run/links/route.js";
@@ -54,9 +55,9 @@ export class HistoriesPage {
   tooLong = false;
   /** The open file, until the user edits its text. @type {{ name: string, text: string, bytes: Uint8Array } | null} */
   file = null;
-  /** What the other files of a test say about the history. @type {import("../../pkg/check").CheckOptions | null} */
+  /** The folder of the test that the open file belongs to. @type {import("./folder.js").Surroundings | null} */
   folder = null;
-  /** The isolation level for transactions, unless it is the default. @type {string | null} */
+  /** The isolation level for transactions, unless it is the default or that of the test. @type {string | null} */
   level = null;
   /** The index of the anomaly that is shown. */
   anomaly = 0;
@@ -130,12 +131,12 @@ export class HistoriesPage {
     );
   }
 
-  /** @param {import("./folder.js").Folder} folder */
-  async openFolder(folder) {
+  /** @param {import("./folder.js").Folder} chosen */
+  async openFolder(chosen) {
     try {
-      const { file, level } = await readFolder(folder);
+      const { file, folder } = await readFolder(chosen);
       await this.openFile(file, () => {
-        this.level = level;
+        this.folder = folder;
         return this.judgeInput();
       });
     } catch (error) {
@@ -197,11 +198,11 @@ export class HistoriesPage {
   async judgeInput() {
     this.leaveExample();
     const form = /** @type {HTMLFormElement} */ (this.host.querySelector("form"));
-    const options = { ...readOptions(form), ...this.folder, consistency: this.level };
+    const options = { ...readOptions(form), consistency: this.level };
     const { name = "Your history", text = this.pasted, bytes } = this.file ?? {};
     const heading = { title: name, about: "" };
     const scenario = customScenarioIn(text);
-    if (!scenario) return this.ask({ text, bytes, options }, heading);
+    if (!scenario) return this.ask({ text, bytes, folder: this.folder, options }, heading);
     const request = ++this.requests;
     this.judge.stop();
     try {
@@ -343,10 +344,7 @@ export class HistoriesPage {
         bad: this.blamed,
         worst: blame?.operation ?? breach?.operation ?? -1,
         beside: blame?.under_way ?? [],
-        cut:
-          blame && !judgement.model.startsWith("eventual")
-            ? judgement.operations[blame.operation].return
-            : null,
+        cut: blame && blamesOrder(judgement) ? judgement.operations[blame.operation].return : null,
       },
       fresh,
     );

@@ -16,10 +16,15 @@ export async function openServedHistory(page, id) {
   page.judge.stop();
   const result = Promise.resolve(printable({ judgement }));
   await page.openFile(new File([content], name), () => {
-    page.folder = folder;
+    const files = Object.entries(folder?.files ?? {}).map(([path, bytes]) => [path, Uint8Array.from(bytes)]);
+    page.folder = folder && { ...folder, files: Object.fromEntries(files) };
     /** @type {LevelJudgement[]} */
     const levels = judgement.transactions?.levels ?? [];
     page.level = levels.flatMap(({ level, asked }) => (asked ? [level] : [])).join() || null;
-    return page.ask({ text: "", bytes: page.file?.bytes }, { title: name, about: "" }, result);
+    return page.ask(
+      { text: "", bytes: page.file?.bytes, folder: page.folder },
+      { title: name, about: "" },
+      result,
+    );
   });
 }

@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, ZoomIn, ZoomOut } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { icon } from "../../lib/icons.js";
-import { highlightWords, operationWords } from "./words.js";
+import { blamesOrder, highlightWords, operationWords } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
 
@@ -59,19 +59,20 @@ function selectionWords({ judgement, chosen, breach, order, keyed }) {
   if (!judgement || chosen < 0) return "Point at an operation or use the arrow keys to see its details.";
   const description = operationWords(judgement, chosen, order.indexOf(chosen));
   const why = breach?.operation === chosen ? breach.text : "";
-  return [description, highlightWords(keyed, chosen), why].filter(Boolean).join(" ");
+  return [description, highlightWords(judgement, keyed, chosen), why].filter(Boolean).join(" ");
 }
 
 /** Explains the marks that the drawing has. @param {HistoriesPage} page */
 function drawLegend({ keyed, order, judgement }) {
   const blame = keyed?.blame;
+  const isOrder = judgement && blamesOrder(judgement);
   const cut = blame?.shortest ? "first point at which no order fits" : "no order fits up to this point";
   const marks = [
     [order.length, html`<i class="dot">1</i> takes effect here, in this order`],
-    [blame, html`<i class="x">✕</i> fits no order`],
+    [blame, html`<i class="x">✕</i> ${isOrder ? "fits no order" : "breaks the promise"}`],
     [blame?.against.length, html`<i class="bar bad"></i> conflicts with ✕`],
     [blame?.under_way.length, html`<i class="bar beside"></i> concurrent with ✕`],
-    [blame && !judgement?.model.startsWith("eventual"), html`<i class="cut"></i> ${cut}`],
+    [blame && isOrder, html`<i class="cut"></i> ${cut}`],
     [
       judgement?.operations.some(({ status }) => status === "unknown"),
       html`<i class="bar open"></i> no response`,

@@ -3,7 +3,7 @@
 import { html, nothing } from "../../lib/dom.js";
 import { counted } from "../../lib/format.js";
 import { ALL_KEYS } from "./tools.js";
-import { MODELS, isAboutOrder } from "./words.js";
+import { isAboutOrder, objectWords, summary } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
 
@@ -22,9 +22,9 @@ const SEQUENTIAL = {
 export function drawVerdicts(page) {
   const { judgement } = page;
   if (!judgement) return nothing;
-  const { sequential, sessions, operations, processes, model, transactions } = judgement;
-  // The summary already says why a history was not checked.
-  const notes = judgement.notes.filter(({ kind }) => kind !== "not_judged" || judgement.verdict === "no");
+  const { sequential, sessions, operations, processes, transactions } = judgement;
+  const sentence = transactions && judgement.verdict !== "unknown" ? "" : summary(judgement);
+  const notes = judgement.notes.filter(({ text }) => !sentence.includes(text));
   const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
   return html`<div class=${`history-verdicts ${page.judge.busy ? "old" : ""}`}>
     <p>
@@ -32,7 +32,7 @@ export function drawVerdicts(page) {
       ${transactions ? counted(transactions.count, "transaction") : counted(operations.length, "operation")}
       by
       ${judgement.form === "report" ? counted(processes.length, "client") : counted(processes.length, "process", "processes")}
-      on ${MODELS[model] ?? model}. ${page.about}
+      on ${objectWords(judgement)}. ${page.about}
     </p>
     ${
       sequential && isAboutOrder(judgement)

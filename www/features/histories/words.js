@@ -32,10 +32,8 @@ export const MODEL_CHOICES = {
 };
 
 /** @type {Record<string, string>} */
-export const MODELS = {
+const MODELS = {
   ...MODEL_CHOICES,
-
-  workload: "a workload of Maelstrom",
   consensus: "a single decision",
   fenced_locks: "locks, their tokens and what they guard",
   siblings: "a store that keeps siblings",
@@ -77,6 +75,13 @@ const OTHER_GUARANTEES = {
 
 /** Whether the verdict is about an order of the operations. @param {Judgement} judgement */
 export const isAboutOrder = (judgement) => !OTHER_GUARANTEES[judgement.model] && !whyNotJudged(judgement);
+
+/** Whether the blamed operation fits no order. Otherwise it breaks a weaker promise. @param {Judgement} judgement */
+export const blamesOrder = ({ model }) => !model.startsWith("eventual") && model !== "workload";
+
+/** What the operations act on, after "on". @param {Judgement} judgement */
+export const objectWords = ({ model, keys }) =>
+  model === "workload" ? `Maelstrom’s workload ${keys[0].key}` : (MODELS[model] ?? model);
 
 /** Why a history has no verdict, unless a limit is the reason. @param {Judgement} judgement */
 function whyNotJudged({ notes }) {
@@ -120,6 +125,9 @@ export function summary(judgement) {
   if (verdict === "unknown" && whyNotJudged(judgement)) return whyNotJudged(judgement);
   const promise = OTHER_GUARANTEES[model];
   if (promise && verdict === "yes") return promise.means;
+  // A failure that blames no operation is a note.
+  if (model === "workload" && verdict === "no" && !keys[0].blame)
+    return judgement.notes.find(({ kind }) => kind === "unchecked")?.text ?? "";
   if (promise && linearizable === null) return "The check reached a limit.";
   const what = MODELS[model] ?? model;
   const effort = work.steps === 0 ? "No search was needed" : `The search took ${counted(work.steps, "step")}`;
@@ -171,12 +179,13 @@ export function operationWords({ operations, processes, unit, form }, place, ran
   return `${who}: ${op}${op.includes(key) ? "" : ` (${key})`} ${said}; ${span}.${nth}`;
 }
 
-/** Why an operation is highlighted. @param {KeyJudgement | undefined} key @param {number} place */
-export function highlightWords(key, place) {
+/** Why an operation is highlighted. @param {Judgement} judgement @param {KeyJudgement | undefined} key @param {number} place */
+export function highlightWords(judgement, key, place) {
   const { blame } = key ?? {};
   if (!blame) return "";
-  if (place === blame.operation) return "It fits no order.";
+  if (place === blame.operation)
+    return blamesOrder(judgement) ? "It fits no order." : "It breaks the promise.";
   if (blame.against.includes(place)) return "It conflicts with the other operations in red.";
-  if (blame.under_way.includes(place)) return "It is concurrent with the operation that fits no order.";
+  if (blame.under_way.includes(place)) return "It is concurrent with the operation that has the cross.";
   return "";
 }

@@ -11,7 +11,7 @@ export const isServedByOpen = () => location.pathname.startsWith("/.open/");
  * @property {string} name
  * @property {Blob} content
  * @property {Judgement | null} judgement
- * @property {import("../../pkg/check").CheckOptions | null} folder what the other files of a test say about a history
+ * @property {{ name: string, history: string, files: Record<string, number[]> } | null} folder the folder of a history's test
  * @property {number | null} ahead_ms
  */
 

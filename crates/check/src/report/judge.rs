@@ -81,6 +81,8 @@ pub struct Extras {
     /// Whether the test may have given its registers an initial value that the history does not record. A history that
     /// is linearizable only with such a value then has no verdict.
     pub may_have_initial: bool,
+    /// Whether [`CheckOptions::initial`] is the initial value even if it is null. Only the judge of a test's folder needs this.
+    pub has_initial: bool,
     /// Whether the search for sequential consistency after a violation may take only about as long as the verdict.
     pub brief_sequential: bool,
     /// What a history of transactions must satisfy.

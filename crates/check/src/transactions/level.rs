@@ -187,6 +187,16 @@ impl Consistency {
         })
     }
 
+    /// Whether somebody chose the levels, so that they are not the default.
+    pub(crate) fn names_levels(self) -> bool {
+        self.levels != 0
+    }
+
+    /// Takes the levels of `other`, unless this names its own.
+    pub(crate) fn or_levels_of(self, other: Consistency) -> Consistency {
+        if self.names_levels() { self } else { Consistency { levels: other.levels, ..self } }
+    }
+
     pub(super) fn names_anomalies(self) -> bool {
         self.anomalies != 0
     }

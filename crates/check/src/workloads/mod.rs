@@ -19,6 +19,7 @@
 mod command_line;
 mod counters;
 mod echo;
+mod folder;
 mod history;
 mod kafka;
 mod lin_kv;
@@ -34,6 +35,7 @@ mod unique_ids;
 mod values;
 
 pub use command_line::consistency_in_log;
+pub use folder::{Folder, judge_folder};
 pub use problem::{Problem, Severity};
 pub use stored::judge_test;
 pub use test::{Test, Workload};
