@@ -34,7 +34,6 @@ mod isolation;
 mod junit;
 mod picture;
 mod text;
-mod trace;
 mod verdict;
 
 use self::outcome::Exit;

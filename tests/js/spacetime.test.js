@@ -6,7 +6,6 @@ import { test } from "node:test";
 import { conesOf, FUTURE, HERE, NEITHER, PAST } from "../../www/run/cones.js";
 import { timesOf, xOf } from "../../www/lib/process-lines.js";
 import { SvgPen } from "../../www/lib/svg-pen.js";
-import { hostOf, jsonLines, SHIVIZ, shivizLines } from "../../www/run/trace-lines.js";
 import { otherSides, othersWords, STEPS, whyOf } from "../../www/run/why.js";
 import { rootOf } from "../../www/run/panels/why.js";
 import { conesAround, KIND, Lives, Parts, Stretch } from "../../www/run/stage/spacetime-data.js";
@@ -65,6 +64,24 @@ const palette = {
   bad: "#b00",
   tones: ["#555", "#111", "#222", "#333", "#444", "#555", "#666"],
 };
+
+/** The process at which an event happens. A lost message has none. */
+function hostOf({ kind, node, client }) {
+  if (kind === "lose") return "";
+  if (kind === "action" || (node ?? client) == null) return "world";
+  return node == null ? `client${client}` : `node${node}`;
+}
+
+/** Returns all slices of an export as one text. Its progress must grow to 1. */
+function exported(sim, traceExport) {
+  const [slices, progress] = [[], []];
+  for (let slice; (slice = sim.next_slice(traceExport)) !== undefined; progress.push(traceExport.progress))
+    slices.push(slice);
+  assert.ok(slices.every((slice) => slice.split("\n").length <= 1001));
+  assert.deepEqual([progress.toSorted((a, b) => a - b), progress.at(-1)], [progress, 1]);
+  traceExport.free();
+  return slices.join("");
+}
 
 /**
  * Happened-before by its definition, from the trace in words: the order of each process, and whatever is
@@ -154,7 +171,7 @@ test("a loss is seen by nobody", () => {
 test("JSON Lines carry the scenario, and every event", () => {
   for (const protocol of Object.keys(runs)) {
     const sim = troubled(protocol);
-    const text = [...jsonLines(sim)].join("");
+    const text = exported(sim, sim.export_json_lines());
     assert.ok(text.endsWith("\n"));
     const [head, ...events] = text
       .trimEnd()
@@ -177,7 +194,7 @@ test("JSON Lines carry the scenario, and every event", () => {
  */
 function parsed(text) {
   const [expression, delimiter, ...rest] = text.split("\n");
-  assert.equal(expression, SHIVIZ);
+  assert.equal(expression, String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`);
   assert.equal(delimiter, "");
   const log = rest.join("\n");
   const found = [...log.matchAll(new RegExp(expression, "g"))].map(({ groups }) => ({
@@ -202,7 +219,7 @@ test("the clocks of the log for ShiViz are those of happened-before", () => {
     sim.advance_ms(200);
     const events = sim.trace(0, sim.length).filter((/** @type {TraceEvent} */ e) => hostOf(e));
     const sets = before(sim.trace(0, sim.length));
-    const log = parsed([...shivizLines(sim)].join(""));
+    const log = parsed(exported(sim, sim.export_shiviz()));
     assert.equal(log.length, events.length);
     /** @type {Map<string, number>} */
     const own = new Map();

@@ -6,12 +6,13 @@ use super::options::{self, flag, path_of};
 use super::outcome::{Exit, Outcome};
 use super::play::{self, LIVENESS_ADVICE, Liveness};
 use super::text::{self, Text};
-use super::{batch, junit, trace};
+use super::{batch, junit};
 use anstyle::Style;
 use clap::{ArgMatches, Command};
+use std::iter;
 use std::path::Path;
 use synod::base::counted;
-use synod::scenario::{Opened, Report, Scenario, Verdict};
+use synod::scenario::{Opened, Report, Scenario, TraceExport, Verdict};
 
 /// The maximum number of notes in the text output.
 const NOTES_MAX: usize = 20;
@@ -54,10 +55,11 @@ fn run_file(
     let is_complete = opened.run.advance(opened.scenario.until).is_ok();
     let Opened { scenario, run, .. } = &opened;
     if let Some(to) = trace_path {
-        let lines = match args.get_flag("shiviz") {
-            true => trace::shiviz(run.as_ref()),
-            false => trace::json_lines(run.as_ref(), scenario),
+        let mut export = match args.get_flag("shiviz") {
+            true => TraceExport::shiviz(run.as_ref()),
+            false => TraceExport::json_lines(run.as_ref(), scenario),
         };
+        let lines: String = iter::from_fn(|| export.next_slice(run.as_ref())).collect();
         files::write(to, &lines)?;
     }
     let report = opened.report();

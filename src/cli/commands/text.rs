@@ -5,7 +5,8 @@
 
 use anstyle::{AnsiColor, Style};
 use clap::builder::Styles;
-use std::borrow::Cow;
+
+pub use synod::base::{printable, printable_lines};
 
 pub const GOOD: Style = AnsiColor::Green.on_default().bold();
 pub const BAD: Style = AnsiColor::Red.on_default().bold();
@@ -66,38 +67,4 @@ impl Text {
     pub fn without_colour(&self) -> String {
         anstream::adapter::strip_str(&self.0).to_string()
     }
-}
-
-/// Escapes the control characters in a part of one line.
-pub fn printable(text: &str) -> Cow<'_, str> {
-    escape(text, is_unprintable)
-}
-
-/// Escapes the control characters in a document, but keeps its line breaks. JSON keeps its meaning.
-pub fn printable_lines(text: &str) -> Cow<'_, str> {
-    escape(text, |character| character != '\n' && is_unprintable(character))
-}
-
-/// Whether a character can move the cursor, end a line or reverse the text after it, or is not allowed in XML.
-fn is_unprintable(character: char) -> bool {
-    character.is_control() && character != '\t'
-        || matches!(character, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-        || matches!(character, '\u{fffe}' | '\u{ffff}')
-}
-
-/// Writes the chosen characters as JSON does.
-fn escape(text: &str, is_chosen: impl Fn(char) -> bool) -> Cow<'_, str> {
-    if !text.contains(&is_chosen) {
-        return text.into();
-    }
-    let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            _ if !is_chosen(character) => escaped.push(character),
-            '\n' => escaped += "\\n",
-            '\r' => escaped += "\\r",
-            _ => escaped += &format!("\\u{:04x}", u32::from(character)),
-        }
-    }
-    escaped.into()
 }

@@ -4,7 +4,6 @@ import { currentPalette } from "../../lib/color.js";
 import { html, nothing, saveBlob } from "../../lib/dom.js";
 import { fileName } from "../../lib/format.js";
 import { slideCanvas, slideSvg } from "../save-slide.js";
-import { jsonLines, shivizLines } from "../trace-lines.js";
 import { canvasOf, svgOf } from "../stage/spacetime-picture.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
 import { errorWords, notice } from "../../lib/notices.js";
@@ -23,11 +22,11 @@ export function openSaving({ player, view, face, director, picture }) {
   const how = { title, width: Math.max(PICTURE_MIN, diagram.surface.clientWidth) };
   /** How much of a trace is written, while one is. @type {number | null} */
   let share = null;
-  /** @param {number} lines */
-  const tell = (lines) => {
+  /** @param {number} done */
+  const onProgress = (done) => {
     // A user who stops it, or closes the dialog, has no use for it any more.
     if (share === null || !isOpen()) return false;
-    share = lines / Math.max(1, events);
+    share = done;
     redrawDialog();
     return true;
   };
@@ -45,8 +44,8 @@ export function openSaving({ player, view, face, director, picture }) {
           ? canvasOf(diagram.sceneFor(how.width), currentPalette(), how)
           : await slideCanvas(await slideSvg(director, picture)),
       ),
-    jsonl: () => gather(jsonLines(simulation), "application/jsonl", tell),
-    log: () => gather(shivizLines(simulation), "text/plain", (lines) => tell(lines / 2)),
+    jsonl: () => traceFile(simulation, simulation.export_json_lines(), "application/jsonl", onProgress),
+    log: () => traceFile(simulation, simulation.export_shiviz(), "text/plain", onProgress),
   };
   const isOpen = openDialog("Save", (close) => {
     const keep = async (/** @type {string} */ ending) => {
@@ -81,8 +80,8 @@ export function openSaving({ player, view, face, director, picture }) {
         <div class="actions">${button("jsonl", "JSON Lines")} ${button("log", "Log for ShiViz")}</div>
         <p class="note">
           JSON Lines: first the scenario, then one event on each line. The log has a vector clock for each
-          event. Its first line is the regular expression that ShiViz needs to read the log. docs/reference/trace.md
-          describes both.
+          event. Its first line is the regular expression that ShiViz needs to read the log.
+          docs/reference/trace.md describes both.
         </p>
         ${
           busy
@@ -104,24 +103,26 @@ async function pngOf(canvas) {
 }
 
 /**
- * Puts pieces together without holding up the page. Answers nothing once it is stopped.
- * @param {Generator<string, void>} pieces
+ * Collects the slices of an export without blocking the page, and frees the export. Returns null if it is stopped.
+ * @param {Simulation} simulation
+ * @param {import("../../pkg/raft.js").TraceExport} traceExport
  * @param {string} type
- * @param {(lines: number) => boolean} tell how many lines there are so far; answers whether to go on
+ * @param {(done: number) => boolean} onProgress gets a number from 0 to 1, and returns whether to continue
  */
-async function gather(pieces, type, tell) {
-  /** @type {Blob[]} */
+async function traceFile(simulation, traceExport, type, onProgress) {
+  /** The browser can keep blobs on disk, unlike one long text. @type {Blob[]} */
   const parts = [];
-  let lines = 0;
   let since = performance.now();
-  for (const piece of pieces) {
-    // Blobs rather than one long text: the browser may put them aside.
-    parts.push(new Blob([piece]));
-    lines += piece.split("\n").length - 1;
-    if (performance.now() - since < BREATH_MS) continue;
-    await new Promise((go) => setTimeout(go));
-    if (!tell(lines)) return null;
-    since = performance.now();
+  try {
+    for (let slice; (slice = simulation.next_slice(traceExport)) !== undefined;) {
+      if (slice) parts.push(new Blob([slice]));
+      if (performance.now() - since < BREATH_MS) continue;
+      await new Promise((resolve) => setTimeout(resolve));
+      if (!onProgress(traceExport.progress)) return null;
+      since = performance.now();
+    }
+    return new Blob(parts, { type });
+  } finally {
+    traceExport.free();
   }
-  return new Blob(parts, { type });
 }
