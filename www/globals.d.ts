@@ -25,7 +25,6 @@ type StageView = import("./types").StageView;
 /** What a protocol adds to what it says of itself. */
 type OwnView = import("./types").OwnView;
 type Headline = ReturnType<OwnView["headline"]>;
-type DiagramData<V = unknown> = import("./types").DiagramData<V>;
 type TableControls<V = unknown> = import("./types").TableControls<V>;
 type RequestKind = import("./types").RequestKind;
 type RequestField = import("./types").RequestField;

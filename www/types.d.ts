@@ -166,9 +166,7 @@ export interface StageState<V = unknown> {
 }
 
 /** Everything that the page knows about a protocol: its appearance and its description. */
-export type View = OwnView &
-  Required<Pick<OwnView, "wantsDetail" | "actions" | "requests" | "tables">> &
-  Description;
+export type View = OwnView & Required<Pick<OwnView, "wantsDetail" | "actions" | "requests">> & Description;
 
 /** The part of a view that the stage and the kit for pictures use. */
 export type StageView = Pick<View, "protocol" | "pictures" | "label" | "message" | "node" | "wantsDetail">;
@@ -238,8 +236,7 @@ export interface OwnView {
   question: (node: NodeSummary) => string;
   /** How many nodes of a large cluster the diagram shows. Overrides the page's default. */
   diagramNodes?: number;
-  tables?(host: HTMLElement, moment: Moment, controls: TableControls<any>, details?: Details): void;
-  diagram?(host: HTMLElement, data: DiagramData, details?: Details): void;
+  tables(host: HTMLElement, moment: Moment, controls: TableControls<any>, details?: Details): void;
   /** Describes whether a message really comes from its claimed sender. */
   seal?: (message: MessageDetail) => { text: string; good: boolean } | null;
   /** The protocol's own entries in a node's menu. */
@@ -262,26 +259,6 @@ export interface OwnView {
   marks?: { leadership: string; decision: string };
 }
 
-/** The input of a diagram: the full state of some nodes, and the events so far. */
-export interface DiagramData<V = unknown> {
-  /** The violation that the last event caused, if there is one. */
-  violation?: Violation;
-  nodes: NodeDetail<V>[];
-  /** The summaries of all nodes. */
-  summaries: NodeSummary[];
-  /** How many events have happened. */
-  position: number;
-  /** In virtual milliseconds. */
-  now: number;
-  /** Identifies the recorded events: it changes when they are replaced. */
-  histories: number;
-  trace: (from: number, to: number) => TraceEvent[];
-  flights: () => { id: number; from: number; to: number; flags: number }[];
-  message: (id: number) => MessageDetail;
-  choices: DiagramChoices;
-  callbacks: DiagramCallbacks;
-}
-
 /** The user's choices in a diagram. The diagram has a default for each. */
 export interface DiagramChoices {
   tab?: string;
@@ -296,16 +273,10 @@ export interface DiagramChoices {
 }
 
 /** What the tables have beside their moment: the nodes to show, the user's choices, and what the user can do. */
-export interface TableControls<V = unknown> extends Omit<DiagramCallbacks, "options" | "tallies" | "script"> {
+export interface TableControls<V = unknown> {
   /** In a large cluster, these are only some of the nodes. */
   nodes: NodeDetail<V>[];
   choices: DiagramChoices;
-}
-
-export interface DiagramCallbacks {
-  /** The protocol options of the current run. */
-  options: ProtocolOptions;
-  tallies: () => import("./pkg/types").Tally[];
   /** Applies an action. Returns false if it was refused. */
   act: (action: Action) => boolean;
   go: (event: number) => void;
@@ -313,11 +284,9 @@ export interface DiagramCallbacks {
   /** Plays until the latest request ends, then pauses. */
   awaitResponse: () => void;
   openDialog: (label: string, content: (close: () => void, redraw: () => void) => unknown) => void;
-  /** The past and future actions, in time order. */
-  script: ScriptEntry[];
   /** Opens a client's menu. */
   openClient: (client: number, at: { x: number; y: number }) => void;
-  /** Changes some choices, and draws the diagram again. */
+  /** Changes some choices, and draws the tables again. */
   choose: (change: DiagramChoices) => void;
 }
 

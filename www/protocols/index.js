@@ -48,14 +48,7 @@ export function viewOf(info) {
     },
     explain: (detail, now, options, _, moment) => view.explain(detail, now, options, details, moment),
     facts: (detail) => view.facts(detail, details),
-    tables(host, moment, controls) {
-      if (view.tables) return view.tables(host, moment, controls, details);
-      const { nodes: summaries, options, scenario, tallies, violations, position } = moment;
-      const callbacks = { ...controls, options, script: scenario.script ?? [], tallies };
-      const violation = violations.find(({ event }) => event === position - 1);
-      const data = { ...moment, ...controls, summaries, violation, callbacks, flights: () => moment.flights };
-      view.diagram?.(host, data, details);
-    },
+    tables: (host, moment, controls) => view.tables(host, moment, controls, details),
     epochName: details.epoch,
     heartbeats: details.heartbeats,
     message: (kind) => looks.get(kind) ?? { label: kind, help: "" },
