@@ -4,7 +4,7 @@ use super::design::Design;
 use super::ledger::{Ledger, drop_up_to, put};
 use super::record::Record;
 use super::{Accept, Ballot, Mutant, Options, Promise, Report, Value};
-use crate::base::{Schema, Seq};
+use crate::base::{Schema, Seq, explain};
 use serde::Serialize;
 
 /// A value that an acceptor has accepted, and the ballot in which it did.
@@ -61,6 +61,7 @@ impl Acceptor {
     ) -> Result<Promise, Ballot> {
         let again = options.repromise && ballot == self.promised;
         if ballot <= self.promised && !again {
+            explain::rule("refuse_prepare");
             return Err(self.refuse(ballot, options));
         }
         if self.design.promises() {
@@ -111,6 +112,7 @@ impl Acceptor {
     pub(super) fn accept(&mut self, request: &Accept, options: &Options) -> Result<u64, Ballot> {
         let Accept { ballot, slot, ref values, .. } = *request;
         if !self.may_accept(ballot, options) {
+            explain::rule("refuse_accept");
             return Err(self.refuse(ballot, options));
         }
         // Accepting is promising: nothing of an earlier ballot may follow.

@@ -1,6 +1,7 @@
 //! Simpler designs that lead to single-decree Paxos (Simple, section 2.2). Each one fails.
 
 use super::{Accept, Ballot, Promise, Report, Value};
+use crate::base::explain;
 use serde::{Deserialize, Serialize};
 
 /// Paxos, or a simpler design that fails.
@@ -45,9 +46,11 @@ impl Design {
     ) -> Option<&'static str> {
         match self {
             Design::FirstValue if request.values.as_slice().first() != Some(value) => {
+                explain::rule("keep_first_value");
                 Some("it keeps the first value that it accepted")
             }
             Design::RisingBallots if request.ballot < ballot => {
+                explain::rule("keep_later_ballot");
                 Some("it has accepted a later ballot")
             }
             _ => None,

@@ -8,8 +8,8 @@ use super::handle::PaxosCore;
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, Timer, View};
 use crate::base::wiring::own_types;
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Monitor,
-    NodeId, Pace, RequestId, TestSetup, Violation,
+    ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement,
+    Monitor, NodeId, Pace, RequestId, TestSetup, Violation,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -97,6 +97,11 @@ impl Core for Designed {
 
     fn ground(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
         Paxos::ground(mutant, pace, rng)
+    }
+
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
+        let rules = (&*cluster.options.paxos, cluster.options.design);
+        super::facts::answer(&cluster.monitor.0, rules, cluster.nodes.len(), query)
     }
 
     fn view(&self) -> View {

@@ -1,10 +1,11 @@
 //! Paxos as a core: what the simulator, the page and the search for counterexamples ask of it.
 
+use super::design::Design;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
+    ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
 };
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
@@ -130,6 +131,11 @@ impl Core for Paxos {
             heartbeats: "Heartbeat and HeartbeatReply",
             ..Details::of::<Options, Message, RoleName, Milestone>()
         }
+    }
+
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
+        let rules = (cluster.options, Design::Paxos);
+        super::facts::answer(cluster.monitor, rules, cluster.nodes.len(), query)
     }
 
     fn model(options: &Options) -> Option<&'static str> {

@@ -47,6 +47,7 @@ mod broken;
 mod design;
 mod designed;
 mod effects;
+mod facts;
 mod guards;
 mod handle;
 mod invariants;

@@ -3,7 +3,7 @@
 
 use super::lease::Lease;
 use super::{Ballot, Mutant, Options, Promise, Report, Value, Voters};
-use crate::base::{Micros, NodeId, RequestId, Schema};
+use crate::base::{Micros, NodeId, RequestId, Schema, explain};
 use crate::protocol::validate::Validity;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -204,11 +204,13 @@ impl Proposer {
             counts |= promise.ballot < *ballot && promise.ballot.node == ballot.node;
         }
         if !counts {
+            explain::rule("ignore_old_promise");
             return Err(OVER);
         }
         if !promised.insert(acceptor) {
             return Err("a promise that is already counted");
         }
+        explain::rule("count_promise");
         let accepted = promise.reports.as_slice().iter().filter(|report| !report.ballot.is_none());
         for Report { slot, ballot, value, .. } in accepted {
             let vote = ReportedVote { ballot: *ballot, value: value.clone(), acceptor };
@@ -247,6 +249,11 @@ impl Proposer {
         if options.is(Mutant::KeepsOwnValue) {
             choice = own().or(choice);
         }
+        explain::rule(match (choice.as_ref()?, bound) {
+            ((_, Some(_)), _) => "adopt_reported_value",
+            (_, Some(_)) => "ignore_reported_value",
+            (_, None) => "propose_own_value",
+        });
         choice
     }
 

@@ -3,7 +3,7 @@
 use super::lease::{Grant, Lease};
 use super::proposer::{Choice, Leading, Phase, Reported};
 use super::{Accept, Ballot, Message, Mutant, Paxos, Value, Values, Voters};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use std::sync::Arc;
 
@@ -19,6 +19,7 @@ impl Paxos {
         let notes = self.acceptor.record.of(attempt.ballot);
         (notes.proposed, notes.must) = (Some(choice.0.clone()), choice.1.clone());
         notes.quorum = attempt.promised;
+        explain::note("proposed", || serde_json::json!({ "quorum": attempt.promised }));
         Some((attempt.ballot, choice))
     }
 

@@ -1,9 +1,7 @@
 //! Checkpoints and the watermarks that follow them (section 4.3).
 
 use super::outbox::Outbox;
-use super::{
-    Authentication, Checkpoint, Digest, Message, Milestone, Mutant, Pbft, Replicas, Sealed,
-};
+use super::{Authentication, Checkpoint, Digest, Message, Milestone, Pbft, Replicas, Sealed};
 use crate::base::NodeId;
 use std::sync::Arc;
 
@@ -75,7 +73,7 @@ impl Pbft {
         all.iter().find_map(|one| {
             let same = all.iter().filter(|other| other.body() == one.body());
             let same: Vec<_> = same.map(Arc::clone).collect();
-            (same.len() >= needed || self.options.is(Mutant::SingleCheckpoint)).then_some(same)
+            (same.len() >= self.options.checkpoint_quorum(needed)).then_some(same)
         })
     }
 

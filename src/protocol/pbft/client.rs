@@ -1,8 +1,7 @@
 //! The client (section 4.1; reads as in section 5.1).
 
 use super::{Answer, Mutant, Options, Party, Replicas, Reply};
-use crate::base::quorum::{byzantine_faults, byzantine_quorum};
-use crate::base::{Judgement, NodeId, RequestId, Target};
+use crate::base::{Judgement, NodeId, RequestId, Target, explain};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, StateMachine};
 
 /// What a client remembers.
@@ -57,10 +56,6 @@ pub(super) fn judge(
     if memory.id != id {
         *memory = Memory { view: memory.view, id, ..Memory::default() };
     }
-    let needed = match options.read_only {
-        true => byzantine_quorum(replicas),
-        false => byzantine_faults(replicas) + 1,
-    };
 
     // Only the last reply of each replica counts, since it may have caught up.
     memory.results.iter_mut().for_each(|known| known.by.remove(last.sender()));
@@ -74,9 +69,10 @@ pub(super) fn judge(
     let received = &mut memory.results[place];
     received.by.add(last.sender());
     received.view = received.view.min(answer.view);
-    if received.by.len() < needed && !options.is(Mutant::FirstReply) {
+    if received.by.len() < options.reply_quorum(replicas) {
         return Judgement::Wait;
     }
+    explain::note("responders", || received.by.iter().collect::<Vec<_>>());
     // At least one of these replicas is correct and has reached this view.
     memory.view = memory.view.max(received.view);
     memory.results.clear();

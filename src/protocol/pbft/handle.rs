@@ -13,7 +13,8 @@ use super::{
 };
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId, Target,
+    ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
+    Target,
 };
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use std::sync::Arc;
@@ -109,6 +110,10 @@ impl Core for Pbft {
             refusals: refusals::ALL.to_vec(),
             ..Details::of::<Options, Kind, RoleName, Milestone>()
         }
+    }
+
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
+        super::facts::answer(cluster, query)
     }
 
     fn model(_: &Options) -> Option<&'static str> {

@@ -2,8 +2,8 @@
 //! replicas may report anything.
 
 use super::{Digest, Execution, Milestone, Pbft, Replicas, Reply, Request, Stamp};
-use crate::base::checks::{numbered, report};
-use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
+use crate::base::checks::{numbered, report_about};
+use crate::base::{Monitor, NodeId, RequestId, Seq, Subject, Violation, explain};
 use crate::protocol::machine::{KvOp, KvOutput};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,8 +24,8 @@ type Place = (u64, u64);
 #[derive(Clone, Copy, Debug, Default)]
 struct Operation {
     digest: Digest,
-    /// The first result of a correct replica.
-    result: Option<KvOutput>,
+    /// The first result of a correct replica, and the number that the operation had there.
+    result: Option<(KvOutput, u64)>,
     /// The result that the client accepted before that, and the replica that sent it.
     accepted: Option<(KvOutput, NodeId)>,
 }
@@ -96,12 +96,14 @@ impl Monitor<Pbft> for Invariants {
             self.operations.resize_with(client + 1, || Seq::starting_at(1));
         }
         let request = Request::new(id, op.clone(), Arc::clone(stamp));
+        let digest = request.digest();
+        explain::note("digest", || digest);
         let operations = &mut self.operations[client];
         while operations.end() < id.serial && operations.len() < REMEMBERED as usize {
             operations.push(Operation::default());
         }
         if operations.end() == id.serial {
-            operations.push(Operation { digest: request.digest(), ..Operation::default() });
+            operations.push(Operation { digest, ..Operation::default() });
         }
     }
 
@@ -138,6 +140,10 @@ impl Monitor<Pbft> for Invariants {
 }
 
 impl Invariants {
+    pub(super) fn has_lost_disk(&self, node: NodeId) -> bool {
+        self.without_disk.contains(&node)
+    }
+
     fn operation_mut(&mut self, id: RequestId) -> Option<&mut Operation> {
         self.operations.get_mut(id.client as usize)?.at_mut(id.serial)
     }
@@ -153,7 +159,8 @@ impl Invariants {
             let (first, by) = *known.get_or_insert((digest, node));
             if first != digest {
                 let what = format!("different requests as number {seq}: {first} and {digest}");
-                contradict(found, AGREEMENT, [by, node], ["executes two", "execute"], &what);
+                let does = ["executes two", "execute"];
+                contradict(found, AGREEMENT, [by, node], does, &what, about(seq));
             }
         }
         let Some(id) = request else { return };
@@ -162,7 +169,7 @@ impl Invariants {
                 "Node {node} executes an operation as number {seq} that client {} never asked for",
                 id.client
             );
-            report(found, AUTHENTICITY, &[node], text);
+            report_about(found, AUTHENTICITY, &[node], text, about(seq).clients([id.client]));
         }
         let Some(result) = result else { return };
         let last = self.newest.entry((node, id.client)).or_insert(0);
@@ -171,15 +178,15 @@ impl Invariants {
                 "Node {node} executes operation {} of client {} a second time, as number {seq}",
                 id.serial, id.client
             );
-            report(found, AT_MOST_ONCE, &[node], text);
+            report_about(found, AT_MOST_ONCE, &[node], text, about(seq).clients([id.client]));
         }
         *last = (*last).max(id.serial);
         if let Some(operation) = self.operation_mut(id)
             && operation.result.is_none()
         {
-            operation.result = Some(result);
+            operation.result = Some((result, seq));
             if let Some(accepted) = operation.accepted {
-                check_reply(id, accepted, result, found);
+                check_reply(id, accepted, (result, seq), found);
             }
         }
     }
@@ -205,7 +212,8 @@ impl Invariants {
             let other = if known.by.has(who) { who } else { known.first };
             let what = format!("different requests for number {seq} of view {view}");
             let does = ["has prepared two", "have prepared"];
-            contradict(found, CERTIFICATES, [other, who], does, &what);
+            let subject = about(seq).epoch(view).case("two_prepared");
+            contradict(found, CERTIFICATES, [other, who], does, &what, subject);
         }
         while let Some((&(oldest, _), _)) = self.prepared.first_key_value()
             && oldest + REMEMBERED < seq
@@ -237,7 +245,8 @@ impl Invariants {
                 "Number {seq} of view {view} is committed at node {node}, but prepared at too few \
                  correct replicas: {have} of the {needed} needed"
             );
-            report(found, CERTIFICATES, &[node], text);
+            let subject = about(seq).epoch(view).case("committed_early");
+            report_about(found, CERTIFICATES, &[node], text, subject);
         }
     }
 
@@ -255,7 +264,7 @@ impl Invariants {
         } else {
             let nodes = [if by.has(who) { who } else { *first }, who];
             let what = format!("different states at number {seq}");
-            contradict(found, STATE_AGREEMENT, nodes, ["has two", "have"], &what);
+            contradict(found, STATE_AGREEMENT, nodes, ["has two", "have"], &what, about(seq));
         }
         while let Some((&oldest, _)) = self.states.first_key_value()
             && oldest + REMEMBERED < seq
@@ -276,9 +285,14 @@ impl Invariants {
                 "Node {node} treats its checkpoint at number {seq} as stable, but too few \
                  correct replicas have that state: {have} of the {needed} needed"
             );
-            report(found, CERTIFICATES, &[node], text);
+            report_about(found, CERTIFICATES, &[node], text, about(seq).case("stable_early"));
         }
     }
+}
+
+/// The subject of a violation at a sequence number.
+fn about(seq: u64) -> Subject {
+    Subject::default().slot(seq)
 }
 
 /// The smallest number of replicas such that every quorum includes one of them: f + 1 of 3f + 1.
@@ -290,7 +304,7 @@ fn in_every_quorum(core: &Pbft) -> usize {
 fn check_reply(
     RequestId { client, serial }: RequestId,
     (accepted, from): (KvOutput, NodeId),
-    known: KvOutput,
+    (known, seq): (KvOutput, u64),
     found: &mut Vec<Violation>,
 ) {
     if accepted != known {
@@ -298,7 +312,7 @@ fn check_reply(
             "Client {client} believes that operation {serial} returned “{accepted}”, but correct \
              replicas returned “{known}”"
         );
-        report(found, REPLIES, &[from], text);
+        report_about(found, REPLIES, &[from], text, about(seq).clients([client]));
     }
 }
 
@@ -310,11 +324,12 @@ fn contradict(
     [one, other]: [NodeId; 2],
     does: [&str; 2],
     what: &str,
+    subject: Subject,
 ) {
     if one == other {
-        report(found, invariant, &[one], format!("Node {one} {} {what}", does[0]));
+        report_about(found, invariant, &[one], format!("Node {one} {} {what}", does[0]), subject);
     } else {
         let text = format!("Nodes {one} and {other} {} {what}", does[1]);
-        report(found, invariant, &[one, other], text);
+        report_about(found, invariant, &[one, other], text, subject);
     }
 }

@@ -39,6 +39,7 @@ mod conduct;
 mod cost;
 mod digest;
 mod equivocation;
+mod facts;
 mod garbage;
 mod handle;
 mod invariants;

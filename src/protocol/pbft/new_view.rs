@@ -8,7 +8,7 @@ use super::{
     Authentication, Checkpoint, Message, Milestone, Mutant, NewView, Note, Pbft, Replicas, Sealed,
     ViewChange,
 };
-use crate::base::Wire;
+use crate::base::{Wire, explain};
 use std::sync::Arc;
 
 type Change = Arc<Sealed<ViewChange>>;
@@ -95,6 +95,7 @@ impl Pbft {
         if !self.follows(&plan, sealed.body()) && !self.options.is(Mutant::NewViewUnchecked) {
             return self.refuse(view, refusals::WRONG_CHOICE, out);
         }
+        explain::rule("accept_new_view");
         self.enter_view(sealed, plan.start, out);
     }
 

@@ -9,7 +9,7 @@ use super::{
     Authentication, Certificate, Digest, Execution, Message, Milestone, Mutant, Pbft, Phase,
     PrePrepare, Sealed, Vote,
 };
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, explain};
 use crate::protocol::machine::{Outcome, Step};
 use std::sync::Arc;
 
@@ -131,6 +131,7 @@ impl Pbft {
             self.report_conflict(seq, by, out);
         }
         if !self.is_primary() {
+            explain::rule("send_prepare");
             self.vote(Phase::Prepare, seq, out);
         }
         self.check_prepared(seq, out);

@@ -1,6 +1,7 @@
 //! PBFT's options, and its mutants: each leaves out one rule.
 
 use super::{Authentication, KeyRing, Keys};
+use crate::base::quorum::{byzantine_faults, byzantine_quorum};
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, NodeId, Schema, beyond_limits,
 };
@@ -69,6 +70,38 @@ impl Options {
     /// How many replicas a cluster of `nodes` has. Twins do not count.
     pub(super) fn replicas(&self, nodes: usize) -> usize {
         nodes.saturating_sub(self.twins.len()).max(1)
+    }
+
+    /// How many prepares a prepared request needs. The primary sends none (section 4.2).
+    pub(super) fn prepare_quorum(&self, replicas: usize) -> usize {
+        let mut needed = byzantine_quorum(replicas).saturating_sub(1);
+        if self.is(Mutant::SmallPreparedQuorum) {
+            needed = needed.saturating_sub(1);
+        }
+        needed
+    }
+
+    /// How many commits a committed request needs (section 4.2).
+    pub(super) fn commit_quorum(&self, replicas: usize) -> usize {
+        let mut needed = byzantine_quorum(replicas);
+        if self.is(Mutant::SmallCommitQuorum) {
+            needed = (needed - 1).max(1);
+        }
+        needed
+    }
+
+    /// How many announcements of a checkpoint a replica waits for, where the rule asks for `needed`.
+    pub(super) fn checkpoint_quorum(&self, needed: usize) -> usize {
+        if self.is(Mutant::SingleCheckpoint) { 1 } else { needed }
+    }
+
+    /// How many matching replies a client needs: f + 1 (section 4.1), or a quorum with fast reads (section 5.1).
+    pub(super) fn reply_quorum(&self, replicas: usize) -> usize {
+        let needed = match self.read_only {
+            true => byzantine_quorum(replicas),
+            false => byzantine_faults(replicas) + 1,
+        };
+        if self.is(Mutant::FirstReply) { 1 } else { needed }
     }
 
     /// The replica that a node runs as. A twin runs as the replica that it copies.

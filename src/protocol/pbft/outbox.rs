@@ -3,6 +3,7 @@
 
 use super::conduct::Liar;
 use super::plan::Plan;
+use super::refusals;
 use super::{
     Answer, Body, Message, Milestone, NewView, Note, Party, Pbft, PrePrepare, Reply, Request,
     Sealed, Timer, ViewChange,
@@ -24,6 +25,7 @@ impl Outbox<'_> {
     }
 
     pub fn ignore(&mut self, reason: &'static str) {
+        refusals::name_rule(reason);
         self.effects.ignore(reason);
     }
 

@@ -3,7 +3,7 @@
 
 use super::outbox::Outbox;
 use super::{Message, Mutant, Pbft, Request, Timer};
-use crate::base::RequestId;
+use crate::base::{RequestId, explain};
 use crate::protocol::machine::{KvMachine, Outcome, StateMachine};
 use std::sync::Arc;
 
@@ -20,6 +20,7 @@ impl Pbft {
             // Section 4.4: "if the replica is not the primary, it relays the request to the
             // primary. If the primary does not multicast the request to the group, it will
             // eventually be suspected to be faulty".
+            explain::rule("relay_request");
             self.send(self.primary(), Message::Relay(request), out);
         }
     }
@@ -42,7 +43,10 @@ impl Pbft {
         match self.disk.state.outcome_of_retry(request.id()) {
             None => return false,
             Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
-            Some(Outcome::Repeated(result)) => self.reply(request.id(), result, false, out),
+            Some(Outcome::Repeated(result)) => {
+                explain::rule("repeat_reply");
+                self.reply(request.id(), result, false, out);
+            }
             Some(_) => {}
         }
         true

@@ -86,6 +86,11 @@ pub(super) struct Fetching {
     pub asked: Replicas,
 }
 
+/// The primary of a view: v mod n (section 4).
+pub(super) fn primary_of(view: u64, replicas: usize) -> NodeId {
+    NodeId((view % replicas as u64) as u16)
+}
+
 /// One node of PBFT.
 #[derive(Clone, Debug)]
 pub struct Pbft {
@@ -210,25 +215,17 @@ impl Pbft {
 
     /// How many prepares a prepared request needs. The primary sends none (section 4.2).
     pub(super) fn prepare_quorum(&self) -> usize {
-        let mut needed = self.quorum().saturating_sub(1);
-        if self.options.is(Mutant::SmallPreparedQuorum) {
-            needed = needed.saturating_sub(1);
-        }
-        needed
+        self.options.prepare_quorum(self.replicas)
     }
 
     /// How many commits a committed request needs (section 4.2).
     pub(super) fn commit_quorum(&self) -> usize {
-        let mut needed = self.quorum();
-        if self.options.is(Mutant::SmallCommitQuorum) {
-            needed = (needed - 1).max(1);
-        }
-        needed
+        self.options.commit_quorum(self.replicas)
     }
 
     /// The primary of a view: v mod n (section 4).
     pub fn primary_of(&self, view: u64) -> NodeId {
-        NodeId((view % self.replicas as u64) as u16)
+        primary_of(view, self.replicas)
     }
 
     /// The primary of the replica's view.

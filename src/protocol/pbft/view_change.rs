@@ -8,6 +8,7 @@ use super::{
     Authentication, Certificate, Checkpoint, Claim, Milestone, Mutant, NewView, Pbft, Phase,
     PrePrepare, Replicas, Sealed, Timer, ViewChange,
 };
+use crate::base::explain;
 use std::sync::Arc;
 
 impl Pbft {
@@ -111,6 +112,7 @@ impl Pbft {
             && let Some(smallest) = later.min()
             && !self.options.is(Mutant::NoJoin)
         {
+            explain::rule("join_view_change");
             self.start_view_change(smallest, out);
         }
     }

@@ -1,10 +1,10 @@
 //! Elections (section 5.2), with PreVote (thesis, section 9.6).
 
-use super::config::{Config, quorum};
+use super::config::Config;
 use super::message::{Ask, Message, Vote};
 use super::state::{Outbox, Raft, Role, Votes};
 use super::{Milestone, Mutant};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use crate::protocol::machine::StateMachine;
 use crate::protocol::validate::NUMBER_MAX;
 
@@ -18,11 +18,7 @@ impl Votes {
     /// Whether the votes are a majority of the voters: of both sets while the configuration is
     /// joint (section 6).
     pub(super) fn wins(&self, config: &Config, mutant: Option<Mutant>) -> bool {
-        let enough = |voters: &[NodeId]| {
-            let votes = self.granted.iter().filter(|node| voters.binary_search(node).is_ok());
-            votes.count() >= quorum(voters.len(), mutant)
-        };
-        enough(&config.voters) && (!config.is_joint() || enough(&config.outgoing))
+        config.has_quorum(&self.granted, mutant)
     }
 }
 
@@ -109,8 +105,10 @@ impl<M: StateMachine> Raft<M> {
         let side = if vote.granted { &mut votes.granted } else { &mut votes.refused };
         // Section 5.2: votes "from a majority of the servers". A duplicated vote counts once.
         if side.contains(&from) && !self.options.is(Mutant::VotesNotVoters) {
+            explain::rule("ignore_counted_vote");
             return out.ignore("a vote that is already counted");
         }
+        explain::rule("count_vote");
         side.push(from);
         self.count_votes(out);
     }

@@ -2,6 +2,7 @@
 
 use super::state::{Outbox, Raft, Role};
 use super::{Milestone, Mutant};
+use crate::base::explain;
 use crate::protocol::machine::StateMachine;
 
 impl<M: StateMachine> Raft<M> {
@@ -15,11 +16,8 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         let Some(term) = self.disk.log.term_at(reached) else { return };
-        // Figure 8 (section 5.4.2): a majority may hold an entry of an older term, and a new leader
-        // may still overwrite it. So a leader counts only entries of its own term. They commit all
-        // entries before them.
-        if term != self.disk.term && !self.options.is(Mutant::OldTermCommit) {
-            return;
+        if !self.commits_by_counting(term) {
+            return explain::rule("wait_for_own_term");
         }
         let first = self.commit + 1;
         self.commit = reached;
@@ -27,6 +25,13 @@ impl<M: StateMachine> Raft<M> {
         self.apply_committed(out);
         self.admit_reads(out);
         self.continue_change(out);
+    }
+
+    /// Figure 8 (section 5.4.2): a majority may hold an entry of an older term, and a new leader may
+    /// still overwrite it. So a leader counts only entries of its own term. They commit all entries
+    /// before them.
+    pub(super) fn commits_by_counting(&self, term: u64) -> bool {
+        term == self.disk.term || self.options.is(Mutant::OldTermCommit)
     }
 
     /// Whether an entry of the leader's own term is committed. Only then does it know the newest commit

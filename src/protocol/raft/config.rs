@@ -63,6 +63,15 @@ impl Config {
         self.votes(node) || self.learners.contains(&node)
     }
 
+    /// Whether `nodes` are a majority of the voters: of both sets while the configuration is joint (section 6).
+    pub(super) fn has_quorum(&self, nodes: &[NodeId], mutant: Option<Mutant>) -> bool {
+        let enough = |voters: &[NodeId]| {
+            let votes = nodes.iter().filter(|node| voters.binary_search(node).is_ok());
+            votes.count() >= quorum(voters.len(), mutant)
+        };
+        enough(&self.voters) && (!self.is_joint() || enough(&self.outgoing))
+    }
+
     /// The learners that get a vote when they have caught up.
     pub(super) fn future_voters(&self) -> impl Iterator<Item = NodeId> {
         self.learners.iter().copied().filter(|node| !self.permanent_learners.contains(node))

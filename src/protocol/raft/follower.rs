@@ -2,10 +2,10 @@
 
 use super::state::{Outbox, Raft, Role};
 use super::{
-    Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Position, Snapshot,
-    Vote,
+    Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Payload, Position,
+    Snapshot, Vote,
 };
-use crate::base::{Effects, NodeId};
+use crate::base::{Effects, NodeId, explain};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
 
@@ -24,10 +24,13 @@ impl<M: StateMachine> Raft<M> {
     /// RequestVote (figure 2): "1. reply false if term < currentTerm; 2. if votedFor is null or
     /// candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote".
     pub(super) fn on_request_vote(&mut self, from: NodeId, ask: Ask, out: &mut Outbox<M>) {
-        let free = self.disk.vote.is_none_or(|candidate| candidate == from);
-        let granted =
-            ask.term == self.disk.term && free && !self.is_leader() && self.up_to_date(ask.last);
-        if granted {
+        let refusal = self.reason_to_refuse_vote(from, &ask);
+        let granted = refusal.is_none();
+        if let Some(reason) = refusal {
+            explain::rule("refuse_vote");
+            explain::rule(reason);
+        } else {
+            explain::rule("grant_vote");
             if self.disk.vote.is_none() {
                 self.disk.vote = Some(from);
                 out.milestone(Milestone::Voted { term: ask.term, candidate: from });
@@ -39,11 +42,33 @@ impl<M: StateMachine> Raft<M> {
         out.send(from, Message::RequestVoteReply(vote));
     }
 
+    /// The rule by which this node refuses its vote, if it does.
+    fn reason_to_refuse_vote(&self, candidate: NodeId, ask: &Ask) -> Option<&'static str> {
+        if ask.term != self.disk.term {
+            Some("refuse_vote_older_term")
+        } else if self.disk.vote.is_some_and(|voted| voted != candidate) || self.is_leader() {
+            Some("refuse_vote_already_voted")
+        } else if self.up_to_date(ask.last) {
+            None
+        } else if ask.last.term < self.disk.log.last().term {
+            Some("refuse_vote_later_last_term")
+        } else {
+            Some("refuse_vote_longer_log")
+        }
+    }
+
     /// PreVote (thesis, 9.6): granted if the candidate's log is up to date, and this node has not heard
     /// from a leader within the minimum election timeout. Neither term nor vote changes.
     pub(super) fn on_pre_vote(&mut self, from: NodeId, ask: Ask, out: &mut Effects<Self>) {
-        let granted =
-            ask.term > self.disk.term && !self.has_recent_leader() && self.up_to_date(ask.last);
+        let refusal = if ask.term <= self.disk.term {
+            Some("refuse_pre_vote_older_term")
+        } else if self.has_recent_leader() {
+            Some("refuse_pre_vote_has_leader")
+        } else {
+            (!self.up_to_date(ask.last)).then_some("refuse_pre_vote_log_behind")
+        };
+        explain::rule(refusal.unwrap_or("grant_pre_vote"));
+        let granted = refusal.is_none();
         let vote = Vote { term: if granted { ask.term } else { self.disk.term }, granted };
         out.send(from, Message::PreVoteReply(vote));
     }
@@ -53,6 +78,7 @@ impl<M: StateMachine> Raft<M> {
         let late = append.term < self.disk.term;
         // 1. "Reply false if term < currentTerm." The response carries the later term.
         if late && !self.options.is(Mutant::NoTermCheck) {
+            explain::rule("refuse_append_older_term");
             out.ignore("entries from a leader of an older term");
             return self.refuse(from, append, Position::default(), out);
         }
@@ -64,9 +90,11 @@ impl<M: StateMachine> Raft<M> {
         let log = &self.disk.log;
         let prev = append.prev;
         if prev.index >= log.base().index && log.term_at(prev.index) != Some(prev.term) {
+            explain::rule("refuse_append_mismatch");
             let conflict = conflict_at(log, prev.index, self.options.fast_backtrack);
             return self.refuse(from, append, conflict, out);
         }
+        explain::rule("accept_append");
         self.store_entries(append, out);
         let mut matched = prev.index.saturating_add(append.entries.len() as u64);
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
@@ -102,6 +130,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn refuse(&self, to: NodeId, append: &Append<M::Op>, conflict: Position, out: &mut Outbox<M>) {
+        explain::rule("refuse_append");
         let last = self.disk.log.last_index();
         let result = AppendResult::Refused { prev: append.prev.index, last, conflict };
         let reply = AppendReply { term: self.disk.term, round: append.round, result };
@@ -113,6 +142,10 @@ impl<M: StateMachine> Raft<M> {
         let base = self.disk.log.base().index;
         let mut index = append.prev.index;
         for entry in append.entries.as_slice() {
+            explain::rule("add_entries");
+            if matches!(entry.payload(), Payload::Command { .. }) {
+                explain::rule("add_commands");
+            }
             index += 1;
             if index <= base {
                 continue;

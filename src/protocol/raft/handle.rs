@@ -5,8 +5,8 @@ use super::view::{self, View};
 use super::{Admin, Ask, Invariants, Message, Milestone, Mutant, Op, Options, Reply, Vote};
 use crate::base::wiring::{set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement, Membership,
-    Micros, NodeId, RequestId,
+    ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement,
+    Membership, Micros, NodeId, RequestId, explain,
 };
 use crate::protocol::machine::{Fact, StateMachine};
 use serde_json::Value;
@@ -133,6 +133,10 @@ impl<M: StateMachine> Core for Raft<M> {
         }
     }
 
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &Value) -> Value {
+        super::facts::answer(cluster, query)
+    }
+
     fn model(_: &Self::Options) -> Option<&'static str> {
         M::MODEL
     }
@@ -183,6 +187,7 @@ impl<M: StateMachine> Raft<M> {
         } else if message.term() < self.disk.term
             && (from_follower || matches!(message, Message::RequestVoteReply(_)))
         {
+            explain::rule("ignore_old_response");
             return out.ignore("a response from an older term");
         }
         match message {

@@ -3,11 +3,11 @@
 //! Each check is one comparison, because every slot of a log has a digest of the whole log up to it. Two
 //! logs are equal up to a slot if they have the same digest there.
 
-use super::{Milestone, Op, Raft, Reply};
-use crate::base::checks::{numbered, of_index, of_node, report};
-use crate::base::{Monitor, NodeId, RequestId, Seq, Violation};
+use super::{Log, Milestone, Op, Raft, Reply};
+use crate::base::checks::{numbered, of_index, of_node, report_about};
+use crate::base::{Monitor, NodeId, RequestId, Seq, Subject, Violation};
 use crate::protocol::machine::{StateMachine, Watch};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 numbered!(PROPERTIES {
@@ -34,6 +34,8 @@ struct Known {
     applied_by: NodeId,
     /// Whether some node has applied an entry here.
     is_applied: bool,
+    /// Whether a leader has committed the entry that was applied here first.
+    is_committed: bool,
 }
 
 /// An entry of a log.
@@ -103,6 +105,36 @@ struct LogMonitor {
     elected: BTreeMap<u64, Elected>,
     /// The last index that each node has applied since it started.
     applied: Vec<u64>,
+    /// The leader that has committed last, and the last index that it has committed.
+    committing: Option<(NodeId, u64)>,
+    /// The index and the digest of committed entries that differ from the one that was applied there first.
+    committed_rivals: BTreeSet<(u64, u64)>,
+    has_lost_a_disk: bool,
+}
+
+impl<W> Invariants<W> {
+    /// The monitor of the state machine.
+    pub(super) fn machine(&self) -> &W {
+        &self.machine
+    }
+
+    pub(super) fn has_lost_a_disk(&self) -> bool {
+        self.log.has_lost_a_disk
+    }
+
+    /// The last index up to which a log holds entries that a leader has committed. Its node may not know that.
+    pub(super) fn committed_in<O>(&self, log: &Log<O>) -> u64 {
+        let LogMonitor { known, committed_rivals, .. } = &self.log;
+        let is_committed = |index: &u64| {
+            let (Some(known), Some(chain)) = (known.at(*index), log.chain_at(*index)) else {
+                return false;
+            };
+            (known.is_committed && known.applied == chain)
+                || committed_rivals.contains(&(*index, chain))
+        };
+        let base = log.base().index;
+        (base + 1..=log.last_index()).rev().find(is_committed).unwrap_or(base)
+    }
 }
 
 impl<M: StateMachine> Monitor<Raft<M>> for Invariants<M::Watch> {
@@ -151,11 +183,22 @@ impl<M: StateMachine> Monitor<Raft<M>> for Invariants<M::Watch> {
         self.log.weight() + self.machine.weight()
     }
 
-    fn crashed(&mut self, node: NodeId, _disk_lost: bool) {
+    fn crashing(&mut self, _node: NodeId, core: &Raft<M>) {
+        self.machine.crashing(core.applied, &core.state.machine);
+    }
+
+    fn crashed(&mut self, node: NodeId, disk_lost: bool) {
+        self.log.has_lost_a_disk |= disk_lost;
+        self.log.committing = None;
         // After a restart it applies its log again from its snapshot. That is no step back.
         *of_node(&mut self.log.applied, node) = 0;
         self.machine.crashed(node);
     }
+}
+
+/// The subject of a violation at an index of the log.
+fn about(index: u64, term: u64) -> Subject {
+    Subject::default().slot(index).epoch(term)
 }
 
 /// The state machine numbers its properties from zero.
@@ -184,6 +227,7 @@ impl LogMonitor {
             &Milestone::Applied { index, term, chain } => {
                 *of_node(&mut self.applied, node) = index;
                 self.check_applied(node, Entry { index, term, chain }, found);
+                self.record_commit(node, index, chain);
             }
             Milestone::Acknowledged { request, index, chain } => {
                 let (index, term, chain) = (*index, core.term(), *chain);
@@ -195,6 +239,7 @@ impl LogMonitor {
                 self.record_leader(node, *term, core);
             }
             Milestone::Committed { index, .. } => {
+                self.committing = Some((node, *index));
                 if let Some(chain) = core.chain_at(*index) {
                     let (index, term) = (*index, core.term());
                     self.check_commit(node, Entry { index, term, chain }, found);
@@ -204,7 +249,7 @@ impl LogMonitor {
                 if core.is_leader() =>
             {
                 let text = format!("Node {node} removes entry {from} of its log while it leads");
-                report(found, LEADER_APPEND_ONLY, &[node], text);
+                report_about(found, LEADER_APPEND_ONLY, &[node], text, about(*from, core.term()));
             }
             &Milestone::SnapshotInstalled { index, term, chain } => {
                 self.check_snapshot(node, Entry { index, term, chain }, found);
@@ -217,6 +262,20 @@ impl LogMonitor {
         size_of::<Self>() + self.known.weight() + self.others.len() * 32 + self.leaders.len() * 96
     }
 
+    /// A leader applies the entries that it commits at once. Their digests are known only then, because a snapshot may
+    /// replace them in the same step.
+    fn record_commit(&mut self, node: NodeId, index: u64, chain: u64) {
+        let Some((_, last)) = self.committing.filter(|(leader, _)| *leader == node) else { return };
+        if index >= last {
+            self.committing = None;
+        }
+        if let Some(known) = self.known.at_mut(index).filter(|known| known.applied == chain) {
+            known.is_committed = true;
+        } else {
+            self.committed_rivals.insert((index, chain));
+        }
+    }
+
     /// Election safety: at most one leader in a term.
     fn check_election_safety(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
         if self.newest == Some((term, node)) {
@@ -225,7 +284,8 @@ impl LogMonitor {
         let first = *self.leaders.entry(term).or_insert(node);
         if first != node {
             let text = format!("Nodes {first} and {node} both lead term {term}");
-            report(found, ELECTION_SAFETY, &[first, node], text);
+            let subject = Subject::default().epoch(term);
+            report_about(found, ELECTION_SAFETY, &[first, node], text, subject);
         } else if self.newest.is_none_or(|(newest, _)| newest < term) {
             self.newest = Some((term, node));
         }
@@ -252,7 +312,7 @@ impl LogMonitor {
             let text = format!(
                 "Node {node} has entry {index} of term {term}, but its log up to there differs from {than}"
             );
-            report(found, LOG_MATCHING, &[other, node], text);
+            report_about(found, LOG_MATCHING, &[other, node], text, about(index, term));
         }
     }
 
@@ -278,7 +338,7 @@ impl LogMonitor {
                      {node}, entry {index} is of term {term})"
                 )
             };
-            report(found, STATE_MACHINE_SAFETY, &[first, node], text);
+            report_about(found, STATE_MACHINE_SAFETY, &[first, node], text, about(index, term));
         }
     }
 
@@ -291,7 +351,8 @@ impl LogMonitor {
                 "Node {node} has applied entry {before}, and goes back to a snapshot that ends \
                      with entry {index}"
             );
-            report(found, STATE_MACHINE_SAFETY, &[node], text);
+            let subject = about(index, entry.term).case("goes_back");
+            report_about(found, STATE_MACHINE_SAFETY, &[node], text, subject);
         }
         self.check_applied(node, entry, found);
     }
@@ -323,7 +384,7 @@ impl LogMonitor {
                      committed in term {of}"
                 ),
             };
-            report(found, LEADER_COMPLETENESS, &with_leader(of), text);
+            report_about(found, LEADER_COMPLETENESS, &with_leader(of), text, about(*index, term));
         }
         let lower = self.acknowledged.range(..term);
         if let Some((of, (request, decided))) = lower.rev().find(|(_, (_, decided))| lacks(decided))
@@ -333,7 +394,8 @@ impl LogMonitor {
                  {term}, does not have it as entry {}",
                 request.client, request.serial, decided.index
             );
-            report(found, NOTHING_LOST, &with_leader(of), text);
+            let subject = about(decided.index, term).clients([request.client]);
+            report_about(found, NOTHING_LOST, &with_leader(of), text, subject);
         }
     }
 
@@ -361,7 +423,13 @@ impl LogMonitor {
                     "Node {node} commits entry {index} in term {term}, but {who}did not have it \
                      when it was elected leader of term {higher}"
                 );
-                report(found, LEADER_COMPLETENESS, &[other, node], text);
+                report_about(
+                    found,
+                    LEADER_COMPLETENESS,
+                    &[other, node],
+                    text,
+                    about(index, *higher),
+                );
                 break;
             }
         }
@@ -389,7 +457,8 @@ impl LogMonitor {
                  {who} has applied a different entry there",
                 request.client, request.serial
             );
-            report(found, NOTHING_LOST, &[node, other], text);
+            let subject = about(index, decided.term).clients([request.client]);
+            report_about(found, NOTHING_LOST, &[node, other], text, subject);
         }
         let newest = self.acknowledged.entry(decided.term).or_insert((request, decided));
         if newest.1.index < index {

@@ -25,6 +25,7 @@ mod broken;
 mod candidate;
 mod commit;
 mod config;
+mod facts;
 mod follower;
 mod handle;
 mod invariants;

@@ -2,7 +2,7 @@
 
 use super::state::{Outbox, Raft, Role};
 use super::{Op, Payload, ReadRight, Reads, Reply};
-use crate::base::RequestId;
+use crate::base::{RequestId, explain};
 use crate::protocol::machine::{Outcome, StateMachine};
 
 impl<M: StateMachine> Raft<M> {
@@ -13,6 +13,7 @@ impl<M: StateMachine> Raft<M> {
         };
         let reads = self.options.reads;
         let is_read = M::is_read(&op);
+        explain::rule(if is_read { "receive_read" } else { "receive_write" });
         if is_read && reads == Reads::Local {
             // Not linearizable: this node may be deposed, or behind.
             return self.read_now(id, &op, ReadRight::Local, out);
@@ -20,6 +21,7 @@ impl<M: StateMachine> Raft<M> {
         let Role::Leader(leader) = &mut self.role else {
             // Section 8: "the server will reject the client's request and supply information
             // about the most recent leader it has heard from".
+            explain::rule("redirect");
             return out.reply(id, Reply::NotLeader(self.known_leader()));
         };
         if is_read && matches!(reads, Reads::ReadIndex | Reads::Lease) {
@@ -31,13 +33,17 @@ impl<M: StateMachine> Raft<M> {
         // Section 8: "if it receives a command whose serial number has already been executed, it
         // responds immediately without re-executing the request".
         match self.state.outcome_of_retry(id).filter(|_| self.options.sessions) {
-            Some(Outcome::Repeated(output)) => out.reply(id, Reply::Done(output)),
+            Some(Outcome::Repeated(output)) => {
+                explain::rule("repeat_result");
+                out.reply(id, Reply::Done(output));
+            }
             Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
             Some(_) => {
                 self.state.machine.hear(&mut leader.clocks, id.client, self.now);
                 out.ignore("a request that is already being handled");
             }
             None => {
+                explain::rule("append_command");
                 self.append_own(Payload::Command { id, op }, out);
                 self.replicate(out);
             }
