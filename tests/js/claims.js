@@ -17,18 +17,16 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { Frame } from "../../www/run/stage/frame.js";
 import { viewOf } from "../../www/protocols/index.js";
 import { without } from "../../www/run/story/rules.js";
 import { lessonsOf } from "./lessons.js";
 import { started } from "./modules.js";
+import { momentOf } from "./moments.js";
 
 /** The number of moments to check in each run. */
 const MOMENTS = 60;
 /** At one moment in so many, every node is asked for its own words too. */
 const ASKED = 6;
-/** The page looks back on so many events. */
-const RECENT = 160;
 
 /**
  * @typedef {object} Run
@@ -198,35 +196,13 @@ export function play({ describe, Simulation }, run, hear) {
   const view = viewOf(info);
   /** @type {import("../../www/types.js").Simulation} */
   const sim = new Simulation(scenario);
-  const frame = new Frame(info.glance, info.roles, info.conducts);
   const opens = scenario.open_ms ?? 0;
   const broken = firstViolation(report);
-  /** @type {import("../../www/types.js").TraceEvent[]} */
-  let recent = [];
-  let read = 0;
   const times = momentsOf(run);
   times.forEach((ms, k) => {
     sim.seek_ms(ms);
-    frame.read(sim.frame());
-    const { position } = sim;
-    recent = [...recent, ...sim.trace(Math.max(read, position - RECENT), position)].slice(-RECENT);
-    read = position;
-    /** @type {Map<number, any>} */
-    const details = new Map();
-    const detail = (/** @type {number} */ id) => {
-      if (!details.has(id)) details.set(id, sim.node(id) ?? null);
-      return details.get(id);
-    };
-    const state = {
-      now: frame.now,
-      nodes: frame.everyNode(),
-      cuts: Array.from({ length: frame.cuts }, (_, at) => frame.cut(at)),
-      recent,
-      violation: broken && broken.at_ms <= frame.now ? broken : null,
-      detail,
-      options: scenario.options ?? {},
-      still: new Set(),
-    };
+    const state = momentOf(info, sim);
+    state.violation = broken && broken.at_ms <= state.now ? broken : null;
     const { headline, watch, node = null } = view.headline(state);
     const named = numbersIn(/\bnodes? \d.*/i.exec(headline)?.[0] ?? "");
     assert.ok(
@@ -239,7 +215,8 @@ export function play({ describe, Simulation }, run, hear) {
     say("watch", watch);
     if (k % ASKED === 0)
       for (const { id } of state.nodes)
-        for (const line of view.explain(detail(id), frame.now, state.options)) say("node", line, id);
+        for (const line of view.explain(state.detail(id), state.now, state.options, undefined, state.moment))
+          say("node", line, id);
     if (ms === opens) for (const words of [scenario.watch, scenario.about]) if (words) say("lesson", words);
   });
   sim.free();

@@ -5,6 +5,7 @@ import { brokenWords } from "../../www/run/broken.js";
 import { describe, initSync, Simulation } from "../../www/pkg/paxos.js";
 import { quorumWords, why } from "../../www/protocols/paxos/diagrams.js";
 import { paxosHeadline } from "../../www/protocols/paxos/headline.js";
+import { historyOf } from "../../www/protocols/paxos/history.js";
 import { paxos } from "../../www/protocols/paxos/view.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 
@@ -74,11 +75,11 @@ test("a gap is known to be empty where only the order of execution is left out",
 });
 
 test("a proposer ignores values only where its promises report some", () => {
-  const row = (/** @type {string} */ ballot, /** @type {string} */ accepted) =>
-    /** @type {any} */ ({ ballot, must: null, quorum: [0, 1], acts: new Map([[0, { accepted }]]) });
-  const rows = [row("1.0", "A"), row("2.4", "B")];
-  assert.match(why(rows[0], [], rows, { mutant: "keeps_own_value" }), /They report no value/);
-  assert.match(why(rows[1], [], rows, { mutant: "keeps_own_value" }), /ignores the values/);
+  const { options, ...scenario } = lesson("second-adopts");
+  const { sim } = headlineOf({ ...scenario, options: { ...options, mutant: "keeps_own_value" } }, 400);
+  const history = historyOf(momentOf(info, sim).moment);
+  assert.match(why(history.rounds[0], history), /They report no value/);
+  assert.match(why(history.rounds[1], history), /ignores the values/);
 });
 
 test("two values, a shared ballot and a duel are called by their names", () => {
@@ -91,7 +92,7 @@ test("two values, a shared ballot and a duel are called by their names", () => {
   const three = { ...lesson("two-proposers"), script: proposals };
   assert.equal(headlineOf(three, 18).headline, "Nodes 0, 1 and 2 propose");
   assert.equal(headlineOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1");
-  assert.equal(headlineOf("shared-ballots", 150).headline, "Two values are learnt: A and B");
+  assert.equal(headlineOf("shared-ballots", 150).headline, "Two values are chosen: A and B");
   assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+$/);
   assert.match(headlineOf("minority", 300).watch, /nodes 0 and 1 do not know it yet/);
 });
@@ -140,6 +141,14 @@ test("that a value stays chosen is said only where quorums meet and no rule is l
     headlineOf(broken, 64).watch,
     /Here a rule is left out, so a later ballot may choose another value/,
   );
+});
+
+test("a value stays chosen when its acceptors lose their disks, but later ballots need not find it", () => {
+  const scenario = lesson("nobody-knows");
+  scenario.script.push({ at_ms: 80, do: "disk_loss", node: 1 });
+  const { headline, watch } = headlineOf(scenario, 100);
+  assert.equal(headline, "A is chosen, and nobody knows it yet");
+  assert.match(watch, /A node has lost its disk, so a later ballot may choose another value/);
 });
 
 test("leaders that share a ballot are not said to refuse each other", () => {

@@ -127,13 +127,13 @@ test("between steps, every message in flight can be clicked", async () => {
   assert.deepEqual(drawn.sort(), flying.sort());
 });
 
-test("every reason for a refusal counts as one", async () => {
-  await directorOf(lessons[0].scenario);
-  assert.deepEqual(
-    describe("pbft").details.refusals.filter((reason) => !isRefusal(reason)),
-    [],
-  );
-  assert.ok(!isRefusal("a vote that this node already has"));
+test("a message is drawn as refused only if it is false", async () => {
+  const { player } = await guided(lessons.find(({ name }) => name === "forged-signature"));
+  player.seek(player.scenario.until_ms);
+  const { refusals } = describe("pbft").details;
+  const ignored = player.simulation.trace(0, player.position).filter(({ kind }) => kind === "ignore");
+  assert.deepEqual(new Set(ignored.map(isRefusal)), new Set([true, false]));
+  for (const event of ignored) assert.equal(isRefusal(event), refusals.includes(event.name), event.name);
 });
 
 test("both pictures are whole at any moment, and at any size of the cluster", async () => {

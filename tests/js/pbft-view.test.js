@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/run/story/rules.js";
 import { loadView, viewOf } from "../../www/protocols/index.js";
-import { parseLine, violatedNumber } from "../../www/protocols/pbft/messages.js";
+import { violatedNumber } from "../../www/protocols/pbft/cluster.js";
+import { linesOf } from "../../www/protocols/pbft/messages.js";
 import { brokenWords } from "../../www/run/broken.js";
 import { lessonsOf } from "./lessons.js";
 import { momentOf } from "./moments.js";
@@ -14,29 +15,33 @@ const info = describe("pbft");
 await loadView(info);
 const pbft = viewOf(info);
 
-test("lines of the trace are read as what they say", () => {
-  const [vote] = parseLine("  113.276 #41 <#37 n2 <- n1 Prepare by=3 v=4 n=15 d=abcd1234");
+test("a message is read from its fields", () => {
+  const read = (kind, body, more) => linesOf({ kind, body, from: { node: 1 }, to: { node: 2 }, ...more });
+  const auth = { sender: 3, holds: false };
+  const [vote] = read("Prepare", { view: 4, seq: 15, digest: "abcd1234", auth });
   assert.deepEqual(
-    [vote.phase, vote.view, vote.seq, vote.from, vote.to, vote.by, vote.digest],
-    ["prepare", 4, 15, 1, 2, 3, "abcd1234"],
+    [vote.phase, vote.view, vote.seq, vote.from, vote.to, vote.by, vote.digest, vote.forged],
+    ["prepare", 4, 15, 1, 2, 3, "abcd1234", true],
   );
-  const [lost] = parseLine("1.0 #2 n0 <- c1 lost (receiver down) Request c1#7 put x 1");
-  assert.deepEqual([lost.phase, lost.from, lost.request], ["request", -2, "c1#7"]);
-  const begun = parseLine("1.0 #2 n0 <- n1 NewView by=1 v=1 chosen=[1:aa00bb11, 2:null]");
+  assert.equal(read("Prepare", { auth: { ...auth, fails_for: [0] } })[0].forged, false);
+  const [asked] = read("Request", {}, { from: { client: 1 }, request: { client: 1, serial: 7 } });
+  assert.deepEqual([asked.phase, asked.from, asked.request], ["request", -2, "c1#7"]);
+  const pre_prepares = ["aa00bb11", "null"].map((digest, k) => ({ seq: k + 1, digest }));
   assert.deepEqual(
-    begun.map(({ phase, seq, digest }) => [phase, seq, digest]),
+    read("NewView", { view: 1, pre_prepares }).map(({ phase, seq, digest }) => [phase, seq, digest]),
     [
       ["new view", 0, ""],
       ["pre-prepare", 1, "aa00bb11"],
       ["pre-prepare", 2, "null"],
     ],
   );
-  assert.deepEqual(parseLine("1.0 #2 n0 milestone Node 0 gives number 1"), []);
+  assert.deepEqual(read("Status", { view: 1 }), []);
 });
 
 /** @param {any} scenario */
 function walk(scenario) {
   const sim = new Simulation(scenario);
+  sim.explain();
   const says = () => pbft.headline(momentOf(info, sim));
   return { sim, says, reported: () => says().headline };
 }
@@ -189,11 +194,12 @@ test("the tables find the number of a violation without its sentence", () => {
       readFileSync(`www/content/counterexamples/pbft/mutant-${mutant}.json`, "utf8"),
     );
     const sim = new Simulation(scenario);
+    sim.explain();
     sim.seek_ms(scenario.until_ms);
-    const { violations } = sim.report();
+    const violations = sim.violations();
     assert.ok(violations.length > 0);
     for (const violation of violations) {
-      const number = violatedNumber({ violation: { ...violation, text: "" }, trace: sim.trace.bind(sim) });
+      const number = violatedNumber([violation]);
       assert.match(violation.text, new RegExp(`number ${number}\\b`, "i"));
     }
     sim.free();
@@ -204,12 +210,9 @@ test("two liars: the page names the two prepared requests, and ends with the rep
   const { sim } = walk(JSON.parse(readFileSync("www/content/scenarios/pbft/two-liars.json", "utf8")));
   sim.advance_ms(400);
   const violations = sim.violations();
-  const [{ invariant, text }] = violations;
-  assert.equal(brokenWords(invariant, text), "Two requests are prepared for the same number");
-  assert.match(
-    brokenWords(invariant, "Node 1 treats its checkpoint at number 4 as stable"),
-    /^Too few correct replicas/,
-  );
+  const [{ invariant, subject }] = violations;
+  assert.equal(brokenWords(invariant, subject), "Two requests are prepared for the same number");
+  assert.match(brokenWords(invariant, { case: "stable_early" }), /^Too few correct replicas/);
   const { headline } = pbft.headline({ ...momentOf(info, sim), violation: violations[0], violations });
   assert.equal(headline, "Nodes 1 and 2 executed different requests");
 });

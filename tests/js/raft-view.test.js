@@ -140,3 +140,15 @@ test("without the commit rule, an old entry is not said to be of the leader's ow
   sim.seek_ms(commit.at_ms + 1);
   assert.equal(raftHeadline(momentOf(info, sim)).headline, "Node 0 commits entry 2 of an older term");
 });
+
+test("a voter names the rule by which it refuses a vote", () => {
+  const rulesOf = (/** @type {string} */ name) => {
+    const { sim } = headlineOf(name, 2000);
+    const asked = sim
+      .trace(0, sim.position)
+      .filter((event) => event.kind === "deliver" && event.name === "RequestVote");
+    return new Set(asked.map(({ rules }) => rules.filter((rule) => rule !== "adopt_term").join(" ")));
+  };
+  assert.deepEqual(rulesOf("split-vote"), new Set(["grant_vote", "refuse_vote refuse_vote_already_voted"]));
+  assert.ok(rulesOf("figure-8").has("refuse_vote refuse_vote_later_last_term"));
+});

@@ -3,7 +3,7 @@
 import { shortened } from "../../lib/format.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { drawAcceptor } from "../paxos/acceptor.js";
-import { History } from "../paxos/history.js";
+import { History, RunRecord } from "../paxos/history.js";
 import { ballotColour, orderOf } from "../paxos/names.js";
 import { drawRoles } from "../paxos/quorums.js";
 import { drawNodes, drawStateless } from "./cards.js";
@@ -55,7 +55,7 @@ export const paxos = {
   draw(drawing, seen) {
     const cluster = withProposals(seen);
     const moment = asPaxos(cluster);
-    const history = new SeenHistory(factsOf(cluster), moment);
+    const history = seenHistory(factsOf(cluster), moment);
     const drawOwn = (/** @type {number} */ id, /** @type {Box} */ box) =>
       drawAcceptor(drawing, moment, history, id, box);
     // Without a proposer, one acceptor has the picture to itself.
@@ -143,6 +143,19 @@ class SeenHistory extends History {
   colourOfLearnt(value) {
     return this.chosen.length === 0 ? "soft" : super.colourOfLearnt(value);
   }
+}
+
+/** No monitor of the simulator knows a learner's code, so this counts the votes. @param {TraceEvent[]} facts @param {Moment<PaxosView>} moment */
+function seenHistory(facts, moment) {
+  const record = new RunRecord();
+  for (const fact of facts) record.take(fact);
+  const [, needed] = moment.detail(0).view.quorums;
+  const tallies = record.rounds.flatMap((round) => round.tallies);
+  return new SeenHistory(
+    record,
+    tallies.filter(({ nodes }) => nodes.length >= needed),
+    moment,
+  );
 }
 
 /** The moment as the picture of the built-in Paxos reads it. @param {Cluster} cluster @returns {Moment} */

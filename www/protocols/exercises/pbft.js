@@ -83,7 +83,8 @@ export const pbft = {
       return { ...node, role, glance: { view } };
     });
     const logs = {
-      record: { named: initialOf, committed: all.map((state) => state?.committed ?? []) },
+      named: initialOf,
+      record: { committed: all.map((state) => state?.committed ?? []) },
       views: all.map((state) => ({ executed: state?.executed ?? 0, low: 0, faulty: false })),
     };
     const votes = votesOf(moment);

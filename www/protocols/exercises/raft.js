@@ -98,7 +98,10 @@ export const raft = {
 };
 
 /** @param {Json} entry */
-const entryOf = ({ term, op }) => ({ term, kind: op === null ? "noop" : "", text: commandOf(op) });
+function entryOf({ term, op }) {
+  const read = op?.get === undefined ? undefined : { get: valueText(op.get) };
+  return { term, kind: op === null ? "noop" : "", text: commandOf(op), op: read };
+}
 
 /** @param {Json} op */
 function commandOf(op) {
@@ -111,6 +114,11 @@ class LearnerScene extends Scene {
   /** @param {number} id @param {{ index: number }} entry */
   lookOf(id, { index }) {
     return index <= this.nodes[id].glance.commit ? "solid" : "open";
+  }
+
+  /** @param {number} _id @param {import("../raft/scene.js").Entry & { op?: import("../raft/values.js").Op }} entry */
+  content(_id, { op }) {
+    return { op };
   }
 }
 
@@ -136,7 +144,7 @@ function asRaft({ moment, states }) {
       view: { log: { entries, last: entries.length }, machine, reads_waiting: 0 },
     };
   };
-  return { ...moment, nodes, detail, facts: () => [], violations: [] };
+  return { ...moment, nodes, detail, violations: [] };
 }
 
 /** A follower shows its vote for the whole term, because the rules ask for it. @param {NodeSummary} node @param {State} state */

@@ -49,7 +49,7 @@ export function drawAcceptor(drawing, moment, history, id, box) {
     if (accepted) drawing.part(`vote ${id}`, drawVote(drawing, history, accepted, room));
     else drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
   });
-  const broken = moment.violations.length > 0 && history.brokenPromises.get(id);
+  const broken = history.brokenPromise(id);
   if (!broken || history.conflict || moment.options.design) return;
   drawOutline(drawing, box, "bad");
   drawing.note(`Breaks its promise of ${history.name(broken)}`, grown(box, 6), {

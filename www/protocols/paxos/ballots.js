@@ -52,7 +52,6 @@ export const ballots = {
       drawTitle(drawing, history, round, { ...row, width: isNarrow ? row.width : left - 10 });
       drawCells(
         drawing,
-        moment,
         history,
         round,
         seats,
@@ -102,8 +101,8 @@ function drawTitle(drawing, history, { ballot, proposals, tallies, refused }, bo
   drawing.text(words, at(1), { ...style, bold: chosen.length > 0, colour });
 }
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Round} round @param {Map<number, Box>} seats @param {Box} row */
-function drawCells(drawing, moment, history, round, seats, row) {
+/** @param {Drawing} drawing @param {History} history @param {Round} round @param {Map<number, Box>} seats @param {Box} row */
+function drawCells(drawing, history, round, seats, row) {
   const { ballot, promised, refused, tallies } = round;
   const colour = ballotColour(ballot);
   const chosen = tallies.filter((tally) => history.chosen.includes(tally));
@@ -111,7 +110,7 @@ function drawCells(drawing, moment, history, round, seats, row) {
     chosen.length > 0
       ? chosen.flatMap(({ nodes }) => nodes)
       : round.proposals.length > 0 && refused.length === 0
-        ? promisersOf(moment, round)
+        ? promisersOf(round)
         : [];
   /** @type {Box[]} */
   const members = [];

@@ -4,30 +4,22 @@ import { toneOf } from "../../lib/color.js";
 import { html, nothing, render } from "../../lib/dom.js";
 import { capital, counted, listed, nodesListed, shortened } from "../../lib/format.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "../common/parts.js";
-import { chosenVotes } from "./headline.js";
+import { historyOf } from "./history.js";
 import { fullName, orderOf } from "./names.js";
 import { said } from "../common/words.js";
 
 /** @typedef {NodeDetail<PaxosView>} PaxosDetail */
+/** @typedef {import("./history.js").History} History */
+/** @typedef {import("./history.js").Round} Round */
 
-/**
- * What is known of a ballot: what its proposer proposed, and what each acceptor did in it.
- * @typedef {object} Row
- * @property {string} ballot
- * @property {string[]} values one; two if proposers share the ballot
- * @property {import("../../pkg/types").PaxosMustView | null} must what bound the proposer to it
- * @property {number[]} quorum whose promises let it propose
- * @property {Map<number, import("../../pkg/types").PaxosBallotView>} acts by acceptor
- */
+/** The newest slots and ballots that are drawn. */
+const [SLOTS, BALLOTS] = [40, 64];
 
-/** The newest slots that are drawn. */
-const SLOTS = 40;
-
-/** @param {HTMLElement} host @param {DiagramData<PaxosView>} data */
-export function drawPaxos(host, { nodes, summaries, callbacks }) {
+/** @param {HTMLElement} host @param {Moment<PaxosView>} moment @param {TableControls<PaxosView>} controls */
+export function drawPaxos(host, moment, { nodes }) {
   const single = nodes[0].view.mode === "single";
-  const { drawing, end } = single ? ballots(nodes, callbacks.options) : slots(nodes, callbacks.options);
-  render(html`${drawing}${more(summaries.length - nodes.length, "nodes")}`, host);
+  const { drawing, end } = single ? ballots(nodes, historyOf(moment)) : slots(nodes, moment.options);
+  render(html`${drawing}${more(moment.nodes.length - nodes.length, "nodes")}`, host);
   followEnd(host, end, (scroller) => {
     scroller.scrollTop = scroller.scrollHeight;
     scroller.scrollLeft = single ? 0 : scroller.scrollWidth;
@@ -40,21 +32,19 @@ const toneClass = (ballot) => `tone-${ballot ? toneOf(orderOf(ballot)) : 0}`;
 /**
  * Single-decree Paxos: a row a ballot, a column an acceptor.
  * @param {PaxosDetail[]} nodes
- * @param {ProtocolOptions} options
+ * @param {History} history
  */
-function ballots(nodes, options) {
-  const rows = rowsOf(nodes);
+function ballots(nodes, history) {
+  const rows = history.rounds.slice(-BALLOTS);
   const acceptors = nodes.filter((node) => node.view.acceptor);
-  const votes = chosenVotes(nodes, options);
-  const chosen = votes.map(({ ballot }) => ballot);
-  const newest = rows.findLast((row) => row.values.length > 0);
-  const binding = newest ? reporters(newest, rows) : [];
+  const newest = rows.findLast((row) => row.proposals.length > 0);
+  const binding = newest ? reporters(newest, history) : [];
   const heads = html`<th scope="col">ballot</th>
     <th scope="col">proposes</th>
     ${acceptors.map((node) => html`<th scope="col" class=${`is-${node.status}`}>${node.id}</th>`)}`;
   const body = rows.map((row) => {
-    const binds = row.ballot === newest?.must?.ballot ? binding : [];
-    return ballotRow(row, acceptors, chosen.includes(row.ballot), binds, options);
+    const binds = row.ballot === newest?.proposals.at(-1)?.bound?.[0] ? binding : [];
+    return ballotRow(row, acceptors, binds, history);
   });
   const none = html`<tr>
     <td colspan=${acceptors.length + 2} class="remark">no ballot yet</td>
@@ -69,48 +59,31 @@ function ballots(nodes, options) {
       heads,
       body.length > 0 ? body : none,
     )}
-    ${meeting(nodes, miss(votes, rows, options), newest && why(newest, binding, rows, options))}`;
+    ${meeting(nodes, miss(history), newest && why(newest, history))}`;
   return { drawing, end: `${rows.length} ${rows.at(-1)?.ballot}` };
 }
 
-/** The ballots that the nodes remember, in order. @param {PaxosDetail[]} nodes */
-function rowsOf(nodes) {
-  /** @type {Map<string, Row>} */
-  const rows = new Map();
-  for (const { id, view } of nodes)
-    for (const entry of view.ballots) {
-      const { proposed, must, quorum } = entry;
-      const ballot = String(entry.ballot);
-      /** @type {Row} */
-      const row = rows.get(ballot) ?? { ballot, values: [], must: null, quorum: [], acts: new Map() };
-      rows.set(ballot, row);
-      row.acts.set(id, entry);
-      if (!proposed) continue;
-      Object.assign(row, { must, quorum });
-      if (!row.values.includes(proposed)) row.values.push(proposed);
-    }
-  return [...rows.values()].sort((a, b) => orderOf(a.ballot) - orderOf(b.ballot));
+/** The acceptors whose promises let a ballot's last proposer propose. @param {Round} round */
+const quorumOf = ({ proposals }) => proposals.at(-1)?.quorum ?? [];
+
+/** Who of a ballot's quorum had accepted what binds it: where the two quorums meet. @param {Round} round @param {History} history */
+function reporters(round, { byBallot }) {
+  const { bound, value } = round.proposals.at(-1) ?? {};
+  const tally = byBallot.get(bound?.[0] ?? "")?.tallies.find((each) => each.value === value);
+  return quorumOf(round).filter((id) => tally?.nodes.includes(id));
 }
 
-/** Who of a ballot's quorum had accepted what binds it: where the two quorums meet. @param {Row} row @param {Row[]} rows */
-function reporters({ must, quorum }, rows) {
-  const bound = rows.find((row) => row.ballot === must?.ballot);
-  return quorum.filter((id) => must && bound?.acts.get(id)?.accepted === must.value);
-}
-
-/** Why a ballot proposes what it does. @param {Row} row @param {number[]} binding whose votes bind it @param {Row[]} rows @param {ProtocolOptions} options */
-export function why({ ballot, must, quorum }, binding, rows, options) {
-  const earlier = rows.slice(
-    0,
-    rows.findIndex((row) => row.ballot === ballot),
-  );
-  const hasHeard = earlier.some(({ acts }) => quorum.some((id) => acts.get(id)?.accepted));
-  const heard = `The underlined promises are for ${fullName(ballot, options)}. `;
-  if (!must && options.mutant === "keeps_own_value" && hasHeard)
+/** Why a ballot proposes what it does. @param {Round} round it has a proposal @param {History} history */
+export function why(round, history) {
+  const { options } = history;
+  const { bound, value, ignoresReports } = round.proposals[round.proposals.length - 1];
+  const heard = `The underlined promises are for ${fullName(round.ballot, options)}. `;
+  if (ignoresReports)
     return `${heard}Its proposer ignores the values that they report, and proposes its own.`;
-  if (!must) return `${heard}They report no value, so its proposer proposes its own.`;
-  const who = binding.length > 0 ? binding : [must.acceptor];
-  return `${heard}${capital(nodesListed(who))} had accepted ${shortened(must.value, 12)} in ${fullName(must.ballot, options)}, so the proposer proposes that value.`;
+  if (!bound) return `${heard}They report no value, so its proposer proposes its own.`;
+  const binding = reporters(round, history);
+  const who = binding.length > 0 ? binding : [bound[1]];
+  return `${heard}${capital(nodesListed(who))} had accepted ${shortened(value, 12)} in ${fullName(bound[0], options)}, so the proposer proposes that value.`;
 }
 
 /**
@@ -139,53 +112,55 @@ export function quorumWords({ acceptors, quorums: [first, second] }) {
     : `${sizes} need not share an acceptor, because ${first} + ${second} is not more than ${acceptors}.`;
 }
 
-/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {ReturnType<typeof chosenVotes>} votes @param {Row[]} rows @param {ProtocolOptions} options */
-function miss(votes, rows, options) {
-  for (const { ballot, nodes: voters } of votes) {
-    const later = rows.find(
-      (row) =>
-        orderOf(row.ballot) > orderOf(ballot) &&
-        row.quorum.length > 0 &&
-        !row.quorum.some((id) => voters.includes(id)),
+/** The votes that chose a value and the promises of a later ballot, where they share no acceptor. @param {History} history */
+function miss({ chosen, rounds, options }) {
+  for (const { ballot, nodes } of chosen) {
+    const later = rounds.find(
+      (round) =>
+        orderOf(round.ballot) > orderOf(ballot) &&
+        quorumOf(round).length > 0 &&
+        !quorumOf(round).some((id) => nodes.includes(id)),
     );
+    const voters = nodes.toSorted((a, b) => a - b);
     if (later)
-      return `The votes in ${fullName(ballot, options)} (${nodesListed(voters)}) and the promises for ${fullName(later.ballot, options)} (${nodesListed(later.quorum)}) share no acceptor. So the later proposer heard of none of these votes.`;
+      return `The votes in ${fullName(ballot, options)} (${nodesListed(voters)}) and the promises for ${fullName(later.ballot, options)} (${nodesListed(quorumOf(later))}) share no acceptor. So the later proposer heard of none of these votes.`;
   }
   return "";
 }
 
 /**
- * @param {Row} row
+ * @param {Round} round
  * @param {PaxosDetail[]} acceptors
- * @param {boolean} isChosen
  * @param {number[]} binding whose votes in it bind the newest ballot
- * @param {ProtocolOptions} options
+ * @param {History} history
  */
-function ballotRow({ ballot, values, must, acts, quorum }, acceptors, isChosen, binding, options) {
+function ballotRow(round, acceptors, binding, { chosen, options }) {
+  const { ballot, proposals, tallies } = round;
   const name = fullName(ballot, options);
-  const accepted = [...acts.values()].flatMap((entry) => entry.accepted ?? []);
-  const shown = values.length > 0 ? values : [...new Set(accepted)];
+  const isChosen = tallies.some((tally) => chosen.includes(tally));
+  const values = [...new Set(proposals.map(({ value }) => value))];
+  const { bound, value: last } = proposals.at(-1) ?? {};
   const own = values.length > 0 ? `${listed(values)}: its own value` : "no value proposed yet";
-  const reason = must
-    ? `node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, options)}`
-    : own;
-  const words = listed(shown.map((value) => shortened(value, 12)));
+  const reason = bound ? `node ${bound[1]} accepted ${last} in ${fullName(bound[0], options)}` : own;
+  const words = listed(values.map((value) => shortened(value, 12)));
   return html`<tr class=${`${toneClass(ballot)} ${isChosen ? "chosen" : ""}`}>
     <th scope="row">${name.replace("ballot ", "")}</th>
     <td class="proposes" title=${reason}>
       ${words ? html`<b>${words}</b>` : html`<small>…</small>`}
-      ${must ? html`<small>adopted</small>` : nothing}
+      ${bound ? html`<small>adopted</small>` : nothing}
       ${isChosen ? html`<i class="good" title="chosen">✓<span class="hidden"> chosen</span></i>` : nothing}
     </td>
     ${acceptors.map(({ id }) => {
-      const marks = `${quorum.includes(id) ? "counted" : ""} ${binding.includes(id) ? "binds" : ""}`;
-      return html`<td class=${marks}>${act(`Node ${id}, ${name}:`, acts.get(id))}</td>`;
+      const marks = `${quorumOf(round).includes(id) ? "counted" : ""} ${binding.includes(id) ? "binds" : ""}`;
+      return html`<td class=${marks}>${act(`Node ${id}, ${name}:`, round, id)}</td>`;
     })}
   </tr>`;
 }
 
-/** What an acceptor did in a ballot. @param {string} at @param {Partial<import("../../pkg/types").PaxosBallotView>} [entry] */
-function act(at, { accepted, refused, promised } = {}) {
+/** What an acceptor did in a ballot. @param {string} at @param {Round} round @param {number} id */
+function act(at, round, id) {
+  const accepted = round.tallies.findLast(({ nodes }) => nodes.includes(id))?.value;
+  const [promised, refused] = [round.promised.includes(id), round.refused.includes(id)];
   if (accepted) return cell("solid", `${at} accepted ${accepted}`, shortened(accepted, 3), "accepted");
   if (refused && promised)
     return cell("no open", `${at} promised, and refused to accept`, "×", "promised, then refused");

@@ -3,14 +3,18 @@
 import { capital, listed, nodesListed } from "../../lib/format.js";
 import { latestFirst, news, nextTimer } from "../common/telling.js";
 import { subject } from "../common/words.js";
+import { clusterOf } from "./cluster.js";
+import { historyOf } from "./history.js";
 import { leaderHeadline } from "./leader-headline.js";
 import { fullName, shortName } from "./names.js";
 import {
   FRESH_MS,
+  adoptedBy,
   ballotOf,
   needs,
   outOfReach,
   proposerOf,
+  reportedSoFar,
   staysChosen,
   tooFew,
   viewOf,
@@ -27,46 +31,26 @@ export function paxosHeadline(state) {
 /** @param {NodeSummary} node whether it is in one of the two phases, and not just leading */
 export const isAtWork = ({ role }) => role === "preparing" || role === "proposing";
 
+/** Why a chosen value is not safe. */
+const RISKS = {
+  design: "This design is simpler than Paxos, and may fail.",
+  mutant: "Here a rule is left out, so a later ballot may choose another value.",
+  quorums: "With these quorum sizes, a later ballot can still choose another value.",
+  lost_disk: "A node has lost its disk, so a later ballot may choose another value.",
+};
+
 /** What becomes of a chosen value in later ballots. @param {StageState} state @param {string} value */
 function later(state, value) {
   if (staysChosen(state)) return `Every later ballot must propose ${value} too.`;
-  if (state.options?.design) return "This design is simpler than Paxos, and may fail.";
-  if (state.options?.mutant) return "Here a rule is left out, so a later ballot may choose another value.";
-  return state.violation
-    ? "A property is already broken, so a later ballot may choose another value."
-    : "With these quorum sizes, a later ballot can still choose another value.";
-}
-
-/**
- * Values that a quorum has accepted in one ballot, whether anybody knows it or not. Nodes that are content with fewer votes do
- * not make the quorum smaller.
- * @param {NodeDetail<PaxosView>[]} nodes
- * @param {ProtocolOptions} [options]
- */
-export function chosenVotes(nodes, options) {
-  const { quorums, acceptors } = nodes[0].view;
-  const needed =
-    options?.mutant === "half_quorum" ? options.phase2_quorum || Math.floor(acceptors / 2) + 1 : quorums[1];
-  /** @type {Map<string, { value: string, ballot: string, nodes: number[] }>} */
-  const votes = new Map();
-  for (const { id, view } of nodes)
-    for (const { ballot, accepted: value } of view.ballots) {
-      if (!ballot || !value) continue;
-      const key = `${ballot} ${value}`;
-      const vote = votes.get(key) ?? { value, ballot, nodes: [] };
-      votes.set(key, { ...vote, nodes: [...vote.nodes, id] });
-    }
-  return [...votes.values()].filter((vote) => vote.nodes.length >= needed);
+  const { risk } = clusterOf(state.moment);
+  return risk ? RISKS[risk] : "A property is already broken, so a later ballot may choose another value.";
 }
 
 /** @param {StageState} state @param {NodeSummary[]} up @returns {Headline} */
 function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
-  const votes = chosenVotes(
-    state.nodes.map(({ id }) => /** @type {NodeDetail<PaxosView>} */ (state.detail(id))),
-    state.options,
-  );
+  const votes = historyOf(state.moment).chosen;
   const chosen = [...new Set(votes.map(({ value }) => value))];
   const watch = "This must never happen: clients can receive different values.";
   if (chosen.length > 1) return { headline: `Two values are chosen: ${listed(chosen)}`, watch };
@@ -78,15 +62,15 @@ function single(state, up) {
     const headline = `${subject(learnt, "has", "have")} learnt ${value}`;
     if (vote && vote.value !== value)
       return { node: learnt[0].id, headline: `${headline}, and a quorum has accepted ${vote.value}`, watch };
-    if (vote || !state.options?.mutant) return decided(state, up, learnt, value);
+    if (vote) return decided(state, up, learnt, value);
+    const why = state.options?.mutant ? "Here a rule is left out: no" : "But no";
     return {
       node: learnt[0].id,
       headline,
-      watch: `Here a rule is left out: no quorum of acceptors remembers that it accepted ${value} in one ballot.`,
+      watch: `${why} quorum of acceptors has accepted ${value} in one ballot.`,
     };
   }
-  if (state.options?.design && !vote)
-    return { headline: "No value is chosen yet", watch: "This design is simpler than Paxos, and may fail." };
+  if (state.options?.design && !vote) return { headline: "No value is chosen yet", watch: RISKS.design };
   const active = up.filter(isAtWork);
   const working = latestFirst(active.filter((node) => !node.glance.backs_off));
   // A proposer that comes after the choice shows how Paxos finds the chosen value.
@@ -137,15 +121,13 @@ function decided(state, up, learnt, value) {
 
 /** One proposer at work. @param {StageState} state @param {NodeSummary} node */
 function alone(state, node) {
-  const { phase, ballot, needed, must, promised, accepted, value } = proposerOf(state, node);
+  const proposer = proposerOf(state, node);
+  const { phase, ballot, needed, promised, accepted, value } = proposer;
+  const must = adoptedBy(proposer);
   const mutant = state.options?.mutant;
   const stuck = outOfReach(state, node);
   if (phase === 1) {
-    let bound = `If no acceptor reports a value, it is free to propose ${viewOf(state, node.id).wish ?? "any value"}.`;
-    if (must)
-      bound = `Node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, state.options)}.`;
-    if (mutant === "keeps_own_value") bound = "It will propose its own value, whatever the acceptors report.";
-    if (must && !mutant) bound += ` So node ${node.id} must propose ${must.value} too.`;
+    const bound = reportedSoFar(viewOf(state, node.id), state.options);
     return {
       node: node.id,
       headline: `Node ${node.id} prepares ${shortName(ballot)}`,

@@ -1,75 +1,111 @@
 // The ballots of a run, with what each acceptor did in them. They come from the trace, because a node can forget.
 
+import { clusterOf } from "./cluster.js";
 import { fullName, orderOf, shortName } from "./names.js";
 
 /** The acceptors that accepted one value in one ballot. @typedef {{ ballot: string, value: string, nodes: number[] }} Tally */
+/**
+ * @typedef {object} Proposal
+ * @property {number} node
+ * @property {string} value
+ * @property {[ballot: string, acceptor: number] | null} bound the reported vote that the value comes from
+ * @property {number[]} quorum the acceptors whose promises let the node propose
+ * @property {boolean} ignoresReports whether the node proposes its own value although an acceptor reported one
+ */
 /**
  * @typedef {object} Round
  * @property {string} ballot
  * @property {number[]} promised
  * @property {number[]} refused
  * @property {Tally[]} tallies two if proposers share the ballot
- * @property {{ node: number, value: string, bound: [ballot: string, acceptor: number] | null }[]} proposals
+ * @property {Proposal[]} proposals
  */
 
-export class History {
-  /** @param {TraceEvent[]} facts @param {Moment<PaxosView>} moment */
-  constructor(facts, moment) {
-    const { quorums, acceptors } = moment.detail(0).view;
-    this.options = moment.options;
-    this.acceptors = acceptors;
-    // Nodes that are content with fewer votes do not make the quorum smaller.
-    this.needed =
-      this.options.mutant === "half_quorum"
-        ? Number(this.options.phase2_quorum) || Math.floor(acceptors / 2) + 1
-        : quorums[1];
-    /** @type {Map<string, Round>} */
-    this.byBallot = new Map();
-    /** In the order in which they reached a quorum. @type {Tally[]} */
-    this.chosen = [];
-    /** What each proposer did last, the most recent proposer last. @type {Map<number, { ballot: string }>} */
-    this.proposers = new Map();
-    /** The latest ballot that each acceptor has ever promised. @type {Map<number, string>} */
-    this.promises = new Map();
-    /** The promise that an acceptor's last vote broke. @type {Map<number, string>} */
-    this.brokenPromises = new Map();
-    for (const event of facts) this.add(event);
-    this.rounds = [...this.byBallot.values()].sort((a, b) => orderOf(a.ballot) - orderOf(b.ballot));
-    /** The first choice of a second value. */
-    this.conflict = this.chosen.find(({ value }) => value !== this.chosen[0].value);
-  }
+/** What the nodes have done so far. */
+export class RunRecord {
+  /** In the order of their ballots. @type {Round[]} */
+  rounds = [];
+  /** @type {Map<string, Round>} */
+  byBallot = new Map();
+  /** What each proposer did last, the most recent proposer last. @type {Map<number, { ballot: string }>} */
+  proposers = new Map();
+  /** The ballot of each acceptor's last vote. @type {Map<number, string>} */
+  lastVotes = new Map();
+  /** The reads that a leader has answered by its lease. @type {{ event: number, node: number }[]} */
+  reads = [];
 
   /** @param {TraceEvent} event */
-  add({ name, node, fact }) {
+  take({ id, name, node, fact, notes, rules = [] }) {
+    if (node === null) return;
+    if (name === "read_served") this.reads.push({ event: id, node });
     const { ballot, value, bound } = /** @type {any} */ (fact?.[name]) ?? {};
-    if (!ballot || node === null) return;
-    /** @type {Round} */
-    const round = this.byBallot.get(ballot) ?? {
-      ballot,
-      promised: [],
-      refused: [],
-      tallies: [],
-      proposals: [],
-    };
-    this.byBallot.set(ballot, round);
+    if (!ballot) return;
+    const round = this.byBallot.get(ballot) ?? this.begin(ballot);
     if (name === "prepared") {
       this.proposers.delete(node);
       this.proposers.set(node, { ballot });
     }
     if (name === "promised" && !round.promised.includes(node)) round.promised.push(node);
     if (name === "refused") round.refused.push(node);
-    if (name === "proposed") round.proposals.push({ node, value, bound });
-    if (name !== "promised" && name !== "accepted") return;
-    const promise = this.promises.get(node) ?? ballot;
-    const isEarlier = orderOf(ballot) < orderOf(promise);
-    if (!isEarlier) this.promises.set(node, ballot);
+    if (name === "proposed") {
+      const { quorum = [] } = /** @type {{ quorum?: number[] }} */ (notes?.proposed ?? {});
+      round.proposals.push({
+        node,
+        value,
+        bound,
+        quorum,
+        ignoresReports: rules.includes("ignore_reported_value"),
+      });
+    }
     if (name !== "accepted") return;
-    if (isEarlier) this.brokenPromises.set(node, promise);
-    else this.brokenPromises.delete(node);
-    if (!round.tallies.some((tally) => tally.value === value))
-      round.tallies.push({ ballot, value, nodes: [] });
-    const tally = /** @type {Tally} */ (round.tallies.find((each) => each.value === value));
-    if (!tally.nodes.includes(node) && tally.nodes.push(node) === this.needed) this.chosen.push(tally);
+    this.lastVotes.set(node, ballot);
+    const tally = round.tallies.find((each) => each.value === value);
+    if (!tally) round.tallies.push({ ballot, value, nodes: [node] });
+    else if (!tally.nodes.includes(node)) tally.nodes.push(node);
+  }
+
+  /** @param {string} ballot */
+  begin(ballot) {
+    /** @type {Round} */
+    const round = { ballot, promised: [], refused: [], tallies: [], proposals: [] };
+    const place = this.rounds.findLastIndex((other) => orderOf(other.ballot) < orderOf(ballot)) + 1;
+    this.rounds.splice(place, 0, round);
+    this.byBallot.set(ballot, round);
+    return round;
+  }
+}
+
+const RECORD = {
+  start: () => new RunRecord(),
+  take: (/** @type {RunRecord} */ record, /** @type {TraceEvent} */ event) => record.take(event),
+};
+
+/** @param {Moment} moment */
+export const recordOf = (moment) => moment.fold(RECORD);
+
+/** The ballots at one moment, and those that have chosen a value. */
+export class History {
+  /** @param {RunRecord} record @param {Tally[]} chosen in the order in which they reached a quorum @param {Moment<PaxosView>} moment */
+  constructor({ rounds, byBallot, proposers, lastVotes }, chosen, moment) {
+    this.options = moment.options;
+    this.violations = moment.violations;
+    this.acceptors = moment.detail(0).view.acceptors;
+    this.rounds = rounds;
+    this.byBallot = byBallot;
+    this.proposers = proposers;
+    this.lastVotes = lastVotes;
+    this.chosen = chosen;
+    /** The first choice of a second value. */
+    this.conflict = chosen.find(({ value }) => value !== chosen[0].value);
+  }
+
+  /** The promise that an acceptor's last vote broke, if it broke one. @param {number} id */
+  brokenPromise(id) {
+    const broken = this.violations.findLast(
+      ({ nodes, subject }) =>
+        subject.promised && nodes[0] === id && subject.ballot === this.lastVotes.get(id),
+    );
+    return /** @type {string | undefined} */ (broken?.subject.promised);
   }
 
   /** Green if a node has learnt the one chosen value, and else red. @param {string} value @returns {Colour} */
@@ -87,21 +123,18 @@ export class History {
   }
 }
 
-/** @type {WeakMap<TraceEvent, History>} */
-const histories = new WeakMap();
+/** @param {Moment<PaxosView>} moment */
+export const historyOf = (moment) => moment.memo(readHistory);
 
 /** @param {Moment<PaxosView>} moment */
-export function historyOf(moment) {
-  const facts = moment.facts();
-  const last = facts.at(-1);
-  const history = (last && histories.get(last)) ?? new History(facts, moment);
-  if (last) histories.set(last, history);
-  return history;
+function readHistory(moment) {
+  const record = recordOf(moment);
+  const chosen = clusterOf(moment).chosen.flatMap(
+    ({ ballot, value }) => record.byBallot.get(ballot)?.tallies.find((tally) => tally.value === value) ?? [],
+  );
+  return new History(record, chosen, moment);
 }
 
-/** The acceptors whose promises let a ballot propose, or else all that have promised it. @param {Moment<PaxosView>} moment @param {Round} round */
-export function promisersOf(moment, { ballot, proposals, promised }) {
-  const notes = proposals.length === 1 ? moment.detail(proposals[0].node).view.ballots : [];
-  const quorum = notes.find((each) => each.ballot === ballot)?.quorum ?? [];
-  return quorum.length > 0 ? quorum : promised;
-}
+/** The acceptors whose promises let a ballot propose, or else all that have promised it. @param {Round} round */
+export const promisersOf = ({ proposals, promised }) =>
+  proposals.length === 1 && proposals[0].quorum.length > 0 ? proposals[0].quorum : promised;

@@ -6,7 +6,7 @@ import { historyOf } from "./history.js";
 import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
-export function paxosLabel({ kind, body, from, to, text }, moment) {
+export function paxosLabel({ kind, body, from, to }, moment) {
   const {
     ballot,
     promised,
@@ -60,10 +60,8 @@ export function paxosLabel({ kind, body, from, to, text }, moment) {
       return { text: "Lease granted", routine: true };
     case "Ask":
       return { text: "What is chosen?", routine: true };
-    case "Reply": {
-      const number = /^Reply \S+ (-?\d+)$/.exec(text)?.[1];
-      return number ? { text: `The value is ${number}`, colour: "soft" } : undefined;
-    }
+    case "Reply":
+      return typeof body === "number" ? { text: `The value is ${body}`, colour: "soft" } : undefined;
     default:
       return undefined;
   }

@@ -3,6 +3,7 @@
 import { shortened } from "../../lib/format.js";
 import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { ballotFacts } from "./cluster.js";
 import { promisersOf } from "./history.js";
 import { ballotColour, hasBallots, hasPromises } from "./names.js";
 
@@ -32,10 +33,10 @@ export function quorumsOf(moment, history) {
   };
   /** @param {import("./history.js").Round} round @param {string} part @returns {Quorum} */
   const promises = (round, part) => {
-    const nodes = promisersOf(moment, round);
+    const nodes = promisersOf(round);
     const name = history.name(round.ballot);
     const count = `${nodes.length} of ${acceptors} promised ${name}`;
-    const isQuorum = nodes.length >= moment.detail(0).view.quorums[0];
+    const isQuorum = ballotFacts(moment, round.ballot).is_promised;
     // Promises for a shared ballot go to different proposers, so they need not form a quorum.
     const verdict = history.options.mutant === "shared_ballots" ? "" : isQuorum ? ": a quorum" : ": too few";
     const texts =

@@ -5,6 +5,8 @@ import { drawBand } from "../../run/picture/bands.js";
 import { boundsOf, centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { ballotFacts } from "./cluster.js";
+import { recordOf } from "./history.js";
 import { ballotColour, shortName } from "./names.js";
 
 /** @typedef {import("./slots.js").Columns} Columns */
@@ -105,17 +107,18 @@ function markConflict(drawing, { nodes, detail, violations }, { first, last }) {
 
 /** Marks two slots that a node has executed in the wrong order. @param {Drawing} drawing @param {Moment} moment */
 function markDisorder(drawing, { violations }) {
-  const [, node, early, late] =
-    /^Node (\d+) executes slot (\d+) before slot (\d+)/.exec(violations.at(-1)?.text ?? "") ?? [];
+  const { nodes, subject } = violations.at(-1) ?? {};
+  if (!nodes || subject?.case !== "too_early") return null;
+  const [[node], { slot: early, skipped: late }] = [nodes, subject];
   const parts = [early, late].map((slot) => `slot ${slot} of node ${node}`);
   return markWrong(drawing, parts, `Node ${node} executed slot ${early} before slot ${late}`);
 }
 
 /** Marks the state that a stale read came from, and the newest state. @param {Drawing} drawing @param {Moment} moment */
-function markStaleRead(drawing, { violations, nodes, facts }) {
+function markStaleRead(drawing, moment) {
+  const { violations, nodes } = moment;
   const stale = violations.find(({ invariant }) => invariant === "linearizability");
-  const reader =
-    stale && facts().findLast(({ name, id }) => name === "read_served" && id <= stale.event)?.node;
+  const reader = stale && recordOf(moment).reads.findLast(({ event }) => event <= stale.event)?.node;
   if (reader == null) return null;
   const newest = nodes.reduce((best, node) => (node.glance.executed > best.glance.executed ? node : best));
   if (newest.glance.executed === nodes[reader].glance.executed) return null;
@@ -154,15 +157,12 @@ function markQuorum(drawing, moment, hasCells) {
 }
 
 /** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {PaxosView} leader @param {number} slot @returns {Caption | null} */
-function markVotes(drawing, moment, { proposer, acceptors, quorums, slots }, slot) {
-  const entryOf = (/** @type {PaxosView["slots"]} */ log) => log.find((each) => each.slot === slot);
-  const cells = moment.nodes
-    .slice(0, acceptors)
-    .filter(({ id }) => entryOf(moment.detail(id).view.slots)?.ballot === proposer?.ballot)
-    .flatMap(({ id }) => drawing.parts.get(`slot ${slot} of node ${id}`) ?? []);
-  const isQuorum = cells.length >= quorums[1];
+function markVotes(drawing, moment, { proposer, slots }, slot) {
+  const { voters, needed, is_chosen } = ballotFacts(moment, String(proposer?.ballot), slot);
+  const cells = voters.flatMap((id) => drawing.parts.get(`slot ${slot} of node ${id}`) ?? []);
+  const isChosenElsewhere = !is_chosen && slots.some((each) => each.slot === slot && each.chosen);
   // A snapshot hides the votes that it covers.
-  if (cells.length === 0 || (entryOf(slots)?.chosen && !isQuorum)) return null;
+  if (cells.length === 0 || cells.length < voters.length || isChosenElsewhere) return null;
   const colour = ballotColour(proposer?.ballot);
   const under = boundsOf(cells);
   drawing.on("bands", () =>
@@ -171,7 +171,7 @@ function markVotes(drawing, moment, { proposer, acceptors, quorums, slots }, slo
       drawing.rect(grown(under, -under.width / 3, 0), { fill: colour });
     }),
   );
-  const votes = counted(cells.length, "vote");
-  const text = isQuorum ? `a quorum: ${votes}, ${quorums[1]} needed` : `${votes} and needs ${quorums[1]}`;
+  const votes = counted(voters.length, "vote");
+  const text = is_chosen ? `a quorum: ${votes}, ${needed} needed` : `${votes} and needs ${needed}`;
   return { texts: [`Slot ${slot} has ${text}`], colour, under };
 }

@@ -2,6 +2,8 @@
 
 import { counted } from "../../lib/format.js";
 import { reachable } from "../common/telling.js";
+import { clusterOf } from "./cluster.js";
+import { fullName } from "./names.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
 export const FRESH_MS = 30;
@@ -16,17 +18,24 @@ export const viewOf = (state, id) => /** @type {PaxosView} */ (state.detail(id)?
 export const proposerOf = (state, { id }) =>
   /** @type {import("../../pkg/types").PaxosProposerView} */ (viewOf(state, id)?.proposer);
 
+/** Whether every later ballot is sure to find what is chosen. @param {StageState} state */
+export const staysChosen = ({ moment, violation, options }) =>
+  clusterOf(moment).risk === null && !(violation && !options?.mutant);
+
 /**
- * Whether what is chosen is sure to be found by every later ballot: each quorum of phase 1 shares an
- * acceptor with each of phase 2, and no rule is left out.
- * @param {StageState} state
+ * The reported vote whose value a proposer has adopted. There is none in phase 1: until the proposer has a quorum, a
+ * further promise can report a later vote.
+ * @param {PaxosView["proposer"]} proposer
  */
-export function staysChosen(state) {
-  const { quorums, acceptors } = viewOf(state, 0);
-  const mutant = state.options?.mutant;
-  if (state.options?.design || (state.violation && !mutant)) return false;
-  // In which order commands are executed does not matter to what is chosen.
-  return (!mutant || mutant === "skips_holes") && quorums[0] + quorums[1] > acceptors;
+export const adoptedBy = (proposer) => (proposer?.phase === 2 ? proposer.must : null);
+
+/** What the promises so far mean for the value of a proposer in phase 1. @param {PaxosView} view @param {ProtocolOptions} [options] */
+export function reportedSoFar({ proposer, wish }, options) {
+  if (options?.mutant === "keeps_own_value")
+    return "It will propose its own value, whatever the acceptors report.";
+  if (!proposer?.must) return `If no acceptor reports a value, it is free to propose ${wish ?? "any value"}.`;
+  const { acceptor, value, ballot } = proposer.must;
+  return `Node ${acceptor} reports that it accepted ${value} in ${fullName(ballot, options)}. The value is settled only when a quorum has reported.`;
 }
 
 /** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */

@@ -1,4 +1,4 @@
-// Paxos as the page sees it: data in, data out. Only `diagram` draws.
+// Paxos as the page sees it: data in, data out. Only `tables` draws.
 
 import { counted, duration, inMs, nodesListed, shortened } from "../../lib/format.js";
 import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
@@ -9,6 +9,7 @@ import { paxosLabel } from "./labels.js";
 import { fullName, shortName } from "./names.js";
 import { quorums } from "./quorums.js";
 import { slots } from "./slots.js";
+import { adoptedBy, reportedSoFar } from "./standing.js";
 
 /** How much of a value stands beside a node. */
 const LABEL = 10;
@@ -24,7 +25,7 @@ export const paxos = {
   pictures: { quorums, ballots, slots },
   label: paxosLabel,
   diagramNodes: 31,
-  diagram: drawPaxos,
+  tables: drawPaxos,
   actions: [
     {
       id: "propose",
@@ -128,22 +129,19 @@ function explainAcceptor({ acceptor, promised, accepted, mode }, options) {
 }
 
 /** What a node of single-decree Paxos knows, or is at. @param {number} id @param {PaxosView} view @param {ProtocolOptions} options */
-function explainSingle(id, { decided, proposer, wish }, options) {
+function explainSingle(id, view, options) {
+  const { decided, proposer } = view;
   const { mutant } = options;
   // Where a rule is left out it need not be chosen.
   if (decided) return [`Node ${id} has learnt ${mutant ? decided : `that ${decided} is chosen`}.`];
   if (!proposer) return [`Node ${id} does not know whether a value is chosen.`];
-  const { phase, ballot, promised, accepted, needed, must, value, backs_off: waits } = proposer;
+  const { phase, ballot, promised, accepted, needed, value, backs_off: waits } = proposer;
+  const must = adoptedBy(proposer);
   const retry = waits && "It has heard of a later ballot, so it waits before it tries again.";
   if (phase === 1)
     return said(
       `Node ${id} is in phase 1 of ${shortName(ballot)}. It has ${promised.length} of the ${needed} promises it needs.`,
-      !must &&
-        mutant !== "keeps_own_value" &&
-        `No acceptor has reported a value, so it is still free to propose ${wish ?? "any value"}.`,
-      must &&
-        !mutant &&
-        `It must propose ${must.value}: node ${must.acceptor} accepted it in ${fullName(must.ballot, options)}.`,
+      reportedSoFar(view, options),
       retry,
     );
   let why = `That is its own value${mutant ? "" : ": its quorum reported none"}.`;
@@ -194,7 +192,9 @@ function timerSentence(name, { proposer }, left) {
 function facts(detail) {
   const { id, view } = detail;
   const { accepted, proposer, quorums, lease_until_ms: lease, guards_until_ms: guards } = view;
-  const { phase, must, value } = proposer ?? {};
+  const { phase, value } = proposer ?? {};
+  const must = adoptedBy(proposer);
+  const reported = phase === 1 && proposer?.must;
   const single = view.mode === "single";
   const promised = view.promised ? fullName(view.promised) : "nothing";
   const have = (phase === 1 ? proposer?.promised : proposer?.accepted) ?? [];
@@ -206,6 +206,11 @@ function facts(detail) {
     ["Its ballot", proposer && `${shortName(proposer.ballot)}, phase ${phase}`],
     [phase === 1 ? "Promises" : "Votes", proposer && `${have.length} of ${proposer.needed} needed${who}`],
     ["Refused by", proposer && proposer.refused.length > 0 && nodesListed(proposer.refused)],
+    [
+      "Reported so far",
+      reported &&
+        `${reported.value}, which node ${reported.acceptor} accepted in ${fullName(reported.ballot)}`,
+    ],
     ["Adopts", must && `${must.value}, which node ${must.acceptor} accepted in ${fullName(must.ballot)}`],
     ["Proposes", !must && value && `${value}, its own`],
     ["Asked to propose", view.wish],

@@ -83,19 +83,19 @@ function drawReport(drawing, round, voter, report, line) {
 }
 
 /** What the new view makes of the reported requests. @param {Round} round @param {number} id @param {import("./messages.js").Claim[]} reported */
-function outcomeOf({ said, record }, id, reported) {
+function outcomeOf({ said, named }, id, reported) {
   const sent = said.find(({ phase, from }) => phase === "new view" && from === id);
   if (!sent) return { texts: ["No new view yet", "Waiting"], colour: "soft" };
   const lettersOf = (/** @type {typeof reported} */ claims) =>
-    listed([...new Set(claims.map(({ digest }) => record.named(digest).letter))]);
-  const isRequest = (/** @type {{ digest: string }} */ { digest }) => record.named(digest) !== EMPTY;
+    listed([...new Set(claims.map(({ digest }) => named(digest).letter))]);
+  const isRequest = (/** @type {{ digest: string }} */ { digest }) => named(digest) !== EMPTY;
   const kept = sent.claims.filter(isRequest);
   if (kept.length === 0 && reported.some(isRequest))
     return { texts: [`Drops ${lettersOf(reported.filter(isRequest))}`, "Drops them"], colour: "bad" };
   if (kept.length === 0) return { texts: ["Nothing to carry over", "Keeps nothing"], colour: "ink" };
   const short = [`Keeps ${lettersOf(kept)}`, `Keeps ${kept.length} requests`, `Keeps ${kept.length}`];
   if (kept.length > 1) return { texts: short, colour: "ink" };
-  const { letter, colour } = record.named(kept[0].digest);
+  const { letter, colour } = named(kept[0].digest);
   return { texts: [`${letter} keeps number ${kept[0].seq}`, ...short], colour };
 }
 

@@ -1,7 +1,9 @@
 // What is happening among the replicas of PBFT, in one sentence, and what to watch for, in another.
 
 import { capital, counted, duration, listed, nodesListed } from "../../lib/format.js";
-import { ENDLESS_MS, actionsOf, goesOn, neededOf, replicasOf } from "./words.js";
+import { clusterOf, primaryOf } from "./cluster.js";
+import { isRefusal } from "./messages.js";
+import { ENDLESS_MS, actionsOf, replicasOf } from "./words.js";
 import { news } from "../common/telling.js";
 import { said, subject } from "../common/words.js";
 
@@ -22,7 +24,7 @@ export function pbftHeadline(state, details) {
     justHappened(state, details) ??
     viewChange(state, up) ??
     working(state, up) ??
-    refusing(state, up, details) ??
+    refusing(state, up) ??
     diverged(state) ??
     resting(state, up, details)
   );
@@ -59,10 +61,10 @@ function justHappened(state, details) {
     };
   const conflicts = disagreements(state);
   if (conflicts.length === 0) return null;
-  const { faulty, most } = faults(nodes);
-  const outcome = certain(state)
+  const cluster = clusterOf(state.moment);
+  const outcome = cluster.prepares_once
     ? "Any two certificates share an honest replica. It votes only once, so only one of the requests can get a certificate."
-    : `${faulty > most ? "With this many liars" : "With one rule left out"}, both requests can get a certificate.`;
+    : `${cluster.too_many_faults ? "With this many liars" : "With one rule left out"}, both requests can get a certificate.`;
   return {
     watched: conflicts.at(-1)?.node,
     headline: `Replicas disagree about request ${conflicts.length === 1 ? "number" : "numbers"} ${listed(conflicts.map(seqOf))}`,
@@ -92,33 +94,18 @@ function disagreements({ recent, now }) {
   return [...first.values()].sort((a, b) => seqOf(a) - seqOf(b));
 }
 
-/** Without one of these rules, two requests can be prepared for one number of one view. */
-const VOTES_TWICE = ["small_prepared_quorum", "digest_unchecked", "second_pre_prepare", "no_authentication"];
-
-/** How many replicas there are, how many of them are faulty, and how many may be. @param {NodeSummary[]} nodes */
-function faults(nodes) {
-  const replicas = replicasOf(nodes);
-  const faulty = replicasOf(nodes.filter((node) => node.glance.faulty));
-  return { faulty, replicas, most: Math.floor((replicas - 1) / 3) };
-}
-
-/** Whether only one request can be prepared for a number of a view. @param {StageState} state */
-function certain({ nodes, options }) {
-  const { faulty, most } = faults(nodes);
-  return faulty <= most && !VOTES_TWICE.includes(options?.mutant ?? "");
-}
-
-/** @param {NodeSummary[]} nodes */
-function faultyWords(nodes) {
-  const { faulty, replicas } = faults(nodes);
+/** @param {StageState} state */
+function faultyWords({ moment }) {
+  const { faulty, replicas } = clusterOf(moment);
   return `${faulty} of ${replicas} replicas ${faulty === 1 ? "is" : "are"} faulty.`;
 }
 
 /** How many liars there are, against how many PBFT tolerates. @param {StageState} state */
-function tolerated({ nodes, options, violation }) {
-  const { faulty, most } = faults(nodes);
-  const have = faultyWords(nodes);
-  if (faulty > most)
+function tolerated(state) {
+  const { options, violation } = state;
+  const { too_many_faults, tolerated: most } = clusterOf(state.moment);
+  const have = faultyWords(state);
+  if (too_many_faults)
     return `${have} PBFT tolerates ${most ? `only ${most}` : "none"} here, so agreement may break.`;
   if (violation && !options?.mutant) return have;
   return `${have} PBFT tolerates ${most} here${options?.mutant ? ", but one of its rules is left out" : ", so agreement holds"}.`;
@@ -167,9 +154,9 @@ function takenOver({ chosen, nulls }, { options }) {
 }
 
 /** What a view is waiting for. @param {StageState} state @param {number} wanted @param {NodeSummary[]} there those who want it */
-function awaited({ nodes, recent, options }, wanted, there) {
-  const { quorum } = there[0].glance;
-  const primary = primaryOf(wanted, nodes);
+function awaited({ nodes, recent, options, moment }, wanted, there) {
+  const quorum = clusterOf(moment).needed.view_changes;
+  const primary = primaryOf(moment, wanted);
   const runs = nodes.filter((node) => node.glance.replica === primary);
   const leads = runs.find((node) => node.status === "up");
   const next = `After a timeout, the replicas ask for view ${wanted + 1}.`;
@@ -194,7 +181,10 @@ function awaited({ nodes, recent, options }, wanted, there) {
  */
 function leavers(state, up) {
   const left = up.filter((node) => node.role === "changing view");
-  return { left, isInVain: !news(state, "view_change_started", 2 * FRESH_MS) && goesOn(up) };
+  return {
+    left,
+    isInVain: !news(state, "view_change_started", 2 * FRESH_MS) && clusterOf(state.moment).goes_on,
+  };
 }
 
 /** What is said besides of replicas that have left their view in vain. @param {StageState} state @param {NodeSummary[]} up */
@@ -204,9 +194,6 @@ function alone(state, up) {
   const [has, it] = left.length === 1 ? ["has", "It"] : ["have", "They"];
   return ` Only ${nodesListed(left.map((node) => node.id))} ${has} left the view. ${it} can catch up at the next stable checkpoint.`;
 }
-
-/** @param {number} view @param {NodeSummary[]} nodes */
-const primaryOf = (view, nodes) => view % replicasOf(nodes);
 
 /**
  * The last request number that a replica has executed. The summary of a crashed one is from before the crash, and its
@@ -227,9 +214,9 @@ function working(state, up) {
   if (busy.length === 0) return unordered(state, up, some);
   const number = Math.min(...busy.map((node) => node.glance.number));
   const at = busy.filter((node) => node.glance.number === number);
-  const { quorum } = at[0].glance;
-  const { matching, commits } = neededOf(quorum, state.options);
-  const prepared = at.filter((node) => node.glance.prepares >= matching).length;
+  const cluster = clusterOf(state.moment);
+  const { prepares: matching, commits, replies } = cluster.needed;
+  const prepared = at.filter(({ id }) => cluster.nodes[id].is_prepared).length;
   const done = replicasOf(state.nodes.filter((node) => executedBy(state, node) >= number));
   const detail = /** @type {NodeDetail<PbftView> | null} */ (state.detail(at[0].id));
   const what = detail?.view.log.find((slot) => slot.seq === number)?.op;
@@ -238,13 +225,13 @@ function working(state, up) {
   if (done > 0)
     return {
       headline: `Request number ${number} is executed`,
-      watch: `${counted(done, "replica has", "replicas have")} collected ${commits} commits and executed it. The client waits for ${answers(state, quorum)}.${rest}`,
+      watch: `${counted(done, "replica has", "replicas have")} collected ${commits} commits and executed it. The client waits for ${replies === 1 ? "one reply" : `${replies} matching replies`}.${rest}`,
       step: "executed",
     };
   if (prepared > 0)
     return {
       headline: `${request} is prepared`,
-      watch: `${counted(prepared, "replica has", "replicas have")} ${matching} matching messages for it. ${certain(state) ? "No other request can be prepared for this number in this view." : "Another replica may prepare a different request for this number."} A replica executes it after ${commits} commits.${rest}`,
+      watch: `${counted(prepared, "replica has", "replicas have")} ${matching} matching messages for it. ${cluster.prepares_once ? "No other request can be prepared for this number in this view." : "Another replica may prepare a different request for this number."} A replica executes it after ${commits} commits.${rest}`,
       step: "prepared",
     };
   const best = Math.max(...at.map((node) => node.glance.prepares));
@@ -262,7 +249,7 @@ function working(state, up) {
 function unordered(state, up, some) {
   const waits = some.filter((node) => node.glance.waiting > 0);
   if (waits.length === 0) return null;
-  const primary = primaryOf(waits[0].glance.view, state.nodes);
+  const primary = primaryOf(state.moment, waits[0].glance.view);
   const { status } = state.nodes[primary];
   const why =
     status === "up"
@@ -279,13 +266,10 @@ function unordered(state, up, some) {
  * A request of which nobody takes what the primary says.
  * @param {StageState} state
  * @param {NodeSummary[]} up
- * @param {Details} [details]
  * @returns {Headline | null}
  */
-function refusing({ recent, now }, up, details) {
-  const dropped = recent.findLast(
-    (event) => event.kind === "ignore" && details?.refusals.includes(event.name),
-  );
+function refusing({ recent, now }, up) {
+  const dropped = recent.findLast(isRefusal);
   const waits = up.some((node) => node.glance.waiting > 0);
   if (!dropped || !waits || now - dropped.at_ms > REFUSED_MS) return null;
   return {
@@ -294,12 +278,6 @@ function refusing({ recent, now }, up, details) {
     watch: `The reason: ${dropped.name}. The client's request still waits.`,
     step: "refused",
   };
-}
-
-/** How many replies a client needs to believe a result. @param {StageState} state @param {number} quorum */
-function answers({ options }, quorum) {
-  const needed = options?.read_only ? quorum : Math.floor((quorum - 1) / 2) + 1;
-  return needed === 1 || options?.mutant === "first_reply" ? "one reply" : `${needed} matching replies`;
 }
 
 /** When the first waiting replica times out, if nothing moves any more. @param {StageState} state @param {NodeSummary[]} waiting */
@@ -340,7 +318,7 @@ function diverged(state) {
   return {
     node: ids[0],
     headline: `${capital(nodesListed(ids))} executed different requests`,
-    watch: `Both requests have the same number, so agreement is broken for good. ${faultyWords(state.nodes)}`,
+    watch: `Both requests have the same number, so agreement is broken for good. ${faultyWords(state)}`,
     step: "diverged",
   };
 }
@@ -356,8 +334,8 @@ function resting(state, up, details) {
   const liars = nodes.filter((node) => node.conduct.length > 0);
   const who = primary
     ? `node ${primary.id} is the primary`
-    : `its primary, node ${primaryOf(view, nodes)}, is not active`;
-  const replicas = replicasOf(nodes);
+    : `its primary, node ${primaryOf(state.moment, view)}, is not active`;
+  const { replicas } = clusterOf(state.moment);
   const done = replicasOf(nodes.filter((node) => executedBy(state, node) === executed));
   const which = done === replicas ? `All ${replicas}` : `${done} of ${replicas}`;
   const log =
@@ -374,7 +352,7 @@ function resting(state, up, details) {
     };
   const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${tolerated(state)}` : "";
   return {
-    node: primary?.id ?? primaryOf(view, nodes),
+    node: primary?.id ?? primaryOf(state.moment, view),
     headline: `View ${view}: ${who}`,
     watch: log + lies + lone,
     calm: true,

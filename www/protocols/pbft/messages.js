@@ -1,7 +1,7 @@
-// What was said of each number and of each view, read from the trace's lines.
+// What was said of each number and of each view in the recent messages.
 
 import { firstWhere } from "../../lib/search.js";
-import { Follower } from "../common/follow.js";
+import { opWords, requestName, resultWords } from "../common/operations.js";
 
 /** The phase that each kind of message belongs to. @type {Record<string, string>} */
 const PHASES = {
@@ -40,45 +40,58 @@ export const CHANGES = ["view change", "acknowledgement", "new view"];
 
 /** A request at a number. @typedef {{ seq: number, digest: string }} Claim */
 /** @typedef {import("../../run/picture/types").Flight} Flight */
-/** @typedef {Pick<DiagramData, "position" | "histories" | "trace" | "summaries" | "flights" | "message">} Run */
 /** @typedef {Omit<Said, "event" | "fate">} Line */
 
-/** Events read at first, and at most in one go, beside those of a few requests to many replicas. */
-const READ_MAX = 2500;
-/** Messages remembered, beside those. */
-const KEPT_MAX = 4000;
+/**
+ * The fields of the messages of all phases. Each kind has only some of them.
+ * @typedef {object} Body
+ * @property {number} [view]
+ * @property {number} [seq]
+ * @property {string} [digest]
+ * @property {{ client: number, timestamp: number, op: import("../common/operations.js").RegisterOp } | null} [request]
+ * @property {unknown} [result]
+ * @property {Claim[]} [prepared]
+ * @property {Claim[]} [pre_prepares]
+ * @property {import("../../pkg/types.js").Seal} [auth]
+ */
 
-const FIELDS = { n: /\bn=(\w+)/, v: /\bv=(\w+)/, by: /\bby=(\w+)/, d: /\bd=(\w+)/ };
-const LINE = /([nc]\d+) <- ([nc]\d+) (?:lost \([^)]*\) )?([A-Z]\w+) (.*)$/;
+/** The pictures look back this many events, and a few requests more. */
+const LOOK_BACK = 2500;
+
+/** A request takes about twice the square of the replicas in messages. @param {Moment} moment */
+const lookBack = ({ nodes }) => LOOK_BACK + 8 * nodes.length ** 2;
+
+/** @param {Peer} peer */
+const endOf = ({ node, client = 0 }) => node ?? -1 - client;
 
 /**
- * What a line of the trace says, if it is a message of a phase. A new view speaks of itself, and gives each
- * number that it begins with to a request.
- * @param {string} line
+ * What a message says, if it belongs to a phase. A new view speaks of itself, and gives each number that it begins
+ * with to a request.
+ * @param {MessageDetail} message
  * @returns {Line[]}
  */
-export function parseLine(line) {
-  const [, to, from, kind, rest] = LINE.exec(line) ?? [];
-  if (!(kind in PHASES)) return [];
-  const end = (/** @type {string} */ name) =>
-    name.startsWith("c") ? -1 - Number(name.slice(1)) : Number(name.slice(1));
-  const field = (/** @type {keyof typeof FIELDS} */ name) => FIELDS[name].exec(rest)?.[1] ?? "";
-  const said = {
-    phase: PHASES[kind],
-    seq: Number(field("n")),
-    view: Number(field("v")),
-    from: end(from),
-    to: end(to),
-    by: Number(field("by") || end(from)),
-    digest: field("d"),
-    request: /c\d+#\d+/.exec(rest)?.[0] ?? "",
-    words: (/ d=\w+ (.*) \(c\d+#\d+\)/.exec(rest) ?? /^c\d+#\d+ (.*)/.exec(rest))?.[1].trim() ?? "",
-    claims: CHANGES.includes(PHASES[kind])
-      ? [...rest.matchAll(/(\d+):(\w+)/g)].map(([, seq, digest]) => ({ seq: Number(seq), digest }))
-      : [],
+export function linesOf(message) {
+  const phase = PHASES[message.kind];
+  if (!phase) return [];
+  const body = /** @type {Body} */ (message.body);
+  const { request, auth } = body;
+  const [from, to] = [endOf(message.from), endOf(message.to)];
+  const id = request ? { client: request.client, serial: request.timestamp } : message.request;
+  const line = {
+    phase,
+    seq: body.seq ?? 0,
+    view: phase === "reply" ? 0 : (body.view ?? 0),
+    from,
+    to,
+    by: auth?.sender ?? from,
+    digest: body.digest ?? "",
+    request: id ? requestName(id) : "",
+    words: phase === "reply" ? resultWords(body.result) : (opWords(request?.op) ?? ""),
+    claims: (body.prepared ?? body.pre_prepares ?? []).map(({ seq, digest }) => ({ seq, digest })),
+    forged: auth?.holds === false && (auth.fails_for?.includes(to) ?? true),
   };
-  if (kind !== "NewView") return [said];
-  return [said, ...said.claims.map((claim) => ({ ...said, ...claim, phase: "pre-prepare", claims: [] }))];
+  if (phase !== "new view") return [line];
+  return [line, ...line.claims.map((claim) => ({ ...line, ...claim, phase: "pre-prepare", claims: [] }))];
 }
 
 /** All messages get the same fields in the same order, which keeps the many filters fast. @param {Line} line @param {number} event @param {Said["fate"]} fate @param {Flight} [flight] @returns {Said} */
@@ -96,80 +109,53 @@ export function highest(what, said, least = 0) {
   return said.reduce((most, each) => Math.max(most, each[what]), least);
 }
 
-/**
- * The number that a violation is about: that of the last fact in the step that caused it.
- * @param {Pick<DiagramData, "violation" | "trace">} data
- */
-export function violatedNumber({ violation, trace }) {
-  if (!violation) return undefined;
-  const [{ id, kind, cause }] = trace(violation.event, violation.event + 1);
-  if (kind !== "violation") return undefined;
-  const facts = trace(cause ?? id, id).flatMap(({ fact }) => Object.values(fact ?? {}));
-  return /** @type {{ seq?: number } | undefined} */ (facts.at(-1))?.seq;
-}
+/** Whether a replica ignores a message because it is false, and not merely late or repeated. @param {TraceEvent} event */
+export const isRefusal = ({ kind, rules }) => kind === "ignore" && Boolean(rules?.includes("refuse_message"));
 
-/** Whether a replica ignores a message because it is false, and not merely late or repeated. @param {string} reason */
-export const isRefusal = (reason) =>
-  /invalid|did not sign|does not match|second request|null request|without enough|replica that is not/.test(
-    reason,
-  );
-
-/** Remembers what was said, as far as it was read, and reads on from there. */
-export class PhaseMessages extends Follower {
-  constructor() {
-    super(READ_MAX);
-    /** @type {Said[]} */
-    this.said = [];
-    /** What messages under way say, by number. @type {Map<number, Line[]>} */
-    this.flying = new Map();
-  }
-
-  forget() {
-    this.said = [];
-    this.flying.clear();
-  }
-
-  /** @param {Run} data */
-  read(data) {
-    // A request takes some twice the square of the replicas in messages.
-    const many = 8 * data.summaries.length ** 2;
-    super.read(data, many);
-    const over = this.said.length - KEPT_MAX - many;
-    if (over > 0) this.said.splice(0, over);
-  }
+/** The recent messages of the phases. It asks the simulator for a message only when a picture needs it. */
+class Traffic {
+  /** The messages that have arrived or were lost. @type {{ event: number, id: number, fate: Said["fate"], said?: Said[] }[]} */
+  ended = [];
+  /** By the id of the message. @type {Map<number, Line[]>} */
+  lines = new Map();
 
   /** @param {TraceEvent} event */
   take(event) {
-    if (event.kind === "deliver" || event.kind === "lose") {
-      const fate = event.kind === "lose" ? "lost" : "arrived";
-      for (const line of parseLine(event.line)) this.said.push(saidOf(line, event.id, fate));
-    } else if (event.kind === "ignore" && isRefusal(event.name)) {
-      const forged = /^an invalid (signature|authenticator)/.test(event.name);
-      for (const said of this.said)
-        if (said.event === event.cause) Object.assign(said, { fate: "refused", forged });
-    }
+    const { id, kind, name, message, cause } = event;
+    if (message !== null && name in PHASES)
+      this.ended.push({ event: id, id: message, fate: kind === "lose" ? "lost" : "arrived" });
+    const last = this.ended.at(-1);
+    if (last?.event === cause && isRefusal(event)) Object.assign(last, { fate: "refused", said: undefined });
   }
 
-  /** All that was said by now, and what is under way. @param {Run} data @param {number} count of the past messages, at most @returns {Said[]} */
-  all(data, count) {
-    const end = firstWhere(this.said.length, (k) => this.said[k].event >= data.position);
-    const said = this.said.slice(Math.max(0, end - count), end);
-    if (this.flying.size > KEPT_MAX) this.flying.clear();
-    for (const flight of data.flights()) {
-      const { id } = flight;
-      let lines = this.flying.get(id);
-      if (!lines) {
-        const { from, to, text, body } = data.message(id);
-        const end = (/** @type {Peer} */ p) => (p.node != null ? `n${p.node}` : `c${p.client}`);
-        this.flying.set(id, (lines = parseLine(`${end(to)} <- ${end(from)} ${text}`)));
-        if (
-          /** @type {Partial<import("../../pkg/types.js").Seal> | undefined} */ (body?.auth)?.holds === false
-        )
-          lines.forEach((line) => (line.forged = true));
-      }
-      for (const line of lines)
-        said.push(saidOf(line, Infinity, "under way", /** @type {Flight} */ (flight)));
-    }
-    return said;
+  /** @param {Moment} moment @param {number} id */
+  linesOf(moment, id) {
+    const lines = this.lines.get(id) ?? linesOf(moment.message(id));
+    this.lines.set(id, lines);
+    return lines;
   }
+}
+
+const TRAFFIC = {
+  lookBack,
+  readsAhead: true,
+  start: () => new Traffic(),
+  take: (/** @type {Traffic} */ traffic, /** @type {TraceEvent} */ event) => traffic.take(event),
+};
+
+/** What the last messages have said, and what is under way. @param {Moment} moment @param {number} count of the past messages, at most */
+export function saidBy(moment, count) {
+  const traffic = moment.fold(TRAFFIC);
+  const { ended } = traffic;
+  const end = firstWhere(ended.length, (k) => ended[k].event >= moment.position);
+  /** @type {Said[]} */
+  const said = [];
+  for (const past of ended.slice(Math.max(0, end - Math.min(count, lookBack(moment))), end)) {
+    past.said ??= traffic.linesOf(moment, past.id).map((line) => saidOf(line, past.event, past.fate));
+    said.push(...past.said);
+  }
+  for (const flight of moment.flights)
+    for (const line of traffic.linesOf(moment, flight.id))
+      said.push(saidOf(line, Infinity, "under way", flight));
+  return said;
 }

@@ -2,6 +2,7 @@
 
 import { duration } from "../../lib/format.js";
 import { centreOf } from "../../run/picture/geometry.js";
+import { primaryOf } from "./cluster.js";
 import { drawCollected } from "./collected.js";
 import { logColumn } from "./phases-ordering.js";
 import { drawClaims, drawLog } from "./pieces.js";
@@ -38,7 +39,7 @@ export function drawChange(sheet) {
   const { drawing, round } = sheet;
   const { views, view } = round;
   const ids = [...sheet.rows.keys()];
-  const primaries = ids.filter((id) => views[id].replica === view % views[id].replicas);
+  const primaries = ids.filter((id) => views[id].replica === primaryOf(round.moment, view));
   sheet.drawColumns(columnsOf(sheet));
   for (const id of primaries) {
     drawCollected(sheet, id, primaries.length === 1);
@@ -70,7 +71,7 @@ function drawReport(sheet, id) {
   if (!own) return drawClaims(drawing, round, prepared, box, { isUnsent: true });
   const isWrong = isLie(round, own);
   const hidden = isWrong && prepared.at(-1);
-  const none = hidden ? [`hides ${round.record.named(hidden.digest).letter}`, "lies"] : undefined;
+  const none = hidden ? [`hides ${round.named(hidden.digest).letter}`, "lies"] : undefined;
   drawClaims(drawing, round, own.claims, box, { isWrong, none });
 }
 

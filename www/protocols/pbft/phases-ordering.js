@@ -70,19 +70,19 @@ function drawRequestAndResult(sheet, end) {
   );
   const isFalse = replies.length > 0 && replies.every((each) => isLie(round, each));
   const style = { colour: isFalse ? "bad" : request.colour, size: 13 };
-  drawing.part(`result ${-1 - end}`, drawing.cell(box, resultWords(request.op, request.result), style));
+  drawing.part(`result ${-1 - end}`, drawing.cell(box, resultTexts(request, request.result), style));
 }
 
-/** A read's result is named after its key: "x = 1". @param {string} op @param {string} result */
-const resultWords = (op, result) =>
-  op.startsWith("get ")
-    ? [`${op.slice(4)} = ${result}`, result]
-    : [result, result.replace("not swapped", "failed")];
+/** A read's result is named after its key: "x = 1". @param {import("./record.js").Request} request @param {string} result */
+const resultTexts = ({ read }, result) =>
+  read === undefined
+    ? [result, result === "not swapped" ? "failed" : result]
+    : [`${read} = ${result}`, result];
 
 /** The request that the primary gave to a replica, or the one that the replica waits for. @param {Sheet} sheet @param {number} id */
 function drawProposal(sheet, id) {
   const { drawing, round } = sheet;
-  const { record, views, said } = round;
+  const { record, named, cluster, views, said } = round;
   const box = sheet.place("pre-prepare", "after", id);
   if (!box) return;
   const slot = slotAt(round, id);
@@ -97,13 +97,11 @@ function drawProposal(sheet, id) {
       `proposal ${id}`,
       drawLetter(drawing, request, centreOf(box), look, Math.min(LETTER, box.height)),
     );
-  if (slot) return void draw(record.named(slot.digest), "solid");
+  if (slot) return void draw(named(slot.digest), "solid");
   if (views[id].role === "primary" && round.moment.nodes[id].conduct.includes("silent"))
     drawSilence(sheet, id);
-  const waiting = round.seq === 0 && views[id].role !== "primary" && views[id].waiting[0];
-  const request = refused
-    ? record.named(refused.digest)
-    : waiting && record.withId(record.inText(waiting).id);
+  const waiting = round.seq === 0 && views[id].role !== "primary" && cluster.nodes[id].waiting;
+  const request = refused ? named(refused.digest) : waiting && record.withId(waiting);
   const beside = sheet.place("prepare", "after", id);
   if (!request || !beside) return;
   draw(request, "dashed");
@@ -125,7 +123,7 @@ function drawVotes(sheet, id) {
   if (!box || !slotAt(round, id) || digests.every((digest) => digest === slotAt(round, id)?.digest)) return;
   digests.forEach((digest, k) => {
     const centre = { x: box.x + box.width - 10 - k * LETTER, y: centreOf(box).y };
-    drawLetter(drawing, round.record.named(digest), centre, "open", 20);
+    drawLetter(drawing, round.named(digest), centre, "open", 20);
   });
 }
 
@@ -147,9 +145,13 @@ function drawReply(sheet, id) {
   const own = replies.find(({ from }) => from === id);
   const box = sheet.place("reply", "after", id, 24);
   if (!own || !box || !replies.some((each) => isLie(round, each))) return;
-  const { op, colour } = round.record.withId(own.request);
-  const style = { colour: isLie(round, own) ? "bad" : colour, look: /** @type {const} */ ("open"), size: 13 };
-  drawing.part(`reply ${id}`, drawing.cell(box, resultWords(op, own.words), style));
+  const request = round.record.withId(own.request);
+  const style = {
+    colour: isLie(round, own) ? "bad" : request.colour,
+    look: /** @type {const} */ ("open"),
+    size: 13,
+  };
+  drawing.part(`reply ${id}`, drawing.cell(box, resultTexts(request, own.words), style));
 }
 
 /** Without a column for the logs, a word says that a replica has executed the shown number. @param {Sheet} sheet @param {number} id */
@@ -158,7 +160,7 @@ function drawExecuted(sheet, id) {
   const box = sheet.place("reply", "after", id);
   const slot = slotAt(round, id);
   if (!box || !slot?.executed || drawing.parts.has(`reply ${id}`)) return;
-  const style = { size: 13, bold: true, colour: round.record.named(slot.digest).colour, room: box.width };
+  const style = { size: 13, bold: true, colour: round.named(slot.digest).colour, room: box.width };
   drawing.text(["executed", "done"], centreOf(box), { ...style, align: "middle" });
 }
 

@@ -6,7 +6,6 @@ import { centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { LEGEND, drawCertificate, drawClaims, drawLegend, drawLog, drawReplica } from "./pieces.js";
 import { certificatesAt, isLie, roundOf, viewChangesAt } from "./round.js";
-import { neededOf } from "./words.js";
 
 /** @typedef {import("./round.js").Round} Round */
 /** A line of a card: its names, longest first, and what draws its value. @typedef {[string[], (box: Box) => void]} Line */
@@ -108,10 +107,10 @@ function changeLines(drawing, round, id) {
 }
 
 /** @param {Drawing} drawing @param {Round} round @param {number} id @returns {Line[]} */
-function checkpointLines(drawing, { views, moment }, id) {
-  const { checkpoints, quorum, log } = views[id];
+function checkpointLines(drawing, { views, cluster }, id) {
+  const { checkpoints, log } = views[id];
   const last = checkpoints.findLast(({ seq }) => seq > 0);
-  const needed = neededOf(quorum, moment.options).checkpoints;
+  const needed = cluster.needed.checkpoints;
   const numbers = log.filter(({ digest }) => digest).map(({ seq }) => seq);
   const kept =
     numbers.length > 1

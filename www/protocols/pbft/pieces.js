@@ -11,7 +11,8 @@ import { certificatesAt, isLie, preparedAt, reportOf, requestOf } from "./round.
 /**
  * What `drawLog` needs of a round.
  * @typedef {object} Logs
- * @property {{ committed: Round["record"]["committed"], skipped?: Set<string>, named: (digest: string) => Pick<Request, "letter" | "colour"> }} record
+ * @property {{ committed: Round["record"]["committed"], skipped?: Set<string> }} record
+ * @property {(digest: string) => Pick<Request, "letter" | "colour">} named
  * @property {Pick<PbftView, "executed" | "low" | "faulty">[]} views
  */
 
@@ -94,8 +95,8 @@ export function drawCertificate(
  * @param {Box} box
  * @param {{ isWrong?: boolean, isUnsent?: boolean, none?: string[] }} [how] `none`: the words for no request
  */
-export function drawClaims(drawing, { record }, claims, box, { isWrong, isUnsent, none = NOTHING } = {}) {
-  const requests = claims.map(({ digest }) => record.named(digest));
+export function drawClaims(drawing, { named }, claims, box, { isWrong, isUnsent, none = NOTHING } = {}) {
+  const requests = claims.map(({ digest }) => named(digest));
   const stroke = isWrong ? "bad" : requests.length === 1 ? requests[0].colour : "mark";
   const isBold = claims.length > 0 || isWrong;
   drawing.rect(drawing.take(box), {
@@ -130,7 +131,7 @@ export const lastExecuted = ({ views }) => Math.max(0, ...views.map(({ executed 
 
 /** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Logs} round @param {number} id @param {Box} box */
 export function drawLog(drawing, round, id, box) {
-  const { record, views } = round;
+  const { record, named, views } = round;
   const fitting = Math.floor((box.width + 3) / Math.max(1, lastExecuted(round))) - 3;
   const size = Math.min(box.height, clamp(fitting, LETTER, LETTER + 4));
   const { y } = centreOf(box);
@@ -145,7 +146,7 @@ export function drawLog(drawing, round, id, box) {
     const digest = record.committed[id]?.[seq];
     const centre = { x: box.x + size / 2 + (seq - first) * (size + 3), y };
     const look = record.skipped?.has(`${id} ${seq}`) ? "dashed" : seq <= low ? "open" : "solid";
-    const cell = drawLetter(drawing, record.named(digest), centre, look, size);
+    const cell = drawLetter(drawing, named(digest), centre, look, size);
     const differs = (/** @type {Logs["views"][number]} */ other, /** @type {number} */ k) =>
       !other.faulty && other.executed >= seq && (record.committed[k]?.[seq] ?? digest) !== digest;
     if (digest && !faulty && views.some(differs)) drawing.rect(grown(cell, 1.5), { stroke: "bad", width: 3 });
@@ -155,7 +156,7 @@ export function drawLog(drawing, round, id, box) {
 /** What is wrong with the shown number, in a few words. @param {Round} round */
 function verdictOf(round) {
   const { record, views } = round;
-  const seq = round.seq || record.violated;
+  const seq = round.seq || round.violated;
   const executed = views.flatMap(({ faulty, executed }, id) =>
     faulty || executed < seq ? [] : (record.committed[id]?.[seq] ?? []),
   );
@@ -185,13 +186,9 @@ export function drawLegend(drawing, round, line, sheet) {
     drawSign({ x: left + 10, y });
     left += 42 + drawing.text(text, { x: left + 26, y }, { size: 13, colour: "soft" }).width;
   };
-  const { record, said, views } = round;
-  const waiting = views
-    .flatMap((view) => view.waiting.slice(0, 1))
-    .map((text) => record.withId(record.inText(text).id));
-  const executed = record.committed
-    .flatMap((digests) => digests.slice(-2))
-    .map((digest) => record.named(digest));
+  const { record, named, cluster, said, views } = round;
+  const waiting = cluster.nodes.flatMap((node) => (node.waiting ? record.withId(node.waiting) : []));
+  const executed = record.committed.flatMap((digests) => digests.slice(-2)).map((digest) => named(digest));
   const requests = [...said.flatMap((each) => requestOf(round, each) ?? []), ...waiting, ...executed];
   const shown = [...new Map(requests.map((each) => [each.letter, each])).values()].slice(0, 4);
   for (const request of shown.sort((a, b) => a.letter.localeCompare(b.letter)))

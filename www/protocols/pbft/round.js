@@ -2,7 +2,6 @@
 
 import { CHANGES, VOTES, highest } from "./messages.js";
 import { FORGED, UNKNOWN, knowledgeOf } from "./record.js";
-import { goesOn, neededOf } from "./words.js";
 
 /** @typedef {import("./messages.js").Said} Said */
 /** @typedef {import("./record.js").Request} Request */
@@ -22,32 +21,28 @@ import { goesOn, neededOf } from "./words.js";
  * @property {number} [oldView] its view, if that is not the one shown
  */
 
-/** @type {WeakMap<Moment, Round>} */
-const rounds = new WeakMap();
+/** @param {Moment<PbftView>} moment @returns {Round} */
+export const roundOf = (moment) => moment.memo(chooseRound);
 
 /** A step chooses with `focus.number` or `focus.change`. @param {Moment<PbftView>} moment @returns {Round} */
-export function roundOf(moment) {
-  const known = rounds.get(moment);
-  if (known) return known;
+function chooseRound(moment) {
   const knowledge = knowledgeOf(moment);
   const { number, change } = moment.mark.focus ?? {};
-  const seq = number ?? (knowledge.record.violated || undefined);
+  const seq = number ?? (knowledge.violated || undefined);
   const view = change ?? (seq === undefined ? changingView(moment, knowledge) : -1);
   const said = knowledge.said.filter((each) => CHANGES.includes(each.phase) && each.view === view);
   const choice = view >= 0 ? { isChange: true, seq: 0, view, said } : ordering(moment, knowledge, seq);
-  const round = { ...knowledge, ...choice, moment };
-  rounds.set(moment, round);
-  return round;
+  return { ...knowledge, ...choice, moment };
 }
 
 /** The view that the replicas are changing to, or -1. @param {Moment} moment @param {Knowledge} knowledge */
-function changingView({ nodes }, { said }) {
+function changingView({ nodes }, { said, cluster }) {
   const leavers = nodes.filter(({ role, status }) => role === "changing view" && status !== "crashed");
   const wanted = Math.max(-1, ...leavers.map(({ glance }) => glance.view));
   const arrived = said.filter(({ phase, fate }) => VOTES.includes(phase) && fate === "arrived");
   // A replica that has left alone changes nothing while the others go on voting.
   const left = said.find(({ phase, view }) => phase === "view change" && view === wanted)?.event ?? Infinity;
-  const isAlone = goesOn(nodes) && arrived.some(({ event, view }) => event > left && view < wanted);
+  const isAlone = cluster.goes_on && arrived.some(({ event, view }) => event > left && view < wanted);
   const begun = highest(
     "view",
     said.filter(({ phase }) => phase === "new view"),
@@ -58,7 +53,7 @@ function changingView({ nodes }, { said }) {
 }
 
 /** @param {Moment} moment @param {Knowledge} knowledge @param {number} [wanted] @returns {Choice} */
-function ordering({ nodes }, { said, record }, wanted) {
+function ordering({ nodes }, { said, record, named }, wanted) {
   const votes = said.filter(({ phase }) => VOTES.includes(phase));
   const newest = highest("view", votes);
   const numbered = new Set(votes.map(({ request }) => request));
@@ -70,7 +65,7 @@ function ordering({ nodes }, { said, record }, wanted) {
   const views = nodes.map(({ id }) => record.entered[id] ?? 0);
   const view = voted.length > 0 ? highest("view", voted) : Math.max(...views);
   const own = voted.filter((each) => each.view === view);
-  const ids = new Set(own.map(({ digest }) => record.digests.get(digest)?.id));
+  const ids = new Set(own.map(({ digest }) => named(digest).id));
   const isShown = (/** @type {string} */ id) =>
     own.length > 0 ? ids.has(id) : id === record.newest || (isOpen(id) && !numbered.has(id));
   const asked = said.filter(({ phase, request }) => ["request", "reply"].includes(phase) && isShown(request));
@@ -78,10 +73,10 @@ function ordering({ nodes }, { said, record }, wanted) {
 }
 
 /** The request that a message is about, if any. @param {Knowledge} knowledge @param {import("./messages.js").Line} said */
-export function requestOf({ record }, { phase, digest, request, claims }) {
-  if (VOTES.includes(phase)) return record.named(digest);
+export function requestOf({ record, named }, { phase, digest, request, claims }) {
+  if (VOTES.includes(phase)) return named(digest);
   if (request) return record.withId(request);
-  return claims.length > 0 ? record.named(claims[claims.length - 1].digest) : null;
+  return claims.length > 0 ? named(claims[claims.length - 1].digest) : null;
 }
 
 /** Whether a message is a lie. An honest sender never lies, even if it repeats what a liar said. @param {Round} round @param {import("./messages.js").Line} said */
@@ -98,7 +93,7 @@ export function isLie(round, said) {
   if (!VOTES.includes(phase))
     return conduct.includes("lie_view_change") && by === glance.replica && hides(round, said);
   const isReal = (/** @type {{ digest: string }} */ { digest }) =>
-    ![FORGED, UNKNOWN.letter].includes(round.record.named(digest).letter);
+    ![FORGED, UNKNOWN.letter].includes(round.named(digest).letter);
   if (!isReal(said)) return true;
   return peers.some((each) => each.from === from && each.digest !== said.digest && isReal(each));
 }
@@ -113,16 +108,16 @@ export const slotAt = ({ views, seq }, id) => views[id]?.log.find((slot) => slot
 
 /** A node's prepare and commit certificates for the shown number. @param {Round} round @param {number} id @returns {Certificate[]} */
 export function certificatesAt(round, id) {
-  const { views, record, moment } = round;
+  const { views, record, named, cluster, moment } = round;
   const slot = slotAt(round, id);
   if (!slot) return [];
-  const { matching, commits } = neededOf(views[id].quorum, moment.options);
+  const { prepares: matching, commits } = cluster.needed;
   const rivals = views
     .flatMap(({ faulty }, other) => (faulty || views[id].faulty ? [] : (slotAt(round, other) ?? [])))
     .filter(({ digest }) => digest !== slot.digest);
   const entered = record.entered[id] ?? 0;
   const shared = {
-    request: record.named(slot.digest),
+    request: named(slot.digest),
     isGrey: moment.nodes[id].conduct.length > 0,
     oldView: entered < round.view ? entered : undefined,
   };
@@ -141,8 +136,9 @@ export function certificatesAt(round, id) {
 }
 
 /** The view changes that a node has collected for the shown view. @param {Round} round @param {number} id @returns {Certificate} */
-export function viewChangesAt({ views, view, said }, id) {
-  const { quorum, replica, view: own, view_changes: collected } = views[id];
+export function viewChangesAt({ views, view, said, cluster }, id) {
+  const quorum = cluster.needed.view_changes;
+  const { replica, view: own, view_changes: collected } = views[id];
   const arrived = said.filter(
     ({ phase, to, fate }) => phase === "view change" && to === id && fate === "arrived",
   );

@@ -209,7 +209,7 @@ export class Sheet {
     if (!isFree(drawing, grown(box, -3))) return;
     drawing.on("notes", () =>
       digests.forEach((each, k) =>
-        drawLetter(drawing, round.record.named(each), { x: box.x + (k + 0.5) * LETTER, y: at.y }),
+        drawLetter(drawing, round.named(each), { x: box.x + (k + 0.5) * LETTER, y: at.y }),
       ),
     );
   }

@@ -2,24 +2,26 @@
 
 import { html, nothing, render } from "../../lib/dom.js";
 import { NODE_HEAD, logTable, more } from "../common/parts.js";
-import { violatedNumber } from "./messages.js";
+import { clusterOf, violatedNumber } from "./cluster.js";
 import { few } from "./words.js";
 
 /** @typedef {NodeDetail<PbftView>} Replica */
 /** @typedef {PbftView["log"][number]} Slot */
 
-/** @param {HTMLElement} host @param {DiagramData<PbftView>} data */
-export function drawTables(host, data) {
-  const { nodes, summaries, choices, histories, callbacks } = data;
+/** @param {HTMLElement} host @param {Moment<PbftView>} moment @param {TableControls<PbftView>} controls */
+export function drawTables(host, moment, { nodes, choices, choose }) {
+  const { histories, violations, position } = moment;
+  const violated = violatedNumber(violations.filter(({ event }) => event === position - 1));
+  const { needed } = clusterOf(moment);
   const last = Math.max(
     0,
     ...nodes.flatMap(({ view }) => [view.low, ...usedSlots(view).map(({ seq }) => seq)]),
   );
   const chosen = choices.number?.histories === histories ? choices.number.seq : undefined;
-  const seq = Math.min(last, chosen ?? violatedNumber(data) ?? last);
+  const seq = Math.min(last, chosen ?? violated ?? last);
   /** After the last number, the table follows the newest one again. @param {string} sign @param {string} label @param {number} number */
   const link = (sign, label, number) => {
-    const show = () => callbacks.choose({ number: number <= last ? { seq: number, histories } : undefined });
+    const show = () => choose({ number: number <= last ? { seq: number, histories } : undefined });
     const isOff = number < 1 || (number > last && chosen === undefined);
     return html`<button class="link" aria-label=${label} ?disabled=${isOff} @click=${show}>${sign}</button>`;
   };
@@ -32,8 +34,8 @@ export function drawTables(host, data) {
       <p class="diagram-head">${last > 0 ? picker : "No request has a number yet."}</p>
       ${last > 0 ? table(`Votes for number ${seq}`, votes, nodes, (view) => voteCells(view, seq)) : nothing}
       <p>Logs</p>
-      ${table("Logs of the replicas", logs, nodes, logCells)}
-      ${more(summaries.length - nodes.length, "nodes")}
+      ${table("Logs of the replicas", logs, nodes, (view) => logCells(view, needed))}
+      ${more(moment.nodes.length - nodes.length, "nodes")}
     </div>`,
     host,
   );
@@ -69,14 +71,19 @@ function voteCells({ log, low }, seq) {
   return [...known, ...[slot.prepares, slot.commits, slot.against].map(few)];
 }
 
-/** @param {PbftView} view */
-function logCells(view) {
-  const { view_changes: changes, low, high, quorum } = view;
+/** @param {PbftView} view @param {import("./cluster.js").ClusterFacts["needed"]} needed */
+function logCells(view, needed) {
+  const { view_changes: changes, low, high } = view;
   const checkpoints = view.checkpoints
     .filter(({ seq }) => seq > 0)
-    .map(({ seq, stable, by }) => `at ${seq}: ${stable ? "stable" : `${by.length} of ${quorum} votes`}`);
+    .map(
+      ({ seq, stable, by }) =>
+        `at ${seq}: ${stable ? "stable" : `${by.length} of ${needed.checkpoints} votes`}`,
+    );
   return [
-    changes ? `wants ${view.view}, has ${changes.length} of ${quorum} view changes` : String(view.view),
+    changes
+      ? `wants ${view.view}, has ${changes.length} of ${needed.view_changes} view changes`
+      : String(view.view),
     logWords(usedSlots(view)),
     `${low + 1} to ${high}`,
     checkpoints.join("; ") || "none",

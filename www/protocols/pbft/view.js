@@ -1,12 +1,13 @@
-// PBFT as the page sees it: data in, data out. Only `diagram` draws.
+// PBFT as the page sees it: data in, data out. Only `tables` draws.
 
 import { capital, counted, duration, nodesListed, peerName } from "../../lib/format.js";
+import { clusterOf } from "./cluster.js";
 import { pbftHeadline } from "./headline.js";
 import { label } from "./label.js";
 import { cluster } from "./picture-cluster.js";
 import { phases } from "./picture-phases.js";
 import { drawTables } from "./tables.js";
-import { ENDLESS_MS, actionsOf, few, liarWords, neededOf } from "./words.js";
+import { ENDLESS_MS, actionsOf, few, liarWords } from "./words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 
 /** @type {OwnView} */
@@ -21,7 +22,7 @@ export const pbft = {
   pictures: { phases, cluster },
   label,
   reword: (text) => text.replace(/(?<=misbehave: ).*/, (ways) => ways.replaceAll("_", " ")),
-  diagram: drawTables,
+  tables: drawTables,
   actions: [
     {
       id: "silence",
@@ -88,10 +89,11 @@ function seal({ body, from }) {
 /**
  * @param {NodeDetail<PbftView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {ProtocolOptions} [options]
+ * @param {ProtocolOptions} [_options]
  * @param {Details} [details]
+ * @param {Moment} [moment]
  */
-function explain(detail, now = detail.clock_ms, options = {}, details) {
+function explain(detail, now = detail.clock_ms, _options, details, moment) {
   const { id, status, view, timers } = detail;
   if (status === "crashed")
     return [
@@ -114,7 +116,7 @@ function explain(detail, now = detail.clock_ms, options = {}, details) {
       (view.role === "primary"
         ? `It is the primary of view ${view.view}, so it gives each request a number.`
         : `In view ${view.view} it follows node ${view.primary}, the primary.`),
-    open?.digest && slotSentence(open, view, options),
+    open?.digest && moment && slotSentence(open, clusterOf(moment)),
     fetching !== null &&
       `It is behind, and asks the others for their state after request number ${fetching}.`,
     status === "paused" && "It is paused; incoming messages wait.",
@@ -135,14 +137,13 @@ function conductSentence({ id, conduct, view }, details) {
   return view.faulty && `Node ${id} counts as faulty: it has misbehaved, or another node has the same key.`;
 }
 
-/** @param {PbftView["log"][number]} slot @param {PbftView} view @param {ProtocolOptions} options */
-function slotSentence({ prepares, commits, seq, prepared, committed }, { quorum }, options) {
-  const needed = neededOf(quorum, options);
+/** @param {PbftView["log"][number]} slot @param {import("./cluster.js").ClusterFacts} cluster */
+function slotSentence({ prepares, commits, seq, prepared, committed }, { needed }) {
   if (committed)
     return `Request number ${seq} is committed. It waits until all requests before it are executed.`;
   if (prepared)
     return `Request number ${seq} is prepared here. It has ${commits.length} of the ${needed.commits} commits it needs.`;
-  return `Request number ${seq} has ${prepares.length} of the ${needed.matching} matching messages it needs, including the primary's pre-prepare.`;
+  return `Request number ${seq} has ${prepares.length} of the ${needed.prepares} matching messages it needs, including the primary's pre-prepare.`;
 }
 
 /** @param {NodeDetail<PbftView>} detail @param {Details} [details] */

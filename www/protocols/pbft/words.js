@@ -1,4 +1,4 @@
-// What is said of a replica's conduct, and what it needs to go on.
+// What is said of a replica's conduct.
 
 import { listed, spaced } from "../../lib/format.js";
 
@@ -28,28 +28,5 @@ export function liarWords(node) {
 export const few = (ids) =>
   ids.length > 7 ? `${ids.length} nodes` : listed(ids.toSorted((a, b) => a - b)) || "none";
 
-/**
- * How many matching messages prepare a request, how many commits execute it, and how many votes make a checkpoint
- * stable. They are fewer where that rule is left out.
- * @param {number} quorum
- * @param {ProtocolOptions} [options]
- */
-export function neededOf(quorum, { mutant } = {}) {
-  return {
-    matching: quorum - (mutant === "small_prepared_quorum" ? 1 : 0),
-    commits: quorum - (mutant === "small_commit_quorum" ? 1 : 0),
-    checkpoints: mutant === "single_checkpoint" ? 1 : quorum,
-  };
-}
-
 /** How many replicas some nodes are: a replica and its twin are one. @param {NodeSummary[]} nodes */
 export const replicasOf = (nodes) => new Set(nodes.map((node) => node.glance.replica)).size;
-
-/** Whether enough replicas are in one view to go on there, even if others have left it. @param {NodeSummary[]} nodes */
-export function goesOn(nodes) {
-  const active = nodes.filter((node) => node.status === "up" && node.role !== "changing view");
-  return active.some(({ glance: { view, quorum } }) => {
-    const there = active.filter((node) => node.glance.view === view);
-    return replicasOf(there) >= quorum;
-  });
-}

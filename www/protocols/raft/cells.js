@@ -39,7 +39,7 @@ export function drawLog(drawing, scene, id, slots) {
     if (index !== GAP) drawing.part(`node ${id} entry ${index}`, box);
     if (k < covered) return;
     const entry = scene.entry(id, index);
-    if (entry) drawEntry(drawing, scene, box, entry, scene.lookOf(id, entry));
+    if (entry) drawEntry(drawing, scene, box, id, entry);
     else if ((index === GAP ? slots[k - 1].index + 1 : index) <= last)
       drawing.text("…", centreOf(box), { colour: "soft", align: "middle" });
   });
@@ -54,12 +54,17 @@ export function nameStretches(drawing, { moment }, id, slots) {
   }
 }
 
-/** @param {Drawing} drawing @param {Scene} scene @param {Box} box @param {Entry} entry @param {keyof typeof KEY} look */
-function drawEntry(drawing, { moment }, box, entry, look) {
+/** @param {Drawing} drawing @param {Scene} scene @param {Box} box @param {number} id @param {Entry} entry */
+function drawEntry(drawing, scene, box, id, entry) {
+  const { moment } = scene;
+  const look = scene.lookOf(id, entry);
   const colour = colourOf(entry.term);
   const term = [`term ${entry.term}`, String(entry.term), ""];
   if (!drawing.key.some((known) => known.text === KEY[look])) addToKey(drawing, look);
-  if (showsValues(moment)) return drawContent(drawing, box, entry, look, showsTerms(moment) ? term : null);
+  if (showsValues(moment)) {
+    const text = contentOf(entry, scene.content(id, entry).op);
+    return drawContent(drawing, box, { ...entry, text }, look, showsTerms(moment) ? term : null);
+  }
   if (box.width < ROOMY.width || box.height < ROOMY.height) {
     const isNamed = box.width >= NAMED_FROM;
     const size = isNamed || entry.term > 9 ? 14 : undefined;
@@ -81,7 +86,7 @@ function drawEntry(drawing, { moment }, box, entry, look) {
   drawing.text(term, { x, y: y - size * 0.55 }, { ...style, size, bold: true });
   const small = size * 0.8;
   drawing.text(
-    fitText(commandOf(entry), room, Math.max(13, small)),
+    fitText(commandOf(scene, id, entry), room, Math.max(13, small)),
     { x, y: y + size * 0.6 },
     { ...style, size: small },
   );
@@ -91,7 +96,7 @@ function drawEntry(drawing, { moment }, box, entry, look) {
 function drawContent(drawing, box, entry, look, term) {
   const colour = colourOf(entry.term);
   drawing.cell(box, "", { colour, look });
-  const content = contentOf(entry);
+  const content = entry.text;
   const hasTerm = term && box.height >= TWO_LINES;
   const size = Math.max(13, Math.min(22, box.width / 3.8, box.height / (hasTerm ? 2.6 : 1.6)));
   const { x, y } = centreOf(box);
@@ -105,12 +110,14 @@ function drawContent(drawing, box, entry, look, term) {
   if (hasTerm) drawing.text(term, { x, y: y + size * 0.6 }, { ...style, size: size * 0.72 });
 }
 
-/** What an entry holds, from the longest wording to the shortest. @param {Entry} entry */
-function commandOf({ kind, text }) {
+/** What an entry holds, from the longest wording to the shortest. @param {Scene} scene @param {number} id @param {Entry} entry */
+function commandOf(scene, id, entry) {
+  const { kind, text } = entry;
   if (kind === "noop") return ["empty"];
   if (kind !== "config") return [text, text.split(" ").slice(0, 2).join(" ")];
-  if (text.includes("old members")) return ["old + new members", "old + new", "joint"];
-  return text.includes("learners") ? ["add learner", "learner"] : ["new members", "members"];
+  const { outgoing = [], learners = [] } = scene.content(id, entry).config ?? {};
+  if (outgoing.length > 0) return ["old + new members", "old + new", "joint"];
+  return learners.length > 0 ? ["add learner", "learner"] : ["new members", "members"];
 }
 
 /** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof typeof KEY} look */

@@ -4,7 +4,7 @@ import { CLIENT_SIZE, HEAD, drawClient, drawClientsInCorners } from "../../run/p
 import { groupsOf } from "../../run/picture/cuts.js";
 import { boxAround, centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { findPlace } from "../../run/picture/places.js";
-import { showsValues, spelledOut } from "./values.js";
+import { effectOf, requestWords, showsValues, spelledOut, wordsOf } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -65,12 +65,12 @@ export function drawClients(drawing, { moment, past }) {
 }
 
 /** @param {Drawing} drawing @param {number} client @param {Box} body @param {import("./record.js").Operation} operation */
-function drawBrief(drawing, client, body, { id, text, result }) {
+function drawBrief(drawing, client, body, { id, op, result }) {
   const box = drawing.part(`operation ${id}`, grown({ ...body, y: body.y - 4 }, 6, 3));
-  drawing.part(`client ${client} ${text}`, box);
+  drawing.part(`client ${client} ${requestWords(op)}`, box);
   const [first, second] = rowsOf(box, 2).map(centreOf);
   const style = { size: 13, align: /** @type {const} */ ("middle"), room: box.width };
-  drawing.text(spelledOut(text), first, style);
+  drawing.text(spelledOut(op), first, style);
   drawing.text(result ?? "waiting", second, {
     ...style,
     bold: result !== null,
@@ -84,25 +84,23 @@ export function drawClientStrip(drawing, { moment, past }, strip) {
   for (let id = 0; id < moment.clients; id++) {
     const box = { ...strip, x: strip.x + strip.width + 4 - (moment.clients - id) * pitch, width: pitch - 4 };
     const last = past.operations.get(id)?.at(-1);
-    const words = last ? `${spelledOut(last.text)}: ${last.result ?? "waiting"}` : "";
-    drawClient(drawing, moment, id, box, { role: words && [words, words.replace(/^write /, "")] });
+    const role = last
+      ? [spelledOut, effectOf].map((words) => `${words(last.op)}: ${last.result ?? "waiting"}`)
+      : "";
+    drawClient(drawing, moment, id, box, { role });
   }
 }
 
 /** Each line is the part "operation E", where E is its latest event. @param {Drawing} drawing @param {Moment} moment @param {number} client @param {Box} body @param {import("./record.js").Operation[]} operations */
 function drawOperations(drawing, moment, client, body, operations) {
   rowsOf({ ...body, y: body.y - 3 }, operations.length).forEach((line, k) => {
-    const { id, text, result } = operations[k];
+    const { id, op, result } = operations[k];
     const { y } = centreOf(line);
     const style = { size: 14, bold: result !== null, colour: result === null ? "soft" : "ink" };
     const at = { x: line.x + line.width, y };
     const end = drawing.text(result ?? "waiting", at, { ...style, align: "end", room: line.width / 2 });
-    drawing.text(
-      showsValues(moment) ? spelledOut(text) : text,
-      { x: line.x, y },
-      { size: 14, room: line.width - end.width - 6 },
-    );
+    drawing.text(wordsOf(moment, op), { x: line.x, y }, { size: 14, room: line.width - end.width - 6 });
     const box = drawing.part(`operation ${id}`, grown(line, 3, -4));
-    drawing.part(`client ${client} ${text}`, box);
+    drawing.part(`client ${client} ${requestWords(op)}`, box);
   });
 }

@@ -2,9 +2,8 @@
 
 import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { resultOf } from "./record.js";
 import { areSame } from "./scene.js";
-import { showsValues, spelledOut } from "./values.js";
+import { wordsOf } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -23,18 +22,17 @@ export function harmOf(scene) {
   const nodes = [...new Set(first.nodes)];
   const sides = nodes.map((id) => [`node ${id}`]);
   if (first.invariant === "election safety")
-    return { sides, text: `Two leaders in term ${/term (\d+)/.exec(first.text)?.[1]}` };
-  return (
-    (nodes.length === 2 ? conflictOf(scene, nodes) : null) ?? { sides, text: `Violated: ${first.invariant}` }
-  );
+    return { sides, text: `Two leaders in term ${first.subject.epoch}` };
+  const conflict = nodes.length === 2 ? conflictOf(scene, nodes, first.subject.slot ?? 0) : null;
+  return conflict ?? { sides, text: `Violated: ${first.invariant}` };
 }
 
-/** The first entry that one node has committed and that the other contradicts. @param {Scene} scene @param {number[]} pair @returns {Harm | null} */
-function conflictOf(scene, pair) {
+/** The first entry that one node has committed and that the other contradicts. @param {Scene} scene @param {number[]} pair @param {number} last the index that the violation is about @returns {Harm | null} */
+function conflictOf(scene, pair, last) {
   for (const [id, other] of [pair, pair.toReversed()].sort(
     ([a], [b]) => scene.nodes[a].epoch - scene.nodes[b].epoch,
   ))
-    for (const entry of scene.view(id).log.entries) {
+    for (const entry of scene.view(id).log.entries.filter(({ index }) => index <= last)) {
       const { index, term } = entry;
       const rival = scene.entry(other, index);
       const isLacking = scene.leaders[0]?.id === other && index > scene.view(other).log.last;
@@ -42,8 +40,8 @@ function conflictOf(scene, pair) {
       const sides = [other, id].map((node) => [`node ${node} entry ${index}`, `node ${node}`]);
       if (rival?.term === term)
         return { sides, index, text: `Two different entries ${index} of term ${term}` };
-      if (!scene.isCommitted(entry)) continue;
-      if (rival && scene.isCommitted(rival))
+      if (!scene.isCommitted(id, entry)) continue;
+      if (rival && scene.isCommitted(other, rival))
         return { sides, index, text: `Two different entries ${index} are committed` };
       const what = rival ? `has another entry ${index}` : `lacks entry ${index}`;
       return { sides, index, text: `Node ${other} ${what}\nNode ${id} has the committed one.` };
@@ -51,19 +49,18 @@ function conflictOf(scene, pair) {
   return null;
 }
 
-/** A response that no order of the operations explains, and the write that a read has missed. @param {Scene} scene @param {Violation} violation @returns {Harm} */
-function wrongResponse({ moment }, { event }) {
-  const [answer] = moment.trace(event, event + 1);
-  const [, key] = /^get (.+)/.exec(answer.name) ?? [];
-  const result = resultOf(answer);
-  const write = moment
-    .facts()
-    .findLast(({ id, kind, name }) => id < event && kind === "answer" && name.startsWith(`put ${key} `));
-  const missed = write && write.name !== `put ${key} ${result}` ? [write] : [];
-  const sides = [answer, ...missed].map(({ id, client }) => [`operation ${id}`, `client ${client}`]);
-  const after = missed.map(({ name }) => `\nBut ${name} had finished.`).join("");
-  const what = key ? `read ${key} = ${result}` : `got “${result}” for ${answer.name}`;
-  return { sides, text: `Client ${answer.client} ${what}${after}` };
+/** A response that no order of the operations explains, and the write that a read has missed. @param {Scene} scene @param {Violation} violation @returns {Harm | null} */
+function wrongResponse({ moment, past }, { event }) {
+  const answer = past.answered.findLast(({ id }) => id === event);
+  if (!answer) return null;
+  const { client, op, result } = answer;
+  const key = op.get;
+  const write = past.answered.findLast(({ id, op: { put } }) => id < event && put && put[0] === key);
+  const missed = write && String(write.op.put?.[1]) !== result ? [write] : [];
+  const sides = [answer, ...missed].map((each) => [`operation ${each.id}`, `client ${each.client}`]);
+  const after = missed.map((each) => `\nBut ${wordsOf(moment, each.op)} had finished.`).join("");
+  const what = key ? `read ${key} = ${result}` : `got “${result}” for ${wordsOf(moment, op)}`;
+  return { sides, text: `Client ${client} ${what}${after}` };
 }
 
 /** Outlines the things in conflict, and says what is wrong. A step may do either itself. @param {Drawing} drawing @param {Scene} scene @param {Harm | null} harm @param {string} [beside] the ending of the name of the part that a note about a node stands beside */
@@ -77,6 +74,5 @@ export function drawHarm(drawing, { moment }, harm, beside = "") {
     for (const box of boxes) drawOutline(drawing, box, "bad");
   const owner = harm.sides[0]?.at(-1);
   const near = drawing.parts.get(`${owner}${beside}`) ?? drawing.parts.get(`${owner}`);
-  if (near && !(isStep && mark.notes))
-    drawing.note(showsValues(moment) ? spelledOut(harm.text) : harm.text, grown(near, 6), { colour: "bad" });
+  if (near && !(isStep && mark.notes)) drawing.note(harm.text, grown(near, 6), { colour: "bad" });
 }

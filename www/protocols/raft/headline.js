@@ -3,13 +3,12 @@
 import { capital, counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { said, stretch, subject } from "../common/words.js";
 import { fallenLeader, latestFirst, news, nextElection, reachable } from "../common/telling.js";
+import { clusterOf, entryFacts } from "./cluster.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds. */
 const FRESH_MS = 40;
 /** How long the headline says what a new leader saved. */
 const SAVED_MS = 150;
-/** Without these rules, elections or reads go wrong, but committed entries stay. */
-const LOG_IS_SAFE = ["no_random_timeout", "no_rearm", "read_before_commit", "reused_read_token"];
 
 /** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
@@ -44,9 +43,10 @@ export function raftHeadline(state) {
 }
 
 /** @param {StageState} state */
-function whatIsRemoved({ options, violation }) {
-  if (options?.mutant && !LOG_IS_SAFE.includes(options.mutant))
-    return "Here a rule is left out, so a node may remove even committed entries.";
+function whatIsRemoved({ moment, violation }) {
+  const { risk } = clusterOf(moment);
+  if (risk === "mutant") return "Here a rule is left out, so a node may remove even committed entries.";
+  if (risk === "lost_disk") return "A node has lost its disk, so a node may remove even committed entries.";
   if (violation) return "A property is already broken, so a node may remove even committed entries.";
   return "Raft removes only entries that were never committed. No client has received a response for them.";
 }
@@ -228,10 +228,9 @@ function changing(state, leader) {
 
 /** Figure 8: a majority has confirmed the leader's last entry, but it is from an older term. @param {StageState} state @param {NodeSummary} leader */
 function oldOnMajority(state, leader) {
-  const { commit, last, needed } = leader.glance;
-  const { peers, config, log } = viewOf(state, leader.id);
-  const copies = (peers ?? []).filter(({ node, match }) => match >= last && config.voters.includes(node));
-  if (commit >= last || log.last_term === leader.epoch || copies.length + 1 < needed) return null;
+  const { commit, last } = leader.glance;
+  const facts = commit < last && entryFacts(state.moment, leader.id, last);
+  if (!facts || !facts.is_confirmed || facts.may_count) return null;
   return {
     node: leader.id,
     headline: `Node ${leader.id} has entry ${last} on a majority, yet cannot commit it`,
@@ -278,20 +277,21 @@ function savedBy(state, leader, elected) {
  * @param {StageState} state
  * @param {NodeSummary} leader
  */
-function copying(state, { id: leader, epoch, glance: { commit, last, needed } }) {
-  const { peers, config, log } = viewOf(state, leader);
-  const { voters, outgoing } = config;
-  const copies = (/** @type {number[]} */ members) =>
-    members.filter((id) => id === leader || peers?.some((peer) => peer.node === id && peer.match >= last))
-      .length;
-  if (outgoing.length > 0)
-    return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${copies(outgoing)} of ${outgoing.length} old members and ${copies(voters)} of ${voters.length} new ones have confirmed entry ${last}.`;
-  const counts = `Entry ${last} needs ${counted(needed, "copy", "copies")}. The leader knows of ${copies(voters)} so far.`;
+function copying(state, { id: leader, epoch, glance: { commit, last } }) {
+  const { log } = viewOf(state, leader);
+  const facts = entryFacts(state.moment, leader, last);
+  if (!facts) return "";
+  const { voters, outgoing } = facts;
+  const share = (/** @type {typeof voters} */ { confirmed, members }) =>
+    `${confirmed.length} of ${members.length}`;
+  if (outgoing)
+    return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${share(outgoing)} old members and ${share(voters)} new ones have confirmed entry ${last}.`;
+  const counts = `Entry ${last} needs ${counted(voters.needed, "copy", "copies")}. The leader knows of ${voters.confirmed.length} so far.`;
   const old = log.entries.filter((entry) => entry.index > commit && entry.term < epoch).length;
   if (old === 0) return counts;
   const [they, are] = old === 1 ? ["it", "is"] : ["they", "are"];
   const older = `${capital(entries(commit + 1, commit + old))} ${are} from an older term.`;
-  if (state.options?.mutant === "old_term_commit")
+  if (entryFacts(state.moment, leader, commit + 1)?.may_count)
     return `${older} The rule that ${they} must wait for an entry of term ${epoch} is left out. ${counts}`;
   const wait = `${older} ${capital(they)} can be committed only together with an entry of term ${epoch}`;
   return old === last - commit ? `${wait}, however many copies there are.` : `${wait}. ${counts}`;

@@ -5,6 +5,7 @@ import { xy } from "../../run/picture/drawing.js";
 import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth, wrapText } from "../../run/picture/measure.js";
+import { entryFacts } from "./cluster.js";
 import { areSame } from "./scene.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -52,6 +53,10 @@ export function drawConflicts(drawing, scene, { rows }) {
   if (count > 0) drawing.key.push({ look: "open", colour: "bad", text: "conflicts with the leader" });
 }
 
+/** Whether the follower has the leader's entry. @param {Scene} scene @param {Comparison} check */
+const passes = ({ moment }, { leader, follower, index }) =>
+  entryFacts(moment, leader, index)?.stored.includes(follower);
+
 /** The consistency check that a step asks for, or else that of the first follower whose log needs repair. @param {Scene} scene @param {number[]} ids the nodes that have a row @returns {Comparison | null} */
 export function checkOf(scene, ids) {
   const [leader] = scene.leaders;
@@ -60,8 +65,9 @@ export function checkOf(scene, ids) {
   const peer = scene.view(leader.id).peers?.find(({ node, mode, next }) => {
     if (focus || !ids.includes(node)) return node === focus?.check;
     const isCut = moment.cuts.some(([from, to]) => from === leader.id && to === node);
-    const entry = scene.entry(leader.id, next - 1);
-    return mode === "probe" && nodes[node].status === "up" && !isCut && entry && !scene.stores(node, entry);
+    if (mode !== "probe" || nodes[node].status !== "up" || isCut || !scene.entry(leader.id, next - 1))
+      return false;
+    return !passes(scene, { leader: leader.id, follower: node, index: next - 1 });
   });
   return peer ? { leader: leader.id, follower: peer.node, index: peer.next - 1 } : null;
 }
@@ -72,7 +78,7 @@ export function drawCheck(drawing, scene, { rows, lane }, { leader, follower, in
   const [ours, theirs] = [leader, follower].map((id) => scene.entry(id, index));
   const log = drawing.parts.get(`node ${follower} log`);
   if (!a || !b || !log || !ours || !rows.has(follower)) return;
-  const isMatch = ours.term === theirs?.term;
+  const isMatch = passes(scene, { leader, follower, index });
   const colour = isMatch ? "good" : "bad";
   for (const box of [a, b]) drawOutline(drawing, box, colour);
   const x = a.x - 3;

@@ -5,11 +5,12 @@ import { html, nothing, render } from "../../lib/dom.js";
 import { withTerms } from "../../lib/terms.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "../common/parts.js";
 import { TERMS } from "../common/terms.js";
+import { clusterOf } from "./cluster.js";
 
 /** @typedef {NodeDetail<Omit<RaftView, "machine">>} RaftDetail */
 
-/** @param {HTMLElement} host @param {DiagramData<RaftDetail["view"]>} data */
-export function drawLogs(host, { nodes, summaries }) {
+/** @param {HTMLElement} host @param {Moment} moment @param {TableControls<RaftDetail["view"]>} controls */
+export function drawLogs(host, moment, { nodes }) {
   const [leader] = nodes
     .filter((node) => node.status === "up" && node.view.role === "leader")
     .sort((a, b) => b.view.term - a.view.term);
@@ -30,16 +31,16 @@ export function drawLogs(host, { nodes, summaries }) {
         "Logs, newest entries at the right",
         "",
         [NODE_HEAD, numberHeads(indices)],
-        nodes.map((node) => row(node, indices, leader)),
+        nodes.map((node) => row(node, indices, clusterOf(moment).committed[node.id], leader)),
       )}
-      ${more(summaries.length - nodes.length, "nodes")}`,
+      ${more(moment.nodes.length - nodes.length, "nodes")}`,
     host,
   );
   followEnd(host, String(last), (scroller) => (scroller.scrollLeft = scroller.scrollWidth));
 }
 
-/** @param {RaftDetail} node @param {number[]} indices @param {RaftDetail} [leader] */
-function row(node, indices, leader) {
+/** @param {RaftDetail} node @param {number[]} indices @param {number} committed how far its log is committed @param {RaftDetail} [leader] */
+function row(node, indices, committed, leader) {
   const { log, commit } = node.view;
   const peer = leader?.view.peers?.find((each) => each.node === node.id);
   const content = (/** @type {number} */ index) => {
@@ -47,7 +48,8 @@ function row(node, indices, leader) {
     const entry = log.entries.find((each) => each.index === index);
     if (!entry) return nothing;
     const { term, text, kind } = entry;
-    const [shape, state] = index <= commit ? ["solid", "committed"] : ["open", "not committed"];
+    const unknown = index <= committed ? "commit not known" : "not committed";
+    const [shape, state] = index <= commit ? ["solid", "committed"] : ["open", unknown];
     const title = `Node ${node.id}, entry ${index}, term ${term}: ${text}, ${state}`;
     return cell(`tone-${toneOf(term)} ${shape} ${kind}`, title, term, state);
   };

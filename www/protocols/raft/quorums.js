@@ -1,10 +1,10 @@
 // The groups of nodes that a picture holds together: those that store an entry, and those that voted for a node.
 
 import { colourOf } from "../../run/picture/drawing.js";
+import { entryFacts } from "./cluster.js";
 import { showsTerms } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
-/** @typedef {import("./scene.js").Entry} Entry */
 
 /**
  * @typedef {object} Quorum
@@ -56,33 +56,26 @@ function votersOf(scene, { id, epoch, role, glance }) {
 /** The members that store a node's entry. While the members change, the old and the new ones count separately. @param {Scene} scene @param {NodeSummary} owner @param {number} index @returns {Quorum[]} */
 function holdersOf(scene, owner, index) {
   const entry = scene.entry(owner.id, index);
-  if (!entry) return [];
-  const { config, peers } = scene.view(owner.id);
-  const confirmed = [owner.id, ...(peers ?? []).flatMap(({ node, match }) => (match >= index ? node : []))];
-  const stores = (/** @type {number} */ id) =>
-    scene.isLarge ? confirmed.includes(id) : id < scene.nodes.length && scene.stores(id, entry);
+  const facts = entryFacts(scene.moment, owner.id, index);
+  if (!entry || !facts) return [];
+  const { voters, outgoing } = facts;
   const colour = colourOf(entry.term);
-  if (config.outgoing.length > 0)
-    return [config.outgoing, config.voters].map((among, k) => {
-      const nodes = among.filter(stores);
+  if (outgoing)
+    return [outgoing, voters].map(({ members: among, stored: nodes }, k) => {
       const label = `${["Old", "New"][k]} members\n${nodes.length} of ${among.length} store entry ${index}.`;
       return { nodes, among, index, colour: k === 0 ? "soft" : colour, label };
     });
-  const nodes = config.voters.filter(stores);
-  const count = `${nodes.length} of ${config.voters.length} ${nodes.length === 1 ? "stores" : "store"} entry ${index}`;
-  const known = config.voters.filter((id) => confirmed.includes(id)).length;
-  return [
-    { nodes, index, colour, label: `${count}\n${verdictOn(scene, owner, entry, nodes.length, known)}` },
-  ];
+  const nodes = voters.stored;
+  const count = `${nodes.length} of ${voters.members.length} ${nodes.length === 1 ? "stores" : "store"} entry ${index}`;
+  return [{ nodes, index, colour, label: `${count}\n${verdictOn(facts)}` }];
 }
 
-/** Says whether an entry is committed, or why not. @param {Scene} scene @param {NodeSummary} owner @param {Entry} entry @param {number} copies @param {number} known the copies that the owner knows of */
-function verdictOn(scene, owner, entry, copies, known) {
-  const { needed } = owner.glance;
-  if (scene.isCommitted(entry)) return "It is committed.";
-  if (copies < needed) return `Not committed. It needs ${needed}.`;
-  if (!scene.leaders.includes(owner)) return "A majority, but no leader has committed it.";
-  if (entry.term < owner.epoch && scene.moment.options.mutant !== "old_term_commit")
-    return "A majority, but not committed: it is from an older term.";
-  return `The leader knows of ${known}. It needs ${needed}.`;
-}
+/** Says whether an entry is committed, or why not. @param {import("./cluster.js").EntryFacts} facts */
+const verdictOn = ({ status, voters: { needed, confirmed } }) =>
+  ({
+    committed: "It is committed.",
+    too_few_copies: `Not committed. It needs ${needed}.`,
+    no_leader: "A majority, but no leader has committed it.",
+    older_term: "A majority, but not committed: it is from an older term.",
+    unconfirmed: `The leader knows of ${confirmed.length}. It needs ${needed}.`,
+  })[status];

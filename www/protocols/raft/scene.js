@@ -1,6 +1,7 @@
 // The state of a Raft cluster at one moment, as both pictures read it.
 
 import { latestFirst } from "../common/telling.js";
+import { clusterOf, contentAt } from "./cluster.js";
 import { pastOf } from "./record.js";
 
 /** @typedef {import("../../pkg/types").EntryView} Entry */
@@ -25,15 +26,11 @@ export const LOGS_MAX = 13;
 /** @param {Entry | undefined} a @param {Entry | undefined} b */
 export const areSame = (a, b) => a !== undefined && a.term === b?.term && a.text === b.text;
 
-/** @param {Entry} entry */
-const keyOf = ({ index, term, text }) => `${index} ${term} ${text}`;
-
 export class Scene {
   /** @param {Moment<RaftView>} moment */
   constructor(moment) {
     this.moment = moment;
     this.nodes = moment.nodes;
-    this.past = pastOf(moment);
     /** Null if no step is shown. @type {Focus | null} */
     this.focus = moment.isStep ? (moment.mark.focus ?? {}) : null;
     const running = moment.nodes.filter(({ status }) => status !== "crashed");
@@ -43,8 +40,10 @@ export class Scene {
     this.isLarge = moment.nodes.length > LOGS_MAX;
     /** The highest index in any log. */
     this.last = Math.max(...moment.nodes.map(({ glance }) => glance.last));
-    /** @type {Set<string> | undefined} */
-    this.committed = undefined;
+  }
+
+  get past() {
+    return pastOf(this.moment);
   }
 
   /** @param {number} id */
@@ -58,37 +57,21 @@ export class Scene {
     return entries[index - (entries[0]?.index ?? 0)];
   }
 
-  /** Whether a node stores an entry, in its log or in its snapshot. @param {number} id @param {Entry} entry */
-  stores(id, entry) {
-    const own = this.entry(id, entry.index);
-    return own ? areSame(own, entry) : entry.index <= this.view(id).log.last && this.isCommitted(entry);
+  /** @param {number} id @param {Entry} entry */
+  content(id, { index }) {
+    return contentAt(this.moment, id, index);
   }
 
-  /** Whether an entry is committed, even if some nodes do not know that yet. @param {Entry} entry */
-  isCommitted(entry) {
-    const nodes = this.isLarge ? this.leaders.slice(0, 2) : this.nodes;
-    this.committed ??= new Set(nodes.flatMap(({ id }) => this.committedIn(id).map(keyOf)));
-    return this.committed.has(keyOf(entry));
-  }
-
-  /** The entries of a log up to the last one that a leader has committed. A restart does not undo that. @param {number} id */
-  committedIn(id) {
-    const { entries } = this.view(id).log;
-    // If a term has two leaders, index and term do not identify an entry.
-    const isUnique = !this.moment.violations.some(({ invariant }) => invariant === "election safety");
-    const last = entries.findLastIndex(({ index, term }) =>
-      [...(this.past.commits.get(term) ?? [])].some(
-        ([leader, end]) => index <= end && (isUnique || leader === id),
-      ),
-    );
-    return entries.slice(0, last + 1);
+  /** Whether a node's entry is committed, even if the node does not know that yet. @param {number} id @param {Entry} entry */
+  isCommitted(id, { index }) {
+    return index <= clusterOf(this.moment).committed[id];
   }
 
   /** Solid: the node knows that the entry is committed. Open: it does not know yet. @param {number} id @param {Entry} entry @returns {"solid" | "open" | "dashed"} */
   lookOf(id, entry) {
     const { status, glance } = this.nodes[id];
     if (entry.index <= glance.commit) return "solid";
-    if (!this.isCommitted(entry)) return "dashed";
+    if (!this.isCommitted(id, entry)) return "dashed";
     return status === "crashed" && entry.index <= (this.past.atCrash.get(id) ?? 0) ? "solid" : "open";
   }
 

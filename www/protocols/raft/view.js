@@ -21,7 +21,7 @@ export const raft = {
   pictures: { cluster: clusterPicture, logs: logsPicture },
   label,
   reword,
-  diagram: drawLogs,
+  tables: drawLogs,
   actions: [
     {
       id: "transfer",
