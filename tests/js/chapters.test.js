@@ -143,6 +143,18 @@ test("a line with “sends” is lit only for the nodes that have sent such a me
   const events = run.player.simulation.trace(position, run.player.position);
   const users = (sends) => usersOf({ when: { name: "RequestVote" }, sends }, events, run.player).sort();
   assert.deepEqual([users("granted"), users("refused")], [[1], [2, 3]]);
+  assert.deepEqual(users({ body: { granted: false } }), [2, 3]);
+});
+
+test("a line with “rule” is lit for the nodes that have applied that rule", async () => {
+  const source = await sourceOf(chapterFile("elections"));
+  const run = new GuidedRun(source, stepOf(source.chapter, "who-wins").predict, []);
+  const { position } = run.player;
+  run.unlock();
+  run.tour.step(1);
+  const events = run.player.simulation.trace(position, run.player.position);
+  const users = (rule) => usersOf({ when: { rule } }, events, run.player).sort();
+  assert.deepEqual(["grant_vote", "refuse_vote", "refuse_vote_older_term"].map(users), [[1], [2, 3], []]);
 });
 
 test("a figure knows of a stale read from the stop at which it happens", async () => {

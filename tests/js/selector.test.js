@@ -8,7 +8,8 @@ import { GoalWatch, isReached } from "../../www/run/story/goal.js";
 import { Search, isMessage } from "../../www/run/story/selector.js";
 import { placeSteps } from "../../www/run/story/steps.js";
 import { simulate, withSimulation } from "../../www/wasm/simulator.js";
-import { directorOf, lessonsOf } from "./lessons.js";
+import { chapterFile } from "./chapter-player.js";
+import { PROTOCOLS, directorOf, lessonsOf } from "./lessons.js";
 
 const { scenario } = lessonsOf("raft").find(({ name }) => name === "leader-crash");
 const { player } = await directorOf(scenario);
@@ -80,6 +81,29 @@ test("a selector of messages names only the fields and the list items that matte
     { to: "client 0" },
   ];
   assert.deepEqual(others.filter(fits), []);
+});
+
+/** The fields of steps and chapters that hold selectors, and the kinds of events whose name is wording. */
+const SELECTING = ["when", "on", "sends", "messages", "deliver", "first", "happens", "never"];
+const WORDED = ["ignore", "request", "retry", "answer", "refused", "give_up"];
+
+function selectorsIn(value) {
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([field, inner]) => {
+    if (field === "sends" && typeof inner === "string") return { text: inner };
+    return SELECTING.includes(field) ? inner : selectorsIn(inner);
+  });
+}
+
+test("no selector of a step or a chapter depends on the simulator's wording", () => {
+  const guides = PROTOCOLS.flatMap((protocol) => lessonsOf(protocol).map(({ guide }) => guide));
+  const chapters = chapterFile("index").value.map((name) => ({ ...chapterFile(name).value, runs: null }));
+  const selectors = selectorsIn([guides, chapters]);
+  assert.ok(selectors.length > 1000);
+  const worded = selectors.filter(
+    ({ text, kind, name }) => text !== undefined || (name && WORDED.includes(kind)),
+  );
+  assert.deepEqual(worded, [], `Select by “fact”, “data”, “body” or “rule”: ${JSON.stringify(worded)}`);
 });
 
 test("a search reads a long run in slices, and simulates only as far as it must", () => {

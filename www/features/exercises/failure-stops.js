@@ -76,7 +76,9 @@ function quotedRequest({ simulation, position }, node, sentence) {
  * @param {unknown} value
  */
 function isMessage(message, end, peer, value) {
-  if (typeof peer === "string") return message.text.includes(` ${peer} `);
+  const { request } = message;
+  if (typeof peer === "string")
+    return request !== undefined && peer === `c${request.client}#${request.serial}`;
   return (
     "node" in message[end] && (peer === null || message[end].node === peer) && isEqual(message.body, value)
   );

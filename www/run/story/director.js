@@ -1,6 +1,7 @@
 // Leads through a run. It follows the named steps of a ready scenario until the user changes the run, and then the
 // headlines of the trace. It draws nothing.
 
+import { recentEvents } from "../picture/moment.js";
 import { Narrator } from "./narrator.js";
 import { without } from "./rules.js";
 import { placeSteps } from "./steps.js";
@@ -164,9 +165,9 @@ export class Director {
     const shown = index >= 0 ? index : player.playing && reached < steps.length - 1 ? reached : -1;
     if (shown < 0) {
       const words = this.narrator.tell();
-      const named = namedIn(words.headline);
-      const wrong = words.broken ? partsAtFault(player) : [];
-      return { ...words, mark: { outline: words.calm ? [] : named, wrong }, isStep: false };
+      const outline = words.calm ? [] : subjectsOf(words.headline, player);
+      const wrong = words.broken && player.violationNow ? partsAtFault(player.violationNow) : [];
+      return { ...words, mark: { outline, wrong }, isStep: false };
     }
     const { headline, why, mark = {} } = steps[Math.min(shown, steps.length - 1)];
     const broken = (mark.wrong ?? []).length > 0 || player.isBroken;
@@ -189,13 +190,19 @@ function storyOfStop({ stops, reached, isAtStop, setsPace }) {
   return { headline, watch: why, broken: true, mark: isAtStop ? mark : {}, isStep: isAtStop };
 }
 
-/** The nodes of the first violation, or else the client that got the wrong response. @param {Player} player */
-function partsAtFault({ violationNow, simulation }) {
-  if (!violationNow) return [];
-  const { nodes, event } = violationNow;
-  if (nodes.length > 0) return nodes.map((id) => `node ${id}`);
-  const client = simulation.trace(event, event + 1)[0]?.client;
-  return typeof client === "number" ? [`client ${client}`] : [];
+/** The parts that conflict in a violation: its nodes, or else its clients. @param {Violation} violation */
+export function partsAtFault({ nodes, subject }) {
+  return nodes.length > 0
+    ? nodes.map((id) => `node ${id}`)
+    : (subject.clients ?? []).map((id) => `client ${id}`);
+}
+
+/** The parts that a generated headline is about. If it quotes the simulator, the quoted event decides. @param {string} headline @param {Player} player */
+function subjectsOf(headline, player) {
+  const quoted = recentEvents(player).findLast(({ text }) => text !== "" && headline.includes(text));
+  if (!quoted) return namedIn(headline);
+  const { node, client } = quoted;
+  return [...(node === null ? [] : [`node ${node}`]), ...(client === null ? [] : [`client ${client}`])];
 }
 
 /** The parts that a headline names: "Nodes 1 and 2 beat client 0" gives "node 1", "node 2" and "client 0". @param {string} headline */

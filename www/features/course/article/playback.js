@@ -1,6 +1,7 @@
 // The state of a figure: a run, the moment that it shows, and its caption. It draws nothing.
 
 import { capital, peerName } from "../../../lib/format.js";
+import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { Player } from "../../../run/player.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
@@ -108,12 +109,8 @@ export class Playback {
 
   /** The words on a message in the picture. @param {MessageDetail} message */
   labelOf(message) {
-    const label = this.viewLabelOf(message);
-    const cargo = (label?.cargo ?? []).map(({ text }) => (text.includes(" ") ? `[${text}]` : text));
-    if (label) return [label.text, ...cargo].join(" ");
-    return isOfClient(message)
-      ? message.text.replace(/^\w+ c\d+#\d+ /, "")
-      : capital(this.view.message(message.kind).label);
+    const { text, cargo = [] } = this.viewLabelOf(message) ?? plainLabel(message, this.view);
+    return [text, ...cargo.map((cell) => (cell.text.includes(" ") ? `[${cell.text}]` : cell.text))].join(" ");
   }
 
   /** The events to describe. Of a whole turn, these are the actions and the responses to clients, or else the other messages that are not routine. */
@@ -154,9 +151,6 @@ export class Playback {
     this.player.close();
   }
 }
-
-/** @param {MessageDetail} message */
-const isOfClient = ({ from, to }) => from.node == null || to.node == null;
 
 /** @param {TraceEvent} event */
 const isNews = ({ kind, name }) =>

@@ -1,10 +1,12 @@
 // What the picture of a game shows: its moment, its marks and its words. It uses no browser.
 
-import { capital, peerName } from "../../../lib/format.js";
+import { peerName } from "../../../lib/format.js";
 import { brokenWords } from "../../../run/broken.js";
 import { headlineOf } from "../../../run/page/data.js";
+import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { Player } from "../../../run/player.js";
+import { partsAtFault } from "../../../run/story/director.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
 
 /** @typedef {import("./game.js").Game} Game */
@@ -38,27 +40,22 @@ export class Board {
     player.judgeNow();
     const { breaks } = game.puzzle.goal;
     const broken = player.violations.find(({ invariant }) => game.isSolved && invariant === breaks);
-    const headline = broken ? brokenWords(broken.invariant, broken.text) : headlineOf(player, view).headline;
+    const headline = broken
+      ? brokenWords(broken.invariant, broken.subject)
+      : headlineOf(player, view).headline;
     this.headline = view.reword?.(headline, game.puzzle.focus) ?? headline;
     const messages = next ? [{ id: next.id }] : [];
-    const wrong = broken ? this.partsAtFault(broken) : [];
+    const wrong = broken ? partsAtFault(broken) : [];
     this.story = { mark: { messages, wrong, focus: game.puzzle.focus }, isStep: true };
-  }
-
-  /** The nodes of a violation, or else the client that got the wrong response. @param {Violation} violation */
-  partsAtFault({ nodes, event }) {
-    const client = this.player.simulation.trace(event, event + 1)[0]?.client;
-    return nodes.length > 0 || client == null ? nodes.map((id) => `node ${id}`) : [`client ${client}`];
   }
 
   /** The label of a message, as the picture has it. @param {MessageDetail} message @returns {MessageLabel} */
   labelOf(message) {
     const { view, labels } = this;
-    const { kind, from, to, text } = message;
-    const isOfNodes = from.node != null && to.node != null;
-    const plain = isOfNodes ? capital(view.message(kind).label) : text.replace(/^\w+ c\d+#\d+ /, "");
-    const label = labels.get(message) ??
-      view.label?.(message, momentOf(this.player, this.story)) ?? { text: plain };
+    const label =
+      labels.get(message) ??
+      view.label?.(message, momentOf(this.player, this.story)) ??
+      plainLabel(message, view);
     labels.set(message, label);
     return label;
   }
