@@ -70,6 +70,32 @@ test("a released plan, which has no version, gives the history that was stored w
   assert.equal(results(history), results(read(RELEASE, "test-run/stored/history.edn")));
 });
 
+test("the trace of a run has the form that 27b35a5c wrote", () => {
+  const linesOf = (text) => text.trimEnd().split("\n");
+  const [head, ...events] = linesOf(read("27b35a5c", "trace.jsonl")).map((line) => JSON.parse(line));
+  const input = JSON.stringify(head.scenario);
+  const traceOf = (...args) =>
+    linesOf(spawnSync(PROGRAM, ["run", "-", "--trace", "-", ...args], { input, encoding: "utf8" }).stdout);
+  const [newHead, ...newEvents] = traceOf().map((line) => JSON.parse(line));
+  assert.deepEqual([newHead.synod_trace, newHead.events, newHead.end_ms], [1, head.events, head.end_ms]);
+  const core = ({ id, at_ms, node, client, cause, kind, name }) => [
+    id,
+    at_ms,
+    node,
+    client,
+    cause,
+    kind,
+    name,
+  ];
+  assert.deepEqual(newEvents.map(core), events.map(core));
+  // Sentences may change.
+  const withoutSentences = (lines) => lines.map((line) => line.replace(/^.* (?=\([\d.]+ ms\)$)/, ""));
+  assert.deepEqual(
+    withoutSentences(traceOf("--shiviz")),
+    withoutSentences(linesOf(read("27b35a5c", "trace-shiviz.log"))),
+  );
+});
+
 test("released scenarios keep their results", () => {
   for (const { file, exit, results, violated } of expected.scenarios) {
     const { status, stdout } = synod(["run", file, "--json"]);
