@@ -170,7 +170,7 @@ fn a_bad_file_is_refused_with_its_cause() {
         (&[&file("nodes", r#"{ "protocol": "raft", "nodes": 0 }"#)], "nodes: found 0"),
         (&[&file("cut", r#"{ "protocol": "raft", "nodes": "#)], "line 1"),
         (&[&file("name", r#"{ "protocol": "draft" }"#)], "protocol: found"),
-        (&[page], "this folder has none of history.edn"),
+        (&[page], "found a folder without a history"),
         (&[&large], "its limit is 500 MB"),
         (&["raft/split"], "no such file or ready scenario"),
         (&["raft/split-vote", "--model", "set"], "--model is for histories"),

@@ -61,7 +61,8 @@ test("links of d60f3611 open their pictures, frames and comparisons @journey", a
       await expect(shown.first()).toBeVisible();
       continue;
     }
-    const seen = () => page.evaluate(() => [window.synod?.player?.now, window.synod?.page?.picture]);
+    await page.waitForFunction(() => window.synod?.player?.sim);
+    const seen = () => page.evaluate(() => [window.synod.player.now, window.synod.page.picture]);
     await expect.poll(seen).toEqual([run.now_ms, run.picture]);
     await drawn(page);
     headlines.set(hash, await page.locator("#headline").textContent());
