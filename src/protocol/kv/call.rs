@@ -4,7 +4,8 @@
 use super::client::found;
 use super::state::{Asked, Call, CallKind, Kv, Out, Timer};
 use super::{Item, Key, Message, Milestone, Mutant, Reply, Siblings, Store, position_of};
-use crate::base::{Micros, NodeId, RequestId};
+use crate::base::{Micros, NodeId, RequestId, explain};
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -72,6 +73,7 @@ impl Kv {
             call.responded.contains(&from) && !self.options.is(Mutant::AcksNotAckers);
         let was_asked = call.asked.iter().any(|(node, _)| *node == from);
         if is_duplicate || !was_asked {
+            explain::rule("ignore_extra_response");
             return None;
         }
         self.calls.remove(place)
@@ -108,6 +110,7 @@ impl Kv {
         let (request, key) = (call.id, Arc::clone(&call.key));
         match &call.kind {
             CallKind::Write { context, write } => {
+                explain::note("acknowledged", || responders(call));
                 out.milestone(Milestone::Acknowledged { request, key, write: *write, copies });
                 out.reply(request, Reply::Stored(Arc::clone(context)));
             }
@@ -116,6 +119,7 @@ impl Kv {
                 let read = merged.clone().unwrap_or_else(|| Arc::new(nothing()));
                 let found = found(self.options.resolver, &read);
                 let (item, values) = (merged.clone(), Arc::clone(&found.values));
+                explain::note("answered", || responders(call));
                 out.milestone(Milestone::Answered { request, key, item, values, copies });
                 out.reply(request, Reply::Found(Arc::new(found)));
             }
@@ -162,6 +166,9 @@ impl Kv {
         let next = self.ring.walk(position_of(&call.key));
         let next = next.filter(|node| !was_asked(node) && !self.is_suspect(*node));
         let stand_ins: Vec<Asked> = next.zip(owners).collect();
+        if !stand_ins.is_empty() {
+            explain::rule("ask_stand_ins");
+        }
         for stand_in in &stand_ins {
             self.ask(call, *stand_in, out);
         }
@@ -172,6 +179,7 @@ impl Kv {
     /// They keep it.
     fn give_up(&mut self, call: &Call, out: &mut Out) {
         if !call.done {
+            explain::note("quorum_missed", || responders(call));
             out.milestone(Milestone::QuorumMissed {
                 request: call.id,
                 key: Arc::clone(&call.key),
@@ -181,4 +189,11 @@ impl Kv {
         }
         self.repair(call, out);
     }
+}
+
+/// The note on the end of a call: the nodes that have responded, each once, in order of arrival.
+fn responders(call: &Call) -> Value {
+    let mut seen = BTreeSet::new();
+    let nodes: Vec<&NodeId> = call.responded.iter().filter(|node| seen.insert(**node)).collect();
+    json!({ "responders": nodes })
 }

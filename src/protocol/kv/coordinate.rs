@@ -4,7 +4,7 @@
 use super::message::{Forward, HOPS_MAX, Message};
 use super::state::{Asked, Kv, Out};
 use super::{Basis, Context, Op, Refusal, Reply, position_of};
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, explain};
 use std::sync::Arc;
 
 impl Kv {
@@ -46,6 +46,7 @@ impl Kv {
             let up = targets.iter().find(|(node, _)| !self.is_suspect(*node));
             let to = up.map_or(first, |(node, _)| *node);
             let forward = Forward { hops: hops + 1, ..request.clone() };
+            explain::rule("forward_request");
             return out.send(to, Message::Forward(Arc::new(forward)));
         }
         let own = self.disk.store.get(position, key).map(Arc::clone);

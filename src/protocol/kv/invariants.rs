@@ -4,6 +4,7 @@
 mod clients;
 mod copies;
 mod counts;
+mod notes;
 mod oracle;
 mod state;
 mod watch;
@@ -55,6 +56,10 @@ impl Monitor<Kv> for Invariants {
                     && options.clocks == Clocks::Dvv
                     && options.resolver != Resolver::Lww;
                 watch.on_read(*request, key, item.as_deref(), promised);
+                self.note_answer(*request, key, item.as_deref());
+            }
+            Milestone::Overtaken { key, lost, winner } => {
+                self.note_overtaken(core.item(key).map(Arc::as_ref), *lost, *winner);
             }
             Milestone::QuorumMissed { request, .. } => {
                 self.reads.remove(&(*request, node));
@@ -75,6 +80,7 @@ impl Monitor<Kv> for Invariants {
         let waiting = Waiting {
             request: id,
             confirmed: record.map_or_else(Vec::new, |record| record.confirmed.clone()),
+            last_confirmed: record.and_then(|record| record.last_confirmed),
             session: session.cloned().unwrap_or_default(),
             written: None,
         };

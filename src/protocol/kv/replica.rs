@@ -5,7 +5,7 @@ use super::{
     Beat, Item, Key, Message, Milestone, Mutant, ReceiveReason, Resolver, Siblings, Store,
     position_of,
 };
-use crate::base::{Micros, NodeId};
+use crate::base::{Micros, NodeId, explain};
 use std::sync::Arc;
 
 impl Kv {
@@ -34,6 +34,7 @@ impl Kv {
             return false;
         }
         if self.is_too_old(key, known) {
+            explain::rule("refuse_old_message");
             out.ignore("a message that may be too old");
             out.send(from, Message::TooOld { call, beat: self.beat() });
             return false;
@@ -83,6 +84,9 @@ impl Kv {
             }
             _ => Arc::clone(sent),
         };
+        if own.as_ref().is_some_and(|own| own.digest() == sent.digest()) {
+            explain::rule("merge_equal");
+        }
         let sent = Arc::clone(sent);
         if let Some(own) = own.as_ref().filter(|own| own.digest() == item.digest()) {
             return out.milestone(Milestone::Knew { item: Arc::clone(own), sent });
@@ -103,6 +107,12 @@ impl Kv {
             "a merge forgets no write"
         );
         let merged = Item::from_raw(own.position(), Arc::clone(own.key()), siblings);
+        let is_either = [own.digest(), sent.digest()].contains(&merged.digest());
+        explain::rule(match self.options.resolver {
+            Resolver::Lww => "merge_by_timestamp",
+            _ if is_either => "merge_one_ahead",
+            _ => "merge_concurrent",
+        });
         if merged.digest() == sent.digest() { Arc::clone(sent) } else { Arc::new(merged) }
     }
 

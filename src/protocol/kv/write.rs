@@ -7,8 +7,9 @@ use super::{
     Clocks, Context, Count, Forward, Item, Key, Milestone, Mutant, Refusal, Reply, Resolver,
     SIBLINGS_MAX, Siblings, Version, WriteId, position_of,
 };
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use crate::protocol::validate::NUMBER_MAX;
+use serde_json::json;
 use std::sync::Arc;
 
 impl Kv {
@@ -35,7 +36,10 @@ impl Kv {
             (Some(item), Some(write)) => (item, write, read),
             (own, _) => match self.write(request, read, own, out) {
                 Ok(written) => written,
-                Err(why) => return out.reply(id, Reply::Refused(why)),
+                Err(why) => {
+                    explain::rule("refuse_write");
+                    return out.reply(id, Reply::Refused(why));
+                }
             },
         };
         if !self.keeps(item.position()) {
@@ -93,9 +97,24 @@ impl Kv {
         let item = Arc::new(Item::new(Arc::clone(&context.key), siblings));
         self.put(Arc::clone(&item));
         let read = request.context.clone();
+        self.explain_write(&version);
         out.milestone(Milestone::Wrote { version, dot, context: read, item: Arc::clone(&item) });
         self.report_conflict(own.as_deref(), &item, out);
         Ok((item, write, context))
+    }
+
+    /// Notes which versions a write replaces: those that its client has read. If the last writer
+    /// wins, a version with a later timestamp stays.
+    fn explain_write(&self, version: &Version) {
+        if version.is_tombstone() {
+            explain::rule("write_tombstone");
+        }
+        explain::note("wrote", || {
+            let by_time = self.options.resolver == Resolver::Lww;
+            let read = version.read().iter();
+            let replaced: Vec<_> = read.filter(|old| !by_time || **old < version.id()).collect();
+            json!({ "replaces": replaced })
+        });
     }
 
     /// The reason why this node cannot accept a write, if there is one.

@@ -6,7 +6,8 @@
 //! locks and renews its session.
 
 use super::{Error, LockOp, LockOutput, Mode, Mutant, Options, Terms};
-use crate::base::{ClientId, Draws, Micros};
+use crate::base::{ClientId, ClientState, Draws, Micros, explain};
+use serde_json::{Value, json};
 use std::sync::Arc;
 
 /// What a client keeps from one operation to the next.
@@ -37,6 +38,8 @@ struct Held {
     mode: Mode,
     /// How often the client has used the lock since the grant.
     used: u32,
+    /// Whether a resource has told the client of a newer token.
+    is_outdated: bool,
 }
 
 impl Memory {
@@ -67,9 +70,9 @@ impl Memory {
         self.until = self.lease_start + ttl.less_drift(self.drift_ppm);
     }
 
-    /// Whether the client considers its lease valid.
-    fn trusts(&self) -> bool {
-        !self.checks_lease || self.now < self.until
+    /// Whether the client considers its lease valid when its clock shows `now`.
+    fn trusts_at(&self, now: Micros) -> bool {
+        !self.checks_lease || now < self.until
     }
 
     /// The client receives a response.
@@ -87,6 +90,7 @@ impl Memory {
                         count: *count,
                         mode: *mode,
                         used: 0,
+                        is_outdated: false,
                     }),
                 }
             }
@@ -108,7 +112,10 @@ impl Memory {
                     // The token is outdated, so the client stops writing with it.
                     Error::OldToken { newest } => {
                         let late = self.holds.iter_mut().filter(|held| held.token < *newest);
-                        late.for_each(|held| held.used += 1);
+                        for held in late {
+                            held.used += 1;
+                            held.is_outdated = true;
+                        }
                     }
                     Error::Expired
                     | Error::NoSession
@@ -120,6 +127,29 @@ impl Memory {
             }
             LockOutput::Lock(_) | LockOutput::Noted => {}
         }
+        explain::note("lease", || {
+            let tokens: Vec<u64> = self.holds.iter().map(|held| held.token).collect();
+            json!({ "tokens": tokens, "left_ms": self.until.as_ms() - self.now.as_ms() })
+        });
+    }
+
+    /// What a client believes now, unless it believes that it holds nothing. `left_ms` is in true
+    /// time. A paused client cannot look at its clock, so it goes on trusting its lease.
+    pub(super) fn belief_of(client: &ClientState<'_, Memory>) -> Option<Value> {
+        let memory = client.memory;
+        let holds = memory.holds.iter().filter(|held| !held.is_outdated);
+        let holds: Vec<Value> =
+            holds.map(|held| json!({ "lock": &*held.lock, "token": held.token })).collect();
+        (!holds.is_empty()).then(|| {
+            let pace = 1.0 + f64::from(client.drift_ppm) / 1e6;
+            json!({
+                "client": client.id,
+                "holds": holds,
+                "left_ms": memory.until.since(client.clock).as_ms() / pace,
+                "trusts": client.is_paused || memory.trusts_at(client.clock),
+                "is_paused": client.is_paused,
+            })
+        })
     }
 
     /// The lease that the client relies on for `op`, if there is one.
@@ -172,7 +202,7 @@ pub(super) fn workload(
     rng: &mut Draws,
 ) -> LockOp {
     // A client that may have lost its lease renews its session first.
-    if !memory.holds.is_empty() && !memory.trusts() {
+    if !memory.holds.is_empty() && !memory.trusts_at(memory.now) {
         return LockOp::Renew;
     }
     let value = (n as i64).saturating_mul(1_000).saturating_add(i64::from(client % 1_000));

@@ -8,7 +8,7 @@
 
 use super::mutant::ElectedAfter;
 use super::{LockOp, LockTable, Mutant, Options, Session, Wait};
-use crate::base::{ClientId, Micros, Schema};
+use crate::base::{ClientId, Micros, Schema, explain};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -63,6 +63,7 @@ impl Clocks {
     /// entry.
     pub(super) fn on_retry(&mut self, client: ClientId, now: Micros) {
         if let Some(timer) = self.sessions.get_mut(&client) {
+            explain::rule("restart_lease_on_retry");
             timer.since = timer.since.max(now);
         }
     }
@@ -84,11 +85,13 @@ impl Clocks {
         self.waits.retain(|client, _| table.wait_of(*client).is_some());
         for (client, session) in live {
             if self.should_expire(client, session, options) {
+                explain::rule("propose_expiry");
                 due.push(LockOp::Expire { client, renewed: session.renewed });
             }
             if let Some(wait) = &session.wait
                 && self.should_end(client, wait, options)
             {
+                explain::rule("propose_end_of_wait");
                 due.push(LockOp::EndWait { client, serial: wait.serial });
             }
         }

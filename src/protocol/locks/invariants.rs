@@ -3,12 +3,14 @@
 //! Every replica reports facts in log order. The first report of each fact goes to an independent
 //! model, the [`Oracle`]. The other replicas must report the same fact.
 
-use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle};
+use super::committed::Committed;
+use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle, at_lock};
 use super::timeouts::WaitTimeouts;
-use super::{Clocks, Fact, LockOp, LockTable, Stamp};
-use crate::base::checks::{of_node, partition_point, report};
-use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Violation};
-use crate::protocol::machine::Watch;
+use super::{Clocks, Fact, LockOp, LockTable, Memory, Stamp};
+use crate::base::checks::{of_node, partition_point, report, report_about};
+use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Subject, Violation};
+use crate::protocol::machine::{Service, Watch};
+use serde_json::{Value, json};
 
 /// The first report of a fact.
 #[derive(Clone, Copy, Debug)]
@@ -43,6 +45,9 @@ pub struct LockWatch {
     timeouts: WaitTimeouts,
     /// Violations by clients that are not reported yet.
     by_clients: Vec<Broken>,
+    committed: Committed,
+    /// Whether replicas have disagreed. Then no table is the committed one.
+    has_diverged: bool,
 }
 
 impl LockWatch {
@@ -59,6 +64,7 @@ impl LockWatch {
     /// Reports that an entry has other effects on `node` than where it was applied `first`.
     fn diverges(&mut self, node: NodeId, first: NodeId, what: String, found: &mut Vec<Violation>) {
         *self.progress_of(node) = Progress::Diverged;
+        self.has_diverged = true;
         let than = if first == node { "before".to_owned() } else { format!("on node {first}") };
         report(found, AGREE, &[node, first], format!("On node {node}, {what} than {than}"));
     }
@@ -68,8 +74,12 @@ impl LockWatch {
         if self.by_clients.is_empty() && self.oracle.broken.is_empty() {
             return;
         }
-        self.by_clients.drain(..).for_each(|(which, text)| report(found, which, &[], text));
-        self.oracle.broken.drain(..).for_each(|(which, text)| report(found, which, &[node], text));
+        for (which, text, subject) in self.by_clients.drain(..) {
+            report_about(found, which, &[], text, subject);
+        }
+        for (which, text, subject) in self.oracle.broken.drain(..) {
+            report_about(found, which, &[node], text, subject);
+        }
     }
 
     /// A node begins to apply an entry. The facts of the newest entry are complete once another
@@ -109,7 +119,8 @@ impl Watch<LockTable> for LockWatch {
                      passed by the clock of the leader, node {node}",
                     timeout.as_ms()
                 );
-                self.oracle.broken.push((ENDS, text));
+                let subject = at_lock(lock, &[client]);
+                self.oracle.broken.push((ENDS, text, subject));
             }
         }
         self.report(node, found);
@@ -140,6 +151,10 @@ impl Watch<LockTable> for LockWatch {
         *self.progress_of(node) = Progress::At(self.first_of(index + 1));
     }
 
+    fn crashing(&mut self, applied: u64, table: &LockTable) {
+        self.committed.keep(applied, table);
+    }
+
     fn crashed(&mut self, node: NodeId) {
         *self.progress_of(node) = Progress::Starting;
     }
@@ -158,8 +173,21 @@ impl Watch<LockTable> for LockWatch {
                  ended it, and requests: {op}",
                 id.client
             );
-            self.by_clients.push((LEASE_LASTS, text));
+            self.by_clients.push((LEASE_LASTS, text, Subject::default().clients([id.client])));
         }
+    }
+
+    /// The query `{ "applied": N }` says that the asker has the table after entry N. `committed` is
+    /// null unless there is a newer one.
+    fn cluster_facts(&self, service: &Service<'_, LockTable>, query: &Value) -> Value {
+        let known = query["applied"].as_u64().unwrap_or(0);
+        let committed = self.committed.after(known, &service.machines);
+        let beliefs: Vec<Value> = service.clients.iter().filter_map(Memory::belief_of).collect();
+        json!({
+            "committed": committed.filter(|_| !self.has_diverged),
+            "beliefs": beliefs,
+            "is_fenced": service.options.is_fenced(),
+        })
     }
 
     fn weight(&self) -> usize {

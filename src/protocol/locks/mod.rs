@@ -27,6 +27,7 @@
 mod broken;
 mod client;
 mod clocks;
+mod committed;
 mod fact;
 mod invariants;
 mod mutant;

@@ -39,6 +39,13 @@ pub struct Options {
     pub mutant: Option<Mutant>,
 }
 
+impl Options {
+    /// Whether a resource refuses a token that is older than one it has seen.
+    pub(super) fn is_fenced(&self) -> bool {
+        self.fencing && !self.is(Mutant::NoFencingCheck)
+    }
+}
+
 impl Switches for Options {
     const DESCRIBED: &'static [OptionInfo] = Options::DESCRIBED;
 

@@ -2,13 +2,18 @@
 //! naive search for deadlocks. The monitor checks every fact against it.
 
 use super::{Fact, Mode};
-use crate::base::ClientId;
 use crate::base::checks::numbered;
+use crate::base::{ClientId, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// A violation: the property's index in [`NAMES`], and a sentence.
-pub(super) type Broken = (usize, String);
+/// A violation: the property's index in [`NAMES`], a sentence, and what it is about.
+pub(super) type Broken = (usize, String, Subject);
+
+/// The subject of a violation by some clients at a lock.
+pub(super) fn at_lock(lock: &str, clients: &[ClientId]) -> Subject {
+    Subject::default().key(lock).clients(clients.iter().copied())
+}
 
 numbered!(pub(super) NAMES {
     ONE_HOLDER = "one holder at a time",
@@ -101,7 +106,7 @@ impl Oracle {
             let text = format!(
                 "Client {client} waits for lock {lock} while it still waits for lock {other}"
             );
-            self.broken.push((ONCE, text));
+            self.broken.push((ONCE, text, at_lock(lock, &[client])));
         }
         self.touched.insert(Arc::clone(lock));
         self.queued.push(client);
@@ -127,13 +132,13 @@ impl Oracle {
                  was already granted",
                 self.token
             );
-            self.broken.push((TOKENS_GROW, text));
+            self.broken.push((TOKENS_GROW, text, at_lock(lock, &[client])));
         }
         self.token = self.token.max(token);
         if self.expired.contains(&client) {
             let text =
                 format!("Lock {lock} is granted to client {client}, whose session has expired");
-            self.broken.push((LIVING, text));
+            self.broken.push((LIVING, text, at_lock(lock, &[client])));
         }
         let known = self.locks.entry(Arc::clone(lock)).or_default();
         let shares = known.holders.iter().any(|held| held.client == client);
@@ -144,14 +149,14 @@ impl Oracle {
                 "Lock {lock} is granted to client {client}, although client {first} has waited \
                  for it for longer"
             );
-            self.broken.push((IN_ORDER, text));
+            self.broken.push((IN_ORDER, text, at_lock(lock, &[client, *first])));
         }
         let other =
             known.holders.iter().find(|other| other.client != client && mode.conflicts(other.mode));
         if let Some(Held { client: other, .. }) = other {
             let text =
                 format!("Lock {lock} is granted to client {client} while client {other} holds it");
-            self.broken.push((ONE_HOLDER, text));
+            self.broken.push((ONE_HOLDER, text, at_lock(lock, &[client, *other])));
         }
         known.holders.retain(|held| held.client != client);
         known.holders.push(held);
@@ -161,7 +166,7 @@ impl Oracle {
     fn release(&mut self, lock: &Arc<str>, client: ClientId, left: u32, by: Option<ClientId>) {
         if let Some(by) = by.filter(|by| *by != client) {
             let text = format!("Client {by} releases lock {lock}, which client {client} holds");
-            self.broken.push((BY_HOLDER, text));
+            self.broken.push((BY_HOLDER, text, at_lock(lock, &[by, client])));
         }
         self.touched.insert(Arc::clone(lock));
         let Some(known) = self.locks.get_mut(lock).filter(|_| left == 0) else { return };
@@ -210,7 +215,8 @@ impl Oracle {
                  {}",
                 newest.1, newest.0
             );
-            self.broken.push((AT_RESOURCE, text));
+            let subject = at_lock(resource, &[client, newest.1]).case("late_write");
+            self.broken.push((AT_RESOURCE, text, subject));
         }
         if lost.is_none() && token > newest.0 {
             *newest = (token, client);
@@ -258,7 +264,8 @@ impl Oracle {
                     "The service reports a deadlock that does not exist, and refuses client \
                      {victim}: client {client} does not wait for client {next}"
                 );
-                return self.broken.push((REAL, text));
+                let subject = Subject::default().clients([victim, *client, next]);
+                return self.broken.push((REAL, text, subject));
             }
         }
     }
@@ -274,7 +281,7 @@ impl Oracle {
                     let text = format!(
                         "Client {client} waits for lock {lock}, although it could have the lock"
                     );
-                    self.broken.push((NOT_LOST, text));
+                    self.broken.push((NOT_LOST, text, at_lock(&lock, &[*client])));
                 }
             } else if known.holders.is_empty() {
                 self.locks.remove(&lock);
@@ -286,7 +293,7 @@ impl Oracle {
                     "Client {client} is in a deadlock that the service has not found: the clients \
                      that it waits for also wait for it"
                 );
-                self.broken.push((RESOLVED, text));
+                self.broken.push((RESOLVED, text, Subject::default().clients([client])));
             }
         }
         for client in std::mem::take(&mut self.gone) {
@@ -294,7 +301,7 @@ impl Oracle {
                 let text = format!(
                     "Client {client} still waits for lock {lock}, although its session has expired"
                 );
-                self.broken.push((ENDS, text));
+                self.broken.push((ENDS, text, at_lock(lock, &[client])));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::table::{LockTable, Step};
 use super::{Error, Fact, Hold, LockOutput, Mutant, Session, WaitEnd};
-use crate::base::ClientId;
+use crate::base::{ClientId, explain};
 use std::sync::Arc;
 
 impl LockTable {
@@ -19,7 +19,7 @@ impl LockTable {
         if step.options.is(Mutant::ReleaseUnchecked) {
             hold = self.any_hold(client, name);
         }
-        let hold = hold?;
+        let hold = hold.inspect_err(|_| explain::rule("refuse_release"))?;
         // A client without a session has none to renew.
         let _ = self.renew_session(step, client);
         let left = hold.count - 1;
@@ -74,6 +74,8 @@ impl LockTable {
         let session = self.session(client).filter(|session| !session.expired);
         if session.filter(timed_out).is_some() {
             self.expire(step, client);
+        } else {
+            explain::rule("ignore_outdated_expiry");
         }
     }
 

@@ -8,7 +8,7 @@ use super::{
     COUNT_MAX, Error, Fact, Hold, LockOp, LockOutput, Mode, Mutant, Place, Seen, Session, Terms,
     Wait, Waiter,
 };
-use crate::base::{ClientId, HashAs, Micros, RequestId};
+use crate::base::{ClientId, HashAs, Micros, RequestId, explain};
 use crate::protocol::machine::{self, Answer, INTERNAL};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -212,6 +212,7 @@ impl LockTable {
             return granted(token, count, terms.mode);
         }
         if !waits {
+            explain::rule("refuse_busy_lock");
             return Answer::Now(LockOutput::Refused(Error::Busy));
         }
         self.wait(step, id, name, terms, upgrade)
@@ -277,7 +278,9 @@ impl LockTable {
     }
 
     fn on_renew(&mut self, step: &mut Step, client: ClientId) -> Result<LockOutput, Error> {
-        let session = self.renew_session(step, client)?;
+        let session = self.renew_session(step, client);
+        let session = session.inspect_err(|_| explain::rule("refuse_renewal"))?;
+        explain::rule("renew_session");
         Ok(LockOutput::Renewed { ttl: session.ttl, session: session.opened })
     }
 
@@ -290,7 +293,7 @@ impl LockTable {
         token: u64,
         value: i64,
     ) -> Result<LockOutput, Error> {
-        let fenced = step.options.fencing && !step.options.is(Mutant::NoFencingCheck);
+        let fenced = step.options.is_fenced();
         let resource = Arc::clone(name);
         let written = self.resources.entry(name, Resource::default).write(token, value, fenced);
         if let Err(newest) = written {

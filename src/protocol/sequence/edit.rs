@@ -3,7 +3,7 @@
 use super::op::{DOCUMENT_MAX, Delete, Insert, Op, Refusal, Reply};
 use super::state::{Out, Sequence};
 use super::{Change, ClientEdit, Message, Milestone};
-use crate::base::{ClientId, RequestId};
+use crate::base::{ClientId, RequestId, explain};
 use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;
 
@@ -14,7 +14,10 @@ impl Sequence {
     pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Out) {
         // A retry gets the same response, and is not executed again.
         match self.sessions.get(&id.client) {
-            Some((serial, reply)) if *serial == id.serial => return out.reply(id, reply.clone()),
+            Some((serial, reply)) if *serial == id.serial => {
+                explain::rule("repeat_response");
+                return out.reply(id, reply.clone());
+            }
             Some((serial, _)) if *serial > id.serial => {
                 return out.ignore("a request older than the client's latest");
             }
@@ -26,7 +29,10 @@ impl Sequence {
                 self.publish(id, edited, out);
                 Reply::Done { len: self.document.len() as u32, cursor: self.cursor(id.client) }
             }
-            Err(refusal) => Reply::Refused(refusal),
+            Err(refusal) => {
+                explain::rule("refuse_edit");
+                Reply::Refused(refusal)
+            }
         };
         let sessions = Arc::make_mut(&mut self.sessions);
         sessions.insert(id.client, (id.serial, reply.clone()));

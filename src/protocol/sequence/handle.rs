@@ -5,7 +5,10 @@ use super::state::{Disk, Out, Sequence, Timer};
 use super::view::{self, Role, View};
 use super::{Invariants, Message, Milestone, Op, Options, Reply};
 use crate::base::wiring::{own_types, set_up_by, shown_by};
-use crate::base::{ClientId, Context, Core, Details, Draws, Input, Judgement, NodeId, RequestId};
+use crate::base::{
+    ClientId, Cluster, Context, Core, Details, Draws, Input, Judgement, NodeId, RequestId,
+};
+use serde_json::{Value, json};
 use std::sync::Arc;
 
 impl Core for Sequence {
@@ -55,6 +58,16 @@ impl Core for Sequence {
 
     fn sample(_workload: usize, client: ClientId, n: u64, rng: &mut Draws) -> Op {
         super::setup::sample(client, n, rng)
+    }
+
+    /// The query `{ "node": N }` gives the letters of that node, in memory or on its disk.
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &Value) -> Value {
+        let node = cluster.nodes.iter().find(|node| query["node"] == node.id.0);
+        let document = node.and_then(|node| match node.core {
+            Some(core) => Some(&core.document),
+            None => node.disk?.document.as_ref(),
+        });
+        json!({ "spans": document.map_or_else(Vec::new, |document| view::spans(document)) })
     }
 
     fn details() -> Details {

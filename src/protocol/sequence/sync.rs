@@ -4,7 +4,7 @@
 use super::broken::renumbered;
 use super::state::{Out, Sequence, Timer};
 use super::{Change, Delivery, Message, Milestone, Mutant, Summary};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use crate::text::{Edit, Version};
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -68,6 +68,7 @@ impl Sequence {
         if version.covers(&self.known) {
             return Vec::new();
         }
+        explain::rule("send_missing_edits");
         self.document.edits_since(version)
     }
 
@@ -95,6 +96,7 @@ impl Sequence {
             end <= self.known.of(edit.id.replica)
         };
         if edits.iter().all(is_known) {
+            explain::rule("ignore_known_edits");
             return out.milestone(Milestone::Knew { from });
         }
         let before = self.document.history_len();

@@ -4,7 +4,7 @@ use super::edits::{Entry, entries, node_of, shown_id, shown_name};
 use super::state::{PeerState, Sequence};
 use crate::base::wiring::summary;
 use crate::base::{DescribeChoices, NodeId, Schema};
-use crate::text::{Element, Version};
+use crate::text::{Element, ElementId, Replica, Version};
 use serde::Serialize;
 
 /// The most letters, deleted ones included, that a view shows one by one.
@@ -150,6 +150,38 @@ impl View {
             can_undo: document.can_undo(),
         }
     }
+}
+
+/// Adjacent letters with the same visibility, whose IDs follow each other.
+#[derive(Serialize)]
+pub(super) struct Span {
+    /// The replica that inserted them.
+    name: String,
+    node: NodeId,
+    /// The number of the first letter.
+    first: u32,
+    letters: String,
+    deleted: bool,
+}
+
+/// The letters that a view shows, in a form that gives the ID of each.
+pub(super) fn spans(document: &Replica) -> Vec<Span> {
+    let mut spans: Vec<Span> = Vec::new();
+    let mut next = None;
+    for Element { id, letter, visible, .. } in document.elements().take(LETTERS_SHOWN) {
+        match spans.last_mut() {
+            Some(span) if next == Some((id, visible)) => span.letters.push(letter),
+            _ => spans.push(Span {
+                name: shown_name(id.replica),
+                node: node_of(id.replica),
+                first: id.seq,
+                letters: letter.to_string(),
+                deleted: !visible,
+            }),
+        }
+        next = Some((ElementId { seq: id.seq.wrapping_add(1), ..id }, visible));
+    }
+    spans
 }
 
 /// The nodes that have not confirmed a letter.

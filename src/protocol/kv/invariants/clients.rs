@@ -21,6 +21,7 @@ impl Invariants {
         }
         let record = self.record(key);
         record.confirmed = confirmed;
+        record.last_confirmed = Some(write);
         record.sessions.entry(client).or_default().written = Some(write);
         let session = Arc::new(waiting.session.clone());
         self.oracle.change(write, |write| write.before = Some(session));
@@ -37,6 +38,7 @@ impl Invariants {
         let Some(record) = self.keys.get(&context.key).map(Arc::clone) else { return };
         let heads = context.read.iter().filter_map(|id| self.oracle.number(*id));
         let heads: Vec<Number> = heads.collect();
+        self.note_missed(&context.key, &heads, waiting);
         let is_lost = |write: Number| self.oracle.write(write).is_some_and(|write| write.lost);
         let is_known = |write: Number, lww: bool| {
             self.respects(&record.dropped, &heads, write, lww)

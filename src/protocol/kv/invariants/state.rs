@@ -18,6 +18,8 @@ pub(super) struct KeyRecord {
     pub(super) acknowledged: Vec<Number>,
     /// The same for the writes whose clients have received the response.
     pub(super) confirmed: Vec<Number>,
+    /// The write whose client has received its response last.
+    pub(super) last_confirmed: Option<Number>,
     /// Deletions whose tombstones were removed, newest last.
     pub(super) reaped: Vec<Number>,
     /// Deletions whose tombstones were dropped beside a value.
@@ -44,6 +46,8 @@ pub(super) struct Waiting {
     pub(super) request: RequestId,
     /// The confirmed writes to the key when the client asked.
     pub(super) confirmed: Vec<Number>,
+    /// The write that was confirmed last by then. It may have been lost since.
+    pub(super) last_confirmed: Option<Number>,
     /// What the client knew of the key then.
     pub(super) session: Session,
     /// The write that was last acknowledged for this request.

@@ -5,7 +5,7 @@ use super::counts;
 use super::oracle::Number;
 use super::state::{Held, Invariants};
 use crate::base::checks::numbered;
-use crate::base::{NodeId, RequestId, Violation};
+use crate::base::{NodeId, RequestId, Subject, Violation};
 use std::sync::Arc;
 
 numbered!(pub(super) PROPERTIES {
@@ -15,6 +15,20 @@ numbered!(pub(super) PROPERTIES {
     QUORUMS = "quorum intersection",
     DELETED = "finality of deletion",
 });
+
+/// A way in which a property breaks.
+#[derive(Clone, Copy)]
+struct Case {
+    invariant: usize,
+    name: &'static str,
+}
+
+const NO_COPY: Case = Case { invariant: NOTHING_LOST, name: "no_copy" };
+const DROPPED: Case = Case { invariant: SIBLINGS, name: "dropped" };
+const NOT_REPLACED: Case = Case { invariant: SIBLINGS, name: "not_replaced" };
+const SAME_VECTOR: Case = Case { invariant: SAME, name: "same_vector" };
+const MISSED: Case = Case { invariant: QUORUMS, name: "missed" };
+const UNDELETED: Case = Case { invariant: DELETED, name: "undeleted" };
 
 /// A retry is looked for among this many earlier and later writes.
 const RETRY_WITHIN: Number = 256;
@@ -32,10 +46,16 @@ pub(super) struct Watch<'a> {
 impl Watch<'_> {
     /// Reports a violation that concerns a write, if it is the first one and the store has promised
     /// anything.
-    fn report(&mut self, invariant: usize, key: &Key, write: Number, text: String) {
-        if self.is_new(invariant, key, write) {
-            self.found.push(Violation { invariant, nodes: vec![self.node], text });
+    fn report(&mut self, case: Case, key: &Key, write: Number, text: String) {
+        if self.is_new(case.invariant, key, write) {
+            self.push(case, vec![self.node], key, write, text);
         }
+    }
+
+    fn push(&mut self, case: Case, nodes: Vec<NodeId>, key: &Key, write: Number, text: String) {
+        let write = self.all.oracle.id(write);
+        let subject = Subject::default().case(case.name).key(key).with("write", write);
+        self.found.push(Violation { invariant: case.invariant, nodes, text }.about(subject));
     }
 
     fn is_new(&mut self, invariant: usize, key: &Key, write: Number) -> bool {
@@ -147,7 +167,7 @@ impl Watch<'_> {
             self.node,
             self.name(write)
         );
-        self.report(SIBLINGS, key, write, text);
+        self.report(DROPPED, key, write, text);
     }
 
     /// A node has dropped a tombstone beside a value. No node has to store such a deletion, and no later
@@ -168,7 +188,7 @@ impl Watch<'_> {
                 let text = format!(
                     "Node {node} still has {older} to {key}, although {newer} has replaced it"
                 );
-                self.report(SIBLINGS, key, old, text);
+                self.report(NOT_REPLACED, key, old, text);
             }
         }
     }
@@ -185,7 +205,7 @@ impl Watch<'_> {
         if record.is_some_and(|record| record.reaped.iter().any(has_deleted)) {
             let name = self.name(head);
             let text = format!("Node {} has {name} to {key}, although it was deleted", self.node);
-            self.report(DELETED, key, head, text);
+            self.report(UNDELETED, key, head, text);
         }
     }
 
@@ -210,8 +230,7 @@ impl Watch<'_> {
                     "Nodes {other} and {node} know the same writes to {key}, {clock}, but have \
                      different versions"
                 );
-                let nodes = vec![*other, node];
-                self.found.push(Violation { invariant: SAME, nodes, text });
+                self.push(SAME_VECTOR, vec![*other, node], key, last, text);
             }
         }
     }
@@ -233,7 +252,7 @@ impl Watch<'_> {
                  confirmed",
                 self.name(write)
             );
-            self.report(NOTHING_LOST, key, write, text);
+            self.report(NO_COPY, key, write, text);
         }
     }
 
@@ -305,7 +324,7 @@ impl Watch<'_> {
                 self.node,
                 self.name(write)
             );
-            self.found.push(Violation { invariant: QUORUMS, nodes: vec![self.node], text });
+            self.push(MISSED, vec![self.node], key, write, text);
         }
     }
 }
