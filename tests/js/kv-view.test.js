@@ -6,7 +6,9 @@ import { test } from "node:test";
 import { describe, initSync, run, Simulation } from "../../www/pkg/kv.js";
 import { kv, valueOf } from "../../www/protocols/kv/view.js";
 import { promise } from "../../www/protocols/kv/counts.js";
-import { compare, KeyEvents, unread, versionsOf } from "../../www/protocols/kv/events.js";
+import { coneOf } from "../../www/protocols/kv/causes.js";
+import { compare, unread, versionsOf } from "../../www/protocols/kv/events.js";
+import { historyOf, pointsOf } from "../../www/protocols/kv/history.js";
 import { columnsOf } from "../../www/protocols/kv/graph.js";
 import { difference } from "../../www/protocols/kv/state-headline.js";
 import { linesOf } from "../../www/protocols/kv/lines.js";
@@ -39,11 +41,8 @@ function nodeOf(sim, id) {
 function at(name, ms) {
   const sim = new Simulation(lesson(name));
   sim.seek_ms(ms);
-  const events = new KeyEvents();
-  const { position } = sim;
-  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
-  const nodes = momentOf(info, sim).nodes.map(({ id }) => nodeOf(sim, id));
-  return { sim, events, position, nodes };
+  const { moment } = momentOf(info, sim);
+  return { sim, moment, nodes: moment.nodes.map(({ id }) => nodeOf(sim, id)) };
 }
 
 /** What the page says of a run as it stands. @param {Simulation} sim */
@@ -124,8 +123,8 @@ test("writes, handoffs and replica IDs are named in words", () => {
 });
 
 test("a resolver learns what its read has missed", () => {
-  const { sim, events, position } = at("two-themes", 700);
-  const read = lastConflict(events, "config", position);
+  const { sim, moment } = at("two-themes", 700);
+  const read = lastConflict(moment, "config");
   assert.ok(read);
   const nodes = () => [0, 1].map((id) => nodeOf(sim, id));
   assert.deepEqual(missedBy(read.item, nodes(), "config"), []);
@@ -155,8 +154,8 @@ test("every fact has its words", () => {
 });
 
 test("the exercise's conflict is read, and what a resolver returns replaces both versions", () => {
-  const { sim, events, position } = at("two-themes", 700);
-  const read = lastConflict(events, "config", position);
+  const { sim, moment } = at("two-themes", 700);
+  const read = lastConflict(moment, "config");
   assert.ok(read);
   assert.deepEqual(
     givenOf(read.item).map(({ value }) => value),
@@ -174,8 +173,8 @@ test("the exercise's conflict is read, and what a resolver returns replaces both
 });
 
 test("a version stands right of what its writer had read", () => {
-  const { events, nodes, position } = at("what-came-before", 900);
-  const { versions, heads } = versionsOf(events.of("text", position), nodes, "text");
+  const { moment, nodes } = at("what-came-before", 900);
+  const { versions, heads } = versionsOf(pointsOf(moment, "text"), nodes, "text");
   const words = (/** @type {string} */ id) => versions.find((version) => version.id === id)?.value;
   assert.deepEqual([...heads.keys()].map(words).sort(), ["draft, mended", "final"]);
   assert.deepEqual([...unread(versions)].map(words).sort(), ["draft, mended", "final"]);
@@ -186,12 +185,12 @@ test("a version stands right of what its writer had read", () => {
 });
 
 test("the cone of an event is what led to it and what it led to", () => {
-  const { events, position } = at("what-came-before", 1000);
-  const points = events.of("text", position);
+  const { moment } = at("what-came-before", 1000);
+  const points = pointsOf(moment, "text");
   const place = (/** @type {string} */ words) => points.findIndex(({ text }) => text.includes(words));
   const [draft, final, mended] = ["= draft as", "= final as", "mended as"].map(place);
   /** How one of them stands to another. @param {number} one @param {number} other */
-  const side = (one, other) => events.cone(points, points[other]).get(points[one]);
+  const side = (one, other) => coneOf(moment, points, points[other]).get(points[one]);
   assert.equal(side(final, final), "here");
   assert.equal(side(draft, final), "past", "by way of two clients' reads");
   // Node 0 had stored the final text before it took the mended draft; that its writer had not read it is
@@ -223,17 +222,15 @@ test("what came before by way of another key, or of a line that is not drawn, ca
     until_ms: 200,
   });
   sim.seek_ms(150);
-  const events = new KeyEvents();
-  const { position } = sim;
-  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
-  const { points } = events;
+  const { moment } = momentOf(info, sim);
+  const points = pointsOf(moment);
   const [first, second, third] = ["first", "second", "third"].map(
     (value) => points.filter(({ kind, fact }) => kind === "wrote" && fact.version.value === value)[0],
   );
-  const cone = events.cone(points, second);
+  const cone = coneOf(moment, points, second);
   assert.equal(cone.get(first), "past");
   assert.equal(cone.get(third), "concurrent");
-  assert.equal(events.cone(points, first).get(second), "future");
+  assert.equal(coneOf(moment, points, first).get(second), "future");
 });
 
 test("what is refused is the headline, with its reason", () => {
@@ -245,7 +242,6 @@ test("what is refused is the headline, with its reason", () => {
 });
 
 test("a key may hold blanks", () => {
-  const events = new KeyEvents();
   const asked = [
     { put: ["item 7", 7] },
     { put: ["item", 7] },
@@ -254,12 +250,13 @@ test("a key may hold blanks", () => {
     { get: "item 77" },
     { delete: ["item 7"] },
   ];
-  asked.forEach((op, id) =>
-    events.take(/** @type {any} */ ({ id, at_ms: id, kind: "request", client: 0, data: { op } })),
-  );
+  const script = asked.map((op, client) => ({ at_ms: 10, do: "request", client, op }));
+  const sim = new Simulation({ protocol: "kv", script });
+  sim.seek_ms(11);
+  const points = pointsOf(momentOf(info, sim).moment, "item 7").filter(({ kind }) => kind === "asked");
   assert.deepEqual(
-    events.of("item 7", asked.length).map(({ id }) => id),
-    [0, 3, 5],
+    points.map(({ place }) => place),
+    ["c0", "c3", "c5"],
   );
 });
 
@@ -316,4 +313,36 @@ test("the timer of a request is called that, and keeps its released name", () =>
   sim.advance_ms(2000);
   const fired = sim.trace(0, sim.position).find(({ kind, name }) => kind === "fire" && name === "patience");
   assert.match(fired?.text ?? "", /the request timer runs out$/);
+});
+
+test("the reads that are marked as stale are those that the store counts", () => {
+  const options = { n: 3, r: 1, w: 1, sloppy: false };
+  const sim = new Simulation({
+    ...{ protocol: "kv", nodes: 3, options, clients: { count: 4, think_ms: [1, 5] }, until_ms: 600 },
+    network: { latency_ms: [20, 60] },
+  });
+  sim.seek_ms(600);
+  const { moment } = momentOf(info, sim);
+  const marked = moment.facts().filter(({ kind, notes }) => kind === "answer" && notes?.missed);
+  assert.ok(marked.length > 0);
+  assert.equal(marked.length, moment.tallies().find(({ name }) => name === "stale reads")?.count);
+});
+
+test("a write is called dropped only if the winner's client had not read it", () => {
+  const request = (at_ms, client, op) => ({ at_ms, do: "request", node: 0, client, op });
+  const drops = (reader) => {
+    const script = [
+      request(10, 0, { put: ["x", 1] }),
+      request(100, reader, { get: "x" }),
+      request(200, 1, { put: ["x", 2] }),
+    ];
+    const sim = new Simulation({ protocol: "kv", nodes: 3, options: { resolver: "lww" }, script });
+    sim.seek_ms(300);
+    return historyOf(momentOf(info, sim).moment)
+      .keys.get("x")
+      .drops.map(({ node }) => node)
+      .sort();
+  };
+  assert.deepEqual(drops(1), []);
+  assert.deepEqual(drops(2), [0]);
 });

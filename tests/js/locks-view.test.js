@@ -4,8 +4,9 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/locks.js";
 import { pausedClients } from "../../www/run/clients.js";
-import { beliefsOf, leaseOf, parting, speaker, LockEvents } from "../../www/protocols/locks/events.js";
-import { strangers } from "../../www/protocols/locks/table.js";
+import { trustOf } from "../../www/protocols/locks/lease-spans.js";
+import { factsOf, leaseLeft, sceneOf } from "../../www/protocols/locks/scene.js";
+import { strangerWords, strangers } from "../../www/protocols/locks/table.js";
 import { asks, locks } from "../../www/protocols/locks/view.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 import { ONE_IN } from "./sample.js";
@@ -16,31 +17,19 @@ const lessons = readdirSync("www/content/scenarios/locks").filter((file) => file
 const lesson = (/** @type {string} */ name) =>
   JSON.parse(readFileSync(`www/content/scenarios/locks/${name}`, "utf8"));
 
-/**
- * What a diagram is drawn from, at a moment.
- * @param {Simulation} sim
- * @param {LockEvents} events
- */
-function dataOf(sim, events) {
-  const nodes = momentOf(info, sim).nodes.map(({ id }) => /** @type {any} */ (sim.node(id)));
-  const { position } = sim;
-  events.read({ position, histories: 1, trace: (from, to) => sim.trace(from, to) });
-  const options = sim.scenario().options ?? {};
-  const data = /** @type {any} */ ({ nodes, position, now: sim.now_ms, callbacks: { options } });
-  const node = /** @type {import("../../www/protocols/locks/events.js").LocksNode} */ (speaker(nodes));
-  return { data, events, node, beliefs: beliefsOf(events.points, position), options };
-}
+/** @param {Simulation} sim */
+const sceneAt = (sim) => sceneOf(momentOf(info, sim).moment);
 
-/**
- * A lesson at a moment.
- * @param {string} name
- * @param {number} ms
- */
+/** A lesson at a moment. @param {string} name @param {number} ms */
 function at(name, ms) {
   const sim = new Simulation(lesson(`${name}.json`));
   sim.seek_ms(ms);
-  return { sim, ...dataOf(sim, new LockEvents()) };
+  return { sim, ...sceneAt(sim) };
 }
+
+/** What the table says of the clients that think they hold a lock and do not. */
+const strangerLines = (scene) =>
+  [...strangers(scene)].flatMap(([lock, beliefs]) => beliefs.map((each) => strangerWords(scene, lock, each)));
 
 /** What the page says of the moment that a run is at. @param {Simulation} sim */
 const headline = (sim) => locks.headline(momentOf(info, sim));
@@ -66,79 +55,68 @@ test("what is typed in becomes an operation that the core takes", () => {
 for (const file of lessons)
   test(`every moment of ${file} has its words`, () => {
     const sim = new Simulation(lesson(file));
-    const events = new LockEvents();
     for (const state of momentsOf(info, sim, ONE_IN * (file === "herd.json" ? 41 : 11))) {
       holdWords(locks, state, file);
-      const of = dataOf(sim, events);
-      if (!of.node) continue;
-      for (const [lock, clients] of strangers(of)) {
-        for (const client of clients) {
-          const belief = of.beliefs.get(client);
-          const left = leaseOf(of.node, client, belief, sim.now_ms, of.options);
-          assert.match(parting(lock, client, false, belief, left, true), /thinks|no longer|released/);
-        }
-      }
+      for (const line of strangerLines(sceneOf(state.moment)))
+        assert.match(line, /(thinks|no longer|released).* \(token \d+\)/);
     }
   });
 
 test("a holder that slept believes what the service no longer does, until it is refused", () => {
-  const holds = (/** @type {any} */ of) => of.node.view.machine.locks[0].holders[0].client;
+  const holder = (/** @type {any} */ { table }) => table.locks[0].holders[0].client;
   const before = at("sleeper", 500);
-  assert.equal(holds(before), 0);
-  assert.equal(strangers(before).size, 0);
+  assert.equal(holder(before), 0);
+  assert.deepEqual(strangerLines(before), []);
   const apart = at("sleeper", 1200);
-  assert.equal(holds(apart), 1);
-  assert.deepEqual([...strangers(apart)], [["a", [0]]]);
-  const belief = apart.beliefs.get(0);
-  assert.ok(belief?.paused);
-  const left = leaseOf(apart.node, 0, belief, apart.sim.now_ms, apart.options);
-  assert.equal(left.believed, 0);
-  assert.equal(parting("a", 0, false, belief, left, true), "client 0 still thinks it holds a");
+  assert.equal(holder(apart), 1);
+  assert.equal(apart.beliefs.get(0).left_ms, 0);
+  assert.deepEqual(strangerLines(apart), [
+    "client 0 still thinks it holds a (token 1): it is paused and cannot check its clock",
+  ]);
   const after = at("sleeper", 1500);
-  assert.equal(strangers(after).size, 0, "it received token 2");
-  const refused = after.events.last("write_refused", after.sim.position)?.fact;
+  assert.deepEqual(strangerLines(after), [], "it received token 2");
+  const refused = factsOf(after, "write_refused").at(-1)?.fact;
   assert.deepEqual([refused?.client, refused?.token, refused?.newest], [0, 1, 2]);
 });
 
 test("a client that gives a lock back does not believe that it holds it", () => {
-  const of = at("readers-and-writers", 1350);
-  const left = leaseOf(of.node, 7, of.beliefs.get(7), of.sim.now_ms, of.options);
-  assert.deepEqual([...strangers(of)], [["a", [7]]]);
-  const words = parting("a", 7, false, of.beliefs.get(7), left, true);
-  assert.equal(words, "client 7 has released a, and waits for the response");
+  assert.match(
+    strangerLines(at("readers-and-writers", 1350)).join("\n"),
+    /^client 7 has released a, and waits for the response \(token \d+\)$/,
+  );
 });
 
 test("a client's lease is over before the service's", () => {
-  const of = at("handover", 260);
-  let compared = 0;
-  for (const [client, belief] of of.beliefs) {
-    const { truth, believed } = leaseOf(of.node, client, belief, of.sim.now_ms, of.options);
-    if (truth === null || believed === null) continue;
-    compared += 1;
-    assert.ok(believed <= truth, `client ${client}: ${believed} against ${truth}`);
-  }
-  assert.ok(compared > 0);
+  const scene = at("handover", 260);
+  assert.ok(scene.beliefs.size > 0);
+  for (const [client, { left_ms }] of scene.beliefs)
+    assert.ok(left_ms > 0 && left_ms <= leaseLeft(scene, client).left, `client ${client}`);
 });
 
-test("what a client believes is counted by its own clock", () => {
-  const scenario = lesson("handover.json");
-  const sim = new Simulation({ ...scenario, script: [...scenario.script] });
-  sim.seek_ms(260);
-  const of = dataOf(sim, new LockEvents());
-  const [client, belief] = [...of.beliefs].find(([, { from }]) => from !== null) ?? [-1, undefined];
-  assert.ok(belief?.from != null);
-  const now = belief.from + 400;
-  const left = (/** @type {any[]} */ script) =>
-    Math.round(leaseOf(of.node, client, belief, now, of.options, script).believed ?? -1);
-  const { ttl } = leaseOf(of.node, client, belief, now, of.options);
-  const skew = (/** @type {object} */ how, at_ms = 0) => [{ at_ms, do: "skew_client", client, ...how }];
-  assert.equal(left([]), ttl - 400);
-  assert.equal(left(skew({ ahead_ms: 100 })), ttl - 400, "it was ahead when it asked, too");
-  assert.equal(left(skew({ ahead_ms: 100 }, now - 10)), ttl - 500);
-  assert.equal(left(skew({ drift_ppm: -500_000 })), (ttl - 200) / 0.5);
-  assert.equal(left(skew({ drift_ppm: 250_000 })), (ttl - 500) / 1.25);
-  assert.equal(left(skew({ ahead_ms: 100 }, now + 10)), ttl - 400, "that is yet to come");
-  sim.free();
+test("a client counts its lease from its request, by its own clock", () => {
+  const left = (/** @type {object[]} */ skews, mutant) => {
+    const sim = new Simulation({
+      ...{ protocol: "locks", nodes: 3, options: { machine: { ttl_ms: 1000 }, lease_drift_ppm: 0, mutant } },
+      script: [
+        { at_ms: 400, do: "request", client: 0, op: { read: "a" } },
+        ...skews.map((skew) => ({ at_ms: 500, do: "skew_client", client: 0, ...skew })),
+        { at_ms: 600, do: "request", client: 0, op: { acquire: ["a"] } },
+      ].sort((a, b) => a.at_ms - b.at_ms),
+    });
+    sim.seek_ms(1000);
+    const scene = sceneAt(sim);
+    const { left_ms } = scene.beliefs.get(0);
+    // The bar of the lease ends at the same time, unless the clock was set after the response.
+    if (skews.every(({ at_ms }) => !at_ms))
+      assert.ok(Math.abs(trustOf(scene, "a", 0)[0].to - 1000 - left_ms) < 0.1);
+    return Math.round(left_ms);
+  };
+  assert.equal(left([]), 600);
+  assert.equal(left([{ ahead_ms: 100 }]), 600, "it was ahead when it asked, too");
+  assert.equal(left([{ ahead_ms: 100, at_ms: 990 }]), 500);
+  assert.equal(left([{ drift_ppm: -500_000 }]), 800 / 0.5);
+  assert.equal(left([{ drift_ppm: 250_000 }]), 500 / 1.25);
+  assert.ok(left([], "lease_from_answer") > 600);
 });
 
 test("who stands still is read from the script", () => {
@@ -222,4 +200,20 @@ test("what a leader applies again after a restart is no headline", () => {
   sim.free();
   const granted = headlines.filter((reported) => reported.includes("is granted"));
   assert.deepEqual(granted, ["Lock a is granted to client 0", "Lock b is granted to client 1"]);
+});
+
+test("a violation blames the clients that it names", () => {
+  let blamed = 0;
+  for (const file of readdirSync("www/content/counterexamples/locks")) {
+    const scenario = JSON.parse(readFileSync(`www/content/counterexamples/locks/${file}`, "utf8"));
+    const sim = new Simulation(scenario);
+    sim.seek_ms(scenario.until_ms);
+    for (const { text, subject } of momentOf(info, sim).moment.violations) {
+      const named = [...text.matchAll(/client (\d+)/gi)].map(([, id]) => Number(id));
+      assert.deepEqual(new Set(subject.clients), new Set(named), `${file}: ${text}`);
+      blamed += named.length;
+    }
+    sim.free();
+  }
+  assert.ok(blamed > 0);
 });

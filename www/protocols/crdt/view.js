@@ -24,7 +24,7 @@ export function crdtView(info) {
     facts: valuesOf,
     pictures: { copies },
     label: (message, moment) => copyLabel(message, moment) ?? view.label?.(message, moment),
-    diagram: drawCopies,
+    tables: (host, moment, { nodes }) => drawCopies(host, nodes, moment.nodes),
   };
 }
 
@@ -43,8 +43,8 @@ function valuesOf(node) {
   return values;
 }
 
-/** @param {HTMLElement} host @param {DiagramData} data */
-function drawCopies(host, { nodes, summaries }) {
+/** @param {HTMLElement} host @param {NodeDetail[]} nodes @param {NodeSummary[]} summaries */
+function drawCopies(host, nodes, summaries) {
   const values = nodes.map((node) => new Map(valuesOf(node)));
   const names = [...new Set(values.flatMap((copy) => [...copy.keys()]))].sort();
   const heads = [NODE_HEAD, ...names.map((name) => html`<th scope="col">${name}</th>`)];

@@ -4,8 +4,7 @@ import { drawClient } from "../../run/picture/cards.js";
 import { boxAround } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { operationOf } from "./events.js";
-import { keyOf, latest } from "./history.js";
-import { missedBy } from "./quorums.js";
+import { keyOf, latest, notesOf } from "./history.js";
 import { colourOfWrite } from "./scene.js";
 import { cardText } from "./version-cards.js";
 
@@ -29,7 +28,7 @@ export function foundValues({ history, key }, { values, versions, context }) {
 }
 
 /** Describes a client's latest request. @param {Scene} scene @param {import("./history.js").Request} request @returns {Piece[]} */
-function piecesOf(scene, { request, write, call, end }) {
+function piecesOf(scene, { request, write, end }) {
   const { position } = scene.moment;
   const op = operationOf(request);
   const key = keyOf(op);
@@ -52,7 +51,7 @@ function piecesOf(scene, { request, write, call, end }) {
   const result =
     values.length > VALUES_MAX ? [{ text: `${values.length} values`, colour: "soft", look: "open" }] : values;
   if (values.length === 0) result.push({ text: "nothing", colour: "soft", look: "open" });
-  const missed = call && missedBy(scene, call, key);
+  const missed = scene.history.writes.get(notesOf(end).missed?.write ?? "");
   if (!missed) return [words(`read${other && `${other} =`}`), ...result];
   return [
     words(`read${other && `${other} =`}`, "bad"),

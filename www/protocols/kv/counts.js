@@ -41,9 +41,9 @@ export function claims(names, options) {
 }
 
 /** @param {import("./diagram.js").Of} of */
-export function drawCounts({ data, height }) {
-  const tallies = data.callbacks.tallies();
-  const { resolver } = data.callbacks.options;
+export function drawCounts({ moment, height }) {
+  const tallies = moment.tallies();
+  const { resolver } = moment.options;
   const of = (/** @type {string} */ name) => tallies.find((tally) => tally.name === name)?.count ?? 0;
   const broken = (/** @type {string} */ name, words = "") =>
     html`<span class=${of(name) ? "broken" : "soft"}>${of(name)} ${words}</span>`;
@@ -63,6 +63,6 @@ export function drawCounts({ data, height }) {
   if (of("writes lost with a disk"))
     rows.push(["Writes lost with a disk", broken("writes lost with a disk"), ""]);
   const content = html`${table(rows, { kind: "kv-counts" })}
-    <p class="note">${promise(data.callbacks.options)}</p>`;
+    <p class="note">${promise(moment.options)}</p>`;
   return region("kv-scroll", "Counts", content, height);
 }

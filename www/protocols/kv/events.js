@@ -1,128 +1,26 @@
-// What happened to keys, read from the trace: the points of a space-time diagram, what led to what,
-// and the versions of a key. Pure: no document.
+// The versions of a key, and the words for values, vectors and writes.
 
 import { shortened } from "../../lib/format.js";
-import { conesOf } from "../../run/cones.js";
-import { Follower } from "../common/follow.js";
 
 /** A node of the store in full. @typedef {NodeDetail<KvView>} KvNode */
 /** What a fact tells of a key. @typedef {import("../../pkg/types.js").StoredItem} Item */
 /** @typedef {import("../../pkg/types.js").StoredValue | null} Value null where it is a deletion */
 
-/**
- * Something that happened to a key, at a node or a client.
- * @typedef {object} PointBase
- * @property {number} id its event
- * @property {number} at
- * @property {string} place `n0`, `c3`
- * @property {string} key "" where a client asks for something else
- * @property {number} input the event in which the node or client learnt of it
- * @property {string} text
- */
 /** @typedef {import("../common/facts.js").KvFacts} Facts */
-/** @typedef {{ [Kind in keyof Facts]: { kind: Kind, fact: Facts[Kind] } }["wrote" | "took" | "answered"]} Reported */
-/** @typedef {PointBase & (Reported | { kind: "asked" | "heard", fact: null })} Point */
 
 /**
  * A version of a key, with the versions that its writer had read.
  * @typedef {{ id: string, value: Value, dot: string | null, read: string[] }} Version
  */
 
-/** How a point can stand to another: as in www/run/cones.js. */
-const SIDES = ["concurrent", "past", "here", "future"];
-
-/** How far back a diagram looks, in events. */
-const LOOK_BACK = 6000;
-/** More than so many events at once are not caught up with. */
-const AT_ONCE = 3000;
-
-/** What of a run concerns its keys, kept between two drawings. */
-export class KeyEvents extends Follower {
-  constructor() {
-    super(LOOK_BACK, AT_ONCE);
-    /** @type {Point[]} in order */
-    this.points = [];
-    /** The event in which each message that arrived was sent. @type {Map<number, number>} */
-    this.causes = new Map();
-    /** Where each event happened. @type {Map<number, string>} */
-    this.places = new Map();
-  }
-
-  isFull() {
-    return this.upTo - this.from > 4 * LOOK_BACK;
-  }
-
-  forget() {
-    this.points = [];
-    this.causes.clear();
-    this.places.clear();
-  }
-
-  /** @param {TraceEvent} event */
-  take(event) {
-    const { id, kind, cause, node, client } = event;
-    const place = node != null ? `n${node}` : client != null ? `c${client}` : "";
-    if (place) this.places.set(id, place);
-    if (kind === "deliver") this.causes.set(id, cause ?? -1);
-    const point = pointOf(event, place);
-    if (point) this.points.push(point);
-  }
-
-  /** What happened to a key up to an event, or to all. @param {string | null} key null for all @param {number} position */
-  of(key, position) {
-    return this.points.filter((point) => point.id < position && (key === null || point.key === key));
-  }
-
-  /**
-   * For each of some points, in order, the one at the other end of the message that was heard there; -1 for none.
-   * @param {Point[]} points
-   */
-  sources(points) {
-    /** The points of each place so far. @type {Map<string, number[]>} */
-    const met = new Map();
-    return points.map(({ place, input }, k) => {
-      met.set(place, met.get(place) ?? []);
-      met.get(place)?.push(k);
-      const sent = this.causes.get(input) ?? -1;
-      const sender = this.places.get(sent) ?? place;
-      // Where nothing happened to the key as the message was sent, the sender's last point before tells what it knew.
-      return sender === place
-        ? -1
-        : (met.get(sender)?.findLast((other) => points[other].input <= sent) ?? -1);
-    });
-  }
-
-  /** How each of some points stands to one of them: its cone. @param {Point[]} points in order @param {Point} here */
-  cone(points, here) {
-    const places = [...new Set(points.map(({ place }) => place))];
-    const lines = points.map(({ place }) => places.indexOf(place));
-    const cones = conesOf({ first: 0, lines, causes: this.sources(points) }, points.indexOf(here));
-    return new Map(points.map((point, k) => [point, SIDES[cones[k]]]));
-  }
-}
-
 /** @param {TraceEvent} event a request or its response */
 export const operationOf = ({ data }) =>
   /** @type {OneOf<import("../../pkg/types.js").KvStoreOp>} */ (data?.op);
 
-/** @param {TraceEvent} event @param {string} place @returns {Point | null} */
-function pointOf(event, place) {
-  const { id, at_ms: at, kind, cause, text } = event;
-  const point = { id, at, place, text, fact: null, input: cause ?? id };
-  const { wrote, took, answered } = /** @type {Partial<Facts>} */ (event.fact ?? {});
-  if (wrote) return { ...point, kind: "wrote", key: wrote.item.key, fact: wrote };
-  if (took) return { ...point, kind: "took", key: took.item.key, fact: took };
-  if (answered) return { ...point, kind: "answered", key: answered.key, fact: answered };
-  if (kind !== "request" && kind !== "answer") return null;
-  const { get, put, delete: deleted } = operationOf(event);
-  const key = get ?? put?.[0] ?? deleted?.[0] ?? "";
-  return kind === "request" ? { ...point, kind: "asked", key, input: id } : { ...point, kind: "heard", key };
-}
-
 /**
  * The versions of a key that are known, in order of time: from what was written, and from what nodes hold; and who
  * holds those that stand.
- * @param {Point[]} points of that key
+ * @param {import("./history.js").Point[]} points of that key
  * @param {KvNode[]} nodes
  * @param {string} key
  */

@@ -3,7 +3,9 @@
 
 import { html, svg } from "../../lib/dom.js";
 import { listed, nodesListed, shortened } from "../../lib/format.js";
+import { region } from "../common/parts.js";
 import { dotWords, originOf, shortName, unread, valueWords, versionsOf } from "./events.js";
+import { pointsOf } from "./history.js";
 
 /** @typedef {import("./events.js").Version} Version */
 /** @typedef {{ version: Version, x: number, y: number }} Chip a version, with its upper left corner */
@@ -26,9 +28,8 @@ export function columnsOf(versions) {
 }
 
 /** @param {import("./diagram.js").Of} of */
-export function drawGraph({ events, key, width, height, data }) {
-  const points = events.of(key, data.position);
-  const { versions, heads } = versionsOf(points, data.nodes, key);
+export function drawGraph({ moment, controls, key, width, height }) {
+  const { versions, heads } = versionsOf(pointsOf(moment, key), controls.nodes, key);
   if (versions.length === 0) return html`<p class="note">Nothing has been written to this key yet.</p>`;
   const columns = columnsOf(versions);
   const fit = Math.max(1, Math.floor((width + GAP.x) / (CHIP.w + GAP.x)));
@@ -54,12 +55,11 @@ export function drawGraph({ events, key, width, height, data }) {
   );
   const open = unread(versions);
   const label = graphWords(versions, heads, open);
-  return html`<div class="kv-scroll" style=${`height: ${height}px`}>
-    <svg class="kv-graph" width=${width} height=${tall} role="img" aria-label=${label}>
-      ${note ? svg`<text class="faint" x="2" y="10">${note}</text>` : ""} ${edges}
-      ${chips.map((chip) => drawChip(chip, heads.get(chip.version.id), open))}
-    </svg>
-  </div>`;
+  const graph = html`<svg class="kv-graph" width=${width} height=${tall} role="img" aria-label=${label}>
+    ${note ? svg`<text class="faint" x="2" y="10">${note}</text>` : ""} ${edges}
+    ${chips.map((chip) => drawChip(chip, heads.get(chip.version.id), open))}
+  </svg>`;
+  return region("kv-scroll", "Versions", graph, height);
 }
 
 /** @param {string} actor */

@@ -1,7 +1,8 @@
 // What is happening in the store, in one sentence, and what to watch for, in another.
 
 import { capital, counted, nodesListed, shortened } from "../../lib/format.js";
-import { dotWords, operationOf, originOf, quoted, valueWords, versionsAt } from "./events.js";
+import { dotWords, operationOf, originOf, quoted, valueWords } from "./events.js";
+import { historyOf, notesOf } from "./history.js";
 import { COMPARED_MAX, MADE, WRONG_MERGES, atRest, formOf, values } from "./state-headline.js";
 
 /** How long what has just happened is the headline, in virtual milliseconds; and what was refused. */
@@ -29,17 +30,17 @@ export function kvHeadline(stage) {
   for (const [name, tell] of Object.entries(news)) {
     const all = fresh.filter((each) => each.name === name);
     const event = all.findLast((each) => !isKnown(each, recent)) ?? all.at(-1);
-    const result = event && tell(/** @type {never} */ (event.fact[name]), Number(event.node), state);
+    const result = event && tell(/** @type {never} */ (event.fact[name]), Number(event.node), state, event);
     if (result) return { node: event.node, step: name, ...result, calm: isKnown(event, recent) };
   }
   return atRest(state, up);
 }
 
 /** @param {TraceEvent} event a client learns that it cannot have what it asked for */
-function refusal({ client, name, text }) {
+function refusal({ client, name, response }) {
   return {
     headline: `The store refuses client ${client}'s request`,
-    watch: `${text.replace(name, () => shortened(name, 30))}. Nothing has changed.`,
+    watch: `Client ${client} gets no result: ${shortened(name, 30)} → ${response}. Nothing has changed.`,
   };
 }
 
@@ -85,7 +86,7 @@ function whyBoth(versions) {
 
 /**
  * What is news, the rarest first.
- * @type {{ [Name in keyof Facts]?: (fact: Facts[Name], node: number, state: State) => Headline | undefined }}
+ * @type {{ [Name in keyof Facts]?: (fact: Facts[Name], node: number, state: State, event: TraceEvent) => Headline | undefined }}
  */
 const news = {
   reborn: ({ name, joins }, node) =>
@@ -116,10 +117,8 @@ const news = {
       WRONG_MERGES[options.mutant ?? ""] ??
       `${whyBoth(versions)} A client that reads gets ${MADE[options.resolver] ?? (versions.length === 2 ? "both" : "all")}.`,
   }),
-  overtaken: ({ key, lost, winner }, node, { detail }) => {
-    const holder = detail(node);
-    const version = holder && versionsAt(holder, key).find(({ id }) => id === winner);
-    if (version?.read.includes(lost))
+  overtaken: ({ key, lost, winner }, node, _, event) => {
+    if (notesOf(event).overtaken?.was_read)
       return {
         headline: `Node ${node} replaces an older value of “${key}”`,
         watch: "The client that wrote the new value had read the old one, so nothing is lost.",
@@ -195,7 +194,7 @@ const news = {
     headline: `Read repair updates “${key}” at node ${to}`,
     watch: `Node ${to} did not have all versions. Now it gets the missing ones.`,
   }),
-  answered: ({ key, item, values: result, copies, request }, node, { options, recent }) => {
+  answered: ({ key, item, values: result, copies, request }, node, { options, moment }, { cause }) => {
     const made = item?.conflict && result.length === 1 && MADE[options.resolver];
     const found = values(item?.versions ?? []);
     const read = made
@@ -203,17 +202,17 @@ const news = {
       : item && result.length === 0
         ? "nothing, because it was deleted"
         : found;
-    const missed = missedWrite(recent, key, request.client, item);
+    const { misses, writes } = historyOf(moment);
+    const note = misses.get(cause ?? -1);
+    const missed = note && writes.get(note.write);
     if (missed) {
-      const isLater = (/** @type {Version} */ { id }) => originOf(id).at_ms >= originOf(missed.id).at_ms;
-      const why =
-        options.resolver === "lww" && item?.versions.some(isLater)
-          ? "That write has lost to a value with a later timestamp."
-          : `Node ${node} answers with the data of ${counted(copies, "node")}, without that write.`;
+      const why = note.is_overtaken
+        ? "That write has lost to a value with a later timestamp."
+        : `Node ${node} answers with the data of ${counted(copies, "node")}, without that write.`;
       return {
         step: "stale read",
         headline: `Stale read: client ${request.client} reads “${key}” and gets ${read}`,
-        watch: `The store had confirmed the write of ${quoted(missed.value)} before this read began. ${why}`,
+        watch: `The store had confirmed ${missed.value === null ? "a deletion" : `the write of ${quoted(missed.value)}`} before this read began. ${why}`,
       };
     }
     const conflict = made ? ` They hold ${found}, and a read returns ${made}.` : " The client has to choose.";
@@ -240,24 +239,6 @@ const news = {
     watch: `This is ${dotWords(dot)}. ${replaced(item, version.read, options.resolver)}`,
   }),
 };
-
-/**
- * The latest write to a key, if it was confirmed before a client began its read, and that read has not found it.
- * @param {TraceEvent[]} recent
- * @param {string} key
- * @param {number} reader
- * @param {Item | null | undefined} found
- */
-function missedWrite(recent, key, reader, found) {
-  const factsOf = (/** @type {TraceEvent} */ { fact }) => /** @type {Partial<Facts>} */ (fact ?? {});
-  const answer = recent.findLastIndex((event) => factsOf(event).answered?.request.client === reader);
-  const before = recent.slice(0, answer);
-  const latest = before.map(factsOf).findLast(({ wrote }) => wrote?.item.key === key)?.wrote?.version;
-  if (!latest || latest.value === null || found?.versions.some(({ id }) => id === latest.id)) return null;
-  const confirmed = before.findIndex((event) => factsOf(event).acknowledged?.write === latest.id);
-  const began = before.findLastIndex(({ kind, client }) => kind === "request" && client === reader);
-  return confirmed >= 0 && confirmed < began ? latest : null;
-}
 
 /** Whether no node can have joined or left, so that a key moves only because of a hint. @param {State} state */
 const isFirstRing = ({ nodes, detail }) =>

@@ -1,4 +1,4 @@
-// The writes, reads and requests of a run, by key. The pictures read them at every frame, so each event is folded once.
+// The reader of a run for the store's pictures, headlines and tables: its writes, reads and requests, by key.
 
 import { firstWhere } from "../../lib/search.js";
 import { parseDot } from "./clocks.js";
@@ -18,6 +18,7 @@ import { operationOf } from "./events.js";
  * @property {number} number counts the writes to its key from 1
  * @property {Value} value
  * @property {string[]} read the versions that its client had read
+ * @property {string[]} replaces those of them that it replaces
  * @property {Vector} context the vector that its client had read
  * @property {{ actor: string, counter: number }} dot
  * @property {Vector} vector the context with the dot
@@ -29,19 +30,42 @@ import { operationOf } from "./events.js";
  * A request that its coordinator has answered, or has given up.
  * @typedef {object} Call
  * @property {number} event
- * @property {TraceEvent} end the coordinator's fact
+ * @property {number} coordinator
  * @property {number} began the event of the client's request
  * @property {"read" | "write"} kind
  * @property {boolean} failed
- * @property {number} responses
+ * @property {number[]} responders the nodes that had responded by then
  * @property {Write} [write]
- * @property {Item | null} [found]
+ */
+
+/**
+ * An event that concerns a key, at a node or a client.
+ * @typedef {object} PointBase
+ * @property {number} event
+ * @property {number} at in virtual milliseconds
+ * @property {string} place such as "n0" or "c3"
+ * @property {string} key "" for a request that changes the ring
+ * @property {number} input the event that the node or client was handling
+ * @property {string} text the event's sentence
+ */
+/** @typedef {{ [Kind in keyof Facts]: { kind: Kind, fact: Facts[Kind] } }["wrote" | "took" | "answered"]} Reported */
+/** @typedef {PointBase & (Reported | { kind: "asked" | "heard", fact: null })} Point */
+
+/**
+ * The notes that src/protocol/kv attaches to events.
+ * @typedef {object} Notes
+ * @property {{ replaces: string[] }} wrote
+ * @property {{ was_read: boolean }} overtaken whether the winner's client knew of the dropped write
+ * @property {{ responders: number[] }} acknowledged
+ * @property {{ responders: number[] }} answered
+ * @property {{ responders: number[] }} quorum_missed
+ * @property {{ write: string, is_overtaken: boolean }} missed a confirmed write that a read has not found
  */
 
 /** @typedef {{ event: number, at: number, node: number, item: Item, way: string, from: number }} Change a node stores other versions */
 /** @typedef {{ event: number, at: number, node: number, write: Write }} Drop a node drops a write because of its timestamp */
 /** @typedef {{ writes: Write[], calls: Call[], changes: Change[], drops: Drop[] }} KeyRecord */
-/** @typedef {{ event: number, request: TraceEvent, write?: Write, call?: Call, end?: TraceEvent }} Request */
+/** @typedef {{ event: number, request: TraceEvent, write?: Write, end?: TraceEvent }} Request */
 
 /** The number of entries before a position. @param {{ event: number }[]} list @param {number} position */
 const countBefore = (list, position) => firstWhere(list.length, (k) => list[k].event >= position);
@@ -55,9 +79,30 @@ export function latest(list, position, max) {
 /** @param {ReturnType<typeof operationOf> | undefined} op */
 export const keyOf = (op) => op?.get ?? op?.put?.[0] ?? op?.delete?.[0];
 
+/** @param {TraceEvent} event */
+export const notesOf = ({ notes }) => /** @type {Partial<Notes>} */ (notes ?? {});
+
+/** @param {TraceEvent} event */
+export const placeOf = ({ node, client }) => (node != null ? `n${node}` : client != null ? `c${client}` : "");
+
+/** @param {TraceEvent} event @returns {Point | null} */
+function pointOf(event) {
+  const { id, at_ms: at, kind, cause, text } = event;
+  const point = { event: id, at, place: placeOf(event), text, fact: null, input: cause ?? id };
+  const { wrote, took, answered } = /** @type {Partial<Facts>} */ (event.fact ?? {});
+  if (wrote) return { ...point, kind: "wrote", key: wrote.item.key, fact: wrote };
+  if (took) return { ...point, kind: "took", key: took.item.key, fact: took };
+  if (answered) return { ...point, kind: "answered", key: answered.key, fact: answered };
+  if (kind !== "request" && kind !== "answer") return null;
+  const key = keyOf(operationOf(event)) ?? "";
+  return kind === "request" ? { ...point, kind: "asked", key, input: id } : { ...point, kind: "heard", key };
+}
+
 export class History {
-  /** How many facts were read. */
-  count = 0;
+  /** @type {Point[]} */
+  points = [];
+  /** The notes on stale reads, by their events. @type {Map<number, Notes["missed"]>} */
+  misses = new Map();
   /** @type {Map<string, KeyRecord>} */
   keys = new Map();
   /** By id, and by request: "c0#1". @type {Map<string, Write>} */
@@ -76,23 +121,15 @@ export class History {
     return record;
   }
 
-  /** Whether a version is a write, or has replaced it, directly or through others. @param {string} id @param {Write} write */
-  descends(id, write) {
-    const ids = new Set([id]);
-    for (const each of ids) {
-      const later = this.writes.get(each);
-      if (later === write) return true;
-      if (later && later.event > write.event) for (const parent of later.read) ids.add(parent);
-    }
-    return false;
-  }
-
   /** @param {TraceEvent} event */
   take(event) {
     const { wrote, took, overtaken, acknowledged, answered, quorum_missed } = /** @type {Partial<Facts>} */ (
       event.fact ?? {}
     );
     const ended = acknowledged ?? answered ?? quorum_missed;
+    const [point, { missed }] = [pointOf(event), notesOf(event)];
+    if (point) this.points.push(point);
+    if (missed) this.misses.set(event.id, missed);
     if (event.kind !== "milestone") this.takeRequest(event);
     else if (overtaken) this.overtaken.push(event);
     else if (wrote) this.takeWrite(event, wrote);
@@ -125,6 +162,7 @@ export class History {
     const write = {
       ...{ event: event.id, at: event.at_ms, id, key: item.key, number: writes.length + 1 },
       ...{ value, read, context, dot },
+      replaces: notesOf(event).wrote?.replaces ?? [],
       vector: item.versions.find((each) => each.id === id)?.clock ?? { ...context, [dot.actor]: dot.counter },
       needsDots: skips || Boolean(writes.at(-1)?.needsDots),
       before: changes.findLast(({ node }) => node === event.node)?.item ?? null,
@@ -140,9 +178,9 @@ export class History {
   takeChange({ id: event, at_ms: at, node }, { item, way, from }) {
     this.recordOf(item.key).changes.push({ event, at, node: Number(node), item, way, from });
     for (const drop of this.overtaken.splice(0)) {
-      const { key, lost, winner } = /** @type {Facts["overtaken"]} */ (drop.fact.overtaken);
+      const { key, lost } = /** @type {Facts["overtaken"]} */ (drop.fact.overtaken);
       const write = this.writes.get(lost);
-      if (write && !this.descends(winner, write))
+      if (write && !notesOf(drop).overtaken?.was_read)
         this.recordOf(key).drops.push({ event: drop.id, at: drop.at_ms, node: Number(drop.node), write });
     }
   }
@@ -154,26 +192,31 @@ export class History {
     const own = this.writes.get(
       "write" in fact ? fact.write : `c${fact.request.client}#${fact.request.serial}`,
     );
+    const { acknowledged, answered, quorum_missed } = notesOf(end);
     /** @type {Call} */
     const call = {
-      ...{ event: end.id, end, failed, write: own, kind: own ? "write" : "read" },
+      ...{ event: end.id, coordinator: Number(end.node), failed, write: own, kind: own ? "write" : "read" },
       began: Math.min(request?.event ?? end.id, own?.event ?? end.id),
-      responses: failed ? fact.have : fact.copies,
-      found: "item" in fact ? fact.item : null,
+      responders: (acknowledged ?? answered ?? quorum_missed)?.responders ?? [],
     };
     this.recordOf(fact.key).calls.push(call);
-    if (request && !request.end && !failed) request.call = call;
   }
 }
 
-/** By the first event of a run. @type {WeakMap<TraceEvent, History>} */
-const histories = new WeakMap();
+const HISTORY = {
+  readsAhead: true,
+  start: () => new History(),
+  take: (/** @type {History} */ history, /** @type {TraceEvent} */ event) => history.take(event),
+};
 
-/** Returns the run's history. It may reach beyond the moment, so read it with `latest`. @param {Moment} moment */
-export function historyOf({ facts }) {
-  const events = facts();
-  const history = histories.get(events[0]) ?? new History();
-  if (events.length > 0) histories.set(events[0], history);
-  while (history.count < events.length) history.take(events[history.count++]);
-  return history;
-}
+/** Returns the run's history. It may reach beyond the moment, so read it with `latest`. @param {Moment} moment @returns {History} */
+export const historyOf = (moment) => moment.fold(HISTORY);
+
+/** The tables show at most this many of the latest points. */
+const POINTS_MAX = 2000;
+
+/** Returns the latest points, of one key or of all. @param {Moment} moment @param {string} [key] */
+export const pointsOf = (moment, key) =>
+  latest(historyOf(moment).points, moment.position, POINTS_MAX).filter(
+    (point) => key === undefined || point.key === key,
+  );

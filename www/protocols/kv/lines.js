@@ -4,9 +4,11 @@
 import { toneOf } from "../../lib/color.js";
 import { html, svg } from "../../lib/dom.js";
 import { inMs, listed, shortened } from "../../lib/format.js";
+import { coneOf, sourcesOf } from "./causes.js";
 import { byName, clockWords, originOf, valueWords, vectorWords } from "./events.js";
+import { pointsOf } from "./history.js";
 
-/** @typedef {import("./events.js").Point} Point */
+/** @typedef {import("./history.js").Point} Point */
 
 const LEFT = 58;
 /** The most lines of nodes that are drawn, whatever happened at them; and of clients. */
@@ -38,33 +40,33 @@ export function linesOf(nodes, recent, room) {
 }
 
 /** @param {import("./diagram.js").Of} of */
-export function drawLines({ events, key, width, height, data }) {
-  const all = events.of(key, data.position);
+export function drawLines({ moment, controls, key, width, height }) {
+  const all = pointsOf(moment, key);
   const across = width - LEFT - 16;
   const step = Math.max(STEP.least, Math.min(STEP.most, across / (all.length + 1)));
   const fit = Math.max(4, Math.floor(across / step));
   const room = Math.max(2, Math.floor((height - CAPTION - 4) / ROW.least));
-  const nodes = data.summaries.map(({ id }) => id);
+  const nodes = moment.nodes.map(({ id }) => id);
   const places = linesOf(nodes, all.slice(-fit), room);
   const points = all.filter(({ place }) => places.includes(place)).slice(-fit);
   if (points.length === 0) return html`<p class="note">Nothing has happened to this key yet.</p>`;
   const row = Math.min(ROW.most, (height - CAPTION - 4) / places.length);
   const yOf = (/** @type {string} */ place) => (places.indexOf(place) + 0.5) * row;
   const xOf = (/** @type {number} */ k) => LEFT + 14 + k * step;
-  const { pointed = -1 } = data.choices;
-  const at = points.findIndex(({ id }) => id === pointed);
+  const { pointed = -1 } = controls.choices;
+  const at = points.findIndex(({ event }) => event === pointed);
   // What one knows of this key may have come by way of another, or of a line that is not drawn.
-  const cone = at >= 0 ? events.cone(events.of(null, data.position), points[at]) : null;
+  const cone = at >= 0 ? coneOf(moment, pointsOf(moment), points[at]) : null;
   const point = (/** @type {number} */ place) => {
-    const id = place < 0 ? -1 : points[place].id;
-    data.callbacks.choose({ pointed: id });
+    const id = place < 0 ? -1 : points[place].event;
+    controls.choose({ pointed: id });
   };
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const turn = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (turn !== undefined) {
       const from = at >= 0 ? at : turn > 0 ? -1 : points.length;
       point(Math.max(0, Math.min(points.length - 1, from + turn)));
-    } else if (event.key === "Enter" && at >= 0) data.callbacks.go(points[at].id);
+    } else if (event.key === "Enter" && at >= 0) controls.go(points[at].event);
     else if (event.key === "Escape" && at >= 0) point(-1);
     else return;
     event.preventDefault();
@@ -86,7 +88,7 @@ export function drawLines({ events, key, width, height, data }) {
           <path d=${`M${LEFT} ${yOf(place)}H${width - 4}`} />
         </g>`,
       )}
-      ${events.sources(points).map((from, k) => (from < 0 ? "" : arrow(from, k)))}
+      ${sourcesOf(moment, points).map((from, k) => (from < 0 ? "" : arrow(from, k)))}
       ${points.map((each, k) => mark(each, k))}
     </svg>
     <p class="note kv-caption" aria-live="polite">
@@ -109,7 +111,7 @@ export function drawLines({ events, key, width, height, data }) {
     return svg`<g
       class=${`point ${each.kind} tone-${toneOf(newestNode(each) + 1)} ${cone?.get(each) ?? ""}`}
       @pointerenter=${() => point(k)}
-      @click=${() => data.callbacks.go(each.id)}
+      @click=${() => controls.go(each.event)}
     >
       <title>${each.text} (${inMs(each.at)})</title>
       <rect class="hit" x=${x - step / 2} y=${y - row / 2} width=${step} height=${row} />

@@ -8,38 +8,16 @@ import { isReplaced } from "./scene.js";
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {{ nodes: number[], coordinator: number, state: "waiting" | "done" | "failed", write?: Write }} Quorum */
 
-/** How far back the responses to a call are searched, in events. */
-const SEARCH_MAX = 2000;
 /** How many busy nodes are asked for their calls. */
 const COORDINATORS_MAX = 8;
-const RESPONSE = / <- n(\d+) (Stored|Fetched) call=(\d+)/;
 
-/** @type {WeakMap<Call, number[]>} */
-const known = new WeakMap();
-
-/** The nodes that had responded when a call ended. Only the trace has them. @param {Moment} moment @param {Call} call */
-function respondersOf({ trace }, { end, began, kind, responses }) {
-  const coordinator = Number(end.node);
-  if (responses === 1) return [coordinator];
-  const arrivals = trace(Math.max(began, end.id - SEARCH_MAX), end.id)
-    .filter((event) => event.kind === "deliver" && event.node === coordinator)
-    .map(({ line }) => RESPONSE.exec(line) ?? [])
-    .filter(([, , name]) => name === (kind === "write" ? "Stored" : "Fetched"));
-  const own = arrivals.filter(([, , , number]) => number === arrivals.at(-1)?.[3]);
-  return [...new Set([coordinator, ...own.map(([, from]) => Number(from))])];
-}
-
-/** @param {Moment} moment @param {Call} call @returns {Quorum} */
-function quorumOf(moment, call) {
-  const nodes = known.get(call) ?? respondersOf(moment, call);
-  known.set(call, nodes);
-  return {
-    nodes,
-    coordinator: Number(call.end.node),
-    state: call.failed ? "failed" : "done",
-    write: call.write,
-  };
-}
+/** @param {Call} call @returns {Quorum} */
+const quorumOf = ({ responders, coordinator, failed, write }) => ({
+  nodes: responders,
+  coordinator,
+  state: failed ? "failed" : "done",
+  write,
+});
 
 /** The calls for the key that still wait for responses, oldest first. @param {Scene} scene */
 function waitingCalls({ moment, history, key, replicas }) {
@@ -56,7 +34,7 @@ function waitingCalls({ moment, history, key, replicas }) {
         const [request] = latest(history.requests.get(client) ?? [], moment.position, 1);
         /** @type {Quorum} */
         const quorum = { nodes: heard, coordinator: id, state: "waiting", write: request?.write };
-        return { kind, began: request?.event ?? 0, event: request?.event ?? 0, quorum: () => quorum };
+        return { kind, began: request?.event ?? 0, event: request?.event ?? 0, quorum };
       }),
   );
 }
@@ -69,7 +47,7 @@ const confirmedBefore = (calls, event) =>
 function rivalOf(scene, { write, nodes }) {
   const call = scene.calls.findLast((each) => each.write && each.write !== write && !each.failed);
   if (!call?.write || isReplaced(scene, call.write.id)) return undefined;
-  const rival = quorumOf(scene.moment, call);
+  const rival = quorumOf(call);
   const isApart =
     Math.max(...rival.nodes) < Math.min(...nodes) || Math.min(...rival.nodes) > Math.max(...nodes);
   return isApart ? rival : undefined;
@@ -83,27 +61,12 @@ function rivalOf(scene, { write, nodes }) {
 export function quorumsOf(scene) {
   const { moment, calls } = scene;
   if (moment.mark.focus?.quorums === false) return {};
-  const ended = calls.map((call) => ({ ...call, quorum: () => quorumOf(moment, call) }));
+  const ended = calls.map((call) => ({ ...call, quorum: quorumOf(call) }));
   const last = [...ended, ...waitingCalls(scene)].sort((a, b) => a.event - b.event).at(-1);
   if (!last) return {};
-  if (last.kind === "write") return { write: last.quorum(), rival: rivalOf(scene, last.quorum()) };
-  const read = last.quorum();
+  if (last.kind === "write") return { write: last.quorum, rival: rivalOf(scene, last.quorum) };
+  const read = last.quorum;
   const isAlone = read.state === "failed" || moment.mark.focus?.quorums === "read";
   const write = isAlone ? undefined : confirmedBefore(calls, last.began);
-  return { read, write: write && quorumOf(moment, write) };
-}
-
-/** The latest write that was confirmed before a read began, if the read has missed it. @param {Scene} scene @param {Call} read @param {string} key */
-export function missedBy({ history, options }, read, key) {
-  const { calls = [], writes = [] } = history.keys.get(key) ?? {};
-  const write = confirmedBefore(calls, read.began)?.write;
-  if (!write) return undefined;
-  const found = (read.found?.versions ?? []).flatMap(({ id }) => history.writes.get(id) ?? []);
-  if (write.value === null)
-    return found.some((each) => each.value !== null && history.descends(write.id, each)) ? write : undefined;
-  const later = latest(writes, read.event, writes.length).slice(write.number);
-  const isSeen =
-    later.some((each) => each.value === null || (options.resolver === "lww" && found.includes(each))) ||
-    found.some(({ id }) => history.descends(id, write));
-  return isSeen ? undefined : write;
+  return { read, write: write && quorumOf(write) };
 }

@@ -8,6 +8,7 @@ import { inMs, listed } from "../../lib/format.js";
 import { callIsolated } from "../../lib/sandbox.js";
 import { table } from "../../lib/table.js";
 import { dotWords, originOf, quoted, valueWords, vectorWords, versionsAt } from "./events.js";
+import { pointsOf } from "./history.js";
 
 /** How long a resolver may think, in real milliseconds. */
 const THINK_MS = 1000;
@@ -51,15 +52,12 @@ let [[code]] = READY;
 
 /**
  * The last read that has found a key in conflict, as its client knows it.
- * @param {import("./events.js").KeyEvents} events
+ * @param {Moment} moment
  * @param {string} key
- * @param {number} position
  * @returns {{ client: number, at: number, item: Item } | null}
  */
-export function lastConflict(events, key, position) {
-  const last = events
-    .of(key, position)
-    .findLast(({ kind, fact }) => kind === "answered" && fact.item?.conflict);
+export function lastConflict(moment, key) {
+  const last = pointsOf(moment, key).findLast(({ kind, fact }) => kind === "answered" && fact.item?.conflict);
   if (last?.kind !== "answered" || !last.fact.item) return null;
   return { client: last.fact.request.client, at: last.at, item: last.fact.item };
 }
@@ -126,26 +124,25 @@ export function putOf(key, value, item) {
 /**
  * Opens the dialog in which a conflict of `key` is resolved.
  * @param {string} key
- * @param {import("./events.js").KeyEvents} events
- * @param {() => DiagramData<KvView>} latest how things stand, whenever it is asked
+ * @param {() => { moment: Moment, controls: TableControls<KvView> }} latest how things stand, whenever it is asked
  */
-export function openResolver(key, events, latest) {
+export function openResolver(key, latest) {
   let [error, running, hasRead] = ["", false, false];
-  const { callbacks } = latest();
-  callbacks.openDialog(`Resolve ${key}`, (close, redraw) => {
+  const { controls } = latest();
+  controls.openDialog(`Resolve ${key}`, (close, redraw) => {
     /** Has a client ask for something; closes where that can be done. */
     const ask = (/** @type {{ client?: number, op: Record<string, unknown> }} */ request) => {
-      if (!callbacks.act({ do: "request", ...request })) return false;
+      if (!controls.act({ do: "request", ...request })) return false;
       close();
-      callbacks.play();
+      controls.play();
       return true;
     };
     const readIt = () => {
-      hasRead = callbacks.act({ do: "request", op: { get: key } });
-      if (hasRead) callbacks.awaitResponse();
+      hasRead = controls.act({ do: "request", op: { get: key } });
+      if (hasRead) controls.awaitResponse();
     };
-    const { position, nodes } = latest();
-    const read = lastConflict(events, key, position);
+    const { nodes } = latest().controls;
+    const read = lastConflict(latest().moment, key);
     if (!read)
       return html`<h1>Resolve “${key}”</h1>
         <p class="soft">
@@ -157,7 +154,7 @@ export function openResolver(key, events, latest) {
     /** Writes a value in place of what was read. */
     const write = (/** @type {unknown} */ value) => {
       // It is the reader who writes, unless it waits for something else by now.
-      const last = events.of(null, latest().position).findLast(({ place }) => place === `c${client}`);
+      const last = pointsOf(latest().moment).findLast(({ place }) => place === `c${client}`);
       return ask({ ...(last?.kind === "heard" ? { client } : {}), op: putOf(key, value, item) });
     };
     const run = async () => {

@@ -42,8 +42,8 @@ export function keptKeys(nodes) {
 }
 
 /** @param {import("./diagram.js").Of} of */
-export function drawRing({ key, height, width, data, choose }) {
-  const { nodes } = data;
+export function drawRing({ key, height, width, moment, controls, choose }) {
+  const { nodes } = controls;
   const seer = nodes.find(({ status, view }) => status === "up" && view.tokens.length > 0) ?? nodes[0];
   const tokens = seer?.view.tokens ?? [];
   if (tokens.length === 0) return html`<p class="note">The ring has no nodes.</p>`;
@@ -54,7 +54,7 @@ export function drawRing({ key, height, width, data, choose }) {
   /** Whether a number fits beside the one before. */
   const isLabelled = (/** @type {number} */ k) =>
     tokens.length <= 64 && (k === 0 || tokens[k][0] - tokens[k - 1][0] > 0.012);
-  const places = seer.view.members.length * kvOptions(data.callbacks.options).virtual_nodes;
+  const places = seer.view.members.length * kvOptions(moment.options).virtual_nodes;
   const all = tokens.length >= places;
   // The first range begins at the last token, on the other side of zero: if that is among those shown.
   const before = (/** @type {number} */ k) => (k > 0 || all ? (tokens.at(k - 1)?.[0] ?? 0) : 0);

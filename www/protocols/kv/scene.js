@@ -2,7 +2,7 @@
 
 import { vectorColumns } from "./clocks.js";
 import { kvOptions } from "./counts.js";
-import { keptAt, originOf } from "./events.js";
+import { keptAt } from "./events.js";
 import { historyOf, keyOf, latest } from "./history.js";
 
 /** @typedef {import("./history.js").Write} Write */
@@ -24,17 +24,13 @@ const VIOLATION_MS = 400;
 export const colourOfWrite = (write) =>
   write ? VERSION_COLOURS[(write.number - 1) % VERSION_COLOURS.length] : "soft";
 
-/** Finds the write that a violation's text is about. @param {History} history @param {Violation} violation @returns {Flaw[]} */
-function flawOf(history, { invariant, text, nodes, at_ms: at, event }) {
-  const [, key] = /know the same writes to (.+), \{/.exec(text) ?? [];
-  const [, client, serial] = /client (\d+)'s write (\d+)/.exec(text) ?? [];
-  const write = key
-    ? latest(history.keys.get(key)?.writes ?? [], event, 1)[0]
-    : history.writes.get(`c${client}#${serial}`);
-  // The pictures find missed writes and replaced versions themselves.
-  if (!write || invariant === "quorum intersection" || text.includes(" still has ")) return [];
-  const kind = key ? "same vector" : invariant === "finality of deletion" ? "undeleted" : "lost";
-  return [{ at, nodes, write, kind }];
+/** How each case of a violation is marked. The other cases show in the versions and the reads. @type {Record<string, Flaw["kind"] | undefined>} */
+const FLAWS = { no_copy: "lost", dropped: "lost", undeleted: "undeleted", same_vector: "same vector" };
+
+/** @param {History} history @param {Violation} violation @returns {Flaw[]} */
+function flawOf(history, { subject, nodes, at_ms: at }) {
+  const [kind, write] = [FLAWS[subject.case ?? ""], history.writes.get(String(subject.write))];
+  return kind && write ? [{ at, nodes, write, kind }] : [];
 }
 
 /** The key of a step, of a recent violation, of the latest scripted request, or else the first one. @param {Moment} moment @param {History} history @param {Flaw[]} flaws */
@@ -84,24 +80,12 @@ function readScene(moment) {
   };
 }
 
-/** @type {WeakMap<Moment, Scene>} */
-const scenes = new WeakMap();
-
-/** @param {Moment<KvView>} moment */
-export function sceneOf(moment) {
-  const scene = scenes.get(moment) ?? readScene(moment);
-  scenes.set(moment, scene);
-  return scene;
-}
+/** @param {Moment<KvView>} moment @returns {Scene} */
+export const sceneOf = (moment) => moment.memo(readScene);
 
 /** Whether the reader is asked to compare the versions, so that the picture must not do it. @param {Pick<Scene, "moment">} scene */
 export const hidesResults = ({ moment }) => moment.mark.focus?.results === false;
 
-/** Whether a version is shown as replaced by a later write. A write with an earlier timestamp may lose to it. @param {Scene} scene @param {string} id */
-export const isReplaced = ({ writes, options, moment }, id) =>
-  !hidesResults({ moment }) &&
-  writes.some(
-    (write) =>
-      write.read.includes(id) &&
-      (options.resolver !== "lww" || originOf(write.id).at_ms > originOf(id).at_ms),
-  );
+/** Whether a version is shown as replaced by a later write. @param {Scene} scene @param {string} id */
+export const isReplaced = ({ writes, moment }, id) =>
+  !hidesResults({ moment }) && writes.some(({ replaces }) => replaces.includes(id));

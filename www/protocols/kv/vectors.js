@@ -10,8 +10,8 @@ import { region } from "../common/parts.js";
 const BAR = 22;
 
 /** @param {import("./diagram.js").Of} of */
-export function drawVectors({ key, height, data }) {
-  const rows = data.nodes.flatMap((node) => {
+export function drawVectors({ key, height, controls }) {
+  const rows = controls.nodes.flatMap((node) => {
     const { clock, versions = [] } = keptAt(node, key) ?? {};
     const note = versions.length > 1 ? `${versions.length} current versions` : "";
     return clock ? [{ id: node.id, clock, note }] : [];

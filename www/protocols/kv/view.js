@@ -24,7 +24,7 @@ export const kv = {
     glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
   pictures: { replicas, vectors },
   label,
-  diagram: drawKv,
+  tables: drawKv,
   actions: [COMPARE],
   notes: [
     [

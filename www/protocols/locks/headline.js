@@ -2,7 +2,8 @@
 // or a fault is the news, Raft's words stand.
 
 import { capital, counted, listed } from "../../lib/format.js";
-import { lockFact } from "./events.js";
+import { firstWhere } from "../../lib/search.js";
+import { sceneOf } from "./scene.js";
 import { raftHeadline } from "../raft/headline.js";
 import { said } from "../common/words.js";
 
@@ -20,29 +21,27 @@ const FRESH_MS = [
   { granted: 45, written: 80, reentered: 80, wait_ended: 80, released: 45 },
   { queued: 90 },
 ];
+const FRESH_MS_MAX = Math.max(...FRESH_MS.flatMap(Object.values));
 
-/** @param {StageState<import("./events.js").LocksNode["view"]>} state @returns {Headline} */
+/** @param {StageState<import("./scene.js").LocksView>} state @returns {Headline} */
 export function locksHeadline(state) {
-  const { nodes, recent, now, options = {}, still = new Set() } = state;
+  const { nodes, now, options = {}, still = new Set() } = state;
   // The mutant is a rule of the lock manager. Raft has all its rules.
   const beneath = raftHeadline({ ...state, options: { ...options, mutant: undefined } });
   const leaders = nodes.filter((node) => node.status === "up" && node.role === "leader");
   if (leaders.length !== 1 || !beneath.calm) return beneath;
-  const view = state.detail(leaders[0].id)?.view;
-  if (!view?.machine) return beneath;
-  const takenOver = lastTakenOver(view);
-  const facts = recent.flatMap((event) => {
-    const reported = event.node === leaders[0].id ? lockFact(event) : null;
-    return reported && reported.index > takenOver ? [{ ...reported, age: now - event.at_ms }] : [];
-  });
+  const { points, table, isFenced } = sceneOf(state.moment);
+  const facts = points
+    .slice(firstWhere(points.length, (k) => now - points[k].at < FRESH_MS_MAX))
+    .flatMap(({ kind, name, fact, at }) => (kind === "fact" ? { name, fact, age: now - at } : []));
   for (const group of FRESH_MS) {
     const reported = facts.findLast(({ name, age }) => age < group[name]);
     if (!reported) continue;
     const words = news[/** @type {keyof typeof news} */ (reported.name)];
-    const story = words(/** @type {never} */ (reported.fact), view.machine, options);
+    const story = words(/** @type {never} */ (reported.fact), table, { mutant: options.mutant, isFenced });
     if (story) return { ...story, ...expiredTogether(facts, reported), node: null, step: reported.name };
   }
-  return standing(view.machine, beneath, still);
+  return standing(table, beneath, still);
 }
 
 /**
@@ -61,18 +60,10 @@ function expiredTogether(facts, last) {
   };
 }
 
-/**
- * The last entry that a leader has from earlier terms. After a restart it applies them all again, which is no news.
- * @param {Pick<RaftView, "term" | "log">} view
- */
-function lastTakenOver({ term, log: { entries, snapshot } }) {
-  const older = entries.findLast((entry) => entry.term < term);
-  return older?.index ?? (snapshot && snapshot.term < term ? snapshot.index : 0);
-}
+/** @typedef {import("./history.js").Facts} Facts */
+/** @typedef {{ mutant?: string, isFenced: boolean }} Rules */
 
-/** @typedef {import("./events.js").Facts} Facts */
-
-/** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, options: ProtocolOptions) => Headline | null }} */
+/** @satisfies {{ [Name in keyof Facts]?: (fact: Facts[Name], table: Table, rules: Rules) => Headline | null }} */
 const news = {
   granted: ({ lock, client, mode, token }, table, { mutant }) => ({
     headline: `Lock ${lock} is granted to client ${client}${mode === "shared" ? " in shared mode" : ""}`,
@@ -128,9 +119,9 @@ const news = {
     headline: `The session of client ${client} has expired`,
     watch: `${mutant?.startsWith("expires_") ? "One rule about when a session ends is left out. Any" : "By the leader's clock, it was silent for its whole lease, so any"} lock that it held goes to the next client. It may not know that yet.`,
   }),
-  written: (fact, table, options) => ({
+  written: (fact, table, { isFenced }) => ({
     headline: `Client ${fact.client} has written ${fact.value} to storage ${fact.resource} with token ${fact.token}`,
-    watch: whyAccepted(fact.token, lockOf(table, fact.resource), options),
+    watch: whyAccepted(fact.token, lockOf(table, fact.resource), isFenced),
   }),
   write_refused: ({ client, resource, token, newest }, table) => {
     const held = lockOf(table, resource)?.holders.some((holder) => holder.token === token);
@@ -165,12 +156,11 @@ function holdersWords({ holders }, verb) {
 /** @param {Table} table @param {string} name */
 const lockOf = ({ locks }, name) => locks.find((lock) => lock.name === name);
 
-/** @param {number} token under which a write was made @param {Lock | undefined} lock @param {ProtocolOptions} options */
-function whyAccepted(token, lock, { machine, mutant }) {
+/** @param {number} token under which a write was made @param {Lock | undefined} lock @param {boolean} isFenced */
+function whyAccepted(token, lock, isFenced) {
   const holder = lock?.holders.some((each) => each.token === token) ? undefined : lock?.holders[0];
   const other = holder ? ` Client ${holder.client} holds the lock now, with token ${holder.token}.` : "";
-  if (machine?.fencing === false || mutant === "no_fencing_check")
-    return `Fencing is off, so the storage accepts any token.${other}`;
+  if (!isFenced) return `Fencing is off, so the storage accepts any token.${other}`;
   if (holder)
     return `The storage has not seen token ${holder.token} yet, so it still accepts token ${token}.${other}`;
   return "The storage remembers the greatest token that it has seen, and rejects smaller ones.";

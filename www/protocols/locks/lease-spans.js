@@ -1,6 +1,5 @@
 // The history of one lock as spans of time: who held it, who trusted a lease, who was paused, and what the storage held.
 
-import { clientClock } from "../../run/clients.js";
 import { factsOf } from "./scene.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -12,7 +11,9 @@ export function holdsOf(scene, lock) {
   const holds = [];
   for (const { kind, name, fact, at } of scene.points) {
     const about =
-      /** @type {import("./events.js").Facts["granted"] & import("./events.js").Facts["released"]} */ (fact);
+      /** @type {import("./history.js").Facts["granted"] & import("./history.js").Facts["released"]} */ (
+        fact
+      );
     if (kind !== "fact" || about.lock !== lock || !(name === "granted" || about.left === 0)) continue;
     const { client, token, mode, by } = about;
     const last = holds.findLast((hold) => hold.client === client);
@@ -23,37 +24,30 @@ export function holdsOf(scene, lock) {
   return holds;
 }
 
-/** The times in which a client trusts its lease for a lock. It counts from its request, by its own clock. @param {Scene} scene @param {string} lock @param {number} id */
-export function trustOf({ points, moment: { options, scenario } }, lock, id) {
-  const ppm = Math.min(options.lease_drift_ppm ?? 0, 999_999);
+/** The times in which a client trusts its lease for a lock. @param {Scene} scene @param {string} lock @param {number} id */
+export function trustOf({ points }, lock, id) {
   /** @type {Span[]} */
   const spans = [];
-  /** @type {Span | null} */
-  let open = null;
-  let asked = 0;
-  for (const { client, kind, fact, at } of points) {
-    if (client !== id || !fact) continue;
+  let [asked, isOpen] = [0, false];
+  for (const { client, kind, fact, at, lease } of points) {
+    if (client !== id) continue;
     if (kind === "asked") asked = at;
-    if (kind !== "heard") continue;
-    const { granted, renewed, released, refused } =
-      /** @type {OneOf<import("../../pkg/types.js").LockOutput>} */ (fact);
-    const { token } = /** @type {Partial<Span>} */ (open ?? {});
-    if (granted?.lock === lock && granted.token !== token) {
-      if (open) open.to = Math.min(open.to, asked);
-      spans.push((open = { client, token: granted.token, from: at, to: at }));
+    if (!lease) continue;
+    const { granted, renewed, released } = /** @type {import("./history.js").Result} */ (fact);
+    const last = spans.at(-1);
+    if (last && isOpen && !lease.tokens.includes(last.token)) {
+      // A client that gives up a lock stops using it when it sends its request.
+      const end = (granted ?? released)?.lock === lock ? asked : at;
+      last.to = Math.max(last.from, Math.min(last.to, end));
+      isOpen = false;
     }
-    if (!open) continue;
-    const ttl = ((granted ?? renewed)?.ttl_ms ?? 0) / clientClock(scenario.script ?? [], id, at).pace;
-    const start = options.mutant === "lease_from_answer" ? at : asked;
-    if (ttl > 0) open.to = Math.max(open.from, start + (ttl * (1e6 - ppm)) / (1e6 + ppm));
-    if (
-      (released?.lock === lock && released.left === 0) ||
-      refused === "expired" ||
-      refused === "no_session"
-    ) {
-      open.to = Math.max(open.from, Math.min(open.to, released ? asked : at));
-      open = null;
+    if (granted?.lock === lock && !isOpen) {
+      spans.push({ client, token: granted.token, from: at, to: at });
+      isOpen = true;
     }
+    if (!isOpen || !(granted ?? renewed)) continue;
+    const span = spans[spans.length - 1];
+    span.to = Math.max(span.from, lease.until);
   }
   return spans;
 }
@@ -86,7 +80,7 @@ export function waitsOf({ points }, lock, id) {
   /** @type {{ from: number, to: number }[]} */
   const waits = [];
   for (const { kind, name, fact, at } of points) {
-    const about = /** @type {import("./events.js").Facts["queued"]} */ (fact);
+    const about = /** @type {import("./history.js").Facts["queued"]} */ (fact);
     if (kind !== "fact" || about.lock !== lock || about.client !== id) continue;
     const last = waits.at(-1);
     if (name === "queued" && last?.to !== Infinity) waits.push({ from: at, to: Infinity });

@@ -23,7 +23,7 @@ const NOW_AT = 0.85;
 const [ABOVE, SCALE] = [20, 26];
 const LANE_MIN = 38;
 
-/** @type {Picture<import("./events.js").LocksNode["view"]>} */
+/** @type {Picture<import("./scene.js").LocksView>} */
 export const leasesPicture = {
   title: "Leases",
   draw(drawing, moment) {

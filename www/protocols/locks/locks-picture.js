@@ -5,8 +5,16 @@ import { counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { boxAround, centreOf, clamp, grown, rowsOf } from "../../run/picture/geometry.js";
 import { drawClientCards } from "./client-cards.js";
-import { leaseOf } from "./events.js";
-import { factsOf, leaseLeft, lockNames, sceneOf, showsLeases } from "./scene.js";
+import {
+  believedToken,
+  factsOf,
+  isReleasing,
+  leaseLeft,
+  lockNames,
+  pendingOf,
+  sceneOf,
+  showsLeases,
+} from "./scene.js";
 import { drawService, serviceSize } from "./service.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -26,7 +34,7 @@ const LINK = 40;
 /** How long the storage shows a rejected write, in virtual milliseconds. */
 const REJECTED_MS = 400;
 
-/** @type {Picture<import("./events.js").LocksNode["view"]>} */
+/** @type {Picture<import("./scene.js").LocksView>} */
 export const locksPicture = {
   title: "Locks",
   draw(drawing, moment) {
@@ -59,9 +67,10 @@ function requestRoom(scene, height) {
 }
 
 /** What a client does that is neither a holder nor in a queue. @param {Scene} scene @param {number} id */
-function idleRole({ points, table }, id) {
-  const last = points.findLast(({ client, kind }) => client === id && (kind === "asked" || kind === "heard"));
-  if (last?.kind === "asked") return [...wishOf(last), "Has asked"];
+function idleRole(scene, id) {
+  const { table } = scene;
+  const operation = pendingOf(scene, id);
+  if (operation) return [...wishOf(operation), "Has asked"];
   if (table.sessions.some(({ client, expired }) => client === id && expired))
     return ["Session expired", "Expired"];
   return table.locks.some(({ holders }) => holders.some(({ client }) => client === id))
@@ -69,9 +78,8 @@ function idleRole({ points, table }, id) {
     : "Holds no lock";
 }
 
-/** @param {import("./events.js").LockPoint} request */
-function wishOf({ fact }) {
-  const { acquire, release, write } = /** @type {OneOf<import("../../pkg/types.js").LockOp>} */ (fact ?? {});
+/** @param {import("./history.js").Operation} operation */
+function wishOf({ acquire, release, write }) {
   if (acquire) return [`Asks for lock ${acquire[0]}`];
   return release ? [`Releases lock ${release[0]}`, "Releases"] : write ? [`Writes ${write[2]}`] : [];
 }
@@ -79,7 +87,7 @@ function wishOf({ fact }) {
 /** @param {Drawing} drawing @param {Scene} scene @param {Box} area */
 function drawLocks(drawing, scene, area) {
   const names = lockNames(scene, Math.max(1, Math.floor((area.height - 16) / ROW.min)));
-  if (names.length === 0 || !scene.node) {
+  if (names.length === 0) {
     const text = scene.node ? "No client holds a lock" : "All nodes are down";
     drawing.icon(LockOpen, { x: centreOf(area).x, y: centreOf(area).y - 28 }, 32, "mark");
     return void drawing.text(
@@ -187,11 +195,6 @@ function drawLock(drawing, scene, { name, holders }, box) {
   drawClientCards(drawing, scene, cards, inside, { sizes: HOLDER_SIZES, isCentred: true });
 }
 
-/** @param {Scene} scene @param {number} client */
-function leaseIn({ node, beliefs, moment: { now, options, scenario } }, client) {
-  return node && leaseOf(node, client, beliefs.get(client), now, options, scenario.script);
-}
-
 /** The lease as the leader counts it. @param {Scene} scene @param {number} client */
 function serviceLease(scene, client) {
   if (!showsLeases(scene)) return null;
@@ -222,12 +225,11 @@ function drawGrant(drawing, token, body, lease) {
 
 /** The clients that have lost a lock and do not know it. @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @returns {ClientCard[]} */
 function believersOf(drawing, scene, { name, holders }) {
-  return [...scene.beliefs].flatMap(([client, { holds, gives, paused }]) => {
-    const token = holds.get(name) ?? Infinity;
-    const isHolder = holders.some((holder) => holder.client === client);
-    if (token > scene.table.token || isHolder || (gives === name && !scene.blamed.has(client))) return [];
-    const checks = scene.moment.options.machine?.check_lease !== false && !paused;
-    if (checks && leaseIn(scene, client)?.believed === 0) return [];
+  return [...scene.beliefs].flatMap(([client, belief]) => {
+    const token = believedToken(belief, name);
+    if (token === undefined || !belief.trusts || holders.some((holder) => holder.client === client))
+      return [];
+    if (isReleasing(scene, client, name) && !scene.blamed.has(client)) return [];
     const texts = ["It has lost the lock", "Lost the lock"];
     const drawBody = (/** @type {Box} */ body) => drawGrant(drawing, token, body, { share: 0, texts });
     const role = ["Thinks it holds the lock", "Thinks it holds it", "Lost it"];
@@ -290,8 +292,9 @@ function drawStorage(drawing, scene, name, room) {
   const { value = null, token = 0 } = scene.table.resources.find((each) => each.name === name) ?? {};
   const { now, violations } = scene.moment;
   const written = factsOf(scene, "written").findLast(({ fact }) => fact.resource === name);
-  const isSpoilt =
-    violations.some(({ at_ms }) => at_ms === written?.at) && (written?.fact.token ?? 0) < token;
+  const isSpoilt = violations.some(
+    ({ at_ms, subject }) => subject.case === "late_write" && subject.key === name && at_ms === written?.at,
+  );
   const rejected = factsOf(scene, "write_refused").findLast(
     ({ fact, at }) => fact.resource === name && now - at < REJECTED_MS,
   );

@@ -1,15 +1,34 @@
-// What all pictures of the lock manager read from a moment: the lock table, its history and what the clients believe.
+// What the lock manager's pictures, headlines and tables read from a moment: the committed lock table, its history, and
+// what the clients believe.
 
-import { beliefsOf, leaseOf, lockFact, pointOf } from "./events.js";
+import { HISTORY } from "./history.js";
 
-/** @typedef {import("./events.js").LockPoint} LockPoint */
-/** @typedef {import("./events.js").Facts} Facts */
-/** @typedef {Moment<import("./events.js").LocksNode["view"]>} LocksMoment */
-/** @typedef {ReturnType<typeof sceneOf>} Scene */
+/** @typedef {import("./history.js").LockPoint} LockPoint */
+/** @typedef {import("./history.js").Facts} Facts */
+/** @typedef {import("../../pkg/types.js").LockTableView} Table */
+/** @typedef {Omit<RaftView, "machine" | "dials"> & { machine: Table, dials?: import("../../pkg/types.js").LockDials | null }} LocksView */
+/** @typedef {Moment<LocksView>} LocksMoment */
+/** @typedef {ReturnType<typeof readScene>} Scene */
+
+/**
+ * What a client believes, if it believes that it holds a lock.
+ * @typedef {object} Belief
+ * @property {number} client
+ * @property {{ lock: string, token: number }[]} holds
+ * @property {number} left_ms until its clock shows the end of its lease
+ * @property {boolean} trusts whether it would still use its locks
+ * @property {boolean} is_paused
+ */
+
+/**
+ * The answer of `LockWatch::cluster_facts`. `committed` is null if the node that was named has the newest table, or if
+ * the replicas disagree.
+ * @typedef {{ committed: Table | null, beliefs: Belief[], is_fenced: boolean }} ServiceFacts
+ */
 
 /** How long the clients of a violation stay red, in virtual milliseconds. */
 const BLAMED_MS = 400;
-/** @type {import("./events.js").Table} */
+/** @type {Table} */
 const NO_TABLE = {
   deadlock: null,
   lock_count: 0,
@@ -20,54 +39,7 @@ const NO_TABLE = {
   waits: [],
 };
 
-/** The events of one run that concern locks. A new leader reports some entries again, and they count once. */
-class History {
-  /** @type {LockPoint[]} */
-  points = [];
-  /** The times without a leader after a crash. @type {{ id: number, from: number, to: number }[]} */
-  outages = [];
-  /** @type {number | null | undefined} */
-  leader = null;
-  /** How many events were read. */
-  count = 0;
-  entry = { index: 0, at: 0 };
-  /** The points and beliefs of the moment that was drawn last. */
-  cached = { position: -1, points: this.points, beliefs: beliefsOf([], 0) };
-
-  /** @param {TraceEvent} event */
-  take(event) {
-    const { id, name, node, at_ms: at } = event;
-    const outage = this.outages.at(-1);
-    if (name === "elected") this.leader = node;
-    if (name === "elected" && outage?.to === Infinity) outage.to = at;
-    if (name === "crash" && node === this.leader && outage?.to !== Infinity)
-      this.outages.push({ id, from: at, to: Infinity });
-    const index = lockFact(event)?.index;
-    if (index !== undefined && index > this.entry.index) this.entry = { index, at };
-    const isRepeated = index !== undefined && (index < this.entry.index || at !== this.entry.at);
-    const point = isRepeated ? null : pointOf(event);
-    if (point) this.points.push(point);
-  }
-}
-
-/** By the first event of a run. @type {WeakMap<TraceEvent, History>} */
-const histories = new WeakMap();
-
-/** @param {LocksMoment} moment */
-function historyOf({ facts, position, options }) {
-  const events = facts();
-  const history = histories.get(events[0]) ?? new History();
-  if (events.length > 0) histories.set(events[0], history);
-  while (history.count < events.length) history.take(events[history.count++]);
-  if (history.cached.position !== position) {
-    const points = history.points.filter(({ id }) => id < position);
-    const beliefs = beliefsOf(points, position, options.mutant === "lease_from_answer");
-    history.cached = { position, points, beliefs };
-  }
-  return { ...history.cached, outages: history.outages.filter(({ id }) => id < position) };
-}
-
-/** The node whose table is drawn: the newest leader, or else the node that has committed most. @param {LocksMoment} moment */
+/** The node whose timers and clock are drawn: the newest leader, or else the node that has committed most. @param {LocksMoment} moment */
 function speakerOf({ nodes, detail }) {
   const rank = (/** @type {NodeSummary} */ { role, epoch }) => (role === "leader" ? epoch : 0);
   const [best] = nodes
@@ -76,20 +48,36 @@ function speakerOf({ nodes, detail }) {
   return best ? detail(best.id) : null;
 }
 
+/** @param {LocksMoment} moment @param {number} applied @returns {{ committed: number[], machine: ServiceFacts }} */
+const clusterAfter = (moment, applied) => moment.cluster({ applied });
+
 /** @param {LocksMoment} moment */
-export function sceneOf(moment) {
+function readScene(moment) {
   const node = speakerOf(moment);
-  const history = historyOf(moment);
+  const { committed, machine: service } = clusterAfter(moment, node?.view.applied ?? 0);
+  // A table that is newer than every log was lost with the disks.
+  const isKept = service.committed && !clusterAfter(moment, Math.max(...committed)).machine.committed;
   const violation = moment.violations.findLast(({ at_ms }) => moment.now - at_ms < BLAMED_MS);
-  const blamed = new Set([...(violation?.text ?? "").matchAll(/client (\d+)/gi)].map(([, id]) => Number(id)));
   // The script's clients count from the start, so that the picture does not move when one appears.
   const scripted = (moment.scenario.script ?? []).flatMap((entry) =>
     "client" in entry ? (entry.client ?? []) : [],
   );
-  const count = Math.max(moment.clients, ...[...history.beliefs.keys(), ...scripted].map((id) => id + 1));
-  const clients = [...Array(count).keys()];
-  return { ...history, moment, node, table: node?.view.machine ?? NO_TABLE, blamed, clients };
+  const count = Math.max(moment.clients, ...scripted.map((id) => id + 1));
+  return {
+    ...moment.fold(HISTORY),
+    moment,
+    node,
+    table: (isKept ? service.committed : null) ?? node?.view.machine ?? NO_TABLE,
+    beliefs: new Map(service.beliefs.map((belief) => [belief.client, belief])),
+    isFenced: service.is_fenced,
+    /** @type {Set<number>} */
+    blamed: new Set(violation?.subject.clients),
+    clients: [...Array(count).keys()],
+  };
 }
+
+/** @param {LocksMoment} moment @returns {Scene} */
+export const sceneOf = (moment) => moment.memo(readScene);
 
 /**
  * Returns the facts of one kind, oldest first.
@@ -112,22 +100,25 @@ export function lockNames(scene, max) {
 /** A chapter hides leases and fencing with `focus.leases`, until it has explained them. @param {Scene} scene */
 export const showsLeases = ({ moment }) => moment.mark.focus?.leases !== false;
 
-/** When a client sent its last successful renewal. @param {LockPoint[]} points @param {number} id */
-function renewalSentAt(points, id) {
-  const heard = points.findLastIndex(
-    ({ client, kind, fact }) => client === id && kind === "heard" && Object(fact).renewed,
-  );
-  return (
-    points.findLast(({ client, kind }, k) => k < heard && client === id && kind === "asked")?.at ?? -Infinity
-  );
+/** What is left of a lease as the leader counts it, in true time, or null without a leader. @param {Scene} scene @param {number} client */
+export function leaseLeft({ node, table, moment, renewals }, client) {
+  if (!node?.view.dials) return null;
+  const pace = 1 + node.drift_ppm / 1_000_000;
+  const session = table.sessions.find((each) => each.client === client);
+  const whole = (session?.ttl_ms ?? moment.options.machine?.ttl_ms ?? 0) / pace;
+  const timer = node.view.dials.leases.find((each) => each.client === client);
+  // The leader's timer shows a new or renewed lease only from its next tick on.
+  const counted = timer ? Math.max(0, timer.until_ms - node.clock_ms) / pace : whole;
+  const renewed = (renewals.get(client) ?? -Infinity) + whole - moment.now;
+  return { left: Math.max(counted, renewed), whole };
 }
 
-/** What is left of a lease as the leader counts it, or null without a leader. A new lease is whole until the leader's next tick. @param {Scene} scene @param {number} client */
-export function leaseLeft({ node, moment, points }, client) {
-  if (!node?.view.dials) return null;
-  const { truth, ttl } = leaseOf(node, client, undefined, moment.now, moment.options);
-  const whole = ttl / (1 + node.drift_ppm / 1_000_000);
-  // The leader's timer shows a renewal only from its next tick on.
-  const renewed = renewalSentAt(points, client) + whole - moment.now;
-  return { left: Math.max(truth ?? whole, renewed), whole };
-}
+/** The operation for whose response a client waits, if it waits. @param {Scene} scene @param {number} client */
+export const pendingOf = ({ pending }, client) =>
+  /** @type {import("./history.js").Operation | undefined} */ (pending.get(client)?.fact);
+
+/** The token under which a client believes that it holds a lock. @param {Belief | undefined} belief @param {string} name */
+export const believedToken = (belief, name) => belief?.holds.find(({ lock }) => lock === name)?.token;
+
+/** Whether a client has asked to release a lock, and waits for the response. @param {Scene} scene @param {number} client @param {string} name */
+export const isReleasing = (scene, client, name) => pendingOf(scene, client)?.release?.[0] === name;

@@ -40,8 +40,7 @@ export function drawStorage(chart) {
 
 /** The present value ends now. The words after it say which writes the storage accepts. @param {Chart} chart @param {ReturnType<typeof writesOf>[number]} write */
 function drawValue({ drawing, scene, axis, lanes }, { value, token, isLate, from, to }) {
-  const { machine, mutant } = scene.moment.options;
-  const isFenced = machine?.fencing !== false && mutant !== "no_fencing_check";
+  const { isFenced } = scene;
   const rule = isFenced ? `accepts token ${token} or newer` : "accepts any token";
   const texts = [`Value ${value} · ${isLate ? "old " : ""}token ${token}`, `Value ${value}`, String(value)];
   const colour = isLate ? "bad" : colourOf(token);
@@ -85,7 +84,7 @@ function drawStaleWrite({ drawing, axis, lanes }, { client, token, value, from }
   drawing.part("stale write", drawing.cell(box, text, { colour: colourOf(token), size }));
 }
 
-/** Draws a write that bounces off the storage. @param {Chart} chart @param {number} x @param {import("./events.js").Facts["write_refused"]} fact */
+/** Draws a write that bounces off the storage. @param {Chart} chart @param {number} x @param {import("./history.js").Facts["write_refused"]} fact */
 function drawBounce({ drawing, axis, lanes }, x, { token, newest }) {
   const { y } = lanes.storage;
   const rise = clamp(lanes.writes * 0.8, 30, 52);

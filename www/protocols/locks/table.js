@@ -3,7 +3,7 @@
 import { html, nothing } from "../../lib/dom.js";
 import { duration } from "../../lib/format.js";
 import { byName } from "../kv/events.js";
-import { leaseOf, parting } from "./events.js";
+import { believedToken, factsOf, isReleasing, leaseLeft } from "./scene.js";
 import { more } from "../common/parts.js";
 
 /** How many locks, holders of one, and clients of a queue are shown. */
@@ -14,39 +14,42 @@ const QUEUE = 12;
 const NEWEST = 3;
 
 /** @typedef {import("../../pkg/types.js").LockView} Lock */
-/** @typedef {import("./events.js").Of} Of */
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {import("./scene.js").Belief} Belief */
+/** @typedef {{ scene: Scene, controls: TableControls }} Of */
 
-/** Who believes to hold a lock and does not: by name of the lock. @param {Of} of */
-export function strangers({ node, beliefs }) {
-  /** @type {Map<string, number[]>} */
+/** The beliefs of the clients that think they hold a lock and do not, by the lock's name. @param {Scene} scene */
+export function strangers({ table, beliefs }) {
+  /** @type {Map<string, Belief[]>} */
   const found = new Map();
-  for (const [client, { holds }] of beliefs)
-    for (const [lock, token] of holds) {
-      const known = node.view.machine.locks.find(({ name }) => name === lock);
+  for (const [client, belief] of beliefs)
+    for (const { lock, token } of belief.holds) {
+      const known = table.locks.find(({ name }) => name === lock);
       const held = known?.holders.some((holder) => holder.client === client && holder.token === token);
-      if (!held) found.set(lock, [...(found.get(lock) ?? []), client]);
+      if (!held) found.set(lock, [...(found.get(lock) ?? []), belief]);
     }
   return found;
 }
 
-/** @param {Of} of */
-export function drawTable(of) {
-  const { machine } = of.node.view;
-  const lost = strangers(of);
+/** @param {Scene} scene @param {TableControls} controls */
+export function drawTable(scene, controls) {
+  const { table } = scene;
+  const of = { scene, controls };
+  const lost = strangers(scene);
   const free = [...lost.keys()]
-    .filter((name) => !machine.locks.some((lock) => lock.name === name))
+    .filter((name) => !table.locks.some((lock) => lock.name === name))
     .map((name) => ({ name, holders: [], queue: [], waiting: 0 }));
-  const all = [...machine.locks, ...free].sort((a, b) => byName(a.name, b.name));
+  const all = [...table.locks, ...free].sort((a, b) => byName(a.name, b.name));
   // Of more than can be shown those that most wait for come first.
   if (all.length > LOCKS) all.sort((a, b) => b.waiting - a.waiting);
   return html`${all.length === 0 ? html`<p class="note">No client holds a lock.</p>` : nothing}
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map((lock) => lockRow(of, lock, lost.get(lock.name) ?? []))}
     </ul>
-    ${more(machine.lock_count + free.length - LOCKS)} ${storage(of)}`;
+    ${more(table.lock_count + free.length - LOCKS)} ${storage(scene)}`;
 }
 
-/** @param {Of} of @param {Lock} lock @param {number[]} lost */
+/** @param {Of} of @param {Lock} lock @param {Belief[]} lost */
 function lockRow(of, lock, lost) {
   return html`<li>
     <b class="lock-name">${lock.name}</b>
@@ -54,7 +57,7 @@ function lockRow(of, lock, lost) {
       ${lock.holders.slice(0, HOLDERS).map((holder) => holderRow(of, lock.name, holder))}
       ${more(lock.holders.length - HOLDERS, "share it")}
       ${lock.holders.length === 0 ? html`<p class="soft">free</p>` : nothing}
-      ${lost.slice(0, HOLDERS).map((client) => strangerRow(of, lock.name, client))}
+      ${lost.slice(0, HOLDERS).map((belief) => strangerRow(of, lock.name, belief))}
       ${more(lost.length - HOLDERS, "that think they hold it")}
       ${lock.waiting > 0 ? queueRow(of, lock) : nothing}
     </div>
@@ -62,44 +65,53 @@ function lockRow(of, lock, lost) {
 }
 
 /** @param {Of} of @param {number} client */
-function pauseButton({ data, beliefs }, client) {
-  const paused = beliefs.get(client)?.paused;
-  const press = () => data.callbacks.act({ do: paused ? "resume_client" : "pause_client", client });
+function pauseButton({ scene, controls }, client) {
+  const paused = scene.moment.pausedClients.has(client);
+  const press = () => controls.act({ do: paused ? "resume_client" : "pause_client", client });
   const action = paused ? "Resume" : "Pause";
   return html`<button class="hold" @click=${press} aria-label=${`${action} client ${client}`}>
     ${action}
   </button>`;
 }
 
-/** What a client believes, and what is left of its lease. @param {Of} of @param {number} client */
-function leased({ data: { callbacks, now }, node, beliefs }, client) {
-  const { options, script } = callbacks;
-  const belief = beliefs.get(client);
-  const left = leaseOf(node, client, belief, now, options, script);
-  return { belief, left, careful: options.machine?.check_lease !== false };
-}
-
 /** @param {Of} of @param {string} lock @param {Lock["holders"][number]} holder */
 function holderRow(of, lock, { client, mode, count, token }) {
-  const { belief, left, careful } = leased(of, client);
-  const knows = belief?.holds.get(lock) === token;
-  const words = parting(lock, client, true, knows ? belief : undefined, left, careful);
+  const { beliefs, moment } = of.scene;
+  const belief = believedToken(beliefs.get(client), lock) === token ? beliefs.get(client) : undefined;
+  const words = holderWords(lock, client, belief);
   return html`<div class="holder">
     <span class="who">
-      Client ${client}${belief?.paused ? html` <em>paused</em>` : nothing},
+      Client ${client}${moment.pausedClients.has(client) ? html` <em>paused</em>` : nothing},
       ${mode === "shared" ? "shared" : "exclusive"}${count > 1 ? `, ${count} times` : ""}, token ${token}
     </span>
-    ${pauseButton(of, client)} ${bars(left, knows, of.node.view.dials != null)}
+    ${pauseButton(of, client)} ${bars(of.scene, client, belief)}
     ${words ? html`<p class="parted">≠ ${words}</p>` : nothing}
   </div>`;
 }
 
-/**
- * @param {import("./events.js").Left} left
- * @param {boolean} knows whether the client has heard of its grant
- * @param {boolean} counts whether there is a leader, who looks at the clock
- */
-function bars({ truth, believed, ttl }, knows, counts) {
+/** Says where a holder's belief differs from the table, or returns "". @param {string} lock @param {number} client @param {Belief | undefined} belief about this grant */
+function holderWords(lock, client, belief) {
+  if (!belief) return `client ${client} does not know yet that it holds ${lock}`;
+  if (belief.trusts) return "";
+  return `client ${client} no longer trusts its lease; the service still counts it as the holder of ${lock}`;
+}
+
+/** Says what a client thinks of a lock that it has lost. @param {Scene} scene @param {string} lock @param {Belief} belief */
+export function strangerWords(scene, lock, belief) {
+  const { client, trusts, left_ms: left, is_paused: isPaused } = belief;
+  const token = `(token ${believedToken(belief, lock)})`;
+  const paused = isPaused ? ": it is paused and cannot check its clock" : "";
+  if (isReleasing(scene, client, lock))
+    return `client ${client} has released ${lock}, and waits for the response ${token}${paused}`;
+  if (!trusts) return `client ${client} held ${lock} and no longer trusts its lease ${token}`;
+  const rest = left > 0 ? `, for another ${duration(left)}` : "";
+  return `client ${client} still thinks it holds ${lock} ${token}${paused || rest}`;
+}
+
+/** Draws a holder's lease as the service counts it, and as the client does. @param {Scene} scene @param {number} client @param {Belief | undefined} belief about this grant */
+function bars(scene, client, belief) {
+  const lease = leaseLeft(scene, client);
+  const ttl = scene.table.sessions.find((each) => each.client === client)?.ttl_ms ?? lease?.whole ?? 1;
   /** @param {string} name @param {string} kind @param {number | null} ms @param {string} none */
   const bar = (name, kind, ms, none) =>
     html`<span class=${`lease ${kind}`}>
@@ -110,39 +122,31 @@ function bars({ truth, believed, ttl }, knows, counts) {
       <span class="figures">${ms === null ? none : ms > 0 ? duration(ms) : "over"}</span>
     </span>`;
   return html`<span class="leases">
-    ${bar("service", "truth", truth, counts ? "not seen yet" : "no leader")}
-    ${bar("client", "belief", knows ? believed : null, "no response yet")}
+    ${bar("service", "truth", lease?.left ?? null, "no leader")}
+    ${bar("client", "belief", belief?.left_ms ?? null, "no response yet")}
   </span>`;
 }
 
-/** @param {Of} of @param {string} lock @param {number} client */
-function strangerRow(of, lock, client) {
-  const { belief, left, careful } = leased(of, client);
-  const still = belief?.paused
-    ? ": it is paused and cannot check its clock"
-    : left.believed && belief?.gives !== lock
-      ? `, for another ${duration(left.believed)}`
-      : "";
+/** @param {Of} of @param {string} lock @param {Belief} belief */
+function strangerRow(of, lock, belief) {
   return html`<div class="holder lost">
-    <p class="parted">
-      ≠ ${parting(lock, client, false, belief, left, careful)} (token ${belief?.holds.get(lock)})${still}
-    </p>
-    ${pauseButton(of, client)}
+    <p class="parted">≠ ${strangerWords(of.scene, lock, belief)}</p>
+    ${pauseButton(of, belief.client)}
   </div>`;
 }
 
 /** @param {Of} of @param {Lock} lock */
-function queueRow({ data, beliefs }, lock) {
+function queueRow({ scene, controls }, lock) {
   const open = (/** @type {number} */ client) => (/** @type {Event} */ event) => {
     const box = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
-    data.callbacks.openClient(client, { x: box.right, y: box.top });
+    controls.openClient(client, { x: box.right, y: box.top });
   };
   /** @param {Lock["queue"][number]} waiter */
   const item = ({ client, mode, upgrade }) =>
     html`<li>
       <button class="waiter" aria-label=${`Client ${client}`} @click=${open(client)}>${client}</button
       >${mode === "shared" ? " shared" : ""}${upgrade ? ", to be the only holder" : ""}${
-        beliefs.get(client)?.paused ? html`<em> paused</em>` : nothing
+        scene.moment.pausedClients.has(client) ? html`<em> paused</em>` : nothing
       }
     </li>`;
   const { queue, waiting } = lock;
@@ -160,14 +164,15 @@ function queueRow({ data, beliefs }, lock) {
   </div>`;
 }
 
-/** @param {Of} of */
-function storage({ node, events, data }) {
-  const { resources: all } = node.view.machine;
+/** @param {Scene} scene */
+function storage(scene) {
+  const { resources: all } = scene.table;
   if (all.length === 0) return nothing;
+  const refusals = factsOf(scene, "write_refused");
   return html`<h2 class="locks-head">Storage</h2>
     <ul class="locks-rows">
       ${all.slice(0, LOCKS).map(({ name, value, token }) => {
-        const refused = events.last("write_refused", data.position, (fact) => fact.resource === name)?.fact;
+        const refused = refusals.findLast(({ fact }) => fact.resource === name)?.fact;
         return html`<li>
           <b class="lock-name">${name}</b>
           <div class="lock-body">

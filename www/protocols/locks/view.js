@@ -9,7 +9,7 @@ import { locksPicture } from "./locks-picture.js";
 import { waitsPicture } from "./waits-picture.js";
 import { raft } from "../raft/view.js";
 
-/** @typedef {import("./events.js").LocksNode} LocksNode */
+/** @typedef {NodeDetail<import("./scene.js").LocksView>} LocksNode */
 
 /** @type {OwnView} */
 export const locks = {
@@ -29,7 +29,7 @@ export const locks = {
   ],
   pictures: { locks: locksPicture, waits: waitsPicture, leases: leasesPicture },
   label,
-  diagram: drawLocks,
+  tables: drawLocks,
   warn: {
     "machine.fencing": (options) =>
       options.machine?.fencing === false
@@ -114,9 +114,9 @@ function caution({ acquire }, { options, clients }) {
   return `A waiting client repeats its request every ${again} ms. With a lease of ${lease} ms, its session ends before that, and it loses its place in the queue.`;
 }
 
-/** @param {LocksNode} detail @param {number} [now] @param {ProtocolOptions} [options] */
-function explain(detail, now, options = {}) {
-  const lines = raft.explain(detail, now, options);
+/** @param {LocksNode} detail @param {number} [now] @param {ProtocolOptions} [options] @param {Details} [details] @param {Moment} [moment] */
+function explain(detail, now, options = {}, details, moment) {
+  const lines = raft.explain(detail, now, options, details, moment);
   const { view, status } = detail;
   const { lock_count: held, locks, sessions } = view.machine;
   if (status === "crashed" || sessions.length === 0) return lines;

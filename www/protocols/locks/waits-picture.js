@@ -33,7 +33,7 @@ const BEND = 34;
 const FOOT = 22;
 const LABELS_MAX = 10;
 
-/** @type {Picture<import("./events.js").LocksNode["view"]>} */
+/** @type {Picture<import("./scene.js").LocksView>} */
 export const waitsPicture = {
   title: "Waits",
   draw(drawing, moment) {

@@ -3,14 +3,15 @@
 import { html, nothing } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
 import { circleWords } from "./headline.js";
+import { factsOf } from "./scene.js";
 import { more } from "../common/parts.js";
 
 const WAITS_MAX = 12;
 
-/** @param {import("./events.js").Of} of */
-export function drawWaits({ node, events, data }) {
-  const { waits, deadlock } = node.view.machine;
-  const last = events.last("deadlock", data.position)?.fact;
+/** @param {import("./scene.js").Scene} scene */
+export function drawWaits(scene) {
+  const { waits, deadlock } = scene.table;
+  const last = factsOf(scene, "deadlock").at(-1)?.fact;
   const verdict = deadlock
     ? `Deadlock: ${circleWords(deadlock)}.`
     : last && `Last victim: client ${last.victim}. ${capital(circleWords(last.cycle))}.`;

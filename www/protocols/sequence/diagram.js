@@ -17,18 +17,18 @@ const TABS = Object.entries({ texts: "Texts", vectors: "Vectors" });
 /** The height of the tabs. */
 const TABS_HIGH = 46;
 
-/** @param {HTMLElement} host @param {DiagramData<SequenceView>} data */
-export function drawSequence(host, data) {
-  const { tombstones = true } = data.choices;
-  const showsTexts = shownTab(TABS, data) === "texts";
+/** @param {HTMLElement} host @param {Moment} _moment @param {TableControls<SequenceView>} controls */
+export function drawSequence(host, _moment, controls) {
+  const { tombstones = true } = controls.choices;
+  const showsTexts = shownTab(TABS, controls) === "texts";
   const height = Math.max(96, host.clientHeight - TABS_HIGH);
-  const strike = () => data.callbacks.choose({ tombstones: !tombstones });
+  const strike = () => controls.choose({ tombstones: !tombstones });
   const struck = showsTexts ? toggle("Deleted letters", tombstones, strike, { kind: "seq-toggle" }) : nothing;
-  const body = showsTexts ? drawTexts(data.nodes, tombstones, height) : drawKnown(data, height);
-  render(html`${drawTabs(TABS, data, struck)} ${body}`, host);
+  const body = showsTexts ? drawTexts(controls.nodes, tombstones, height) : drawKnown(controls, height);
+  render(html`${drawTabs(TABS, controls, struck)} ${body}`, host);
 }
 
-/** How many edits of each replica every node knows. @param {{ nodes: TextNode[] }} data @param {number} height */
+/** How many edits of each replica every node knows. @param {{ nodes: TextNode[] }} controls @param {number} height */
 function drawKnown({ nodes }, height) {
   const rows = nodes.map(({ id, view: { version, waiting } }) => ({
     id,

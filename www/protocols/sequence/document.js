@@ -1,21 +1,17 @@
-// A replica's letters one by one, each with its ID and the neighbours between which it was typed.
+// The reader of a run's edits, and a replica's letters one by one, each with its ID.
 
 /** @typedef {import("../../pkg/types.js").SequenceEdit} Edit */
 /** @typedef {{ id: string | null, text: string, node: number, deleted: boolean }} Letter */
 /** How a letter was typed. `left` and `right` are IDs, or null at the ends of the text. @typedef {{ text: string, left: string | null, right: string | null, edit: Edit }} Origin */
 
+/** Adjacent letters whose IDs follow each other, as `Sequence::cluster_facts` gives them. @typedef {{ name: string, node: number, first: number, letters: string, deleted: boolean }} Span */
+
 /**
- * All edits so far.
  * @typedef {object} History
  * @property {Map<string, Origin>} origins by the letter's ID
- * @property {Map<string, string[]>} followers the letters that were typed directly after a letter, oldest first
- * @property {Edit[]} edits
+ * @property {Edit | null} latest the last insertion or deletion
+ * @property {Set<number>} askers the clients that have sent a request
  */
-
-/** @type {WeakMap<object, History>} */
-const histories = new WeakMap();
-/** The letters of each node, and the runs that they were made from. @type {WeakMap<History, Map<number, { runs: string, view: SequenceView, letters: Letter[] }>>} */
-const documents = new WeakMap();
 
 /** An ID is the replica's name and a number, as in "2:14". @param {string} id */
 const nameOf = (id) => id.slice(0, id.indexOf(":"));
@@ -30,75 +26,37 @@ export const authorOf = (id) => parseInt(id);
 export const knows = ({ version }, id) =>
   version.some(({ name, count }) => name === nameOf(id) && count > numberOf(id));
 
-/** @type {WeakMap<Moment, History>} */
-const ofMoment = new WeakMap();
+const HISTORY = {
+  /** @returns {History} */
+  start: () => ({ origins: new Map(), latest: null, askers: new Set() }),
+
+  /** @param {History} history @param {TraceEvent} event */
+  take(history, { kind, client, fact }) {
+    if (kind === "request") history.askers.add(Number(client));
+    for (const edit of /** @type {Edit[]} */ (Object(fact).wrote?.edits ?? [])) {
+      if (edit.kind !== "restore") history.latest = edit;
+      [...(edit.text ?? "")].forEach((text, k) => {
+        const left = k > 0 ? shifted(edit.id, k - 1) : (edit.left ?? null);
+        history.origins.set(shifted(edit.id, k), { text, left, right: edit.right ?? null, edit });
+      });
+    }
+  },
+};
 
 /** @param {Moment} moment @returns {History} */
-export function historyOf(moment) {
-  const known = ofMoment.get(moment);
-  if (known) return known;
-  const writes = moment.facts().filter(({ kind, name }) => kind === "milestone" && name === "wrote");
-  const key = writes.at(-1) ?? moment;
-  const history = histories.get(key) ?? indexed(writes.flatMap(({ fact }) => Object(fact).wrote.edits));
-  histories.set(key, history);
-  ofMoment.set(moment, history);
-  return history;
-}
+export const historyOf = (moment) => moment.fold(HISTORY);
 
-/** @param {Edit[]} edits @returns {History} */
-function indexed(edits) {
-  /** @type {History} */
-  const history = { origins: new Map(), followers: new Map(), edits };
-  for (const edit of edits)
-    [...(edit.text ?? "")].forEach((text, k) => {
-      const id = shifted(edit.id, k);
-      const left = k > 0 ? shifted(id, -1) : (edit.left ?? null);
-      history.origins.set(id, { text, left, right: edit.right ?? null, edit });
-      if (left) history.followers.set(left, [...(history.followers.get(left) ?? []), id]);
-    });
-  return history;
-}
+/** @param {Moment} moment @returns {Letter[][]} by node */
+const documentsOf = (moment) =>
+  moment.nodes.map(({ id: node }) =>
+    /** @type {Span[]} */ (moment.cluster({ node }).spans).flatMap(
+      ({ name, node, first, letters, deleted }) =>
+        Array.from(letters, (text, k) => ({ id: `${name}:${first + k}`, text, node, deleted })),
+    ),
+  );
 
-/** Returns a replica's letters, with tombstones. An ID is null if a missing rule has made it ambiguous. @param {Moment<SequenceView>} moment @param {number} node */
-export function lettersOf(moment, node) {
-  const { view } = moment.detail(node);
-  const history = historyOf(moment);
-  const cache = documents.get(history) ?? new Map();
-  documents.set(history, cache);
-  const known = cache.get(node);
-  if (known?.view === view) return /** @type {Letter[]} */ (known.letters);
-  // Most events change no letter, although they give the node a new view.
-  const runs = `${view.edits} ${view.runs.map(({ id, text, deleted }) => `${id} ${text.length} ${deleted}`).join()}`;
-  const letters = known?.runs === runs ? known.letters : spelled(history, view, forgottenAt(moment, view));
-  cache.set(node, { runs, view, letters });
-  return /** @type {Letter[]} */ (letters);
-}
-
-/** The deleted letters of a replica that keeps no tombstones. @param {Moment} moment @param {SequenceView} view */
-function forgottenAt(moment, view) {
-  const edits = moment.options.mutant === "tombstones_dropped" ? historyOf(moment).edits : [];
-  return new Set(edits.filter(({ kind, id }) => kind === "delete" && knows(view, id)).flatMap(targetsOf));
-}
-
-/** @param {History} history @param {SequenceView} view @param {Set<string>} forgotten @returns {Letter[]} */
-function spelled({ origins, followers }, view, forgotten) {
-  // A run names only its first letter. The next one is the latest that its author typed directly after it, or else its
-  // right neighbour.
-  const next = (/** @type {string} */ id) =>
-    followers.get(id)?.findLast((other) => nameOf(other) === nameOf(id) && knows(view, other)) ??
-    origins.get(id)?.right ??
-    null;
-  return view.runs.flatMap((run) => {
-    /** @type {string | null} */
-    let id = run.id;
-    return [...run.text].map((text, k) => {
-      if (k > 0) id &&= next(id);
-      while (id && forgotten.delete(id)) id = next(id);
-      if (k > 0 && id && origins.get(id)?.text !== text) id = null;
-      return { id, text, node: run.node, deleted: run.deleted };
-    });
-  });
-}
+/** Returns a replica's letters, with tombstones. @param {Moment} moment @param {number} node @returns {Letter[]} */
+export const lettersOf = (moment, node) => moment.memo(documentsOf)[node];
 
 /** The letters that a deletion deletes. @param {History} history @param {Edit} edit */
 export const deletedText = ({ origins }, edit) =>
@@ -116,18 +74,14 @@ function targetsOf({ target, len, backwards }) {
 /** The IDs of the letters that a picture is about: those of the step, or else that of the latest edit. @param {Moment} moment @returns {string[]} */
 export function focusOf(moment) {
   if (moment.mark.focus?.letters) return moment.mark.focus.letters;
-  const edit = historyOf(moment).edits.findLast(({ kind }) => kind !== "restore");
+  const edit = historyOf(moment).latest;
   return edit ? [edit.target ?? edit.id] : [];
 }
-
-/** @type {WeakMap<Letter[], Map<string | null, number>>} */
-const indexes = new WeakMap();
 
 /** Where a replica has the letter in focus, or else the nearest letter that it was typed after. @param {Moment} moment @param {Letter[]} letters */
 export function focusIndex(moment, letters) {
   const { origins } = historyOf(moment);
-  const places = indexes.get(letters) ?? new Map(letters.map(({ id }, k) => [id, k]));
-  indexes.set(letters, places);
+  const places = new Map(letters.map(({ id }, k) => [id, k]));
   /** @type {string | null | undefined} */
   let id = focusOf(moment)[0];
   // The bound ends a cycle, which a reused name can make.

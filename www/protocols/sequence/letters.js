@@ -152,12 +152,10 @@ function drawAnchors(drawing, all, { cells, start, end }, { id, len, left, right
     const from = cells.get(own);
     if (!from) continue;
     if (neighbour && !all.some((letter) => letter.id === neighbour)) {
-      // A replica that has the neighbour may only have lost track of its ID.
-      if (all.every((letter) => letter.id))
-        drawing.note(`${beyond === start ? "Left" : "Right"} neighbour is missing`, from, {
-          colour: "bad",
-          optional: true,
-        });
+      drawing.note(`${beyond === start ? "Left" : "Right"} neighbour is missing`, from, {
+        colour: "bad",
+        optional: true,
+      });
       continue;
     }
     const [a, b] = [from, (neighbour && cells.get(neighbour)) || beyond].map((box) => centreOf(box).x);

@@ -36,9 +36,9 @@ function editWords(moment, edit) {
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */
 export function editLabel(message, moment) {
-  const { kind, from, to, reply, text } = message;
+  const { kind, from, to, reply, request } = message;
   if (to.node == null) return { text: "Response", colour: "soft", routine: true };
-  if (from.node == null) return { text: capital(text.replace(/^\w+ c\d+#\d+ /, "")), colour: "soft" };
+  if (from.node == null) return { text: capital(request?.words ?? kind), colour: "soft" };
   const edits = editsIn(message);
   if (edits.length === 0)
     return { text: reply ? "Nothing new" : "What am I missing?", colour: "soft", routine: true };
@@ -79,12 +79,10 @@ export const cardLook = ({ id, glance: { edits } }) => ({
 });
 
 /** The clients that type by themselves or have sent a request. @param {Moment} moment */
-export function typistsOf({ clients, scenario, facts }) {
-  const all = Array.from({ length: clients }, (_, id) => id);
-  const count = scenario.clients?.count ?? 0;
-  if (count >= clients) return all;
-  const asked = new Set(facts().map(({ kind, client }) => (kind === "request" ? client : null)));
-  return all.filter((id) => id < count || asked.has(id));
+export function typistsOf(moment) {
+  const count = moment.scenario.clients?.count ?? 0;
+  const { askers } = historyOf(moment);
+  return [...Array(moment.clients).keys()].filter((id) => id < count || askers.has(id));
 }
 
 /** Adds the authors and tombstones among some letters to the legend. @param {Drawing} drawing @param {Omit<Letter, "id">[]} letters */

@@ -1,4 +1,4 @@
-// The replicated text as the page sees it: data in, data out. Only `diagram` draws.
+// The replicated text as the page sees it: data in, data out. Only `tables` draws.
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { COMPARE } from "../common/parts.js";
@@ -26,7 +26,7 @@ export const sequence = {
   question: () => "What happened here last?",
   pictures: { texts, letters },
   label: editLabel,
-  diagram: drawSequence,
+  tables: drawSequence,
   actions: [
     COMPARE,
     {
