@@ -38,7 +38,7 @@ int main(void) {
   unsigned core;
   unsigned long long start = __builtin_ia32_rdtsc();
   while (__builtin_ia32_rdtsc() < start + 1000000) {}
-  printf("ready %d %u %p %llu\n", getpid(), seed, (void *)&seed, __builtin_ia32_rdtscp(&core));
+  printf("ready %d %u %llu at %p\n", getpid(), seed, __builtin_ia32_rdtscp(&core), (void *)&seed);
   pthread_t thread;
   pthread_create(&thread, NULL, gossip, NULL);
   for (long value; scanf("%ld", &value) == 1; pthread_detach(thread)) {

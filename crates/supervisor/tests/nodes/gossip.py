@@ -25,7 +25,7 @@ def gossip() -> None:
                 print("tell", random.randrange(1000), random.choice(list(known)), flush=True)
 
 
-print("ready", os.getpid(), uuid.uuid4(), hash("text"), id(object()), flush=True)
+print("ready", os.getpid(), uuid.uuid4(), hash("text"), "at", id(object()), flush=True)
 threading.Thread(target=gossip, daemon=True).start()
 for line in sys.stdin:
     threading.Thread(target=learn, args=[line.strip()]).start()

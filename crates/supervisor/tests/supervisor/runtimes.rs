@@ -1,6 +1,12 @@
 //! In virtual time, each runtime keeps its timers, and one seed gives one trace.
 
 use crate::common::{BUILT, NODES, build, build_c, one_node};
+use nix::libc;
+use nix::sys::personality::{self, Persona};
+use seccompiler::{
+    BpfProgram, SeccompAction, SeccompCmpArgLen, SeccompCmpOp, SeccompCondition, SeccompFilter,
+    SeccompRule, TargetArch,
+};
 use std::{collections::BTreeSet, env, iter, thread, time::Duration};
 use synod_supervisor::{Cluster, Event, EventKind, Limits, Program, Time, virtual_time_support};
 
@@ -18,6 +24,36 @@ fn c_alone_and_behind_a_script() {
     let path = build_c("gossip");
     check(&path, &[]);
     check("bash", &["-c", r#"cd "$(dirname "$0")" && cat | "$0" | tee /dev/null"#, &path]);
+}
+
+/// Docker's default filter of system calls refuses to turn off address randomisation.
+#[test]
+fn runs_repeat_in_a_container() {
+    let in_container = || {
+        refuse_fixed_addresses();
+        assert!(!can_fix_addresses());
+        let path = format!("{BUILT}/gossip-in-container");
+        build("cc", &["-pthread", "-o", &path, "gossip.c"]);
+        check(&path, &[]);
+        check("python3", &[&format!("{NODES}/gossip.py")]);
+    };
+    thread::spawn(in_container).join().unwrap();
+}
+
+/// Filters the calls of this thread, and of the threads and processes that it starts.
+fn refuse_fixed_addresses() {
+    let flag = libc::ADDR_NO_RANDOMIZE as u64;
+    let sets_flag = SeccompCondition::new(0, SeccompCmpArgLen::Dword, SeccompCmpOp::Eq, flag);
+    let rule = SeccompRule::new(vec![sets_flag.unwrap()]).unwrap();
+    let rules = [(libc::SYS_personality, vec![rule])].into();
+    let refuse = SeccompAction::Errno(libc::EPERM as u32);
+    let filter = SeccompFilter::new(rules, SeccompAction::Allow, refuse, TargetArch::x86_64);
+    seccompiler::apply_filter(&BpfProgram::try_from(filter.unwrap()).unwrap()).unwrap();
+}
+
+/// The setting belongs to a thread, so the test's own thread keeps its setting.
+fn can_fix_addresses() -> bool {
+    thread::spawn(|| personality::set(Persona::ADDR_NO_RANDOMIZE).is_ok()).join().unwrap()
 }
 
 #[test]
@@ -112,8 +148,22 @@ fn trace(program: &Program, seed: u64) -> Vec<Event> {
         }
         trace.push(event);
     }
-    assert_eq!(cluster.why_not_repeatable(), None);
+    if can_fix_addresses() {
+        assert_eq!(cluster.why_not_repeatable(), None);
+    } else {
+        assert!(cluster.why_not_repeatable().unwrap().contains("address randomisation"));
+        trace.iter_mut().for_each(remove_address);
+    }
     trace
+}
+
+/// A greeting ends with an address, if the runtime can print one.
+fn remove_address(event: &mut Event) {
+    if let EventKind::Output(line) = &mut event.kind
+        && let Some((greeting, _)) = line.split_once(" at ")
+    {
+        *line = greeting.to_owned();
+    }
 }
 
 fn lines<'a>(trace: &'a [Event], prefix: &str) -> impl Iterator<Item = &'a str> {
