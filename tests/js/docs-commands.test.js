@@ -138,10 +138,19 @@ function fits(shown, printed, isVarying) {
   return new RegExp(`^${lines.join("")}$`).test(`${printed.trimEnd()}\n`);
 }
 
-async function run({ command, input, output }, place) {
+async function finish(command, input, place) {
   const { child, printed, closed } = start(command, place);
   child.stdin.end(input);
   const [code] = await closed;
+  return { code, printed };
+}
+
+/** The results of `synod test`, which takes seconds. The README repeats such a command of a guide. */
+const tested = new Map();
+
+async function run({ command, input, output }, place) {
+  const { code, printed } = tested.get(command) ?? (await finish(command, input, place));
+  if (VARYING.test(command)) tested.set(command, { code, printed });
   const happened = `${command} has ended with code ${code}, and printed:\n${printed.all}`;
   // A command with a verdict ends with 1 if that is a violation. Its output shows which it is.
   assert.ok(code === 0 || (code === 1 && output), happened);
@@ -149,7 +158,8 @@ async function run({ command, input, output }, place) {
     assert.ok(fits(output, printed.out, VARYING.test(command)), `${happened}\nThe page shows:\n${output}`);
 }
 
-for (const page of PAGES) {
+// The README comes last, because a guide also needs the files that its commands write.
+for (const page of PAGES.toReversed()) {
   const commands = commandsOf(page).filter(({ command }) => !Object.hasOwn(RUN_ELSEWHERE, command));
   if (commands.length === 0) continue;
   const needsVirtualTime = commands.some(({ command }) => VARYING.test(command));
