@@ -260,23 +260,19 @@ holdClaims("raft", [
 ]);
 
 /**
- * The values that a quorum has accepted in one ballot, by what each acceptor remembers.
+ * The values that a quorum has accepted in one ballot. An acceptor that forgets its vote does not undo that.
  * @param {Moment} moment
  * @returns {string[]}
  */
 function chosenNow({ state, run }) {
   /** @type {Map<string, Set<number>>} */
   const votes = new Map();
-  let needed = Infinity;
-  for (const { id } of state.nodes) {
-    const view = /** @type {any} */ (state.detail(id)).view;
-    // Not the number that the node waits for: a mutant may get that wrong.
-    needed = run.scenario.options.phase2_quorum || majority(view.acceptors);
-    for (const { ballot, accepted } of view.ballots)
-      if (accepted) {
-        const key = `${ballot} ${accepted}`;
-        votes.set(key, (votes.get(key) ?? new Set()).add(id));
-      }
+  // Not the number that a node waits for: a mutant may get that wrong.
+  const needed =
+    run.scenario.options.phase2_quorum || majority(/** @type {any} */ (state.detail(0)).view.acceptors);
+  for (const { node, fields } of milestones(run, "accepted", -1, state.now)) {
+    const key = `${fields.ballot} ${fields.value}`;
+    votes.set(key, (votes.get(key) ?? new Set()).add(node));
   }
   return [...votes].filter(([, who]) => who.size >= needed).map(([key]) => key.slice(key.indexOf(" ") + 1));
 }

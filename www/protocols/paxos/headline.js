@@ -50,7 +50,7 @@ function later(state, value) {
 function single(state, up) {
   const learnt = up.filter(({ id }) => viewOf(state, id).decided);
   const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
-  const votes = historyOf(state.moment).chosen;
+  const votes = historyOf(/** @type {Moment<PaxosView>} */ (state.moment)).chosen;
   const chosen = [...new Set(votes.map(({ value }) => value))];
   const watch = "This must never happen: clients can receive different values.";
   if (chosen.length > 1) return { headline: `Two values are chosen: ${listed(chosen)}`, watch };
