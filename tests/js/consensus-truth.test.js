@@ -112,7 +112,7 @@ test("a Paxos proposer is bound to no value before it has a quorum", async () =>
     reported.add(proposer.must.value);
     const { said, drawn, inspected } = shownBy(director);
     assert.doesNotMatch([said, drawn, inspected[0]].join("\n"), /must|forces|Adopts/);
-    assert.match(inspected[0], /The value is settled only when a quorum has reported/);
+    assert.match(inspected[0], /Another promise may still change the value/);
     return false;
   });
   assert.ok(reported.has("A"), "the first report is not the one that binds");

@@ -35,7 +35,7 @@ export function reportedSoFar({ proposer, wish }, options) {
     return "It will propose its own value, whatever the acceptors report.";
   if (!proposer?.must) return `If no acceptor reports a value, it is free to propose ${wish ?? "any value"}.`;
   const { acceptor, value, ballot } = proposer.must;
-  return `Node ${acceptor} reports that it accepted ${value} in ${fullName(ballot, options)}. The value is settled only when a quorum has reported.`;
+  return `Node ${acceptor} accepted ${value} in ${fullName(ballot, options)}. Another promise may still change the value.`;
 }
 
 /** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
