@@ -84,7 +84,7 @@ function leading(state, leader) {
     };
   const itsOwn = (/** @type {TraceEvent} */ event) => event.node === id;
   const gap = news(state, "gap_filled", 2 * FRESH_MS, itsOwn);
-  if (gap) return { headline: gap.text, watch: whyNoop(state), step: "gap" };
+  if (gap) return { node: id, headline: gap.text, watch: whyNoop(state), step: "gap" };
   const election = news(state, "elected", FRESH_MS, itsOwn);
   const elected = election && electedWords(election);
   const open = viewOf(state, id).slots.filter((slot) => !slot.chosen);

@@ -44,6 +44,7 @@ function justHappened(state, details) {
   const fetched = news(state, "state_fetched", FRESH_MS);
   if (fetched)
     return {
+      node: fetched.node,
       headline: fetched.text,
       watch:
         options?.mutant === "single_checkpoint"

@@ -26,6 +26,7 @@ export function raftHeadline(state) {
   const removed = news(state, "truncated", FRESH_MS);
   if (removed)
     return {
+      node: removed.node,
       headline: removed.text,
       watch: whatIsRemoved(state),
       step: "truncated",
