@@ -28,14 +28,17 @@ fn c_alone_and_behind_a_script() {
 
 /// Docker's default filter of system calls refuses to turn off address randomisation.
 #[test]
-fn runs_repeat_in_a_container() {
+fn c_and_python_repeat_in_a_container() {
     let in_container = || {
         refuse_fixed_addresses();
         assert!(!can_fix_addresses());
         let path = format!("{BUILT}/gossip-in-container");
         build("cc", &["-pthread", "-o", &path, "gossip.c"]);
-        check(&path, &[]);
-        check("python3", &[&format!("{NODES}/gossip.py")]);
+        for mut traces in [check(&path, &[]), check("python3", &[&format!("{NODES}/gossip.py")])] {
+            traces.iter_mut().flatten().for_each(remove_address);
+            assert_equal(&traces);
+        }
+        check("node", &[&format!("{NODES}/gossip.mjs")]);
     };
     thread::spawn(in_container).join().unwrap();
 }
@@ -107,7 +110,8 @@ fn is_long() -> bool {
 }
 
 /// The runs take place side by side, so they also keep the machine busy for each other.
-fn check(path: &str, arguments: &[&str]) {
+/// Returns the traces of the runs that have the same seed.
+fn check(path: &str, arguments: &[&str]) -> Vec<Vec<Event>> {
     let program = &Program::new(path, arguments);
     let seeds: Vec<_> = iter::repeat_n(1, if is_long() { 20 } else { 2 }).chain([2]).collect();
     let mut traces = Vec::new();
@@ -119,9 +123,9 @@ fn check(path: &str, arguments: &[&str]) {
         });
     }
     let (other_seed, first) = (traces.pop().unwrap(), &traces[0]);
-    for trace in &traces {
-        assert_eq!(iter::zip(trace, first).find(|(one, other)| one != other), None);
-        assert_eq!(trace.len(), first.len());
+    // Node's random numbers depend on addresses, so its runs differ where those are random.
+    if can_fix_addresses() {
+        assert_equal(&traces);
     }
     assert_eq!(lines(first, "got ").count(), NODE_COUNT * NODE_COUNT, "{first:?}");
     let ticks = first.iter().filter(|it| it.node == 0 && matches!(it.kind, EventKind::Log(_)));
@@ -130,6 +134,14 @@ fn check(path: &str, arguments: &[&str]) {
     for (place, name) in ["process ids", "random numbers"].iter().enumerate() {
         let values: BTreeSet<_> = greetings.iter().map(|line| line.split(' ').nth(place)).collect();
         assert_eq!(values.len(), 2 * NODE_COUNT, "{name} repeat: {greetings:?}");
+    }
+    traces
+}
+
+fn assert_equal(traces: &[Vec<Event>]) {
+    for trace in traces {
+        assert_eq!(iter::zip(trace, &traces[0]).find(|(one, other)| one != other), None);
+        assert_eq!(trace.len(), traces[0].len());
     }
 }
 
@@ -152,17 +164,14 @@ fn trace(program: &Program, seed: u64) -> Vec<Event> {
         assert_eq!(cluster.why_not_repeatable(), None);
     } else {
         assert!(cluster.why_not_repeatable().unwrap().contains("address randomisation"));
-        trace.iter_mut().for_each(remove_address);
     }
     trace
 }
 
 /// A greeting ends with an address, if the runtime can print one.
 fn remove_address(event: &mut Event) {
-    if let EventKind::Output(line) = &mut event.kind
-        && let Some((greeting, _)) = line.split_once(" at ")
-    {
-        *line = greeting.to_owned();
+    if let EventKind::Output(line) = &mut event.kind {
+        line.truncate(line.find(" at ").unwrap_or(line.len()));
     }
 }
 
