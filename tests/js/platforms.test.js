@@ -60,11 +60,12 @@ test("without WebKit, CI fails and other runs go on", async (t) => {
   const { env } = process;
   t.after(() => (process.env = env));
   const log = t.mock.method(console, "log", () => {});
+  t.mock.method(process, "getuid", () => 0);
   // This step installs nothing.
   const step = /** @type {any} */ ({ run: async () => {} });
   process.env = { PATH: emptyFolder(t) };
   await needWebKit(step);
-  assert.match(log.mock.calls[0].arguments[0], /tests in WebKit are skipped/);
+  assert.match(log.mock.calls.at(-1).arguments[0], /tests in WebKit are skipped/);
   process.env.CI = "1";
   await assert.rejects(needWebKit(step), /CI needs WebKitWebDriver and Xvfb/);
 });
