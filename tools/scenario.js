@@ -1,14 +1,16 @@
 // Registers a ready scenario that is new, changed or deleted: `node tools/scenario.js PROTOCOL/NAME`. It updates the protocol's
-// list of scenarios, and the trace hash that the tests expect. Run it at the top of the checkout.
+// list of scenarios, and the trace hash that the tests expect. If the scenario has steps, it tests them. Run it at the top of the checkout.
+import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { anything, listOf, object, text, within } from "../www/lib/data/shapes.js";
-import { requireKnown } from "../www/lib/data/shapes.js";
+import { anything, listOf, object, requireKnown, text, within } from "../www/lib/data/shapes.js";
+import { decodeText, withUnixLines } from "../www/lib/encoding.js";
 import { dataFileAt, readData } from "./data-file.js";
 import { protocolsWithLessons, scenarioPath, stepsPath } from "./lessons.js";
 
 const HASHES = "tests/data/gallery-hashes.json";
+const STEP_TESTS = ["tests/js/steps.test.js", "tests/js/rules.test.js"];
 
 /** Returns the lines to print. @param {string} argument */
 async function register(argument) {
@@ -40,11 +42,31 @@ async function register(argument) {
   writeJson(HASHES, sorted({ ...hashes, [protocol]: sorted({ ...others, [name]: hash }) }));
   const steps = stepsPath(protocol, name);
   return [
+    ...[path, steps].filter(existsSync).flatMap(saveAsUtf8),
     `${argument} is listed in ${index}.`,
     `Its trace hash is ${hash}${before && before !== hash ? `, and was ${before}` : ""}.`,
-    `${existsSync(steps) ? "Check its steps" : `Write its steps into ${steps}, and check them`} with:`,
-    `  node --test --test-name-pattern=${argument} tests/js/steps.test.js tests/js/rules.test.js`,
+    existsSync(steps) ? testSteps(argument) : `Write its steps into ${steps}, and run this command again.`,
   ];
+}
+
+/** Cargo embeds the scenarios as UTF-8, and the checkout has Unix line ends. Returns the lines to print. @param {string} path */
+function saveAsUtf8(path) {
+  const bytes = readFileSync(path);
+  const plain = Buffer.from(withUnixLines(decodeText(bytes)));
+  if (plain.equals(bytes)) return [];
+  writeFileSync(path, plain);
+  return [`${path} is now UTF-8 with Unix line ends, and has no byte order mark.`];
+}
+
+/** Runs the tests of a scenario's steps and rules. Returns their result, with the message of each failure. @param {string} name */
+function testSteps(name) {
+  const args = ["--test", "--test-reporter=spec", `--test-name-pattern=^${name}[ :]`, ...STEP_TESTS];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  if (status === 0) return "Its steps and rules pass their tests.";
+  process.exitCode = 1;
+  // If a test file cannot start, only the output before the list of failures has the cause.
+  const failures = /'test failed'/.test(stdout) ? stdout : stdout.slice(stdout.indexOf("✖ failing tests"));
+  return `${failures}${stderr}`.replaceAll(/^(?: +at |﹣|ℹ).*\n/gm, "").trim();
 }
 
 /** Runs a scenario. Throws with the place of a field that the simulator refuses. @param {string} protocol @param {string} path */

@@ -1,7 +1,7 @@
 // Follows docs/authoring/scenario.md in a copy of the checkout: its two files, and then its commands.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { copyCheckout } from "./checkout-copy.js";
@@ -26,5 +26,13 @@ test("the manual's scenario can be registered, and passes the tests of its steps
     }
   }
   assert.deepEqual(paths, []);
-  assert.match(printed, /\bpass [1-9]/);
+  assert.match(printed, /pass their tests/);
+
+  const file = join(cwd, "www/content/steps/raft/early-bird.json");
+  const wrong = readFileSync(file, "utf8").replace('"mark": {', '"mark": { "outline": ["node1"],');
+  writeFileSync(file, `\ufeff${wrong.replaceAll("\n", "\r\n")}`, "utf16le");
+  const { status, stdout } = spawnSync("node", ["tools/scenario.js", "raft/early-bird"], { cwd, env });
+  assert.equal(status, 1);
+  assert.match(`${stdout}`, /early-bird\.json, line \d+.*no part “node1” \(it has: .*node 1/);
+  assert.equal(readFileSync(file, "utf8"), wrong);
 });

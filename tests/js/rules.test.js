@@ -51,8 +51,9 @@ for (const { protocol, name, scenario, rules } of lessons) {
     if (rules.length === 0 || rules.length > 2) wrong.push(`${file}: give it one or two “rules”.`);
     for (const rule of rules) {
       const changed = without(scenario, rule);
-      const { broken, sees } = outcomeOf(runs, changed);
       const said = `${file}, “${rule.rule}”`;
+      assert.doesNotThrow(() => new runs.Simulation(changed).free(), `${said}: change its “without”.`);
+      const { broken, sees } = outcomeOf(runs, changed);
       const [first = Infinity] = broken.sort((a, b) => a - b);
       if (rule.missing ? broken.length > 0 : broken.length === 0 && sees === whole.sees)
         wrong.push(`${said}: ${rule.missing ? STILL_BROKEN : NO_CHANGE}`);

@@ -94,7 +94,8 @@ async function startFault(lesson, rule, { message }) {
   let count = 0;
   while (count < steps.length && (await starts(count))) count++;
   if (count === 0) return [rule < 0 ? [] : ["without"], `The simulator refuses this run: ${message}`];
-  const advice = "Select an event that follows the previous step's, and comes before “until_ms”.";
+  const advice =
+    "Select an event that follows the previous step's, and comes before “until_ms”. Check the spelling of its names.";
   return [["steps", count - 1, "when"], `${message} ${advice}`];
 }
 

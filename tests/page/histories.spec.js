@@ -355,6 +355,20 @@ test("of ten thousand operations those in sight are drawn", async ({ page }) => 
   expect(drawn).toBeLessThan(1000);
 });
 
+test("a narrower window keeps the time at the left edge", async ({ page }) => {
+  await open(page, "map");
+  const edge = () =>
+    page.evaluate(() => {
+      const { host, unit } = window.synod.histories.drawing;
+      return host.scrollLeft * unit;
+    });
+  await page.evaluate(() => window.synod.histories.drawing.scale(20));
+  const before = await edge();
+  expect(before).toBeGreaterThan(10);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(edge).toBeCloseTo(before, 0);
+});
+
 test("no number of the order is painted over by the next operation", async ({ page }) => {
   await page.addInitScript(() => {
     /** @type {[kind: "number" | "tick", x: number, y: number, half: number][]} */

@@ -57,7 +57,9 @@ export class Drawing {
     this.host = host;
     this.onChoose = onChoose;
     this.spacer = document.createElement("div");
-    this.canvas = new Canvas(host, () => this.layOut());
+    /** The width of the whole history at the last layout, in pixels. */
+    this.laidOutWidth = 1;
+    this.canvas = new Canvas(host, () => this.refit());
     const { element } = this.canvas;
     this.spacer.append(element);
     host.replaceChildren(this.spacer);
@@ -113,6 +115,14 @@ export class Drawing {
     return Math.min(WIDTH_MAX, Math.max(100, clientWidth - this.left - 12) * this.zoom);
   }
 
+  /** Lays out for a new size, and keeps the time at the left edge. */
+  refit() {
+    const { host, laidOutWidth } = this;
+    const share = host.scrollLeft / laidOutWidth;
+    this.layOut();
+    if (this.laidOutWidth !== laidOutWidth) host.scrollLeft = share * this.laidOutWidth;
+  }
+
   layOut() {
     const { clientWidth } = this.host;
     if (clientWidth === 0) return;
@@ -122,6 +132,7 @@ export class Drawing {
     const tall = this.top + this.rows.length * this.rowHeight + 8;
     // Fit the rows, up to the maximum height in the style sheet.
     this.host.style.height = `${tall + 18}px`;
+    this.laidOutWidth = this.width;
     this.spacer.style.width = `${this.width + this.left + 12}px`;
     this.spacer.style.height = `${tall}px`;
     const { style } = this.canvas.element;

@@ -67,7 +67,7 @@ function drawCopy(drawing, scene, id, body) {
   const [lock] = locks;
   const held = lock
     ? [`Lock ${lock.name}: ${ids(lock.holders)}`, `${lock.name}: ${ids(lock.holders)}`]
-    : ["No lock is held", "No lock"];
+    : ["Knows of no lock", "No lock known", "No lock"];
   const queue = lock ? [`Queue: ${ids(lock.queue)}`, `${lock.waiting} waiting`] : "";
   const lines = [held, showsExpired ? expired : queue];
   lines.slice(0, Math.floor(body.height / LINE)).forEach((text, k) => {

@@ -14,7 +14,8 @@ const LINE_FROM = 22;
 export function drawMarks(drawing, { mark, isStep }) {
   const { outline = [], wrong = [], notes = {} } = mark;
   const partOf = (/** @type {string} */ name) => {
-    if (isStep && !drawing.parts.has(name)) drawing.problems.push(`no part “${name}”`);
+    if (isStep && !drawing.parts.has(name))
+      drawing.problems.push(`no part “${name}” (it has: ${[...drawing.parts.keys()].join(", ")})`);
     return drawing.parts.get(name);
   };
   for (const name of new Set([...outline, ...wrong])) {
