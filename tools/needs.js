@@ -138,7 +138,9 @@ export async function compileBindgen(step) {
     "--target-dir",
     aside,
   ];
-  await step.run("cargo", args, { env: { CARGO_BUILD_TARGET: undefined, RUSTFLAGS: undefined } });
+  const env = { CARGO_BUILD_TARGET: undefined, RUSTFLAGS: undefined };
+  // The library compiles mostly on one core, and last. So its dependencies go first, and this build uses the other core later.
+  await step.run("cargo", args, { env, isLowPriority: true });
   mkdirSync(cache, { recursive: true });
   copyFileSync(join(aside, "tool", "synod-bindgen"), bindgenPath());
   rmSync(aside, { recursive: true, force: true });

@@ -44,7 +44,7 @@ export function causeOf(error) {
   return place ? `${normalize(place)}: ${message}` : error.message;
 }
 
-/** @typedef {{ env?: Record<string, string | undefined> }} Options */
+/** @typedef {{ env?: Record<string, string | undefined>, isLowPriority?: boolean }} Options */
 
 /** The steps of one call, numbered as they begin. */
 export class Steps {
@@ -129,14 +129,14 @@ export class Step {
    * @param {Options} [options]
    * @returns {Promise<{ code: number | null, output: string }>}
    */
-  output(command, args, { env = {} } = {}) {
+  output(command, args, { env = {}, isLowPriority = this.isBackground } = {}) {
     const bar = { CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "100" };
     const child = spawn(command, args, {
       env: { ...process.env, ...bar, ...env },
       stdio: ["ignore", "pipe", "pipe"],
     });
     watch(child);
-    if (this.isBackground && child.pid) lowerPriority(child.pid);
+    if (isLowPriority && child.pid) lowerPriority(child.pid);
     let output = "";
     const collect = (/** @type {Buffer} */ chunk) => {
       const text = chunk.toString();

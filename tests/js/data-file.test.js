@@ -28,7 +28,7 @@ test("a mistake has its line, column and path", () => {
     ['{\r "title": "A"\r "steps": []}', "line 3, column 2: Expected a comma, but found"],
     ["{ “title”: 1 }", "line 1, column 3: Expected a number, or a text in straight quotes"],
     ["{ // mine\n}", "line 1, column 3: JSON has no comments."],
-    ["{ \"title\": \"A\"", "line 1, column 15: Expected a comma or “}”, but the file ends."],
+    ['{ "title": "A"', "line 1, column 15: Expected a comma or “}”, but the file ends."],
     ['{ "title": "A\n" }', "line 1, column 12: This text must end"],
     ['{ "title": "A", "title": "B" }', "line 1, column 17: The field “title” appears twice."],
     ["{} {}", "line 1, column 4: Expected the end of the file"],

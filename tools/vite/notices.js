@@ -67,7 +67,9 @@ export class Notices {
 function noticeOf(folder) {
   const { name, version, license } = readJson(join(folder, "package.json"));
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
-  const texts = files.sort().map((file) => readFileSync(join(folder, file), "utf8").trim());
+  const texts = files
+    .sort()
+    .map((file) => readFileSync(join(folder, file), "utf8").replaceAll("\r\n", "\n").trim());
   if (name === "pyodide") texts.push(readFileSync(OF_PYODIDE, "utf8").trim());
   if (texts.length === 0)
     throw new Failure(

@@ -22,7 +22,8 @@ fn the_example_fails_and_is_fixed_as_the_manual_says() {
             "Shrunk to 1 request, 1 fault and 2 nodes",
         ],
     );
-    let manual = fs::read_to_string(format!("{CRATE}/../../docs/guides/test-a-program.md")).unwrap();
+    let manual =
+        fs::read_to_string(format!("{CRATE}/../../docs/guides/test-a-program.md")).unwrap();
     let headline = failed.output.lines().nth(2).unwrap();
     assert!(manual.contains(headline.split(", at ").next().unwrap()), "{headline}");
 
