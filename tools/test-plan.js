@@ -4,8 +4,16 @@ import { readFileSync, readdirSync } from "node:fs";
 /** The default suite runs the browser tests with this tag (tests/page/long.js). */
 const JOURNEY = "@journey";
 
-/** The default suite leaves out these files of tests/js. They test the build's tools, or repeat one check for many programs. */
-export const SLOW_FILES = ["page-build", "serve-rust"].map((name) => `tests/js/${name}.test.js`);
+/**
+ * The default suite leaves out these files of tests/js. They test the build's tools, or repeat one check for many programs or
+ * moments. Quicker files cover the same routes, commands and formats.
+ */
+export const SLOW_FILES = `page-build serve-rust
+  claims claims-kv claims-locks claims-pbft claims-sequence comparison consensus-truth experiments-causes experiments-hunts
+  class-clocks class-locks class-pbft class-text grade-guard
+  exercise-class-parts exercise-pictures exercise-rules exercise-target exercise-verdicts`
+  .split(/\s+/)
+  .map((name) => `tests/js/${name}.test.js`);
 
 /** The words that choose a suite, and not a kind of test. `long` is both. */
 export const SUITES = ["all", "rest"];
