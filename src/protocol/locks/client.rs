@@ -38,7 +38,7 @@ struct Held {
     mode: Mode,
     /// How often the client has used the lock since the grant.
     used: u32,
-    /// Whether a resource has told the client of a newer token.
+    /// Whether a resource has notified the client of a newer token.
     is_outdated: bool,
 }
 

@@ -118,7 +118,7 @@ impl Link {
         Ok(())
     }
 
-    /// Sets the timer anew even if its time is the same: a browser delays a chain of timers in a hidden tab by up to a minute,
+    /// Sets the timer again, even if its time is the same: a browser delays a chain of timers in a hidden tab by up to a minute,
     /// and the tab must still answer a ping.
     fn set_timer(&self) {
         if let Some(Running { tab, on_timer, .. }) = &*self.running.borrow() {

@@ -23,7 +23,7 @@ export const staysChosen = ({ moment, violation, options }) =>
   clusterOf(moment).risk === null && !(violation && !options?.mutant);
 
 /**
- * The reported vote whose value a proposer has adopted. There is none in phase 1: until the proposer has a quorum, a
+ * Returns the vote from which a proposer took its value. There is none in phase 1: until the proposer has a quorum, a
  * further promise can report a later vote.
  * @param {PaxosView["proposer"]} proposer
  */

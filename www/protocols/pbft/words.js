@@ -1,4 +1,4 @@
-// What is said of a replica's conduct.
+// Describes how a replica misbehaves.
 
 import { listed, spaced } from "../../lib/format.js";
 
