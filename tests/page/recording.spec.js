@@ -2,6 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { gzipSync } from "node:zlib";
 import { sample, treeBroadcast } from "../js/recordings.js";
+import { barriersIn } from "./barriers.js";
 import { failOnErrors } from "./runs.js";
 
 failOnErrors();
@@ -50,4 +51,5 @@ test("a dropped recording opens on its failure, and a node's output stays text @
   for (const key of ["ArrowRight", "ArrowDown", "Enter"]) await page.getByRole("application").press(key);
   await expect(headline).toHaveText("n0 gets “broadcast 31” from c1");
   await button("Details").click();
+  expect(await barriersIn(page)).toEqual([]);
 });

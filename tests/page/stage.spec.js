@@ -1,5 +1,6 @@
 // The page of a run is quiet, its picture is large, and a lecture hall can read it.
 import { expect, test } from "@playwright/test";
+import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
 import { failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
 
@@ -152,6 +153,7 @@ test("light and dark can be chosen, and stay so", async ({ page }) => {
   expect(await theme()).toBe("dark");
   await page.getByRole("button", { name: "Light or dark" }).click();
   expect(await theme()).toBe("light");
+  expect(await barriersIn(page)).toEqual([]);
   await page.reload();
   expect(await theme()).toBe("light");
 });

@@ -90,9 +90,16 @@ export const STATES = {
   "a long queue": [lesson("locks", "herd", 900), tab("Log")],
   "a paused holder, and a long cycle": [
     lesson("locks", "sleeper", 1200),
+    tab("Log"),
     lesson("locks", "deadlock-of-five", 1100),
+    tab("Log"),
   ],
   "the tables of the text": [lesson("sequence", "five-typists", 4400), tab("Vectors")],
+  "three different texts": [lesson("sequence", "one-place", 700), tab("Vectors")],
+  "the cluster of PBFT": [
+    (page) =>
+      visit(page, "pbft").then(() => page.locator("#faces").getByRole("button", { name: "Cluster" }).click()),
+  ],
   "a recap": [playToEnd],
   "the gallery": [(page) => visit(page, "raft").then(() => page.locator("#scenarios").click())],
   "the timeline with its legend": [openTimeline],
