@@ -96,6 +96,11 @@ function pathWith(folder, stubs) {
   return [folder, process.env.PATH].join(delimiter);
 }
 const NO_NODE = { node: "exit 127", npm: "exit 127" };
+const NO_WASM_TARGET = {
+  rustc: `case "$*" in *target-libdir*) exit 1 ;; esac\nexec "${rustc}" "$@"`,
+  rustup: "exit 1",
+};
+const lacksWasmTarget = (error) => error.stderr.includes("target wasm32-unknown-unknown is missing");
 
 /** Checks that a program judges a history. */
 function judges(synod, folder) {
@@ -120,11 +125,10 @@ const NOTICES = /^(?=[^]*lit-html)(?=[^]*ed25519-dalek)/;
 test(
   "cargo install says that the wasm target is missing",
   inEmptyFolder((folder) => {
-    const hidden = `case "$*" in *target-libdir*) exit 1 ;; esac\nexec "${rustc}" "$@"`;
-    const PATH = pathWith(folder, { rustc: hidden, rustup: "exit 1" });
+    const PATH = pathWith(folder, NO_WASM_TARGET);
     assert.throws(
       () => run("cargo", ["install", "--root", folder, "--path", checkout], folder, PATH),
-      (error) => error.stderr.includes("target wasm32-unknown-unknown is missing"),
+      lacksWasmTarget,
     );
   }),
 );
@@ -225,6 +229,26 @@ test(
     const npm = unpacked(".tgz", folder);
     for (const file of [join(site, "NOTICES.txt"), join(npm, "dist", "NOTICES.txt"), released(".html")])
       assert.ok(NOTICES.test(readFileSync(file, "utf8")), file);
+  }),
+);
+
+test(
+  "cargo embeds a page that is up to date, and builds an outdated one again",
+  inEmptyFolder(async (folder) => {
+    run("./build.sh", ["build"], checkout);
+    // Without the wasm target, every build of the page fails.
+    const PATH = pathWith(folder, NO_WASM_TARGET);
+    const install = () => run("cargo", ["install", "--root", folder, "--path", checkout], folder, PATH);
+    install();
+    await isWhole(join(folder, "bin", "synod"), folder);
+
+    const added = join(checkout, "www", "added.js");
+    writeFileSync(added, "");
+    try {
+      assert.throws(install, lacksWasmTarget);
+    } finally {
+      rmSync(added);
+    }
   }),
 );
 
