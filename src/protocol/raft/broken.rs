@@ -2,6 +2,7 @@
 
 use super::Append;
 use super::leader_state::{Goal, MemberChange};
+use super::options::explain_left_out;
 use super::state::{Outbox, Raft};
 use crate::protocol::machine::StateMachine;
 
@@ -23,6 +24,7 @@ impl<M: StateMachine> Raft<M> {
         {
             return self.on_change(change, out);
         }
+        explain_left_out(!self.knows_commit());
         self.wait_for_change(change, out);
         self.write_config(self.config().with_voter(node, votes), out);
     }

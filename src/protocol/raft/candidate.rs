@@ -2,6 +2,7 @@
 
 use super::config::Config;
 use super::message::{Ask, Message, Vote};
+use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role, Votes};
 use super::{Milestone, Mutant};
 use crate::base::{NodeId, explain};
@@ -109,6 +110,7 @@ impl<M: StateMachine> Raft<M> {
             return out.ignore("a vote that is already counted");
         }
         explain::rule("count_vote");
+        explain_left_out(side.contains(&from));
         side.push(from);
         self.count_votes(out);
     }

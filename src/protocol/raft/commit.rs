@@ -1,5 +1,6 @@
 //! When a leader may call an entry committed (section 5.4.2).
 
+use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role};
 use super::{Milestone, Mutant};
 use crate::base::explain;
@@ -21,6 +22,8 @@ impl<M: StateMachine> Raft<M> {
         }
         let first = self.commit + 1;
         self.commit = reached;
+        explain_left_out(term != self.disk.term);
+        explain::note("committed", || self.disk.log.commands(first, reached));
         out.milestone(Milestone::Committed { index: reached, term, first });
         self.apply_committed(out);
         self.admit_reads(out);

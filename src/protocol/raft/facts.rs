@@ -2,20 +2,27 @@
 
 use super::config::{Config, quorum};
 use super::{Disk, Log, Mutant, Payload, Raft};
-use crate::base::{Cluster, NodeId, NodeState};
+use crate::base::{Cluster, NodeId, NodeState, RequestId};
 use crate::protocol::machine::{Service, StateMachine, Watch};
 use serde_json::{Value, json};
+
+/// In how many of the newest entries of each log the page can find a request.
+const ENTRIES_SEARCHED: usize = 256;
 
 /// Answers a query of the page:
 ///
 /// - `{"node": n, "entry": i}`: the copies of entry i of node n, and whether it is committed.
 /// - `{"node": n, "content": i}`: what that entry holds.
+/// - `{"node": n, "among": [a, b]}`: whether these nodes are a quorum for node n, and whose logs let them vote for it.
+/// - `{"request": {"client": c, "serial": s}}`: the entries that hold this request.
 /// - Any other: how far each log is committed, and the state machine's answer to the query.
 pub(super) fn answer<M: StateMachine>(cluster: &Cluster<Raft<M>>, query: &Value) -> Value {
     let node = query["node"].as_u64().and_then(|id| cluster.nodes.get(usize::try_from(id).ok()?));
     let found = match (node, query["entry"].as_u64(), query["content"].as_u64()) {
         (Some(node), Some(index), _) => entry(cluster, node, index),
         (Some(node), _, Some(index)) => content(node, index),
+        (Some(node), ..) if query["among"].is_array() => support(cluster, node, &query["among"]),
+        _ if query["request"].is_object() => copies(cluster, &query["request"]),
         _ => Some(overview(cluster, query)),
     };
     found.unwrap_or_default()
@@ -131,9 +138,57 @@ fn entry<M: StateMachine>(
 }
 
 fn content<M: StateMachine>(node: &NodeState<Raft<M>>, index: u64) -> Option<Value> {
-    Some(match disk_of(node)?.log.entry(index)?.payload() {
+    let entry = disk_of(node)?.log.entry(index)?;
+    Some(match entry.payload() {
         Payload::Noop => json!({}),
-        Payload::Command { op, .. } => json!({ "op": op }),
+        Payload::Command { op, .. } => json!({ "op": op, "request": entry.request() }),
         Payload::Config(config) => json!({ "config": config }),
     })
+}
+
+fn support<M: StateMachine>(
+    cluster: &Cluster<Raft<M>>,
+    owner: &NodeState<Raft<M>>,
+    among: &Value,
+) -> Option<Value> {
+    let is_named = |node: &&NodeState<Raft<M>>| {
+        among.as_array().is_some_and(|ids| ids.contains(&Value::from(node.id.0)))
+    };
+    let named = || cluster.nodes.iter().filter(is_named);
+    let nodes: Vec<NodeId> = named().map(|node| node.id).collect();
+    let last = disk_of(owner)?.log.last();
+    let willing = named().filter(|node| node.core.is_some_and(|raft| raft.up_to_date(last)));
+    let willing: Vec<NodeId> = willing.map(|node| node.id).collect();
+    let (config, mutant) = (config_of(owner, cluster.members)?, cluster.options.mutant);
+    let group = |members: &[NodeId]| {
+        let among: Vec<&NodeId> = members.iter().filter(|member| nodes.contains(member)).collect();
+        json!({ "members": members, "among": among, "needed": quorum(members.len(), mutant) })
+    };
+    Some(json!({
+        "is_quorum": config.has_quorum(&nodes, mutant),
+        "willing": willing,
+        "could_win": config.has_quorum(&willing, mutant),
+        "may_campaign": owner.core.is_some_and(Raft::may_campaign),
+        "voters": group(&config.voters),
+        "outgoing": config.is_joint().then(|| group(&config.outgoing)),
+    }))
+}
+
+fn copies<M: StateMachine>(cluster: &Cluster<Raft<M>>, request: &Value) -> Option<Value> {
+    let client = u32::try_from(request["client"].as_u64()?).ok()?;
+    let id = RequestId { client, serial: request["serial"].as_u64()? };
+    let mut found = Vec::new();
+    for node in &cluster.nodes {
+        let Some(Disk { log, .. }) = disk_of(node) else { continue };
+        let committed = cluster.monitor.committed_in(log);
+        for index in (log.first_index()..=log.last_index()).rev().take(ENTRIES_SEARCHED) {
+            if let Some(entry) = log.entry(index).filter(|entry| entry.request() == Some(id)) {
+                let (term, is_committed) = (entry.term(), index <= committed);
+                found.push(json!({
+                    "node": node.id, "index": index, "term": term, "is_committed": is_committed
+                }));
+            }
+        }
+    }
+    Some(found.into())
 }

@@ -1,5 +1,6 @@
 //! How every node responds to candidates and leaders: it votes, and accepts entries and snapshots.
 
+use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role};
 use super::{
     Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Payload, Position,
@@ -11,7 +12,7 @@ use std::sync::Arc;
 
 impl<M: StateMachine> Raft<M> {
     /// Section 5.4.1: whether a log that ends at `last` is at least as up to date as this node's log.
-    fn up_to_date(&self, last: Position) -> bool {
+    pub(super) fn up_to_date(&self, last: Position) -> bool {
         // Positions compare by term first, then by index.
         let is_up_to_date = last >= self.disk.log.last();
         match self.options.mutant {
@@ -31,6 +32,7 @@ impl<M: StateMachine> Raft<M> {
             explain::rule(reason);
         } else {
             explain::rule("grant_vote");
+            explain_left_out(ask.last < self.disk.log.last());
             if self.disk.vote.is_none() {
                 self.disk.vote = Some(from);
                 out.milestone(Milestone::Voted { term: ask.term, candidate: from });
@@ -95,6 +97,7 @@ impl<M: StateMachine> Raft<M> {
             return self.refuse(from, append, conflict, out);
         }
         explain::rule("accept_append");
+        explain_left_out(late);
         self.store_entries(append, out);
         let mut matched = prev.index.saturating_add(append.entries.len() as u64);
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
@@ -104,10 +107,13 @@ impl<M: StateMachine> Raft<M> {
             commit = append.commit.min(self.disk.log.last_index());
         }
         if commit > self.commit {
+            explain::rule("learn_commit");
+            explain_left_out(commit > matched);
             self.commit = commit;
             self.apply_committed(out);
         }
         if self.options.is(Mutant::MatchOwnLast) {
+            explain_left_out(matched < self.disk.log.last_index());
             matched = self.disk.log.last_index();
         }
         let result = AppendResult::Accepted { matched };
@@ -122,6 +128,9 @@ impl<M: StateMachine> Raft<M> {
             return false;
         }
         // Section 5.2: a candidate that hears of a leader of its term "returns to follower state".
+        if self.leader.is_none() {
+            explain::rule("follow_leader");
+        }
         self.role = Role::Follower;
         self.leader = Some(from);
         self.heard = Some(self.now);
@@ -159,6 +168,7 @@ impl<M: StateMachine> Raft<M> {
                 None => {}
             }
             // 4. "Append any new entries not already in the log."
+            explain::rule("store_entry");
             let (at, chain) = self.disk.log.push(Arc::clone(entry));
             out.milestone(Milestone::Appended { index: at, term: entry.term(), chain });
             self.note_config(at);
@@ -190,6 +200,8 @@ impl<M: StateMachine> Raft<M> {
             !self.is_leader() || self.options.is(Mutant::NoTermCheck),
             "a leader never removes entries"
         );
+        explain::note("truncated", || self.disk.log.commands(from, to));
+        explain_left_out(!conflict);
         self.disk.log.truncate(from);
         out.milestone(match conflict {
             true => Milestone::Truncated { from, to },
@@ -225,6 +237,7 @@ impl<M: StateMachine> Raft<M> {
             return self.answer_snapshot(from, self.commit, out);
         }
         let Position { term, index } = snapshot.last;
+        explain_left_out(index <= self.commit);
         if self.disk.log.term_at(index) == Some(term) {
             // Section 7: "if instead the follower receives a snapshot that describes a prefix of
             // its log, then log entries following the snapshot are still valid and retained".

@@ -177,6 +177,7 @@ impl<M: StateMachine> Raft<M> {
                 // Thesis 9.6: neither a pre-vote request nor a granted pre-vote raises a term.
                 Message::PreVote(_) | Message::PreVoteReply(Vote { granted: true, .. }) => {}
                 Message::RequestVote(ask) if self.protects_leader(ask) => {
+                    explain::rule("protect_leader");
                     return out.ignore("this node has heard from a leader recently");
                 }
                 _ if from_follower && self.is_removed_peer(from) => {

@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 use std::hash::Hash;
 use std::sync::Arc;
 
+/// How many requests a note about some entries names.
+const COMMANDS_NOTED: usize = 8;
+
 /// A place in a log: an entry's term and index. Ordered as section 5.4.1 orders logs by their
 /// last entries: the later term first, then the longer log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -74,7 +77,7 @@ impl<O> Entry<O> {
     }
 
     /// The client's request in this entry.
-    fn request(&self) -> Option<RequestId> {
+    pub(super) fn request(&self) -> Option<RequestId> {
         match self.payload {
             Payload::Command { id, .. } if id != INTERNAL => Some(id),
             _ => None,
@@ -202,6 +205,16 @@ impl<O> Log<O> {
     /// The entries of `from..=to` that are held.
     pub fn entries(&self, from: u64, to: u64) -> impl Iterator<Item = &Arc<Entry<O>>> + '_ {
         self.slots.range(from, to.saturating_add(1)).map(|slot| &slot.entry)
+    }
+
+    /// The newest requests among the entries `from..=to`, newest first: index, term, client and serial number. Each
+    /// commit keeps them in a note, so they are few and have no field names.
+    pub(super) fn commands(&self, from: u64, to: u64) -> Vec<(u64, u64, u32, u64)> {
+        let command = |index| {
+            let entry = self.entry(index)?;
+            entry.request().map(|id| (index, entry.term, id.client, id.serial))
+        };
+        (from..=to).rev().filter_map(command).take(COMMANDS_NOTED).collect()
     }
 
     /// Appends an entry. Returns its index and the digest of the log up to it.

@@ -2,6 +2,7 @@
 
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, Schema, beyond_limits,
+    explain,
 };
 use crate::protocol::election::invalid_timeout;
 use crate::protocol::machine::Switches;
@@ -171,6 +172,14 @@ impl<O: Switches> Options<O> {
             .or_else(|| InvalidValue::of_number("nodes", nodes, [1, 101]))
             .or_else(|| invalid_timeout(self.election_timeout, self.heartbeat))
             .or_else(|| self.machine.fault().map(|invalid| invalid.under("machine")))
+    }
+}
+
+/// Tells the page that the mutant has just made a difference, if `differs`: correct Raft would have decided otherwise.
+#[inline]
+pub(super) fn explain_left_out(differs: bool) {
+    if differs {
+        explain::rule("left_out");
     }
 }
 

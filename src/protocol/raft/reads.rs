@@ -5,6 +5,7 @@
 //! after the read arrived. One round serves all reads that arrived before it began. Later reads wait
 //! for the next round.
 
+use super::options::explain_left_out;
 use super::rounds::Read;
 use super::state::{Outbox, Raft, Role};
 use super::{Milestone, Mutant, ReadRight, Reads, Reply};
@@ -16,6 +17,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_read(&mut self, id: RequestId, op: M::Op, out: &mut Outbox<M>) {
         let by_lease = self.options.reads == Reads::Lease;
         let knows = self.knows_commit() || self.options.is(Mutant::ReadBeforeCommit);
+        explain_left_out(knows && !self.knows_commit());
         let Role::Leader(leader) = &mut self.role else { return };
         let holds = |until: Micros| self.now < until;
         if by_lease && knows && leader.rounds.lease_until.is_some_and(holds) {
@@ -103,6 +105,10 @@ impl<M: StateMachine> Raft<M> {
             for read in leader.reads.drain(..count) {
                 out.reply(read.id, Reply::Done(self.state.machine.query(&read.op)));
             }
+            explain::note("reads_served", || {
+                let confirmed = leader.peers.iter().filter(|peer| peer.confirmed);
+                confirmed.map(|peer| peer.node).chain([self.id]).collect::<Vec<_>>()
+            });
             let (count, index) = (count as u32, self.applied);
             out.milestone(Milestone::ReadsServed { count, index, right: ReadRight::Round });
         }

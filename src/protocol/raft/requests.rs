@@ -28,6 +28,7 @@ impl<M: StateMachine> Raft<M> {
             return self.on_read(id, op, out);
         }
         if leader.transfer.is_some() {
+            explain::rule("refuse_during_transfer");
             return out.reply(id, Reply::NotLeader(None));
         }
         // Section 8: "if it receives a command whose serial number has already been executed, it

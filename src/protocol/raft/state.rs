@@ -1,6 +1,7 @@
 //! The state of a node (figure 2), grouped by how long it lives.
 
 use super::leader_state::Leader;
+use super::options::explain_left_out;
 use super::{Config, Log, Milestone, Mutant, Options, Payload, Reads, Snapshot, StepDown};
 use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId, Timers, explain};
 use crate::protocol::machine::{Replicated, StateMachine};
@@ -316,6 +317,7 @@ impl<M: StateMachine> Raft<M> {
         if !(self.options.is(Mutant::KeepsLeading) && self.is_leader()) {
             self.become_follower(led, StepDown::LaterTerm(term), out);
         }
+        explain_left_out(self.is_leader());
     }
 
     /// Becomes a follower (section 5.1: "if a candidate or leader discovers that its term is out
@@ -336,6 +338,7 @@ impl<M: StateMachine> Raft<M> {
         if !self.options.is(Mutant::NoRearm) {
             self.reset_election_timer(out);
         }
+        explain_left_out(self.options.is(Mutant::NoRearm));
     }
 
     /// Applies the configuration in entry `index`, if there is one: "a server
