@@ -69,7 +69,8 @@ export function openDialog(label, content, { stays = false } = {}) {
   dialog.setAttribute("aria-label", label);
   // A selection that is dragged out of the dialog also ends in a click, so the press must begin outside too.
   let pressedOutside = false;
-  dialog.onpointerdown = (event) => (pressedOutside = isOutside(event));
+  // A handler that returns false cancels the press. Then a click would not move the focus, and no field would report its change.
+  dialog.onpointerdown = (event) => void (pressedOutside = isOutside(event));
   dialog.onclick = (event) => {
     if (pressedOutside && isOutside(event) && !stays) close();
   };

@@ -28,8 +28,8 @@ export function openOptions(page) {
   openDialog("Options", (close) =>
     drawOptions({
       ...{ scenario, error, view: page.view },
-      change: (next) => {
-        [scenario, error] = [next, ""];
+      change: (next, wrong = "") => {
+        [scenario, error] = [next, wrong];
         // At once: Enter changes a field and submits the form before the next frame.
         drawDialog();
       },

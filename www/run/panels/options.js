@@ -9,7 +9,7 @@ const LIMIT_MAX = 1e6;
 
 /**
  * @param {{ scenario: Scenario, view: View, error: string,
- *   change: (scenario: Scenario) => void, run: (scenario: Scenario) => void }} state
+ *   change: (scenario: Scenario, error?: string) => void, run: (scenario: Scenario) => void }} state
  */
 export function drawOptions({ scenario, view, error, change, run }) {
   const settings = [
@@ -22,7 +22,11 @@ export function drawOptions({ scenario, view, error, change, run }) {
     const set = (/** @type {unknown} */ value) => change(withValue(scenario, path, value));
     return fieldOf(option, valueAt(scenario, path), warning, set);
   };
-  const submit = onSubmit(() => run(scenario));
+  const lacking = settings.find(({ path }) => [valueAt(scenario, path)].flat().some(Number.isNaN))?.option;
+  const submit = onSubmit(() => {
+    if (lacking) change(scenario, `Type ${lacking.kind === "nodes" ? "numbers of nodes" : "a number"} for “${lacking.label}”.`);
+    else run(scenario);
+  });
   return html`<h1>Options</h1>
     <p class="soft">
       Synod runs the same script again with the new options. It keeps the current run as a branch.
@@ -35,8 +39,10 @@ export function drawOptions({ scenario, view, error, change, run }) {
             <div class="fields">${settings.filter(({ option }) => option.group === group).map(field)}</div>
           </section>`,
       )}
-      ${error ? html`<p class="wrong" role="alert" id="options-error">${error}</p>` : nothing}
-      <div class="actions"><button class="primary" type="submit">Run with these options</button></div>
+      <div class="actions pinned">
+        <button class="primary" type="submit">Run with these options</button>
+        ${error ? html`<p class="wrong" role="alert" id="options-error">${error}</p>` : nothing}
+      </div>
     </form>`;
 }
 
@@ -81,12 +87,13 @@ const inputs = {
     html`<input
       id=${idOf(option)}
       placeholder="none"
-      .value=${(Array.isArray(value) ? value : []).join(", ")}
-      @change=${(/** @type {Event} */ event) => set((inputOf(event).value.match(/[^\s,]+/g) ?? []).map(Number))}
+      value=${(Array.isArray(value) ? value : []).join(", ")}
+      @input=${(/** @type {Event} */ event) => set((inputOf(event).value.match(/[^\s,]+/g) ?? []).map(Number))}
     />`,
 };
 
 /**
+ * Reports each keystroke; an empty field is NaN. It binds the attribute, so a redraw does not rewrite what the user has typed.
  * @param {OptionInfo} option
  * @param {unknown} value
  * @param {(value: number) => void} set
@@ -100,8 +107,8 @@ function numberInput(option, value, set, end) {
     min=${option.least ?? nothing}
     max=${option.greatest ?? nothing}
     step="any"
-    .value=${String(value)}
-    @change=${(/** @type {Event} */ event) => set(Number(inputOf(event).value))}
+    value=${Number.isFinite(value) ? String(value) : ""}
+    @input=${(/** @type {Event} */ event) => set(inputOf(event).valueAsNumber)}
   />`;
 }
 
