@@ -5,6 +5,7 @@ use super::state::{Outbox, Raft, Role};
 use super::{Milestone, Mutant};
 use crate::base::explain;
 use crate::protocol::machine::StateMachine;
+use serde::Serialize;
 
 impl<M: StateMachine> Raft<M> {
     /// The commit rule: "if there exists an N such that N > commitIndex, a majority
@@ -23,11 +24,19 @@ impl<M: StateMachine> Raft<M> {
         let first = self.commit + 1;
         self.commit = reached;
         explain_left_out(term != self.disk.term);
-        explain::note("committed", || self.disk.log.commands(first, reached));
+        explain::note("committed", || self.commit_note(first));
         out.milestone(Milestone::Committed { index: reached, term, first });
         self.apply_committed(out);
         self.admit_reads(out);
         self.continue_change(out);
+    }
+
+    /// For the page: the nodes that have confirmed the last committed entry, and the requests from entry `first` on.
+    fn commit_note(&self, first: u64) -> impl Serialize {
+        let peers = self.role.leader().into_iter().flat_map(|leader| &leader.peers);
+        let confirmed = peers.filter(|peer| peer.matched >= self.commit).map(|peer| peer.node);
+        let counted = confirmed.chain([self.id]).filter(|node| self.config().votes(*node));
+        (counted.collect::<Vec<_>>(), self.disk.log.commands(first, self.commit))
     }
 
     /// Figure 8 (section 5.4.2): a majority may hold an entry of an older term, and a new leader may

@@ -131,6 +131,7 @@ impl<M: StateMachine> Raft<M> {
         if self.leader.is_none() {
             explain::rule("follow_leader");
         }
+        self.explain_withdrawal();
         self.role = Role::Follower;
         self.leader = Some(from);
         self.heard = Some(self.now);

@@ -6,6 +6,7 @@
 //! for the next round.
 
 use super::options::explain_left_out;
+use super::peer::Peer;
 use super::rounds::Read;
 use super::state::{Outbox, Raft, Role};
 use super::{Milestone, Mutant, ReadRight, Reads, Reply};
@@ -106,7 +107,8 @@ impl<M: StateMachine> Raft<M> {
                 out.reply(read.id, Reply::Done(self.state.machine.query(&read.op)));
             }
             explain::note("reads_served", || {
-                let confirmed = leader.peers.iter().filter(|peer| peer.confirmed);
+                let counts = |peer: &&Peer| peer.confirmed && (peer.voter || peer.outgoing);
+                let confirmed = leader.peers.iter().filter(counts);
                 confirmed.map(|peer| peer.node).chain([self.id]).collect::<Vec<_>>()
             });
             let (count, index) = (count as u32, self.applied);

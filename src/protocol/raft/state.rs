@@ -325,6 +325,7 @@ impl<M: StateMachine> Raft<M> {
     /// leadership that ends.
     pub(super) fn become_follower(&mut self, led: u64, reason: StepDown, out: &mut Outbox<M>) {
         self.leader = None;
+        self.explain_withdrawal();
         let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) else {
             return;
         };
@@ -339,6 +340,14 @@ impl<M: StateMachine> Raft<M> {
             self.reset_election_timer(out);
         }
         explain_left_out(self.options.is(Mutant::NoRearm));
+    }
+
+    /// Tells the page that a candidate is about to become a follower. No milestone says that.
+    #[inline]
+    pub(super) fn explain_withdrawal(&self) {
+        if self.role.votes().is_some() {
+            explain::note("follows", || self.disk.term);
+        }
     }
 
     /// Applies the configuration in entry `index`, if there is one: "a server
