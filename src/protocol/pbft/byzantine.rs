@@ -3,6 +3,7 @@
 //! signs with the replica's own key and with those of allies.
 
 use super::conduct::{Held, Liar, Misbehaviour};
+use super::lie::{Lie, Told};
 use super::outbox::Outbox;
 use super::plan::Plan;
 use super::receive::ValidInput;
@@ -11,7 +12,7 @@ use super::{
     Party, Pbft, Phase, PrePrepare, Replicas, Reply, Request, Sealed, State, Timer, ViewChange,
     Vote,
 };
-use crate::base::{Conduct, Effects, Micros, NodeId, RequestId};
+use crate::base::{Conduct, Effects, Micros, NodeId, RequestId, Wire, explain};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, Replicated, StateMachine};
 use std::sync::Arc;
 
@@ -72,19 +73,21 @@ impl Outbox<'_> {
     }
 
     /// A faulty replica lies in its view change. It does so before the view change is sealed, since
-    /// it may use its own as the next primary.
-    pub fn falsify_view_change(&mut self, replica: &Pbft, change: &mut ViewChange) {
-        if let Some(faulty) = self.faulty(replica).filter(|it| it.does(Misbehaviour::LieViewChange))
-        {
-            faulty.hide_prepared(change);
-        }
+    /// it may use its own as the next primary. Returns the lie, if the report has changed.
+    pub fn falsify_view_change(&mut self, replica: &Pbft, change: &mut ViewChange) -> Option<Lie> {
+        let faulty = self.faulty(replica).filter(|it| it.does(Misbehaviour::LieViewChange))?;
+        let truth = change.prepared.clone();
+        faulty.hide_prepared(change);
+        (change.prepared != truth).then_some(Lie::FalseReport)
     }
 
     /// A faulty primary ignores what the view changes show, and begins its view with null requests.
-    pub fn falsify_plan(&self, plan: &mut Plan) {
-        if self.liar.as_ref().is_some_and(|liar| liar.does(Misbehaviour::LieViewChange)) {
-            plan.chosen = vec![(Digest::NULL, None); plan.chosen.len().max(1)];
-        }
+    /// Returns the lie, if the plan has changed.
+    pub fn falsify_plan(&self, plan: &mut Plan) -> Option<Lie> {
+        self.liar.as_ref().filter(|liar| liar.does(Misbehaviour::LieViewChange))?;
+        let nulls = vec![(Digest::NULL, None); plan.chosen.len().max(1)];
+        let truth = std::mem::replace(&mut plan.chosen, nulls);
+        (plan.chosen != truth).then_some(Lie::FalseView)
     }
 }
 
@@ -107,11 +110,12 @@ impl Faulty<'_> {
         self.liar.does(way)
     }
 
-    /// The replicas that this one deceives: the backups that are not its allies.
+    /// The replicas that this one deceives: the backups in its audience that are not its allies.
     pub fn deceived(&self) -> Replicas {
         let (me, primary, allies) = (self.replica.me, self.replica.primary(), self.liar.allies());
         let all = NodeId::first(self.replica.replicas);
-        all.filter(|id| *id != me && *id != primary && !allies.has(*id)).collect()
+        all.filter(|id| *id != me && *id != primary && !allies.has(*id) && self.lies_to(*id))
+            .collect()
     }
 
     // Messages that the replica sends.
@@ -128,7 +132,9 @@ impl Faulty<'_> {
         // The victim must not see the real pre-prepare: see `impersonate`.
         let victim = order.and_then(|_| self.victim());
         for &node in self.replica.others.iter() {
-            if victim != Some(self.replica.replica_of(node)) {
+            if !self.lies_to(node) {
+                self.out.send(node, message.clone());
+            } else if victim != Some(self.replica.replica_of(node)) {
                 self.send_versions(node, &changed, &swapped);
             }
         }
@@ -148,12 +154,19 @@ impl Faulty<'_> {
 
     /// Sends a message that is for one node.
     pub fn send(&mut self, node: NodeId, message: &Message) {
+        if !self.lies_to(node) {
+            return self.out.send(node, message.clone());
+        }
         let changed = self.changed(message);
         self.send_versions(node, &changed, &[]);
     }
 
     fn send_versions(&mut self, node: NodeId, message: &Message, swapped: &[Message]) {
-        for message in self.versions(node, message, swapped) {
+        let versions = self.versions(node, message, swapped);
+        if versions.is_empty() && matches!(message, Message::PrePrepare(_)) {
+            self.record(Lie::Silence, node, message);
+        }
+        for message in versions {
             self.emit(node, message);
         }
     }
@@ -173,21 +186,26 @@ impl Faulty<'_> {
         match message {
             Message::PrePrepare(sealed) if sealed.sender() == self.replica.me => {
                 let mut ordered = sealed.body().clone();
+                let mut lie = sealed.lie_of(self.replica.id);
                 if self.does(Misbehaviour::Forge)
                     && let Some(request) = &ordered.request
                 {
                     let forged_request = self.forged_request(request);
                     ordered.digest = forged_request.digest();
                     ordered.request = Some(Arc::new(forged_request));
+                    lie = Some(Lie::ForgedRequest);
                 }
                 if self.does(Misbehaviour::WrongDigest) {
                     ordered.digest = ordered.digest.altered();
+                    lie = Some(Lie::FalseDigest);
                 }
-                Message::PrePrepare(self.seal(ordered))
+                Message::PrePrepare(self.seal_lie(ordered, lie))
             }
             Message::Vote(sealed) if self.does(Misbehaviour::WrongDigest) => {
                 let vote = *sealed.body();
-                Message::Vote(self.seal(Vote { digest: vote.digest.altered(), ..vote }))
+                Message::Vote(
+                    self.seal_lie(Vote { digest: vote.digest.altered(), ..vote }, Lie::FalseDigest),
+                )
             }
             Message::Checkpoint(sealed) if self.does(Misbehaviour::FalseCheckpoint) => {
                 let Checkpoint { seq, digest } = *sealed.body();
@@ -195,37 +213,68 @@ impl Faulty<'_> {
                     Some((_, state)) => Digest::of(&false_state(state)),
                     None => digest.altered(),
                 };
-                Message::Checkpoint(self.seal(Checkpoint { seq, digest }))
+                Message::Checkpoint(self.seal_lie(Checkpoint { seq, digest }, Lie::FalseState))
             }
             Message::State(sealed) if self.does(Misbehaviour::FalseCheckpoint) => {
                 let State { seq, state } = sealed.body();
-                Message::State(self.seal(State { seq: *seq, state: false_state(state) }))
+                Message::State(
+                    self.seal_lie(State { seq: *seq, state: false_state(state) }, Lie::FalseState),
+                )
             }
             _ => message.clone(),
         }
     }
 
-    pub fn seal<T: Body>(&self, body: T) -> Arc<Sealed<T>> {
-        Arc::new(self.replica.seal(body))
+    /// Seals a message, and records for the page what is false about it.
+    pub fn seal_lie<T: Body>(&self, body: T, lie: impl Into<Option<Lie>>) -> Arc<Sealed<T>> {
+        Arc::new(self.replica.seal(body).marked(self.replica.id, lie.into()))
+    }
+
+    /// A copy of a message with an invalid proof.
+    fn spoilt<T: Body + Clone>(&self, sealed: &Sealed<T>) -> Arc<Sealed<T>> {
+        Arc::new(sealed.spoilt().marked(self.replica.id, Some(Lie::BadProof)))
+    }
+
+    /// Records a lie to a node, for the page.
+    fn record(&mut self, kind: Lie, to: NodeId, message: &Message) {
+        if explain::is_on() {
+            let name = Message::KINDS[message.kind()];
+            self.liar.told.push(Told { kind, message: name, to: Some(to), place: message.place() });
+        }
+    }
+
+    /// Records a lie to a client, for the page.
+    fn record_reply(&mut self, kind: Lie) {
+        if explain::is_on() {
+            self.liar.told.push(Told { kind, message: "Reply", to: None, place: None });
+        }
     }
 
     /// Sends a message to one node, unless the replica is silent towards that node. A slow replica
-    /// sends it late.
+    /// sends it late. A node outside the audience gets nothing this way.
     pub fn emit(&mut self, node: NodeId, message: Message) {
+        let is_commit =
+            matches!(&message, Message::Vote(vote) if vote.body().phase == Phase::Commit);
+        if !self.lies_to(node) || (is_commit && self.replica.disk.skips_commit) {
+            return;
+        }
         if self.does(Misbehaviour::Silent)
             || (self.does(Misbehaviour::Selective) && !self.favours(node))
         {
-            return;
+            return self.record(Lie::Silence, node, &message);
         }
         let message = match message {
             Message::Vote(vote) if self.does(Misbehaviour::Forge) => {
-                Message::Vote(Arc::new(vote.spoilt()))
+                Message::Vote(self.spoilt(&vote))
             }
             Message::Checkpoint(sealed) if self.does(Misbehaviour::Forge) => {
-                Message::Checkpoint(Arc::new(sealed.spoilt()))
+                Message::Checkpoint(self.spoilt(&sealed))
             }
             message => message,
         };
+        if let Some(lie) = message.lie_of(self.replica.id) {
+            self.record(lie, node, &message);
+        }
         self.send_or_hold(Held::Message(node, message));
     }
 
@@ -278,6 +327,9 @@ impl Faulty<'_> {
         match message {
             Message::Relay(request) if self.replica.is_primary() => self.reply_early(request),
             Message::PrePrepare(sealed) => self.on_pre_prepare(sealed.sender(), sealed.body()),
+            Message::Vote(sealed) if sealed.body().phase == Phase::Prepare => {
+                self.agree_with(sealed.sender(), *sealed.body());
+            }
             Message::Note(sealed) if self.does(Misbehaviour::Collude) => {
                 if let Note::Whisper { back } = *sealed.body() {
                     self.on_whisper(sealed.sender(), back);
@@ -343,7 +395,8 @@ impl Faulty<'_> {
     /// Seals a message in another replica's name: with that replica's key if it is an ally.
     fn forged<T: Body>(&self, sender: NodeId, body: T) -> Arc<Sealed<T>> {
         let signer = if self.liar.allies().has(sender) { sender } else { self.replica.me };
-        Arc::new(Sealed::forged(&self.replica.keys, signer, sender, body))
+        let sealed = Sealed::forged(&self.replica.keys, signer, sender, body);
+        Arc::new(sealed.marked(self.replica.id, Some(Lie::Impersonation)))
     }
 
     /// A request that no client sent, with the id of a real one.
@@ -399,20 +452,28 @@ impl Faulty<'_> {
         }
     }
 
-    /// Replies to a client.
+    /// Replies to a client. No client is part of an audience, so only a false result applies then.
     pub fn reply(&mut self, mut answer: Answer) {
-        if self.does(Misbehaviour::Silent) {
-            return;
+        let lies_to_all = self.liar.audience().is_none();
+        if lies_to_all && self.does(Misbehaviour::Silent) {
+            return self.record_reply(Lie::Silence);
         }
+        let mut lie = None;
         if self.does(Misbehaviour::WrongReply) {
             answer.result = wrong(answer.result);
+            lie = Some(Lie::FalseResult);
         }
         let id = answer.id;
         let mut sealed = self.replica.seal_for(Party::Client(id.client), answer);
-        if self.does(Misbehaviour::Forge) {
+        if lies_to_all && self.does(Misbehaviour::Forge) {
             sealed = sealed.spoilt();
+            lie = Some(Lie::BadProof);
         }
-        self.send_or_hold(Held::Reply(id, Reply(Arc::new(sealed))));
+        if let Some(lie) = lie {
+            self.record_reply(lie);
+        }
+        let reply = Held::Reply(id, Reply(Arc::new(sealed.marked(self.replica.id, lie))));
+        if lies_to_all { self.send_or_hold(reply) } else { send_now(reply, self.out) }
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::outbox::Outbox;
 use super::{Authentication, Checkpoint, Digest, Message, Milestone, Pbft, Replicas, Sealed};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
+use serde_json::json;
 use std::sync::Arc;
 
 type Announcement = Arc<Sealed<Checkpoint>>;
@@ -84,6 +85,7 @@ impl Pbft {
             let (checkpoint, from) = (*proof[0].body(), senders(&proof));
             let (primary, Checkpoint { seq, digest }) = (self.is_primary(), checkpoint);
             out.milestone(Milestone::Stable { seq, digest, primary });
+            explain::note("stable", || json!({ "voters": from.iter().collect::<Vec<_>>() }));
             self.move_window(checkpoint, proof, from, out);
             self.accept_chosen(out);
             self.order_waiting(out);

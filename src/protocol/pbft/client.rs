@@ -3,6 +3,7 @@
 use super::{Answer, Mutant, Options, Party, Replicas, Reply};
 use crate::base::{Judgement, NodeId, RequestId, Target, explain};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, StateMachine};
+use serde_json::{Value, json};
 
 /// What a client remembers.
 #[derive(Clone, Debug, Default)]
@@ -12,6 +13,20 @@ pub struct Memory {
     /// The request that the results belong to.
     id: RequestId,
     results: Vec<Received>,
+}
+
+impl Memory {
+    /// The cluster's view, as far as the client knows.
+    pub(super) fn view(&self) -> u64 {
+        self.view
+    }
+
+    /// For the page: each result that the client has received for a request, and who sent it.
+    pub(super) fn replies_to(&self, id: RequestId) -> Vec<Value> {
+        let results = self.results.iter().filter(|known| self.id == id && !known.by.is_empty());
+        let describe = |known: &Received| json!({ "result": known.result, "from": known.by.iter().collect::<Vec<_>>() });
+        results.map(describe).collect()
+    }
 }
 
 /// A result that some replicas have sent.
@@ -70,6 +85,8 @@ pub(super) fn judge(
     received.by.add(last.sender());
     received.view = received.view.min(answer.view);
     if received.by.len() < options.reply_quorum(replicas) {
+        explain::rule("await_replies");
+        explain::note("reply", || json!({ "request": id, "from": last.sender() }));
         return Judgement::Wait;
     }
     explain::note("responders", || received.by.iter().collect::<Vec<_>>());

@@ -1,5 +1,6 @@
 //! The ways in which a replica can misbehave, and what it remembers only for that.
 
+use super::lie::Told;
 use super::{Digest, Message, Replicas, Reply};
 use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId};
 use std::collections::{BTreeMap, VecDeque};
@@ -59,6 +60,40 @@ impl Misbehaviour {
     }
 }
 
+/// The names by which a script chooses the nodes that a replica lies to (audience.rs). They take
+/// the bits of a conduct that the misbehaviours leave.
+const AUDIENCE: [&str; 20] = [
+    "to_node_0",
+    "to_node_1",
+    "to_node_2",
+    "to_node_3",
+    "to_node_4",
+    "to_node_5",
+    "to_node_6",
+    "to_node_7",
+    "to_node_8",
+    "to_node_9",
+    "to_node_10",
+    "to_node_11",
+    "to_node_12",
+    "to_node_13",
+    "to_node_14",
+    "to_node_15",
+    "to_node_16",
+    "to_node_17",
+    "to_node_18",
+    "to_node_19",
+];
+
+/// The misbehaviours, followed by the names for the audience.
+pub(super) const SCRIPT_NAMES: [&str; 32] = {
+    let mut all = [""; 32];
+    let (ways, audience) = all.split_at_mut(Misbehaviour::NAMES.len());
+    ways.copy_from_slice(Misbehaviour::NAMES);
+    audience.copy_from_slice(&AUDIENCE);
+    all
+};
+
 /// What a replica remembers only while it misbehaves.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Liar {
@@ -71,6 +106,18 @@ pub(super) struct Liar {
     pub replays: VecDeque<Message>,
     /// The sequence numbers for which the replica names different requests to different replicas.
     pub forks: BTreeMap<u64, Fork>,
+    /// For the page: the lies during the current input. Empty between inputs.
+    pub told: Vec<Told>,
+}
+
+impl Liar {
+    /// The nodes that the replica lies to, if its conduct names any.
+    pub fn audience(&self) -> Option<Replicas> {
+        let first = Misbehaviour::NAMES.len();
+        let nodes = NodeId::first(AUDIENCE.len());
+        let named = nodes.filter(|node| self.conduct.has(first + node.index()));
+        (self.conduct.0 >> first != 0).then(|| named.collect())
+    }
 }
 
 /// Something that a slow replica sends late.

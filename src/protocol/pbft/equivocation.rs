@@ -3,7 +3,8 @@
 
 use super::byzantine::Faulty;
 use super::conduct::{Fork, Misbehaviour};
-use super::{Message, Phase, PrePrepare, Sealed, Vote};
+use super::lie::Lie;
+use super::{Message, PrePrepare, Sealed, Vote};
 use crate::base::NodeId;
 use std::sync::Arc;
 
@@ -38,7 +39,8 @@ impl Faulty<'_> {
     /// complete such a pair.
     pub fn swap_numbers(&mut self, message: &Message) -> Option<Vec<Message>> {
         let Message::PrePrepare(sealed) = message else { return None };
-        if !self.does(Misbehaviour::Equivocate) || sealed.sender() != self.replica.me {
+        let swaps = self.does(Misbehaviour::Equivocate) && self.liar.audience().is_none();
+        if !swaps || sealed.sender() != self.replica.me {
             return None;
         }
         let PrePrepare { view, seq, digest, request } = sealed.body().clone();
@@ -55,7 +57,7 @@ impl Faulty<'_> {
         }
         let first = PrePrepare { view, seq: seq - 1, digest, request };
         let second = PrePrepare { view, seq, ..before.clone() };
-        let seal = |ordered| Message::PrePrepare(self.seal(ordered));
+        let seal = |ordered| Message::PrePrepare(self.seal_lie(ordered, Lie::OtherNumber));
         Some(vec![seal(first), seal(second)])
     }
 
@@ -64,6 +66,9 @@ impl Faulty<'_> {
     pub fn versions(&self, node: NodeId, message: &Message, swapped: &[Message]) -> Vec<Message> {
         if !self.does(Misbehaviour::Equivocate) {
             return vec![message.clone()];
+        }
+        if self.liar.audience().is_some() {
+            return self.second_story(message).into_iter().collect();
         }
         let side = self.side(node);
         match message {
@@ -91,31 +96,32 @@ impl Faulty<'_> {
             (None, Side::Second) if !self.replica.is_primary() => vote.digest.altered(),
             _ => return Some(Message::Vote(Arc::clone(sealed))),
         };
-        Some(Message::Vote(self.seal(Vote { digest, ..vote })))
+        let kind = if fork.is_some() { Lie::FalseVote } else { Lie::FalseDigest };
+        let lie = if digest == vote.digest { sealed.lie_of(self.replica.id) } else { Some(kind) };
+        Some(Message::Vote(self.seal_lie(Vote { digest, ..vote }, lie)))
     }
 
     /// Votes for both requests of a number: towards each group for its own.
     pub fn vote_for_both(&mut self, seq: u64) {
         let Some(Fork { view, digests }) = self.liar.forks.get(&seq).cloned() else { return };
-        let phases = match self.replica.is_primary() {
-            true => &[Phase::Commit][..],
-            false => &[Phase::Prepare, Phase::Commit],
-        };
         for &node in self.replica.others.iter() {
             let digest = match self.side(node) {
                 Side::First => digests[0],
                 Side::Second => digests[1],
                 Side::Ally => continue,
             };
-            for &phase in phases {
+            for &phase in self.voting_phases() {
                 let vote = Vote { phase, view, seq, digest };
-                self.emit(node, Message::Vote(self.seal(vote)));
+                self.emit(node, Message::Vote(self.seal_lie(vote, Lie::FalseVote)));
             }
         }
     }
 
     /// An allied primary has sent a second pre-prepare for a number: votes for both requests.
     pub fn support_ally(&mut self, ordered: &PrePrepare) {
+        if self.liar.audience().is_some() {
+            return;
+        }
         let &PrePrepare { view, seq, digest, .. } = ordered;
         let first = self.replica.slot(seq).and_then(|slot| slot.digest());
         if let Some(first) =

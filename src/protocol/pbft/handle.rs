@@ -2,6 +2,7 @@
 //! (receive.rs), or first to its liar if the replica is faulty (byzantine.rs).
 
 use super::client::{self, Memory};
+use super::facts::{self, Snapshot};
 use super::options::{Options, REPLICAS_MAX};
 use super::outbox::Outbox;
 use super::refusals;
@@ -14,7 +15,7 @@ use super::{
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, RequestId,
-    Target,
+    Target, explain,
 };
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use std::sync::Arc;
@@ -54,6 +55,9 @@ impl Core for Pbft {
             Err(reason) => out.ignore(reason),
             Ok(input) if out.is_taken_by_liar(self, &input) => {}
             Ok(input) => self.on_input(input, out),
+        }
+        if explain::is_on() {
+            out.add_notes();
         }
         self.liar = out.liar.take();
         debug_assert!(self.executed() >= executed, "an executed number stays executed");
@@ -113,7 +117,7 @@ impl Core for Pbft {
     }
 
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
-        super::facts::answer(cluster, query)
+        facts::answer(&Snapshot::of(cluster, cluster.options, cluster.monitor, |pbft| pbft), query)
     }
 
     fn model(_: &Options) -> Option<&'static str> {

@@ -1,6 +1,7 @@
 //! Messages between replicas. Those of sections 4.2 to 4.4 have their names from there; others
 //! replace what the network lost.
 
+use super::lie::Lie;
 use super::request::{Answer, Request, digest_of};
 use super::{Body, Digest, Keys, Party, Sealed};
 use crate::base::{Display, HashAs, NodeId, SerializeAs, SerializeDisplay};
@@ -245,6 +246,28 @@ impl Message {
             Message::NewView(sealed) => Some(sealed.sender()),
             Message::State(sealed) => Some(sealed.sender()),
             Message::Note(sealed) => Some(sealed.sender()),
+        }
+    }
+
+    /// The lie that `node` has put into the message.
+    pub(super) fn lie_of(&self, node: NodeId) -> Option<Lie> {
+        match self {
+            Message::Relay(_) | Message::Note(_) => None,
+            Message::PrePrepare(sealed) => sealed.lie_of(node),
+            Message::Vote(sealed) => sealed.lie_of(node),
+            Message::Checkpoint(sealed) => sealed.lie_of(node),
+            Message::ViewChange(sealed) => sealed.lie_of(node),
+            Message::NewView(sealed) => sealed.lie_of(node),
+            Message::State(sealed) => sealed.lie_of(node),
+        }
+    }
+
+    /// The view and the number that a pre-prepare or a vote names.
+    pub(super) fn place(&self) -> Option<(u64, u64)> {
+        match self {
+            Message::PrePrepare(sealed) => Some((sealed.body().view, sealed.body().seq)),
+            Message::Vote(sealed) => Some((sealed.body().view, sealed.body().seq)),
+            _ => None,
         }
     }
 

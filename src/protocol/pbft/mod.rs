@@ -29,6 +29,7 @@
 //! is committed. Keys never change.
 
 mod acks;
+mod audience;
 mod boot;
 mod broken;
 mod byzantine;
@@ -37,6 +38,7 @@ mod checkpoint;
 mod client;
 mod conduct;
 mod cost;
+mod designed;
 mod digest;
 mod equivocation;
 mod facts;
@@ -44,10 +46,12 @@ mod garbage;
 mod handle;
 mod invariants;
 mod keys;
+mod lie;
 mod message;
 mod milestone;
 mod new_view;
 mod normal;
+mod notes;
 mod options;
 mod outbox;
 mod plan;
@@ -65,10 +69,12 @@ mod status;
 mod transfer;
 mod view;
 mod view_change;
+mod waiting;
 mod wire;
 
 pub use client::Memory;
 pub use conduct::Misbehaviour;
+pub(crate) use designed::Designed;
 pub use digest::Digest;
 pub use invariants::Invariants;
 pub use keys::{KeyRing, Keys};

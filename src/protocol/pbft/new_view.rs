@@ -9,6 +9,7 @@ use super::{
     ViewChange,
 };
 use crate::base::{Wire, explain};
+use serde_json::json;
 use std::sync::Arc;
 
 type Change = Arc<Sealed<ViewChange>>;
@@ -48,6 +49,7 @@ impl Pbft {
             return;
         }
         let Some(plan) = self.plan(&changes) else { return };
+        explain::rule("begin_view");
         let start = plan.start;
         let sealed = self.announce_new_view(changes, plan, out);
         self.enter_view(sealed, start, out);
@@ -143,6 +145,12 @@ impl Pbft {
             primary: self.is_primary(),
             chosen: pre_prepares.len() as u32,
             nulls: nulls.count() as u32,
+        });
+        explain::note("view_entered", || {
+            let voters: Vec<_> = changes.iter().map(|change| change.sender()).collect();
+            let chosen = pre_prepares.iter().map(|sealed| sealed.body());
+            let chosen = chosen.map(|it| json!({ "seq": it.seq, "digest": it.digest }));
+            json!({ "voters": voters, "start": start.seq, "chosen": chosen.collect::<Vec<_>>() })
         });
         self.disk.last_assigned = pre_prepares.last().map_or(start.seq, |last| last.body().seq);
         self.start_from(start, changes, out);

@@ -7,10 +7,11 @@ use super::request::{Request, digest_of};
 use super::slot::Slot;
 use super::{
     Authentication, Certificate, Digest, Execution, Message, Milestone, Mutant, Pbft, Phase,
-    PrePrepare, Sealed, Vote,
+    PrePrepare, Replicas, Sealed, Vote,
 };
 use crate::base::{NodeId, RequestId, explain};
 use crate::protocol::machine::{Outcome, Step};
+use serde_json::json;
 use std::sync::Arc;
 
 impl Pbft {
@@ -71,6 +72,7 @@ impl Pbft {
             return out.ignore("a pre-prepare that this node already has");
         }
         if accepted.is_none() {
+            explain::note("accepted", || json!({ "view": view, "seq": seq, "digest": digest }));
             return self.accept(sealed, out);
         }
         self.report_conflict(seq, sealed.sender(), out);
@@ -188,6 +190,16 @@ impl Pbft {
         slot.votes(phase).iter().filter(move |vote| counts(vote.body()))
     }
 
+    /// The replicas whose votes count for the request of a number, in order. The pre-prepare counts
+    /// as the primary's prepare.
+    pub(super) fn voters(&self, seq: u64, phase: Phase) -> Vec<NodeId> {
+        let Some(slot) = self.slot(seq) else { return Vec::new() };
+        let primary = slot.pre_prepare.iter().filter(|_| phase == Phase::Prepare);
+        let votes = self.matching(slot, phase).map(|vote| vote.sender());
+        let all: Replicas = primary.map(|sealed| sealed.sender()).chain(votes).collect();
+        all.iter().collect()
+    }
+
     /// The prepared predicate, `prepared(m, v, n, i)` of section 4.2: replica i has the request m,
     /// a pre-prepare for it in view v with number n, and 2f matching prepares from different
     /// backups. Then it sends COMMIT.
@@ -206,8 +218,13 @@ impl Pbft {
             slot.certificate = Some(Arc::new(Certificate { pre_prepare, prepares }));
         }
         out.milestone(Milestone::Prepared { view, seq, digest });
-        self.vote(Phase::Commit, seq, out);
-        self.check_committed(seq, out);
+        explain::note("prepared", || json!({ "voters": self.voters(seq, Phase::Prepare) }));
+        if !self.disk.skips_commit {
+            self.vote(Phase::Commit, seq, out);
+            self.check_committed(seq, out);
+        } else {
+            self.execute_committed(out);
+        }
     }
 
     /// The committed-local predicate, `committed-local(m, v, n, i)` of section 4.2: the request is
@@ -225,6 +242,7 @@ impl Pbft {
         }
         let (view, primary) = (self.disk.view, self.is_primary());
         out.milestone(Milestone::Committed { view, seq, digest, primary });
+        explain::note("committed", || json!({ "voters": self.voters(seq, Phase::Commit) }));
         self.execute_committed(out);
     }
 
@@ -233,10 +251,12 @@ impl Pbft {
     pub(super) fn execute_committed(&mut self, out: &mut Outbox) {
         loop {
             let seq = self.disk.executed + 1;
-            let slot = self.slot(seq).filter(|slot| slot.committed);
+            let is_due = |slot: &&Slot| slot.committed || (self.disk.skips_commit && slot.prepared);
+            let slot = self.slot(seq).filter(is_due);
             let Some(sealed) = slot.and_then(|slot| slot.pre_prepare.clone()) else { break };
             debug_assert_eq!(sealed.body().seq, seq, "a replica executes requests in order");
             self.disk.executed = seq;
+            explain::rule("execute");
             self.execute(sealed.body(), out);
             if seq.is_multiple_of(u64::from(self.options.checkpoint_interval)) {
                 self.take_checkpoint(seq, out);

@@ -96,8 +96,10 @@ impl Pbft {
         mut change: ViewChange,
         out: &mut Outbox,
     ) -> Arc<Sealed<ViewChange>> {
-        out.falsify_view_change(self, &mut change);
-        self.announce(Message::ViewChange, change, out)
+        let lie = out.falsify_view_change(self, &mut change);
+        let sealed = Arc::new(self.seal(change).marked(self.id, lie));
+        self.broadcast(Message::ViewChange(Arc::clone(&sealed)), out);
+        sealed
     }
 
     /// Sends NEW-VIEW, with a pre-prepare for each number of the plan. Returns what was sent.
@@ -107,14 +109,16 @@ impl Pbft {
         mut plan: Plan,
         out: &mut Outbox,
     ) -> Arc<Sealed<NewView>> {
-        out.falsify_plan(&mut plan);
+        let lie = out.falsify_plan(&mut plan);
         let view = self.disk.view;
         let numbered = (plan.start.seq + 1..).zip(plan.chosen);
         let pre_prepares = numbered.map(|(seq, (digest, request))| {
-            Arc::new(self.seal(PrePrepare { view, seq, digest, request }))
+            Arc::new(self.seal(PrePrepare { view, seq, digest, request }).marked(self.id, lie))
         });
         let new_view = NewView { view, pre_prepares: pre_prepares.collect(), changes };
-        self.announce(Message::NewView, new_view, out)
+        let sealed = Arc::new(self.seal(new_view).marked(self.id, lie));
+        self.broadcast(Message::NewView(Arc::clone(&sealed)), out);
+        sealed
     }
 
     /// Sends a short message to one replica.

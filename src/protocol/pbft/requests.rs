@@ -5,6 +5,7 @@ use super::outbox::Outbox;
 use super::{Message, Mutant, Pbft, Request, Timer};
 use crate::base::{RequestId, explain};
 use crate::protocol::machine::{KvMachine, Outcome, StateMachine};
+use serde_json::json;
 use std::sync::Arc;
 
 impl Pbft {
@@ -21,6 +22,7 @@ impl Pbft {
             // primary. If the primary does not multicast the request to the group, it will
             // eventually be suspected to be faulty".
             explain::rule("relay_request");
+            explain::note("relayed", || json!({ "request": request.id(), "to": self.primary() }));
             self.send(self.primary(), Message::Relay(request), out);
         }
     }
@@ -45,6 +47,7 @@ impl Pbft {
             Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
             Some(Outcome::Repeated(result)) => {
                 explain::rule("repeat_reply");
+                explain::note("repeated", || request.id());
                 self.reply(request.id(), result, false, out);
             }
             Some(_) => {}
@@ -62,6 +65,8 @@ impl Pbft {
             return false;
         }
         self.reads.insert(client, serial);
+        explain::rule("read_at_once");
+        explain::note("read", || request.id());
         let result = self.machine().query(request.op());
         self.reply(request.id(), result, true, out);
         true

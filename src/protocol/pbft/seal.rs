@@ -1,6 +1,7 @@
 //! Sealed messages: the content, with the name of its sender and a proof.
 
 use super::digest::{Digest, Sha};
+use super::lie::{Lie, LieMark, Origin};
 use super::{KeyRing, Keys, Party, Proof};
 use crate::base::{HashAs, NodeId, schema};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
@@ -18,16 +19,18 @@ pub struct Seal {
     pub proof: Proof,
     /// For the inspector, which checks the proof again.
     keys: KeyRing,
+    /// For the page, which marks lies.
+    lie: LieMark,
 }
 
 impl Seal {
     pub(super) fn new(sender: Party, content: Digest, proof: Proof, keys: &Arc<Keys>) -> Seal {
-        Seal { sender, content, proof, keys: KeyRing(Some(Arc::clone(keys))) }
+        Seal { sender, content, proof, keys: KeyRing(Some(Arc::clone(keys))), lie: LieMark(None) }
     }
 
     /// A seal without a proof.
     pub(super) fn bare(sender: Party, content: Digest) -> Seal {
-        Seal { sender, content, proof: Proof::None, keys: KeyRing(None) }
+        Seal { sender, content, proof: Proof::None, keys: KeyRing(None), lie: LieMark(None) }
     }
 
     /// The replicas that would refuse this proof.
@@ -45,7 +48,7 @@ impl Seal {
 impl Serialize for Seal {
     /// Checks the proof, and says whether it is valid and which replicas would refuse it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut record = serializer.serialize_struct("Seal", 5)?;
+        let mut record = serializer.serialize_struct("Seal", 6)?;
         let kind = match self.proof {
             Proof::None => "none",
             Proof::Signature(_) => "Ed25519",
@@ -70,6 +73,9 @@ impl Serialize for Seal {
             };
             record.serialize_field("holds", &holds)?;
         }
+        if let Some(lie) = &self.lie.0 {
+            record.serialize_field("lie", lie)?;
+        }
         record.end()
     }
 }
@@ -83,7 +89,13 @@ schema!(Seal as "Seal" {
         "client": { "type": "integer" },
         "proof": { "type": "string" },
         "fails_for": { "type": "array", "items": { "type": "integer" } },
-        "holds": { "type": "boolean" }
+        "holds": { "type": "boolean" },
+        "lie": {
+            "description": "What is false about the message, and which node made it up.",
+            "type": "object",
+            "properties": { "kind": { "type": "string" }, "node": { "type": "integer" } },
+            "required": ["kind", "node"]
+        }
     },
     "required": ["kind", "proof"]
 });
@@ -186,5 +198,16 @@ impl<T> Sealed<T> {
     /// The digest that is sealed.
     pub fn content(&self) -> Digest {
         self.seal.content
+    }
+
+    /// Records for the page that `node` tells a lie with this message, if it does.
+    pub(super) fn marked(mut self, node: NodeId, lie: Option<Lie>) -> Sealed<T> {
+        self.seal.lie = LieMark(lie.map(|kind| Origin { kind, node }));
+        self
+    }
+
+    /// The lie that `node` has put into this message.
+    pub(super) fn lie_of(&self, node: NodeId) -> Option<Lie> {
+        self.seal.lie.0.filter(|origin| origin.node == node).map(|origin| origin.kind)
     }
 }

@@ -42,6 +42,8 @@ pub struct Disk {
     pub(super) start: Checkpoint,
     /// The replica has misbehaved at some time. No property has to hold for it from then on.
     pub(super) faulty: bool,
+    /// The commit phase is left out (designed.rs).
+    pub(super) skips_commit: bool,
 }
 
 impl Disk {
@@ -259,6 +261,13 @@ impl Pbft {
     /// The other nodes that run as this replica: the replica itself and its twins.
     pub(super) fn nodes_of(&self, replica: NodeId) -> impl Iterator<Item = NodeId> {
         self.others.iter().copied().filter(move |node| self.replica_of(*node) == replica)
+    }
+
+    /// The replicas that have asked for this replica's view.
+    pub(super) fn supporters(&self) -> impl Iterator<Item = NodeId> {
+        let changes = self.changes.iter().flatten();
+        let same = changes.filter(|change| change.body().view == self.disk.view);
+        same.map(|change| change.sender())
     }
 
     /// Whether a number lies between the watermarks (section 4.2).

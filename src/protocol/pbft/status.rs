@@ -3,7 +3,7 @@
 
 use super::outbox::Outbox;
 use super::{Message, Note, Pbft, Replicas, Timer};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use std::sync::Arc;
 
 /// A replica sends the messages of at most this many numbers again at once.
@@ -63,6 +63,7 @@ impl Pbft {
             {
                 self.broadcast(Message::ViewChange(Arc::clone(own)), out);
             }
+            explain::rule("ask_again");
             self.announce_status(out);
         }
         self.start_status_timer(out);
@@ -97,6 +98,7 @@ impl Pbft {
             self.send_view(from, out);
         }
         if view == self.disk.view && active && !self.disk.changing {
+            explain::rule("send_again");
             self.send_log_again(from, executed, out);
         }
     }

@@ -132,7 +132,7 @@ impl View {
             checkpoints: checkpoints(pbft),
             log: log(pbft),
             waiting: pbft.waiting.iter().map(|request| Shown(Some(request)).to_string()).collect(),
-            view_changes: disk.changing.then(|| supporters(pbft).collect()),
+            view_changes: disk.changing.then(|| pbft.supporters().collect()),
             patience_ms: pbft.view_timeout().as_ms(),
             fetching: pbft.fetching.map(|fetching| fetching.checkpoint.seq),
             faulty: pbft.is_faulty(),
@@ -142,13 +142,6 @@ impl View {
             sessions: disk.state.sessions.iter().map(session).collect(),
         }
     }
-}
-
-/// The replicas that have asked for the node's view.
-fn supporters(pbft: &Pbft) -> impl Iterator<Item = NodeId> {
-    let changes = pbft.changes.iter().flatten();
-    let same = changes.filter(|change| change.body().view == pbft.disk.view);
-    same.map(|change| change.sender())
 }
 
 fn checkpoints(pbft: &Pbft) -> Vec<CheckpointView> {
@@ -232,7 +225,7 @@ summary! {
             prepares: votes(Phase::Prepare) + usize::from(slot.is_some()),
             commits: votes(Phase::Commit),
             waiting: pbft.waiting.len(),
-            view_changes: if pbft.disk.changing { supporters(pbft).count() } else { 0 },
+            view_changes: if pbft.disk.changing { pbft.supporters().count() } else { 0 },
             conduct: pbft.conduct().0,
             faulty: u8::from(pbft.is_faulty()),
             twin: u8::from(pbft.has_twin()),

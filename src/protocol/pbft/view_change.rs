@@ -9,6 +9,7 @@ use super::{
     PrePrepare, Replicas, Sealed, Timer, ViewChange,
 };
 use crate::base::explain;
+use serde_json::json;
 use std::sync::Arc;
 
 impl Pbft {
@@ -16,6 +17,7 @@ impl Pbft {
     /// begun (section 4.4).
     pub(super) fn on_view_timeout(&mut self, out: &mut Outbox) {
         if self.disk.changing || self.awaited.is_some() {
+            explain::rule(if self.disk.changing { "skip_view" } else { "suspect_primary" });
             self.start_view_change(self.disk.view + 1, out);
         }
     }
@@ -24,6 +26,11 @@ impl Pbft {
     /// accepting messages (other than checkpoint, view-change, and new-view messages)".
     fn start_view_change(&mut self, view: u64, out: &mut Outbox) {
         let change = self.view_change_to(view);
+        explain::note("view_change_started", || {
+            let later = self.changes.iter().flatten().filter(|it| it.body().view >= view);
+            let others: Vec<_> = later.map(|change| change.sender()).collect();
+            json!({ "left": self.disk.view, "awaited": self.awaited, "others": others })
+        });
         self.set_view(view, None, out);
         self.view_changes_in_a_row += 1;
         out.milestone(Milestone::ViewChangeStarted { view });
