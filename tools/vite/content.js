@@ -4,6 +4,7 @@ import { join, relative, resolve } from "node:path";
 import { TEACHERS_FOLDER, exerciseFile, exercisePaths, listExercises, loadExercise } from "../exercises.js";
 import { filesBelow } from "../files.js";
 import { FREE_RUNS, protocolsWithLessons, readLessons } from "../lessons.js";
+import { searchIndex } from "../search-entries.js";
 import { pythonFiles } from "./python.js";
 import { serveFiles } from "./respond.js";
 import { checkSyntax } from "./syntax.js";
@@ -70,6 +71,8 @@ function staticFiles(warn) {
     const id = /^exercises\/(.+)\/exercise\.json$/.exec(address)?.[1];
     if (id) files.set(address, () => checkExercise(id).then(() => readFileSync(path)));
   }
+  // The lists of scenarios warn of the same mistakes.
+  files.set("lessons/search.json", () => JSON.stringify(searchIndex(() => {})));
   for (const protocol of protocolsWithLessons()) {
     /** @type {Lesson[] | undefined} */
     let lessons;

@@ -7,12 +7,16 @@ import { withTerms } from "../../lib/terms.js";
 import { galleryGroups, prepareSteps } from "../story/lessons.js";
 import { lessonThumbnail } from "../thumbnail.js";
 import { drawRules } from "./rules.js";
+import { Search } from "./search.js";
 
 /** @param {RunPage} run */
 export function openGallery(run) {
   const { player, lessons, view } = run;
   player.pause();
-  openDialog("Scenarios", (close) => {
+  /** @type {Search | undefined} */
+  let search;
+  openDialog("Scenarios", (close, redraw) => {
+    search ??= new Search(run.info.name, redraw, close);
     const card = (/** @type {Lesson} */ lesson) => {
       const open = () => {
         close();
@@ -33,7 +37,8 @@ export function openGallery(run) {
     };
     return html`<div id="gallery">
       <h1>${view.title}: scenarios</h1>
-      ${[...galleryGroups(lessons)].map(
+      ${search.draw(nothing)}
+      ${[...(search.isAsked ? [] : galleryGroups(lessons))].map(
         ([title, group]) =>
           html`<section>
             <h2>${title}</h2>

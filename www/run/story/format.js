@@ -11,10 +11,10 @@ import { markShape, whenShape } from "./selector-shapes.js";
 /** @import { Guide, Step } from "../picture/types" */
 /** @import { Rule } from "./rules.js" */
 
-/** What a steps file adds to a scenario. @typedef {Pick<Lesson, "answer" | "rules" | "guide">} Teaching */
+/** What a steps file adds to a scenario. @typedef {Pick<Lesson, "answer" | "rules" | "keywords" | "guide">} Teaching */
 /** @typedef {{ steps: Step[], picture?: string }} Variant */
 /**
- * @typedef {Omit<Guide, "thumbnail" | "without"> & { thumbnail?: string, answer: string, rules?: (Rule & Variant)[] }} StepsFile
+ * @typedef {Omit<Guide, "thumbnail" | "without"> & { thumbnail?: string, answer: string, keywords?: string[], rules?: (Rule & Variant)[] }} StepsFile
  */
 
 const id = shape(
@@ -40,7 +40,7 @@ const rule = fields(
 function stepsFile(value, path) {
   if (isRecord(value) && "without" in value)
     throw new Mistake([...path, "without"], "Move these steps into their rules, as “steps”.");
-  const optional = { ...GALLERY, thumbnail: id, rules: listOf(rule) };
+  const optional = { ...GALLERY, thumbnail: id, keywords: listOf(text), rules: listOf(rule) };
   fields({ idea: text, answer: text, steps }, optional)(value, path);
   const ids = value.steps.map((/** @type {Step} */ step) => step.id);
   if (value.thumbnail) requireKnown(value.thumbnail, ids, "step", [...path, "thumbnail"]);
@@ -75,9 +75,10 @@ export function readStepsFile(file, warn) {
 }
 
 /** @param {StepsFile} file @returns {Teaching} */
-function teachingOf({ answer, rules = [], thumbnail, ...guide }) {
+function teachingOf({ answer, rules = [], keywords, thumbnail, ...guide }) {
   return {
     answer,
+    ...(keywords && { keywords }),
     rules: rules.map(({ steps: _steps, picture: _picture, ...rule }) => rule),
     guide: {
       ...guide,

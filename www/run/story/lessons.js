@@ -12,6 +12,7 @@ import { TITLES } from "../titles.js";
  * @property {Scenario} scenario
  * @property {string} answer the recap: what the run shows
  * @property {import("./rules.js").Rule[]} rules
+ * @property {string[]} [keywords] other words and questions by which the search finds it; only the build reads them
  * @property {import("../picture/types").Guide} [guide]
  */
 

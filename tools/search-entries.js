@@ -1,0 +1,76 @@
+// Collects what the gallery's search looks through: the ready scenarios, their variants, and the stored counterexamples.
+import { join } from "node:path";
+import { fields, listOf, object, text } from "../www/lib/data/shapes.js";
+import { readData } from "./data-file.js";
+import { filesBelow, readJson } from "./files.js";
+import { protocolsWithLessons, readLessons } from "./lessons.js";
+
+/** @import { Entry, Vocabulary } from "../www/run/search/finder.js" */
+
+const COUNTEREXAMPLES = "www/content/counterexamples";
+const VOCABULARY = fields({ filler: text, synonyms: listOf(listOf(text)), systems: object });
+
+/** @param {(mistake: Error) => void} warn @returns {{ entries: Entry[], vocabulary: Vocabulary }} */
+export function searchIndex(warn) {
+  const lessons = protocolsWithLessons().flatMap((protocol) =>
+    readLessons(protocol, warn)
+      .filter(({ guide }) => !guide?.replaced_by)
+      .map((lesson) => ({ protocol, lesson })),
+  );
+  /** The rules that a variant already leaves out. Several scenarios may depend on one rule. @type {Set<string>} */
+  const covered = new Set();
+  const isNew = (/** @type {string} */ protocol, /** @type {Partial<Scenario>} */ change) => {
+    const key = `${protocol} ${/** @type {ProtocolOptions} */ (change.options)?.mutant ?? JSON.stringify(change)}`;
+    return !covered.has(key) && Boolean(covered.add(key));
+  };
+  const ready = lessons.map(({ protocol, lesson }) => {
+    isNew(protocol, { options: lesson.scenario.options });
+    return lessonEntry(protocol, lesson);
+  });
+  const variants = lessons.flatMap(({ protocol, lesson }) =>
+    lesson.rules.flatMap((rule, k) =>
+      isNew(protocol, rule.without) ? [variantEntry(protocol, lesson, k)] : [],
+    ),
+  );
+  const stored = filesBelow(COUNTEREXAMPLES)
+    .filter((path) => path.includes("/mutant-"))
+    .map((path) => /** @type {Scenario} */ (readJson(join(COUNTEREXAMPLES, path))))
+    .filter(({ protocol = "", options }) => isNew(protocol, { options }))
+    .map(storedEntry);
+  return {
+    entries: [...ready, ...variants, ...stored],
+    vocabulary: readData("www/content/search.json", VOCABULARY),
+  };
+}
+
+/** @param {{ headline: string, why: string }[]} [steps] */
+const stepsText = (steps = []) => steps.map(({ headline, why }) => `${headline}. ${why}`).join(" ");
+
+/** @param {string} protocol @param {Lesson} lesson @returns {Entry} */
+function lessonEntry(protocol, { name, scenario, answer, keywords = [], guide }) {
+  const { title = name, about = "", watch = "" } = scenario;
+  return {
+    ...{ protocol, fields: { lesson: name }, title, answer: answer || about },
+    keywords: keywords.join(". "),
+    text: [guide?.idea ?? "", watch, about, stepsText(guide?.steps)].join(". "),
+  };
+}
+
+/** @param {string} protocol @param {Lesson} lesson @param {number} k the index of the rule @returns {Entry} */
+function variantEntry(protocol, { name, scenario, rules, guide }, k) {
+  const { rule, missing, then } = rules[k];
+  return {
+    ...{ protocol, fields: { lesson: name, rule: String(k + 1) }, title: scenario.title ?? name },
+    change: `${missing ? "With" : "Without"} the rule: ${rule}`,
+    ...{ answer: then, keywords: "", text: stepsText(guide?.without?.[k]?.steps) },
+  };
+}
+
+/** @param {Scenario} scenario @returns {Entry} */
+function storedEntry({ protocol = "", title = "", about = "", options }) {
+  const { mutant = "" } = /** @type {ProtocolOptions} */ (options);
+  return {
+    ...{ protocol, fields: { counterexample: mutant }, title, change: "With a deliberate bug." },
+    ...{ answer: about, keywords: "", text: mutant.replaceAll("_", " ") },
+  };
+}
