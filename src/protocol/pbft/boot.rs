@@ -1,8 +1,9 @@
 //! How a replica starts, at first and after a crash.
 
 use super::outbox::Outbox;
-use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request};
-use crate::base::{Context, NodeId};
+use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName};
+use crate::base::{Context, NodeId, explain};
+use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -44,6 +45,8 @@ impl Pbft {
         if let Some(change) = &pbft.disk.view_change {
             pbft.changes[me.index()] = Some(Arc::clone(change));
         }
+        let role = RoleName::NAMES[pbft.role() as usize];
+        explain::note("started", || json!({ "role": role, "view": pbft.disk.view }));
         pbft.resume(out);
         pbft
     }

@@ -57,7 +57,7 @@ impl Faulty<'_> {
         }
         let first = PrePrepare { view, seq: seq - 1, digest, request };
         let second = PrePrepare { view, seq, ..before.clone() };
-        let seal = |ordered| Message::PrePrepare(self.seal_lie(ordered, Lie::OtherNumber));
+        let seal = |ordered| Message::PrePrepare(self.seal_lie(ordered, Lie::OtherRequest));
         Some(vec![seal(first), seal(second)])
     }
 

@@ -10,6 +10,8 @@ use serde::Serialize;
 pub(super) enum Lie {
     /// A pre-prepare gives a request another number than the primary's own log does.
     OtherNumber,
+    /// A pre-prepare gives a number to another request than the primary's own log does.
+    OtherRequest,
     /// A pre-prepare has a request that no client sent.
     ForgedRequest,
     /// The digest belongs to no request.
