@@ -35,7 +35,7 @@ export async function openLesson(page, protocol, lesson, ms) {
     protocol,
   );
   await page.evaluate(() => window.synod.player.pause());
-  await openPanels(page, "tables", "inspect", "act", "time");
+  await openPanels(page, "tables", "inspect", "time");
   if (ms !== undefined) await seek(page, ms);
 }
 
@@ -87,4 +87,23 @@ export async function openWithoutSteps(page, protocol, name) {
 export async function chooseProtocol(page, title) {
   await page.locator("#protocols").click();
   await page.getByRole("menuitem", { name: title, exact: true }).click();
+}
+
+/** Opens the user's own cluster, and waits for its picture. */
+export async function openOwn(page, protocol) {
+  await page.goto(`./#/${protocol}?cluster=own`);
+  await page.waitForFunction((name) => window.synod?.page?.info.name === name && window.synod.page.isOwn, protocol);
+  await expect(page.locator("#stage [data-node]").first()).toBeAttached();
+}
+
+/** Shows the controls in the picture of a ready scenario. */
+export async function tryIt(page) {
+  await page.getByRole("button", { name: /^Try it/ }).click();
+  await expect(page.locator("#stage .controls :is(button, textarea)").first()).toBeVisible();
+}
+
+/** Chooses an item of a node's menu. */
+export async function chooseOnNode(page, id, label) {
+  await page.locator(`#stage [data-node="${id}"]`).first().press("Enter");
+  await page.getByRole("menuitem", { name: label, exact: true }).click();
 }
