@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { usersOf } from "../../www/features/course/article/events.js";
+import { usersOf } from "../../www/run/story/code.js";
 import { Attack } from "../../www/features/course/article/attack.js";
 import { figuresOf, requiredSteps, scenariosOf } from "../../www/features/course/article/parts.js";
 import { GuidedRun } from "../../www/features/course/article/guided-run.js";

@@ -1,14 +1,31 @@
 // What the headlines of several protocols tell alike.
 
-import { duration } from "../../lib/format.js";
+import { counted, duration } from "../../lib/format.js";
+
+export { who, whose } from "../../run/story/requests.js";
 
 /** Nodes by their epochs, the latest first. @param {NodeSummary[]} nodes */
 export const latestFirst = (nodes) => nodes.toSorted((a, b) => b.epoch - a.epoch);
 
-/** The nodes that are up and that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
+/** The nodes that are up and that a node can talk with both ways, itself included. @param {Pick<Moment, "cuts" | "nodes">} state @param {number} id */
 export function reachable({ cuts, nodes }, id) {
   const cut = new Set(cuts.filter((link) => link.includes(id)).flat());
   return nodes.filter((node) => node.status === "up" && (node.id === id || !cut.has(node.id)));
+}
+
+/**
+ * "Node 0 reaches 2 of 5 nodes. It needs 3." Returns "" if the node reaches enough of them.
+ * @param {Pick<Moment, "cuts" | "nodes">} moment
+ * @param {number} id
+ * @param {number} needed
+ * @param {number[]} [among] the nodes that count; the default is all
+ * @param {string} [noun] what they are called
+ */
+export function reachWords(moment, id, needed, among = moment.nodes.map((node) => node.id), noun = "node") {
+  const reached = reachable(moment, id).filter((node) => among.includes(node.id)).length;
+  return reached >= needed
+    ? ""
+    : `Node ${id} reaches ${reached} of ${counted(among.length, noun)}. It needs ${needed}.`;
 }
 
 /** The node whose timer goes off next, and how long that takes, in words. @param {StageState} state @param {NodeSummary[]} nodes */

@@ -2,6 +2,8 @@
 
 import { capital, listed, nodesListed } from "../../lib/format.js";
 
+export { statusWords } from "../../run/story/waiting.js";
+
 /** The sentences that there is reason for. @param {(string | false | null | undefined)[]} sentences */
 export const said = (...sentences) => sentences.flatMap((sentence) => sentence || []);
 

@@ -14,8 +14,8 @@ import { nodeLook, pausedWords, said, subject } from "../common/words.js";
 const FRESH_MS = 150;
 /** The role of a node whose code names none. */
 const NO_ROLE = "node";
-/** A noun and the ID of a request, such as "trip c0#1". */
-const NAMED_REQUEST = /(\w+) c(\d+)#(\d+)/g;
+/** How Rust's `CallId` is serialised. */
+const CALL_ID = /^c(\d+)#(\d+)$/;
 
 /** @param {ProtocolInfo} info @returns {OwnView} */
 export function defaultView(info) {
@@ -43,8 +43,7 @@ export function defaultView(info) {
       if (!event) return { headline: "Nothing has happened yet", watch: roles };
       const watch = said(explanation(event, state, helps), roles).join(" ");
       // A learner's own text stays as it is.
-      const headline =
-        name === "custom" ? event.text : event.text.replace(NAMED_REQUEST, "$1 $3 of client $2");
+      const headline = name === "custom" ? event.text : withRequestsSpelledOut(event);
       return { headline, watch, node: event.node, step: isNews(event) ? undefined : event.kind };
     },
     explain: (/** @type {AnyNode} */ { id, status, view }) =>
@@ -71,6 +70,15 @@ export function defaultView(info) {
     requests: requests.length > 0,
     asks: () => requestKinds(requests),
   };
+}
+
+/** An event's sentence, in which each request that its fact names reads "1 of client 0" in place of "c0#1". @param {TraceEvent} event */
+function withRequestsSpelledOut({ text, fact }) {
+  const fields = Object.values(fact ?? {}).flatMap((variant) => Object.values(variant ?? {}));
+  return fields.reduce((words, field) => {
+    const [id, client, serial] = (typeof field === "string" && CALL_ID.exec(field)) || [];
+    return id ? words.replace(id, `${serial} of client ${client}`) : words;
+  }, text);
 }
 
 /** Whether a node reports a fact, crashes or restarts. @param {TraceEvent} event */

@@ -62,14 +62,18 @@ function compareButton(run) {
   </button>`;
 }
 
+/** @param {string[]} held */
+const guaranteeWords = (held) =>
+  held.length === 1
+    ? `“${capital(held[0])}” holds`
+    : `${held.length === 2 ? "Both" : `All ${held.length}`} guarantees hold`;
+
 /** @param {string[]} held the properties that hold so far, named when somebody asks */
 const heldWords = (held) =>
   held.length === 0
     ? nothing
     : html`<details class="good">
-        <summary>
-          ● ${held.length === 1 ? `“${capital(held[0])}” holds` : `All ${held.length} properties hold`} so far
-        </summary>
+        <summary>● ${guaranteeWords(held)} so far</summary>
         ${capital(held.join(", "))}
       </details>`;
 

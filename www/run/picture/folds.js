@@ -33,6 +33,12 @@ export class Folds {
     this.simulation = simulation;
   }
 
+  /** Takes over the facts of another run that begins with the same events. @param {Folds} other @param {number} shared how many */
+  inherit(other, shared) {
+    this.fetchedTo = Math.min(shared, other.fetchedTo);
+    this.facts = other.facts.slice(0, countBefore(other.facts, this.fetchedTo));
+  }
+
   /** Returns the events before a position, without traffic. @param {number} position */
   factsBefore(position) {
     return this.facts.slice(0, countBefore(this.fetchFacts(position), position));

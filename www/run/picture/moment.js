@@ -5,7 +5,7 @@ import { Folds } from "./folds.js";
 
 /**
  * The parts of a player that a moment is made from.
- * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held">} Source
+ * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held" | "you" | "sharedEvents">} Source
  */
 
 /** How many events `recent` returns. */
@@ -13,9 +13,9 @@ const RECENT = 160;
 
 /** The cached values of one player. */
 class Cache {
-  /** @param {Source} player */
-  constructor({ histories, simulation }) {
-    this.histories = histories;
+  /** @param {Source} player @param {Cache} [old] the cache from before its recorded events were replaced */
+  constructor(player, old) {
+    this.histories = player.histories;
     /** Identifies the moment that `details` and `messages` belong to. */
     this.moment = "";
     /** @type {Map<number, NodeDetail>} */
@@ -23,7 +23,10 @@ class Cache {
     /** @type {Map<number, MessageDetail>} */
     this.messages = new Map();
     this.recent = { from: 0, to: 0, events: /** @type {TraceEvent[]} */ ([]) };
-    this.folds = new Folds(simulation);
+    /** @type {Map<number | "all", any>} */
+    this.clients = new Map();
+    this.folds = new Folds(player.simulation);
+    if (old) this.folds.inherit(old.folds, player.sharedEvents?.(old.histories) ?? 0);
     /** The facts about the cluster, by query. They may depend on the time. */
     this.cluster = { now: NaN, answers: /** @type {Map<string, any>} */ (new Map()) };
   }
@@ -35,11 +38,11 @@ const caches = new WeakMap();
 /** @param {Source} player */
 function cacheOf(player) {
   const old = caches.get(player);
-  const cache = old?.histories === player.histories ? old : new Cache(player);
+  const cache = old?.histories === player.histories ? old : new Cache(player, old);
   caches.set(player, cache);
   const moment = `${player.position} ${player.scenario.script?.length}`;
   if (moment === cache.moment) return cache;
-  Object.assign(cache, { moment, details: new Map(), messages: new Map() });
+  Object.assign(cache, { moment, details: new Map(), messages: new Map(), clients: new Map() });
   cache.cluster.now = NaN;
   return cache;
 }
@@ -73,7 +76,7 @@ export function recentEvents(player) {
 export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep } = {}) {
   const { simulation, frameReader: frame, scenario, position, histories } = player;
   const cache = cacheOf(player);
-  const { details, messages, folds } = cache;
+  const { details, messages, clients, folds } = cache;
   const { script = [], options = {} } = scenario;
   const { now } = frame;
   /** @type {Map<(moment: Moment) => any, any>} */
@@ -84,6 +87,9 @@ export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep 
     nodes: frame.everyNode(),
     detail: (id) => cached(details, id, (node) => simulation.node(node)),
     clients: frame.clients,
+    you: player.you,
+    clientStates: () => cached(clients, "all", () => simulation.clients()),
+    requestsOf: (client) => cached(clients, client, () => simulation.requests(client)),
     pausedClients: pausedClients(script, now),
     clientCuts: clientCuts(script, now),
     cuts: frame.everyCut(),

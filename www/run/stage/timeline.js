@@ -19,6 +19,8 @@ const LANES_TOP = LINE_Y + 10;
 const LANE_MAX = 16;
 const LANES_MAX = 3;
 const PAD = 10;
+/** A mark that would overlap the one before it is left out. */
+const MARK_WIDTH = 12;
 /** How high certainty stands above the line. */
 const FATES_HIGH = 18;
 
@@ -153,13 +155,16 @@ export class Timeline {
   /** @param {number[]} marks triples of event, time and code */
   drawMarks(marks) {
     const { context } = this.canvas;
-    let lastDecision = -10;
+    /** Where the last mark stands on the line and above it. A violation is always drawn. */
+    const taken = new Map();
     for (let k = 0; k < marks.length; k += 3) {
       const x = this.x(marks[k + 1]);
       const code = marks[k + 2];
-      if (code === CODE.decision && x - lastDecision < 3) continue;
-      if (code === CODE.decision) lastDecision = x;
       const y = code in ON_LINE ? LINE_Y : LINE_Y - ABOVE;
+      const row = code === CODE.decision ? "decisions" : y;
+      if (code !== CODE.violation && Math.abs(x - taken.get(row)) < (code === CODE.decision ? 3 : MARK_WIDTH))
+        continue;
+      taken.set(row, x);
       drawLegendMark(context, currentPalette(), ON_LINE[code] ?? KIND.done + code, x, y);
     }
   }

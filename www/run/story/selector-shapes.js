@@ -39,6 +39,7 @@ export const markShape = fields(
     wrong: listOf(text),
     notes: mapOf(text),
     messages: listOf(fields({}, { ...MESSAGE, id: whole, past: flag, wrong: flag })),
+    live: flag,
     focus: object,
   },
 );

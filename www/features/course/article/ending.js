@@ -6,7 +6,7 @@ import { icon } from "../../../lib/icons.js";
 import { answersOf } from "../progress.js";
 import { requiredSteps, rulesAt, sectionOf } from "./parts.js";
 import { inline } from "./prose.js";
-import { drawRule } from "./rules.js";
+import { drawRule } from "../../../run/panels/code.js";
 
 /** @typedef {import("./step.js").StepContext} StepContext */
 

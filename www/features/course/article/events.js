@@ -1,15 +1,12 @@
-// Reads a figure's run: the moments of its stops, the answer of a prediction, and the lines of rules that it has used.
+// Reads a figure's run: the moments of its stops, and the answer of a prediction.
 
 import { peerName } from "../../../lib/format.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { Mistake } from "../../../lib/data/shapes.js";
-import { Search, eventsIn, isEvent, isMessage } from "../../../run/story/selector.js";
+import { Search, eventsIn, isEvent } from "../../../run/story/selector.js";
 
 /** @typedef {import("../../../lib/data/shapes.js").Path} Path */
 /** @typedef {import("../../../run/player.js").Place} Place */
-
-/** Whether an event is a node's reaction to the message, timer or action before it. @param {TraceEvent} event */
-export const isEffect = ({ kind }) => ["milestone", "ignore", "violation"].includes(kind);
 
 /**
  * Returns the moment of each stop. Throws if an event does not happen.
@@ -66,31 +63,4 @@ export function answerIn({ when, is, otherwise }, sim, asked, solved, path) {
       );
     return typeof value === "string" ? value : JSON.stringify(value);
   });
-}
-
-/** The messages that have ended in the last events, or are still on their way. @param {TraceEvent[]} events @param {Player} player */
-function messagesOf(events, player) {
-  const flying = player.frame().everyFlight();
-  const ids = [...events.flatMap(({ message }) => message ?? []), ...flying.map(({ id }) => id)];
-  return ids.map((id) => player.simulation.message(id));
-}
-
-/**
- * The nodes that have used a line of a rule.
- * @param {import("./types").Line} line
- * @param {TraceEvent[]} events they end at the player's moment
- * @param {Player} player
- * @returns {(number | null)[]}
- */
-export function usersOf({ when = [], on = {}, sends }, events, player) {
-  const sim = player.simulation;
-  const selector = typeof sends === "string" ? { text: sends } : sends;
-  const sent = selector && messagesOf(events, player).filter((message) => isMessage(selector, message));
-  let input = events[0];
-  const used = events.filter((event) => {
-    if (!isEffect(event)) input = event;
-    if (sent && !sent.some(({ sent_by }) => sent_by === input.id)) return false;
-    return isEvent(on, input, sim) && [when].flat().some((each) => isEvent(each, event, sim));
-  });
-  return [...new Set(used.map(({ node }) => node))];
 }

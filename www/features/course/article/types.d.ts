@@ -3,6 +3,7 @@
 import type { Button, Entry, NodeRef } from "../../../run/press.js";
 import type { Goal } from "../../../run/story/goal.js";
 import type { EventSelector, MessageSelector, When } from "../../../run/story/selector.js";
+import type { Line as CodeLine, Rule as CodeRule } from "../../../run/story/types";
 import type { Puzzle } from "../puzzle/format.js";
 
 /** A moment at which a figure stops, with its caption. */
@@ -109,21 +110,14 @@ export interface Step {
   then?: string[];
 }
 
-export interface Line {
-  code: string;
-  when?: EventSelector | EventSelector[];
-  on?: EventSelector;
-  sends?: string | MessageSelector;
+export interface Line extends CodeLine {
   from?: string;
   until?: string;
 }
 
-export interface Rule {
+export interface Rule extends CodeRule<Line> {
   name: string;
-  title: string;
-  paper?: string;
   exercise?: string;
-  lines: Line[];
 }
 
 export interface Article {

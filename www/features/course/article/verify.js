@@ -7,7 +7,7 @@ import { withSimulation } from "../../../wasm/simulator.js";
 import { Mistake, requireKnown, within } from "../../../lib/data/shapes.js";
 import { verifyStory } from "../story/verify.js";
 import { Attack } from "./attack.js";
-import { usersOf } from "./events.js";
+import { usersOf } from "../../../run/story/code.js";
 import { GuidedRun } from "./guided-run.js";
 import { figuresOf, rulesAt, scenarioOf } from "./parts.js";
 import { checkTerms } from "./terms.js";

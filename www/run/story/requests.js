@@ -1,0 +1,152 @@
+// The requests that a story follows, and the words for them that all systems share.
+
+import { capital, duration, nodesListed, shortened } from "../../lib/format.js";
+
+/** @import { OpenRequest, Telling } from "./types" */
+/** What a client asks for, such as "write x = 42". Returns "" if the system has no words for it. @typedef {(op: any) => string} OpWords */
+
+/** The kinds of events that end a request. */
+export const ENDS = ["answer", "refused", "give_up"];
+/** A headline quotes at most this many characters of a request or a result. */
+const QUOTED_MAX = 44;
+const NAMED_MAX = 22;
+
+/** "you" or "client 1". @param {Pick<Moment, "you">} moment @param {number} client */
+export const who = ({ you }, client) => (client === you ? "you" : `client ${client}`);
+
+/** "your" or "client 1’s". @param {Pick<Moment, "you">} moment @param {number} client */
+export const whose = ({ you }, client) => (client === you ? "your" : `client ${client}’s`);
+
+/** "You get", "Client 1 gets". @param {Pick<Moment, "you">} moment @param {number} client @param {string} verb @param {string} [third] its third person */
+export const clientDoes = (moment, client, verb, third = `${verb}s`) =>
+  `${capital(who(moment, client))} ${client === moment.you ? verb : third}`;
+
+/** @param {string | string[]} words one text, or several with the longest first */
+const longest = (words) => [words].flat()[0] ?? "";
+
+/** The words that a system's cards have for requests. @param {View} view @param {ProtocolOptions} options @returns {OpWords} */
+export function opWordsOf(view, options) {
+  const card = view.play?.card?.(options);
+  return (op) => shortened(longest(card?.words(op) ?? ""), QUOTED_MAX);
+}
+
+/** "your request to write x = 42". @param {View} view @param {Moment} moment @param {OpenRequest} request */
+export function requestWords(view, moment, { client, op }) {
+  const words = opWordsOf(view, moment.options)(op);
+  return `${whose(moment, client)} request${words && ` to ${words}`}`;
+}
+
+/**
+ * The requests of users and scripts that are open, or that some events have ended. Oldest first.
+ * @param {View} view
+ * @param {Moment} moment
+ * @param {boolean} isOwn whether the run is the user's own cluster, where a client without a card only makes traffic
+ * @param {TraceEvent[]} [events] the last ones
+ * @returns {OpenRequest[]}
+ */
+export function followedRequests(view, moment, isOwn, events = []) {
+  const ended = events.filter(({ kind }) => ENDS.includes(kind));
+  return moment
+    .clientStates()
+    .filter(({ is_own, is_automatic }) => is_own || !(isOwn || is_automatic))
+    .filter(({ id, waiting }) => waiting || ended.some(({ client }) => client === id))
+    .flatMap(({ id: client }) =>
+      moment
+        .requestsOf(client)
+        .filter(({ status, end_event }) => status === "waiting" || ended.some(({ id }) => id === end_event))
+        .map(({ serial, op, event, call_ms: at_ms, target: node }) => ({
+          client,
+          serial,
+          op,
+          event,
+          at_ms,
+          node,
+        })),
+    )
+    .filter(({ op }) => !view.play?.story?.isSilent?.(op))
+    .sort((a, b) => a.event - b.event);
+}
+
+/** The messages of a request that its client has just sent. @param {Moment} moment @param {number} client */
+export const sentBy = ({ flights, now }, client) =>
+  flights.filter(({ from, sent }) => from === -client - 1 && sent === now);
+
+/** "node 0", "all nodes". @param {Moment} moment @param {OpenRequest} request that has just been sent */
+export function targetWords(moment, { client, node }) {
+  const nodes = [...new Set(sentBy(moment, client).map(({ to }) => to))];
+  if (nodes.length > 1 && nodes.length === moment.nodes.length) return "all nodes";
+  return nodesListed(nodes.length > 0 || node === null ? nodes : [node]);
+}
+
+/**
+ * The words for a retry, a loss or the end of a request. Returns nothing for any other event.
+ * @param {View} view
+ * @param {Moment} moment
+ * @param {TraceEvent} event
+ * @param {OpenRequest[]} requests
+ * @returns {Telling | undefined}
+ */
+export function tellRequest(view, moment, event, requests) {
+  const message = event.kind === "lose" && event.message !== null ? moment.message(event.message) : null;
+  const id = message?.request ?? event.request;
+  const request = requests.find(({ client, serial }) => client === id?.client && serial === id.serial);
+  if (!request) return undefined;
+  const { client } = request;
+  const does = clientDoes.bind(null, moment, client);
+  const what = requestWords(view, moment, request);
+  const about = { request, mark: { outline: [`client ${client}`] } };
+  if (message)
+    return {
+      ...about,
+      name: message.reply ? "Response lost" : "Request lost",
+      headline: message.reply ? `The response to ${who(moment, client)} is lost` : `${capital(what)} is lost`,
+      why: `${
+        message.reply
+          ? `Node ${message.from.node} has replied, but the reply does not arrive.`
+          : `It does not reach node ${message.to.node}.`
+      } ${does("notice")} only that no response comes.`,
+    };
+  switch (event.kind) {
+    case "retry":
+      return {
+        ...about,
+        name: does("try", "tries") + " again",
+        headline: `${does("ask")} again, at ${targetWords(moment, request)}`,
+        why: `${capital(what)} has no result yet. It keeps its number, so a node can recognise the repetition.`,
+      };
+    case "give_up":
+      return {
+        ...about,
+        name: `${does("give")} up`,
+        headline: `${does("give")} up waiting`,
+        why: `${capital(what)} has got no result. It may still take effect.`,
+      };
+    case "refused":
+      return {
+        ...about,
+        name: "Request refused",
+        headline: `${capital(what)} is refused`,
+        why: `The response is “${event.response}”.`,
+      };
+    case "answer": {
+      const result = resultOf(view, moment, event, request);
+      return {
+        ...about,
+        name: `${does("get")} “${shortened(result, NAMED_MAX)}”`,
+        headline: `${does("get")} the response “${shortened(result, QUOTED_MAX)}”`,
+        why: `${capital(what)} took ${duration(event.at_ms - request.at_ms)}.`,
+      };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** A result in the words of the client's card. @param {View} view @param {Moment} moment @param {TraceEvent} answer @param {OpenRequest} request */
+function resultOf(view, moment, { id, data, response = "", notes }, request) {
+  const ended = { id: request, began: request.event, event: id, op: request.op, result: data?.result };
+  const result = view.play
+    ?.card?.(moment.options)
+    ?.result?.({ ...ended, status: "answered", response, notes });
+  return longest(result?.text ?? response);
+}

@@ -1,0 +1,115 @@
+// The types of a free run's story: its stops, its pseudocode, and why something waits.
+
+import type { Place } from "../player.js";
+import type { RequestId } from "../../types.js";
+import type { EventSelector, MessageSelector, When } from "./selector.js";
+
+/** The part of `view.play` that tells the story. */
+export interface PlayStory {
+  story?: Storyline;
+}
+
+export interface Storyline {
+  /** A step of the simulator gets at most one stop. The first decision in this list that returns words gives it. */
+  decisions: Decision[];
+  /** The pseudocode for a run with these options. It should show a rule that is left out as such. */
+  code?: (options: ProtocolOptions) => Rule[];
+  /** Why the nodes cannot finish a request now. Returns "" if the request only takes its time. */
+  stuck?: (request: OpenRequest, moment: Moment) => string;
+  /** What a running node waits for, in a sentence or two. */
+  waitsFor?: (node: NodeSummary, moment: Moment) => string;
+  /** Whether the story leaves out a request of the user, such as a keep-alive. */
+  isSilent?: (op: any) => boolean;
+  /** The run rests if no stop comes within this time, in virtual milliseconds. The default is 3,000. */
+  horizon_ms?: number;
+}
+
+/** A kind of event at which Next stops. */
+export interface Decision {
+  when: EventSelector | EventSelector[];
+  /** Returns nothing for an event that is no stop. `moment` is just after the event's step. */
+  tell(event: TraceEvent, moment: Moment, context: StepContext): Telling | null | undefined | false;
+}
+
+export interface StepContext {
+  /** The events of this step: a delivery, timer or action, and then its effects. */
+  events: TraceEvent[];
+  /** The user's requests that are open, or that this step has ended. Oldest first. */
+  requests: OpenRequest[];
+  /** Whether the user has done this step's action. */
+  isByUser: boolean;
+  /** The common words for this step, if it has any: an action, or a request's retry or end. */
+  common: () => Telling | undefined;
+  /** The latest stop before this step. */
+  previous: FreeStop | undefined;
+}
+
+export interface OpenRequest extends RequestId {
+  op: any;
+  /** The event in which the client first sent it, and its time. */
+  event: number;
+  at_ms: number;
+  /** The node that the client has asked last, or null if it has asked several at once. */
+  node: number | null;
+}
+
+/** What a stop says. */
+export interface Telling {
+  /** Up to four words for the timeline. */
+  name: string;
+  /** What has just happened. It stays on screen until the next decision, so it must not contain a running count. */
+  headline: string;
+  /** The reason, and what follows. It is shown only at this very moment. */
+  why: string;
+  /** The default outline is the event's node or client. */
+  mark?: Mark;
+  /** The request that the stop is about. Playback slows down on the way to it. */
+  request?: RequestId;
+  /**
+   * Stops with the same key are told twice after each action, and then passed over. The default is made of the
+   * decision, the node and the request.
+   */
+  repeats?: string;
+  /** Whether the words describe a violation. */
+  broken?: boolean;
+  /** Texts that both the words and the picture must contain, such as "x = 42". Tests check them. */
+  shows?: string[];
+  /** What the words assert, as data. Tests check it against the simulator. */
+  claims?: Record<string, any>;
+}
+
+export interface FreeStop extends Telling {
+  kind: "action" | "decision" | "request" | "stuck" | "violation";
+  place: Place;
+  mark: Mark;
+  /** The event that the stop is about. */
+  event: TraceEvent;
+  /** The first event of its step. The events from there to `place` light the pseudocode. */
+  from: number;
+  /** The position at which a decision that is passed over outdates the headline. */
+  outdatedAt: number;
+}
+
+/** A stop as a step of a lesson. `when` finds it if the search begins after the previous stop of the list. */
+export interface StopRecord extends Pick<FreeStop, "kind" | "place" | "name" | "headline" | "why" | "mark"> {
+  when: When;
+}
+
+/** A line of pseudocode. Two spaces indent it by one level. */
+export interface Line {
+  code: string;
+  /** The events that light it. */
+  when?: EventSelector | EventSelector[];
+  /** The delivery or timer to which such an event must belong. */
+  on?: EventSelector;
+  /** A message that the node must send in that step. */
+  sends?: string | MessageSelector;
+}
+
+export interface Rule<L extends Line = Line> {
+  title: string;
+  paper?: string;
+  /** The page shows the rules of one topic at a time: that of the line which was lit last, or else the first. */
+  topic?: string;
+  lines: L[];
+}

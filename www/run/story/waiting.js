@@ -1,0 +1,77 @@
+// Says why a request cannot finish, and what a node waits for. A system adds the reasons that its protocol has.
+
+import { capital, counted } from "../../lib/format.js";
+import { FLAG } from "../stage/frame.js";
+import { clientDoes, followedRequests, who, whose } from "./requests.js";
+
+/** @import { OpenRequest } from "./types" */
+
+/** "has crashed", "is paused" or "is running". @param {Pick<NodeSummary, "status">} node */
+export const statusWords = ({ status }) =>
+  ({ up: "is running", paused: "is paused", crashed: "has crashed" })[status];
+
+/** The messages that wait for the user. Those in the inbox of a paused node or client do not. @param {Moment} moment */
+const heldIn = ({ flights, nodes, pausedClients }) =>
+  flights.filter(
+    ({ flags, to }) =>
+      flags & FLAG.held && (to < 0 ? !pausedClients.has(-to - 1) : nodes[to].status !== "paused"),
+  );
+
+/** Why a client's open request cannot finish now, or "". @param {View} view @param {Moment} moment @param {number} client */
+export function stuckWords(view, moment, client) {
+  const request = followedRequests(view, moment, false).find((open) => open.client === client);
+  return request ? whyStuck(view, moment, request) : "";
+}
+
+/** Returns "" if the request only takes its time. @param {View} view @param {Moment} moment @param {OpenRequest} request */
+export function whyStuck(view, moment, request) {
+  const held = heldIn(moment);
+  return (
+    whyUnheard(moment, request) ||
+    view.play?.story?.stuck?.(request, moment) ||
+    (held.length > 0 ? "Messages are held on their way. Click one to deliver it." : "")
+  );
+}
+
+/** Why a client and the nodes do not hear each other, or "". @param {Moment} moment @param {OpenRequest} request */
+export function whyUnheard(moment, { client, node }) {
+  const { nodes, pausedClients, clientCuts } = moment;
+  const does = clientDoes.bind(null, moment, client);
+  if (pausedClients.has(client))
+    return `${does("are", "is")} paused. A paused client neither sends nor reads messages.`;
+  const running = nodes.filter(({ status }) => status === "up");
+  if (running.length === 0) return "No node is running.";
+  const cut = clientCuts.get(client) ?? [];
+  if (running.every(({ id }) => cut.includes(id)))
+    return `${does("reach", "reaches")} no ${running.length < nodes.length ? "running " : ""}node.`;
+  const held = heldIn(moment);
+  if (held.some(({ to }) => to === -client - 1))
+    return `A response to ${who(moment, client)} is held. Click it to deliver it.`;
+  if (held.some(({ from }) => from === -client - 1))
+    return `${capital(whose(moment, client))} request is held. Click it to deliver it.`;
+  // A client that asks several nodes at once does not depend on one of them.
+  const asked = new Set(moment.flights.filter(({ from }) => from === -client - 1).map(({ to }) => to));
+  const target = node === null || asked.size > 1 ? undefined : nodes[node];
+  const isAnswered = moment.flights.some(({ to, flags }) => to === -client - 1 && !(flags & FLAG.lost));
+  if (!target || (isAnswered && !cut.includes(target.id))) return "";
+  const retry = `${does("ask")} again after a timeout.`;
+  if (target.status !== "up")
+    return `Node ${target.id} ${statusWords(target)}, so it does not answer. ${retry}`;
+  return cut.includes(target.id) ? `${does("are", "is")} cut off from node ${target.id}. ${retry}` : "";
+}
+
+/** A node's answer to "What are you waiting for?". @param {View} view @param {Moment} moment @param {number} id */
+export function waitingWords(view, moment, id) {
+  const node = moment.nodes[id];
+  if (node.status === "crashed") return `Node ${id} has crashed. It does nothing until you restart it.`;
+  if (node.status === "paused") {
+    const inbox =
+      node.waiting > 0 ? ` ${counted(node.waiting, "message waits", "messages wait")} for it.` : "";
+    return `Node ${id} is paused. It does nothing until you resume it.${inbox}`;
+  }
+  const held = heldIn(moment).filter(({ to }) => to === id).length;
+  const own =
+    view.play?.story?.waitsFor?.(node, moment) ||
+    view.explain(moment.detail(id), moment.now, moment.options, undefined, moment).join(" ");
+  return held > 0 ? `${own} ${counted(held, "message to it is", "messages to it are")} held.` : own;
+}
