@@ -11,7 +11,7 @@ import { withFields } from "../../../run/links/route.js";
 import { messageMenu } from "../../../run/page/data.js";
 import { Stage } from "../../../run/stage/stage.js";
 import { inline } from "./prose.js";
-import { drawLitRules } from "./rules.js";
+import { drawLitRules } from "../../../run/panels/code.js";
 
 /** @typedef {import("./guided-run.js").GuidedRun | import("./attack.js").Attack} Shown */
 
