@@ -105,5 +105,8 @@ export async function tryIt(page) {
 /** Chooses an item of a node's menu. */
 export async function chooseOnNode(page, id, label) {
   await page.locator(`#stage [data-node="${id}"]`).first().press("Enter");
-  await page.getByRole("menuitem", { name: label, exact: true }).click();
+  const item = (name) => page.getByRole("menuitem", { name, exact: true });
+  await expect(page.getByRole("menu")).toBeVisible();
+  if ((await item(label).count()) === 0) await item("More").click();
+  await item(label).click();
 }

@@ -5,7 +5,6 @@ import { capital, duration, inMs, peerName, spaced } from "../../lib/format.js";
 import { memoizeLast } from "../../lib/memo.js";
 import { withTerms } from "../../lib/terms.js";
 import { momentOf } from "../picture/moment.js";
-import { conductPart } from "./conduct.js";
 import { eventRow } from "./event-row.js";
 import { rootOf, whyPart } from "./why.js";
 
@@ -77,7 +76,7 @@ function nodePart(run, recent) {
   return html`<section>
       <h2>Node ${node.id}</h2>
       ${lines.map((line) => html`<p>${withTerms(line, view.terms)}</p>`)}
-      ${buttons(callbacks.nodeActions(glance).slice(0, ACTIONS_MAX))} ${conductPart(run, node)}
+      ${buttons(callbacks.nodeActions(glance).slice(0, ACTIONS_MAX))}
     </section>
     <section>
       ${facts(
