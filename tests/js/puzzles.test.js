@@ -81,7 +81,7 @@ for (const [name, puzzle] of Object.entries(puzzles)) {
     assert.ok(table.game.isSolved);
   });
 
-  test(`${name}: at each turn of the solution, the picture is whole and shows the next message`, () => {
+  test(`${name}: at each turn of the solution, the picture is whole and shows the next message and the held ones`, () => {
     const [game, board] = [new Game(puzzle), new Board(view)];
     const faults = [];
     for (const choice of [...playMoves(puzzle, puzzle.solution).choices, null]) {
@@ -94,7 +94,11 @@ for (const [name, puzzle] of Object.entries(puzzles)) {
         const own = faultsOf(drawing).filter(
           (fault) => !(drawing.isNarrow && fault.startsWith("no room for the message")),
         );
-        const found = [...own, ...(isShown ? [] : [`${game.next.name} is not drawn`])];
+        const hidden = game.held.filter((held) => !drawing.messages.some(({ id }) => id === held.id));
+        const found = [
+          ...own,
+          ...[...hidden, ...(isShown ? [] : [game.next])].map(({ name }) => `${name} is not drawn`),
+        ];
         faults.push(...found.map((fault) => `turn ${game.turns.length}, ${size.width} px: ${fault}`));
       }
       if (choice) game.choose(choice);
@@ -111,6 +115,53 @@ test("the invariant judges, so another solution counts too", () => {
   );
   assert.ok(isSolved);
   assert.equal(played(puzzle, choices).moves, 3);
+});
+
+test("“late-accept” takes twelve clicks, and undo takes back a whole click", () => {
+  const game = new Game(puzzles["late-accept"]);
+  const all = () => game.deliverAll();
+  const one = (verb, which) => () => game.choose({ do: verb, which });
+  const clicks = [
+    all,
+    all,
+    one("hold"),
+    one("drop"),
+    all,
+    all,
+    one("next"),
+    all,
+    all,
+    all,
+    one("release", 0),
+    all,
+  ];
+  clicks[0]();
+  assert.deepEqual([game.turns.length, game.lastClick], [3, 0]);
+  for (const click of clicks.slice(1)) click();
+  assert.deepEqual([game.isSolved, game.moves], [true, 2]);
+});
+
+test("a later message can be held, and a held one dropped or duplicated, also in a link", () => {
+  const puzzle = { ...puzzles["late-accept"], budget: { hold: 2, drop: 1, duplicate: 1 } };
+  const game = new Game(puzzle);
+  game.deliverAll();
+  game.deliverAll();
+  const [first, second] = game.coming;
+  game.choose({ do: "hold" });
+  game.choose({ do: "hold" });
+  game.choose({ do: "drop", which: 1 });
+  assert.deepEqual([game.held.map(({ id }) => id), game.sim.message(second.id).fate], [[first.id], "lost"]);
+  while (game.last !== "Accept 4>2") game.choose({ do: "next" });
+  game.choose({ do: "duplicate", which: 0 });
+  while (!game.isOver) game.choose({ do: "next" });
+  assert.deepEqual([game.isSolved, game.held.length], [true, 1]);
+  assert.equal(unpackSolution(puzzle, packChoices(game.choices)).length, game.turns.length);
+  assert.ok(playMoves(puzzle, movesOf(game)).isSolved);
+
+  const other = new Game(puzzle);
+  const { id } = other.coming[2];
+  other.chooseFor(id, "hold");
+  assert.deepEqual([other.held[0].id, other.turns.length, other.lastClick], [id, 3, 0]);
 });
 
 test("a spent budget allows no more moves, and undo gives it back", () => {
@@ -139,7 +190,7 @@ test("a damaged link says what is wrong with it", () => {
   const puzzle = puzzles.typo;
   for (const packed of ["n1hn3r0", "v1-n1hn3r0"])
     assert.equal(packChoices(unpackSolution(puzzle, packed)), "v1-n1hn3r0");
-  assert.throws(() => unpackSolution(puzzle, "v2-other~moves"), /has version 2, .* newer Synod/);
+  assert.throws(() => unpackSolution(puzzle, "v3-other~moves"), /has version 3, .* newer Synod/);
   for (const packed of ["", "v1-", "v0-n1hn3r0", "n1hn3r", "n1 h", "x", "n".repeat(1e5)])
     assert.throws(() => unpackSolution(puzzle, packed), /cannot be read/);
   assert.throws(() => unpackSolution(puzzle, "n1hn3"), /end before the puzzle is solved/);

@@ -1,6 +1,6 @@
 // Two-phase commit has no code of its own on the page: this is the default view, used as a person would.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { failOnErrors, openLesson, seek, tryIt } from "./runs.js";
 
 failOnErrors();
 
@@ -25,11 +25,11 @@ test("the table shows what each node has on disk, and the headline what is decid
   await expect(page.locator("#notices")).toContainText("This action needs a node that is");
 });
 
-test("a trip is asked for in the bar", async ({ page }) => {
+test("a trip is asked for on the user’s card", async ({ page }) => {
   await open(page, "all-agree", 200);
-  await expect(page.getByLabel("Kind of request")).toHaveValue("book");
+  await tryIt(page);
   await page.getByLabel("Book", { exact: true }).fill("1");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
   await seek(page, 300);
   await expect(rowOf(page, 0)).toContainText("c0#2 commit");
 });
@@ -49,6 +49,6 @@ test("a message of a user's own code is labelled with its type", async ({ page }
   await openLesson(page, "custom", undefined, 101);
   // The sandbox has to run the code first.
   await page.waitForFunction(() => window.synod.player.frame().flights > 0);
-  await page.getByRole("button", { name: /^Messages/ }).click();
+  await page.keyboard.press("w");
   await expect(page.getByRole("menuitem").first()).toContainText("0 → 1 pass");
 });

@@ -22,7 +22,7 @@ const lastAnswer = (page) =>
 
 test("a client is cut off in the dialog of links, and reconnected", async ({ page }) => {
   await openCluster(page, { clients: { count: 1 } });
-  await page.getByRole("button", { name: "Links…", exact: true }).click();
+  await page.keyboard.press("c");
   const nodes = page.getByRole("group", { name: "Nodes that the client cannot reach" });
   for (const node of ["node 0", "node 1"]) await nodes.getByLabel(node).check();
   await nodes.getByLabel("node 1").uncheck();
@@ -34,7 +34,7 @@ test("a client is cut off in the dialog of links, and reconnected", async ({ pag
   );
 
   await page.evaluate(() => window.synod.page.callbacks.openClient(0, { x: 400, y: 300 }));
-  await expect(page.getByText("cut off from node 0", { exact: true })).toBeVisible();
+  await expect(page.getByText("Cut off from node 0", { exact: true })).toBeVisible();
   await page.getByRole("menuitem", { name: "Reconnect" }).click();
   await seek(page, 3000);
   expect(await lastAnswer(page)).toBeGreaterThan(1500);
@@ -44,6 +44,7 @@ test("a learner is added, stays a learner, and gets a vote on request", async ({
   await openCluster(page);
   const role = () => page.evaluate(() => window.synod.simulation.node(3).view.role);
   await page.evaluate(() => window.synod.page.callbacks.openNode(0));
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: "Add a learner" }).click();
   await seek(page, 1500);
   expect(await role()).toBe("learner");

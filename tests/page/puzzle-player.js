@@ -5,7 +5,7 @@ import { playMoves } from "../../www/features/course/puzzle/solution.js";
 import { startRuns } from "../../www/wasm/simulator.js";
 import { started } from "../js/modules.js";
 
-const LABELS = { drop: "Drop", hold: "Hold", duplicate: "Copy" };
+const LABELS = { drop: "Drop", hold: "Hold", duplicate: "Duplicate" };
 
 export const button = (within, name) => within.getByRole("button", { name, exact: true });
 export const outcome = (within) => within.getByRole("group", { name: "The result" });
@@ -25,7 +25,8 @@ export async function solve(within, puzzle, press = (target) => target.click()) 
     if (verb === "crash") {
       await press(button(game, "Crash"));
       await press(game.page().getByRole("menuitem", { name: `Crash node ${which}` }));
-    } else if (verb === "release") await press(button(game, "Release").nth(which));
+    } else if (verb === "release")
+      await press(game.getByRole("button", { name: /^Deliver the held/ }).nth(which));
     else if (verb === "restart") await press(button(game, "Restart"));
     else await press(button(game, LABELS[verb] ?? (message ? "Deliver" : "Wait")));
   }

@@ -68,7 +68,8 @@ test("keys play a puzzle; clicking through, hints and a replay solve nothing", a
   await expect(page.locator(".puzzle-page > header")).not.toContainText("solved");
   await button(page, "Try it myself").click();
   await press("nhnnn");
-  await button(page, "Release").press("Enter");
+  await page.getByRole("group", { name: "Messages" }).getByRole("button", { name: /^Held/ }).press("Enter");
+  await page.getByRole("menuitem", { name: "Deliver" }).press("Enter");
   await expect(outcome(page)).toBeFocused();
   await expect(page.locator(".puzzle-page > header")).toContainText("solved");
 });
@@ -118,10 +119,10 @@ test.describe("on a phone", () => {
     await page.getByRole("link", { name: read(SAMPLE).title }).tap();
     await expect(button(page, "Deliver")).toBeInViewport({ ratio: 1 });
     await expect(page.locator(".puzzle-task")).toBeInViewport();
-    await page.locator(".target.message").tap();
+    await page.locator(".target.message.selected").tap();
     await page.getByRole("menuitem", { name: "Deliver" }).tap();
     await page.locator('.puzzle [data-node="1"]').tap();
-    await page.getByRole("menuitem", { name: "Crash node 1" }).tap();
+    await page.getByRole("menuitem", { name: "Crash" }).tap();
     await expect(button(page, "Restart")).toBeVisible();
     await button(page, "Hint 1 of 3").tap();
     expect(await barriersIn(page)).toEqual([]);

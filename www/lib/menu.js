@@ -10,6 +10,7 @@ import { icon } from "./icons.js";
  * @property {string} [hint] a key or a remark, shown on the right
  * @property {boolean} [danger]
  * @property {boolean} [checked] makes the item a checkbox
+ * @property {boolean} [isRare] whether the item is hidden until the user asks for more
  * @property {() => void} run
  */
 
@@ -23,40 +24,60 @@ let opener = null;
 /** @type {(() => void) | null} */
 let closed = null;
 
-/** @param {{ x: number, y: number, title: string, text?: string, items: MenuItem[], onClose?: () => void }} menu */
-export function openMenu({ x, y, title, text, items, onClose }) {
+/**
+ * @param {{ x: number, y: number, title: string, text?: string, isAnswer?: boolean, items: MenuItem[], onClose?: () => void }} menu
+ *   `isAnswer`: the text is what the user has asked for
+ */
+export function openMenu({ x, y, title, text, isAnswer = false, items, onClose }) {
   closeMenu(false);
   const active = document.activeElement;
   opener = active instanceof HTMLElement || active instanceof SVGElement ? active : null;
   closed = onClose ?? null;
-  host = document.createElement("div");
-  host.className = "menu";
-  document.body.append(host);
-  const choose = (/** @type {MenuItem} */ item) => {
-    closeMenu();
-    item.run();
-  };
-  render(
-    html`<div class="menu-head"><b>${title}</b>${text ? html`<span>${text}</span>` : nothing}</div>
-      <div role="menu" aria-label=${title}>
-        ${items.map(
-          (item) =>
-            html`<button
-              role=${item.checked === undefined ? "menuitem" : "menuitemcheckbox"}
-              aria-checked=${item.checked ?? nothing}
-              class=${item.danger ? "danger" : ""}
-              @click=${() => choose(item)}
-            >
-              <span>${item.label}</span>${item.hint ? html`<kbd>${item.hint}</kbd>` : nothing}
-            </button>`,
-        )}
-      </div>`,
-    host,
+  const menu = (host = Object.assign(document.createElement("div"), { className: "menu" }));
+  document.body.append(menu);
+  const [usual, rare] = [false, true].map((isRare) =>
+    items.filter((item) => Boolean(item.isRare) === isRare),
   );
-  place(host, x, y);
+  const words = text
+    ? html`<span id="menu-text" class=${isAnswer ? "answer" : nothing}>${text}</span>`
+    : nothing;
+  const draw = (/** @type {unknown} */ rest) => {
+    render(
+      html`<div class="menu-head"><b>${title}</b>${words}</div>
+        <div role="menu" aria-label=${title} aria-describedby=${text ? "menu-text" : nothing}>
+          ${usual.map(drawItem)}${rest}
+        </div>`,
+      menu,
+    );
+    place(menu, x, y);
+  };
+  const showRare = () => {
+    draw(rare.map(drawItem));
+    buttons()[usual.length].focus();
+  };
+  const more = html`<button role="menuitem" class="soft" @click=${showRare}>
+    <span>More</span>${icon(ChevronDown)}
+  </button>`;
+  draw(rare.length > 1 ? more : rare.map(drawItem));
   host.addEventListener("keydown", onKey);
   document.addEventListener("pointerdown", onOutside, true);
   buttons()[0]?.focus();
+}
+
+/** @param {MenuItem} item */
+function drawItem({ label, hint, danger, checked, run }) {
+  const choose = () => {
+    closeMenu();
+    run();
+  };
+  return html`<button
+    role=${checked === undefined ? "menuitem" : "menuitemcheckbox"}
+    aria-checked=${checked ?? nothing}
+    class=${danger ? "danger" : ""}
+    @click=${choose}
+  >
+    <span>${label}</span>${hint ? html`<kbd>${hint}</kbd>` : nothing}
+  </button>`;
 }
 
 /**

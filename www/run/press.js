@@ -1,6 +1,8 @@
 // The controls of a course step: the buttons below the stage and a node's menu. The page, its "Show me" button and the
 // tests all use this file.
 
+import { nodeFaults } from "./controls/verbs.js";
+
 /** A node, named by its number or by its role or status. @typedef {number | "leader" | "follower" | "crashed"} NodeRef */
 /** An action as in a script, without a time. @typedef {{ do: Action["do"], node?: NodeRef, [field: string]: unknown }} StepAction */
 /** @typedef {{ label: string, do: StepAction | StepAction[] }} Button */
@@ -13,15 +15,8 @@
  */
 /** @typedef {{ id: number, role: string, status: string, epoch: number }} NodeState */
 
-/** The menu entries that chapters can name. The labels match the menu on a run's page. @type {Record<string, Entry>} */
-export const ENTRIES = {
-  crash: { label: "Crash", do: { do: "crash" } },
-  restart: { label: "Restart", do: { do: "restart" }, on: "crashed" },
-  pause: { label: "Pause", do: { do: "pause" } },
-  resume: { label: "Resume", do: { do: "resume" }, on: "paused" },
-  isolate: { label: "Isolate", do: { do: "isolate" } },
-  timeout: { label: "Trigger its timeout", do: { do: "timeout" } },
-};
+/** The faults that chapters can name in a node's menu. */
+export const ENTRY_NAMES = ["crash", "restart", "pause", "resume", "isolate", "timeout"];
 
 /** The names that protocols use for the leader's role. */
 const LEADING = ["leader", "primary"];
@@ -33,15 +28,22 @@ function leaderOf(nodes) {
 }
 
 /**
- * Returns the menu entries that apply to a node's current status.
+ * Returns the menu entries that apply to a node now.
  * @param {{ menu?: (string | Entry)[] }} controls
  * @param {Pick<NodeState, "id" | "status">} node
+ * @param {import("./controls/verbs.js").Network} [network]
+ * @returns {{ label: string, danger?: boolean, action: Action }[]}
  */
-export function entriesOf({ menu = [] }, { id, status }) {
-  return menu
-    .map((entry) => (typeof entry === "string" ? ENTRIES[entry] : entry))
-    .filter(({ on = "up" }) => on === status)
-    .map((entry) => ({ label: entry.label, action: /** @type {Action} */ ({ ...entry.do, node: id }) }));
+export function entriesOf({ menu = [] }, node, network) {
+  const faults = nodeFaults(node, network);
+  return menu.flatMap((entry) => {
+    if (typeof entry === "string")
+      return faults.flatMap(({ id, label, danger, intent }) =>
+        id === entry ? [{ label, danger, action: /** @type {Action} */ (intent) }] : [],
+      );
+    const action = /** @type {Action} */ ({ ...entry.do, node: node.id });
+    return (entry.on ?? "up") === node.status ? [{ label: entry.label, action }] : [];
+  });
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { capital } from "../../lib/format.js";
 import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
-import { groupsOf } from "../../run/picture/cuts.js";
 import { boxAround, grown, rowsOf } from "../../run/picture/geometry.js";
 import { lineLayout, ringLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
@@ -69,7 +68,7 @@ function starLayout(drawing, moment) {
   const size = SIZES.find(
     ({ width, height }) => ids.length * (width + 6) <= area.width && 2 * height + GAP_MIN <= area.height,
   );
-  if (hubs.length !== 1 || ids.length === 0 || !size || groupsOf(moment).length > 1) return null;
+  if (hubs.length !== 1 || ids.length === 0 || !size) return null;
   const row = { ...area, y: area.y + area.height - size.height, height: size.height };
   const top = boxAround({ x: area.x + area.width / 2, y: area.y + size.height / 2 }, size);
   const seats = lineLayout(drawing, moment, size, { area: row, ids, gap: 6 });

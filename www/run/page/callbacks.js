@@ -1,32 +1,61 @@
-// What the user does to the cluster: menus on nodes and messages, cuts, requests.
+// What the user does to the cluster: the menus and the controls of the picture end here.
 
-import { clientClock, clientCuts, pausedClients } from "../clients.js";
+import { clientCuts, pausedClients } from "../clients.js";
 import { byId } from "../../lib/dom.js";
-import { inMs, nodesListed } from "../../lib/format.js";
+import { inMs } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
-import { openClientLinks } from "../panels/client-links.js";
-import { openConduct } from "../panels/conduct.js";
-import { openLinks } from "../panels/links.js";
 import { refusalWords, notice } from "../../lib/notices.js";
+import { Desk } from "../controls/desk.js";
+import { actionsIn } from "../controls/forms.js";
+import {
+  clientVerbs,
+  conductDialog,
+  cutFrom,
+  holdsAll,
+  linkVerbs,
+  messageVerbs,
+  nodeVerbs,
+  reconnection,
+} from "../controls/verbs.js";
+import { openClientLinks } from "../panels/client-links.js";
+import { openLinks } from "../panels/links.js";
+import { momentOf } from "../picture/moment.js";
+import { openFormDialog } from "../stage/form-dialog.js";
 import { FLAG } from "../stage/frame.js";
-import { messageMenu, nodeMenu } from "./data.js";
+import { clientHead, cornerOf, itemsOf, messageHead, nodeHead, showMenu } from "../stage/menus.js";
+import { waitingWords } from "../story/waiting.js";
 
-/** @typedef {{ label: string, danger?: boolean, run: () => void }} MenuAction */
+/** @typedef {import("../../lib/menu.js").MenuItem} MenuItem */
+/** @typedef {import("../controls/types").Intent} Intent */
 
-const DELAY_MS = 20;
-const SKEW_MS = 100;
-/** How fast or slow a client's clock can be made, in parts per million. */
-const DRIFT_PPM = 500_000;
 const LISTED_MAX = 30;
+const MENU_WIDTH = 260;
 
 export class Callbacks {
   /** @param {RunPage} page */
   constructor(page) {
     this.page = page;
+    /** The desk, and the run that it belongs to. @type {{ run: string, desk: Desk } | null} */
+    this.kept = null;
   }
 
   get player() {
     return this.page.player;
+  }
+
+  /** What the user has typed into the picture of this run; null while the picture has no controls. */
+  get desk() {
+    const { info, canAct } = this.page;
+    const run = `${info.name} ${this.player.scenario.title}`;
+    if (this.kept?.run !== run) this.kept = { run, desk: new Desk(info) };
+    return canAct ? this.kept.desk : null;
+  }
+
+  /** What the verbs depend on. */
+  get context() {
+    const { player, view, info, current } = this.page;
+    player.frame();
+    return { moment: momentOf(player, { mark: { focus: current.story.mark.focus } }), view, info };
   }
 
   /** What was done so far and will be, in the order of time. */
@@ -34,11 +63,9 @@ export class Callbacks {
     return this.player.scenario.script ?? [];
   }
 
-  /** Whether messages wait for a hand: as the scenario began, or as was last said since. */
+  /** Whether every message waits until the user delivers it. */
   get manual() {
-    const { scenario, now } = this.player;
-    const said = this.script.findLast((entry) => entry.do === "manual" && entry.at_ms <= now);
-    return said?.do === "manual" ? said.on : scenario.network?.manual === true;
+    return holdsAll(this.player.scenario, this.player.now);
   }
 
   get pausedClients() {
@@ -49,105 +76,119 @@ export class Callbacks {
     return clientCuts(this.script, this.player.now);
   }
 
-  /** Does something now, and says so where it is impossible. @param {Action} action */
-  act(action) {
-    return this.attempt(() => {
-      const { cut } = this.player.apply(action);
-      if (cut) notice("You changed the past. The old run is kept as a branch.");
-      // What was to come there is no more.
-      if (cut && this.page.shown.cursor >= this.player.position) this.page.state.set({ cursor: -1 });
-    });
+  // Intents.
+
+  /** Applies actions as one step. Returns false, with a notice, if they are refused. @param {Action} action @param {Action[]} more */
+  act(action, ...more) {
+    return this.attempt(() => this.apply([action, ...more]));
+  }
+
+  /** Throws if an action is refused. @param {Action[]} actions */
+  apply(actions) {
+    const { page, player } = this;
+    if (actions.length === 0) return;
+    const { cut } = player.act(actions);
+    if (cut && !page.isOwn) notice("You changed the past. The old run is kept as a branch.");
+    // The event under the cursor is gone.
+    if (cut && page.shown.cursor >= player.position) page.state.set({ cursor: -1 });
+    for (const action of actions) {
+      const caution = action.do === "request" && page.view.caution?.(action.op, player.scenario);
+      if (caution) notice(caution);
+    }
   }
 
   /** @param {() => void} work @returns {boolean} whether it was done */
   attempt(work) {
+    const refusal = this.refusalOf(work);
+    if (refusal && !this.player.dead) notice(refusal, { bad: true });
+    return refusal === "";
+  }
+
+  /** Returns why the simulator has refused some work, or "". @param {() => void} work */
+  refusalOf(work) {
     try {
       work();
-      return true;
+      return "";
     } catch (error) {
       if (this.player.dead) this.page.onTrouble("panic", error);
-      else notice(refusalWords(error), { bad: true });
-      return false;
+      return refusalWords(error);
     }
   }
 
-  /** @param {string} label @param {Action} action @param {boolean} [danger] @returns {MenuAction} */
-  action(label, action, danger = false) {
-    return { label, danger, run: () => void this.act(action) };
+  /** Does what a control asks for. Returns why that was refused, or "". @param {Intent} intent @param {Point} [at] where a menu opens @returns {string} */
+  perform(intent, at = this.listPlace) {
+    const actions = actionsIn(intent);
+    if (actions) return this.refusalOf(() => this.apply(actions));
+    if ("refuse" in intent) return intent.refuse;
+    if ("options" in intent || "nodes" in intent) return this.refusalOf(() => this.replay(intent));
+    if ("card" in intent) return this.refusalOf(() => this.openCard(intent.card));
+    if ("dialog" in intent) {
+      this.player.pause();
+      openFormDialog(intent.dialog, (chosen) => this.perform(chosen, at));
+    } else if ("menu" in intent) showMenu({ ...at, ...intent.menu }, this.items(intent.menu.verbs, at));
+    else if ("follow" in intent) this.page.director.free.follow(intent.follow.client);
+    else if ("show" in intent) this.show(intent, at);
+    return "";
   }
 
-  /** What can be done to a node, most wanted first. @param {NodeSummary} node @returns {MenuAction[]} */
-  nodeActions(node) {
-    const { id, status } = node;
-    const { view, info } = this.page;
-    const [up, down] = [status === "up", status === "crashed"];
-    const learners = info.learners && up;
-    const isCutOff = this.cutFrom(id).size > 0;
-    const own = view.actions.map(({ label, when, action }) => {
-      const made = when(node) && action(node);
-      return made && this.action(label, made);
+  /** @param {Parameters<Player["replayWith"]>[0]} settings */
+  replay(settings) {
+    const { leftOut: count } = this.player.replayWith(settings);
+    if (count > 0)
+      notice(
+        `The run was replayed. ${count === 1 ? "One of your actions does" : `${count} of your actions do`} not fit it any more.`,
+      );
+  }
+
+  /** @param {Extract<Intent, { show: string }>} intent @param {Point} at */
+  show({ show, id }, at) {
+    const { page } = this;
+    if (show === "node") this.openNode(id);
+    else if (show === "client") this.openClient(id, at);
+    else if (show === "links") this.openLinks(id);
+    else if (show === "client links") openClientLinks(page, id);
+    else if (show === "waiting") this.openWaiting(id);
+    else page.reveal("inspect");
+  }
+
+  /** The entries of a menu. A refusal becomes a notice. @param {import("../controls/types").Verb[]} verbs @param {Point} [at] */
+  items(verbs, at) {
+    return itemsOf(verbs, ({ intent }) => {
+      const refusal = this.perform(intent, at);
+      if (refusal) notice(refusal, { bad: true });
     });
-    const actions = [
-      down && this.action("Restart", { do: "restart", node: id }),
-      !down && this.action("Crash", { do: "crash", node: id }, true),
-      up && this.action("Pause", { do: "pause", node: id }),
-      status === "paused" && this.action("Resume", { do: "resume", node: id }),
-      isCutOff
-        ? { label: "Reconnect", run: () => this.reconnect(id) }
-        : this.action("Isolate", { do: "isolate", node: id }),
-      this.player.frameReader.nodes > 1 && { label: "Cut its links…", run: () => this.openLinks(id) },
-      up && this.action("Trigger its timeout", { do: "timeout", node: id }),
-      up && view.requests && { label: "Send a request…", run: () => this.focusRequest(id) },
-      ...own,
-      learners && node.role === "leader" && this.action("Add a learner", { do: "join", learner: true }),
-      learners &&
-        node.role === "learner" &&
-        this.action("Give it a vote", { do: "request", op: { add: id } }),
-      info.conducts.length > 0 && {
-        label: "Let it misbehave…",
-        danger: true,
-        run: () => this.openConduct(id),
-      },
-      !down && this.action(`Set its clock ${SKEW_MS} ms ahead`, { do: "skew", node: id, ahead_ms: SKEW_MS }),
-      info.membership && this.action("Ask it to leave", { do: "leave", node: id }),
-      info.membership && down && this.action("Remove it permanently", { do: "remove", node: id }, true),
-      this.action(down ? "Lose its disk" : "Crash and lose its disk", { do: "disk_loss", node: id }, true),
-    ];
-    return actions.filter((action) => !!action);
   }
 
-  /** What can be done to a client. @param {number} client @returns {MenuAction[]} */
+  /** @deprecated Use `items`. @param {string} label @param {Action} action @param {boolean} [danger] */
+  action(label, action, danger = false) {
+    return this.items([{ id: action.do, label, danger, intent: action }])[0];
+  }
+
+  /** What can be done to a node, the usual first. @param {Pick<NodeSummary, "id">} node */
+  nodeActions({ id }) {
+    return this.items(nodeVerbs(id, this.context));
+  }
+
+  /** @param {number} client */
   clientActions(client) {
-    const { pace } = clientClock(this.script, client, this.player.now);
-    const skew = (/** @type {string} */ label, /** @type {{ drift_ppm: number, ahead_ms?: number }} */ how) =>
-      this.action(label, { do: "skew_client", client, ...how });
-    const drift_ppm = Math.round((pace - 1) * 1_000_000);
-    const actions = [
-      this.pausedClients.has(client)
-        ? this.action("Resume", { do: "resume_client", client })
-        : this.action("Pause", { do: "pause_client", client }),
-      this.clientCuts.has(client) && this.action("Reconnect", { do: "mend_client", client }),
-      { label: "Cut its links…", run: () => openClientLinks(this.page, client) },
-      pace >= 1 && skew("Run its clock 50% slower", { drift_ppm: -DRIFT_PPM }),
-      pace <= 1 && skew("Run its clock 50% faster", { drift_ppm: DRIFT_PPM }),
-      pace !== 1 && skew("Run its clock at normal speed", { drift_ppm: 0 }),
-      skew(`Set its clock ${SKEW_MS} ms ahead`, { ahead_ms: SKEW_MS, drift_ppm }),
-    ];
-    return actions.filter((action) => !!action);
+    return this.items(clientVerbs(client, this.context));
   }
 
-  /** @param {MessageDetail} message @returns {MenuAction[]} */
-  messageActions({ id, fate, from, to }) {
-    if (fate !== "flying" && fate !== "waiting") return [];
-    const actions = [
-      this.action("Deliver now", { do: "deliver", message: id }),
-      this.action("Drop", { do: "drop", message: id }),
+  /** @param {MessageDetail} message */
+  messageActions(message) {
+    return this.items(messageVerbs(message));
+  }
+
+  /** What can be done to the whole cluster. @returns {MenuItem[]} */
+  networkItems() {
+    const { info, stage } = this.page;
+    const joins = info.membership && !stage.drawing?.hasCards;
+    return [
+      ...this.items(linkVerbs(this.context)),
+      { label: "Messages in flight…", run: () => this.listMessages() },
+      { label: "Cut links…", run: () => this.openLinks() },
+      ...(joins ? this.items([{ id: "join", label: "Add a node", intent: { do: "join" } }]) : []),
     ];
-    if (fate === "flying")
-      actions.push(this.action(`Delay by ${DELAY_MS} ms`, { do: "delay", message: id, by_ms: DELAY_MS }));
-    if (from.node != null && to.node != null)
-      actions.push(this.action("Duplicate", { do: "duplicate", message: id }));
-    return actions;
   }
 
   // The stage calls these.
@@ -165,12 +206,22 @@ export class Callbacks {
     const { page } = this;
     page.pin(id);
     page.inspectNode(id);
-    const inspect = { label: "Inspect", run: () => page.reveal("inspect") };
-    const actions = this.nodeActions(this.player.frame().node(id));
-    openMenu({
-      ...nodeMenu(page, id),
-      items: page.isOpen("inspect") ? actions : [...actions.slice(0, 1), inspect, ...actions.slice(1)],
-    });
+    showMenu(nodeHead(page, id), this.withInspect(this.nodeActions({ id })));
+  }
+
+  /** @param {MenuItem[]} items */
+  withInspect(items) {
+    const { page } = this;
+    return page.isOpen("inspect")
+      ? items
+      : [...items, { label: "Inspect", run: () => page.reveal("inspect") }];
+  }
+
+  /** Shows a node's answer to "What are you waiting for?". @param {number} id */
+  openWaiting(id) {
+    const { moment, view } = this.context;
+    this.player.pause();
+    showMenu({ ...nodeHead(this.page, id), text: waitingWords(view, moment, id), isAnswer: true });
   }
 
   /** @param {number} id */
@@ -181,10 +232,15 @@ export class Callbacks {
 
   /** Focuses the selected node in the picture. */
   focusNodes() {
+    this.showPicture();
+    this.page.stage.targets.focus(this.page.shown.node);
+  }
+
+  /** Draws the picture at once, in place of the space-time diagram. */
+  showPicture() {
     const { page } = this;
     if (page.face.isShown) page.face.turn();
     page.drawPanelsNow();
-    page.stage.targets.focus(page.shown.node);
   }
 
   /** @param {number} id @param {Point} at */
@@ -193,37 +249,36 @@ export class Callbacks {
     this.page.inspectMessage(id);
     const message = this.player.simulation.message(id);
     if (!message) return;
-    openMenu({
-      ...at,
-      ...messageMenu(message),
-      items: [{ label: "Inspect", run: () => this.page.reveal("inspect") }, ...this.messageActions(message)],
-    });
+    const { view, moment } = this.context;
+    showMenu(
+      { ...at, ...messageHead(message, view, moment) },
+      this.withInspect(this.messageActions(message)),
+    );
   }
 
-  /** @param {number} client @param {Point} at */
-  openClient(client, at) {
-    const { pace } = clientClock(this.script, client, this.player.now);
-    const does = this.pausedClients.has(client) ? "paused" : "";
-    const clock = pace === 1 ? "" : `its clock is ${pace > 1 ? "fast" : "slow"}`;
-    const lost = this.clientCuts.get(client);
-    openMenu({
-      ...at,
-      title: `Client ${client}`,
-      text: [does, lost && `cut off from ${nodesListed(lost)}`, clock].filter(Boolean).join("; "),
-      items: this.clientActions(client),
-    });
+  /** @param {number} client @param {Point} [at] */
+  openClient(client, at = cornerOf(this.page.stage, client, "client")) {
+    const { moment } = this.context;
+    const head = clientHead(client, moment);
+    const title = this.desk && client === moment.you ? `You (client ${client})` : head.title;
+    showMenu({ ...at, ...head, title }, this.clientActions(client));
+  }
+
+  /** Where a menu opens that belongs to no part of the picture. @returns {Point} */
+  get listPlace() {
+    const { left, width, top } = byId("picture").getBoundingClientRect();
+    return { x: left + (width - MENU_WIDTH) / 2, y: top + 20 };
   }
 
   /**
-   * A menu of many over the stage, for those who do not click on what moves, or have no pointer.
+   * Opens a long menu over the stage, for users who have no pointer or do not want to click what moves.
    * @template T
    * @param {string} title
    * @param {T[]} all
-   * @param {(each: T, at: Point) => import("../../lib/menu.js").MenuItem} item
+   * @param {(each: T, at: Point) => MenuItem} item
    */
   openList(title, all, item) {
-    const { left, width, top } = byId("picture").getBoundingClientRect();
-    const at = { x: left + width / 2 - 130, y: top + 20 };
+    const at = this.listPlace;
     const many = all.length > LISTED_MAX ? `the first ${LISTED_MAX} of ${all.length}` : "";
     openMenu({
       ...at,
@@ -254,7 +309,7 @@ export class Callbacks {
       k === -1 ? "request" : k === -2 ? "reply" : this.player.simulation.message(id).kind;
     this.openList("Messages in flight", all, (flight, at) => ({
       label: `${name(flight.from)} → ${name(flight.to)} ${kind(flight)}`,
-      hint: flight.flags & FLAG.held ? "waiting" : inMs(flight.due),
+      hint: flight.flags & FLAG.held ? "held" : inMs(flight.due),
       run: () => this.openMessage(flight.id, { x: at.x + 130, y: at.y + 40 }),
     }));
   }
@@ -264,24 +319,22 @@ export class Callbacks {
     this.act({ do: "partition", groups });
   }
 
-  /** @param {number} id shows the ways in which a node can misbehave */
+  /** Opens the dialog with the ways in which a node can misbehave. @param {number} id */
   openConduct(id) {
-    this.page.inspectNode(id);
-    this.page.reveal("inspect");
-    openConduct();
+    const { context } = this;
+    this.perform(conductDialog(context.moment.nodes[id], context));
   }
 
   // Links.
 
   /** The nodes to or from which a node's link is cut. @param {number} id */
   cutFrom(id) {
-    const cuts = this.player.frameReader.everyCut().filter((cut) => cut.includes(id));
-    return new Set(cuts.map(([from, to]) => (from === id ? to : from)));
+    return cutFrom(this.player.frameReader.everyCut(), id);
   }
 
-  /** @param {number} id mends the links of one node */
+  /** Mends the links of one node. @param {number} id */
   reconnect(id) {
-    for (const other of this.cutFrom(id)) if (!this.act({ do: "mend", from: id, to: other })) return;
+    this.attempt(() => this.apply(reconnection(this.context.moment, id)));
   }
 
   /** @param {number} [from] the node whose links the dialog shows first */
@@ -295,21 +348,40 @@ export class Callbacks {
 
   // Requests.
 
-  /** @param {number} [node] */
+  /** Shows the picture's controls, and opens the form of a client. @param {number | "new"} client */
+  openCard(client) {
+    if (!this.page.canAct) this.page.reveal("act");
+    this.desk?.open(client === "new" ? this.addClient() : client);
+    this.redraw();
+    if (client !== "new") return;
+    // A button gets the focus, because a field would open a phone's keyboard.
+    this.showPicture();
+    this.page.stage.controls.focus(`client ${this.desk?.opened[0]}`, "button");
+  }
+
+  /** Connects a new client, and returns its number. The user's own client may have a card and not exist yet. */
+  addClient() {
+    const { you, freeClient } = this.player;
+    const clients = you === freeClient ? [you, you + 1] : [freeClient];
+    this.apply(clients.map((client) => ({ do: "mend_client", client })));
+    return clients[clients.length - 1];
+  }
+
+  /** Focuses the user's form. @param {number} [node] the node that it asks from now on */
   focusRequest(node) {
-    if (node !== undefined) this.page.state.set({ whom: String(node) });
-    this.page.reveal("act");
-    /** @type {HTMLElement | null} */ (document.querySelector("#request select"))?.focus();
+    const client = this.desk?.opened[0] ?? this.player.you;
+    this.openCard(client);
+    if (node !== undefined) this.desk?.type(`client ${client}`, "asks", String(node));
+    this.showPicture();
+    this.page.stage.controls.focus(`client ${client}`, "input, textarea");
   }
 
   /**
    * @param {unknown} op
    * @param {number | null} node
-   * @param {number | null} [client] who asks, if not any free client
+   * @param {number | null} [client] the default is any free client
    */
   request(op, node, client = null) {
-    const caution = this.page.view.caution?.(op, this.player.scenario);
-    if (caution) notice(caution);
     this.act({ do: "request", node: node ?? undefined, client: client ?? undefined, op });
   }
 }

@@ -26,8 +26,10 @@ export function drawClientLinks({ player, callbacks }, client, choose) {
   const mend = () => callbacks.act({ do: "mend_client", client });
   const change = (/** @type {number} */ node, /** @type {boolean} */ isCut) => {
     // No action mends a single link of a client, so the others are cut again.
-    const lost = isCut ? [node] : cut.filter((other) => other !== node);
-    if ((isCut || mend()) && lost.length > 0) callbacks.act({ do: "cut_client", client, nodes: lost });
+    const lost = cut.filter((other) => other !== node);
+    if (isCut) callbacks.act({ do: "cut_client", client, nodes: [node] });
+    else if (lost.length === 0) mend();
+    else callbacks.act({ do: "mend_client", client }, { do: "cut_client", client, nodes: lost });
   };
   // A run without clients gets client 0 with the first cut.
   /** @type {[string, string][]} */

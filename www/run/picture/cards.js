@@ -1,6 +1,7 @@
 // The cards of nodes and clients: frame, name and role. A protocol draws the state into the card's body.
 
 import { Crown, Pause, User, VenetianMask, X } from "lucide";
+import { clientTitle } from "../controls/client-card.js";
 import { colourOf, xy } from "./drawing.js";
 import { boxAround, centreOf, clamp, grown } from "./geometry.js";
 import { textWidth } from "./measure.js";
@@ -125,7 +126,7 @@ export function drawTimer(drawing, { now }, { status, timerSet, timerDue }, bar)
 }
 
 /**
- * Draws a client's card, and makes it the part "client N".
+ * Draws a client's card, and makes it the part "client N" unless the client has a card beside the picture.
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {number} id
@@ -133,15 +134,10 @@ export function drawTimer(drawing, { now }, { status, timerSet, timerDue }, bar)
  * @param {{ role?: string | string[], colour?: Colour, scale?: number, title?: string }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head
  * @param {(body: Box) => void} [drawBody] called if the card has room below its name and role
  */
-export function drawClient(
-  drawing,
-  { pausedClients },
-  id,
-  box,
-  { role = "", colour, scale = 1, title } = {},
-  drawBody,
-) {
-  const isPaused = pausedClients.has(id);
+export function drawClient(drawing, moment, id, box, { role = "", colour, scale = 1, title } = {}, drawBody) {
+  const isPaused = moment.pausedClients.has(id);
+  const own = clientTitle(drawing, moment, id);
+  if (!drawing.hasCards || !drawing.parts.has(`client ${id}`)) drawing.part(`client ${id}`, box);
   const stroke = isPaused ? "warn" : (colour ?? "mark");
   const style = {
     fill: "panel",
@@ -149,7 +145,7 @@ export function drawClient(
     width: stroke === "mark" ? 1 : 2,
     dash: isPaused ? "6 4" : undefined,
   };
-  drawing.rect(drawing.take(drawing.part(`client ${id}`, box)), {
+  drawing.rect(drawing.take(box), {
     ...style,
     radius: Math.min(15, box.height / 2),
   });
@@ -162,10 +158,10 @@ export function drawClient(
   const { x, y: middle } = centreOf(head);
   const y = middle - (hasRole ? 8 * scale : 0);
   const size = 14 * scale;
-  const shift = box.width >= textWidth(title ?? `Client ${id}`, size, true) + 32 ? 9 * scale : 0;
+  const shift = box.width >= textWidth(title ?? own, size, true) + 32 ? 9 * scale : 0;
   const how = { size, bold: true, align: /** @type {const} */ ("middle"), room: box.width - 6 };
   if (box.height < 18) return;
-  const name = drawing.text(title ?? [`Client ${id}`, `C${id}`, ""], { x: x + shift, y }, how);
+  const name = drawing.text(title ?? [own, `C${id}`, ""], { x: x + shift, y }, how);
   if (shift > 0)
     drawing.icon(isPaused ? Pause : User, { x: name.x - 11 * scale, y }, size, isPaused ? "warn" : "soft");
   if (hasRole)
@@ -179,12 +175,13 @@ export function drawClient(
 }
 
 /**
- * Draws clients in the free corners of the picture. Call it after the nodes.
+ * Draws clients in the free corners of the picture. Call it after the nodes. It does nothing if they have cards.
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {number[]} [ids] the default is all clients
  */
 export function drawClientsInCorners(drawing, moment, ids = [...Array(moment.clients).keys()]) {
+  if (drawing.hasCards) return;
   const { x, y, width, height } = drawing.area;
   const corners = [
     { x, y },

@@ -4,6 +4,7 @@ import { toneOf } from "../../lib/color.js";
 import { listed } from "../../lib/format.js";
 import { iconMarkup } from "../../lib/icons.js";
 import { escaped, formatNumber as n } from "../../lib/svg-pen.js";
+import { CONTROL_TEXT, placeForm } from "../controls/layout.js";
 import { between, boxAround, centreOf, distance, grown, straight } from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
 
@@ -24,8 +25,8 @@ import { fitText, textWidth } from "./measure.js";
 /** @typedef {"solid" | "open" | "dashed" | "struck" | "empty"} CellLook */
 
 /**
- * Words that `paint` places in free space beside a box. The first line is bold.
- * @typedef {{ text: string, near: Box, colour?: Colour, optional?: boolean }} Note
+ * Words that `paint` places in free space beside a box. The first line is bold, unless the note is quiet.
+ * @typedef {{ text: string, near: Box, colour?: Colour, optional?: boolean, isQuiet?: boolean, onPlace?: (box: Box) => void }} Note
  */
 
 /** From the back to the front. `live` is for the few shapes that change with every frame, such as timers. */
@@ -86,8 +87,28 @@ export class Drawing {
     this.quorums = [];
     /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */
     this.key = [];
-    /** The walls of a partition. @type {Curve[]} */
+    /** The straight pieces of a partition's walls. @type {Curve[]} */
     this.walls = [];
+    /** The room of the layouts. A wall stays inside it. @type {Box[]} */
+    this.wallRooms = [];
+    /** The side of the walls on which each node and client stands; null until they are drawn. @type {Map<string, number> | null} */
+    this.sides = null;
+    /** A picture whose clients also reach something else than nodes sets this to false. No wall then encloses a client. */
+    this.wallsClients = true;
+    /** Whether a click on a wall heals it. */
+    this.canAct = false;
+    /** The placed notes and message labels. A test requires that they cover nothing. @type {{ text: string, box: Box, pointer?: import("./geometry.js").Segment[] }[]} */
+    this.labels = [];
+    /** What the user has typed. Without it, the picture has no controls. @type {import("../controls/desk.js").Desk | null} */
+    this.desk = null;
+    /** Whether the clients have their cards already, outside `area`. The picture then leaves out its own. */
+    this.hasCards = false;
+    /** What a screen reader says of each of those cards. @type {Map<number, string>} */
+    this.cardTexts = new Map();
+    /** The stage lays HTML over these. @type {import("../controls/types").PlacedForm[]} */
+    this.controls = [];
+    /** @type {(import("../controls/types").Editor & { box: Box })[]} */
+    this.editors = [];
     /** The broken links that a click mends. @type {{ box: Box, label: string, action: Action }[]} */
     this.breaks = [];
     /** The drawn messages. `label` is empty for a dot. @type {{ id: number, box: Box, label: string }[]} */
@@ -152,6 +173,30 @@ export class Drawing {
   /** Names a quorum for a screen reader. @param {string} label lines are separated by "\n" @param {number[]} nodes */
   quorum(label, nodes) {
     this.quorums.push({ label, nodes });
+  }
+
+  /**
+   * Adds fields and buttons in rows, from the top of a box. A single button fills the box. Returns the box that they use.
+   * @param {Box} box
+   * @param {import("../controls/types").Form} form
+   */
+  control(box, form) {
+    if (!this.desk) return { ...box, height: 0 };
+    const placed = placeForm(this, box, form);
+    this.controls.push(placed);
+    for (const item of placed.items) {
+      if ("field" in item && item.field.before) {
+        const at = { x: item.box.x - 6, y: centreOf(item.box).y };
+        this.text(item.field.before, at, { size: CONTROL_TEXT, align: "end" });
+      }
+      if ("field" in item || item.button.look !== "area") this.take(item.box);
+    }
+    return placed.box;
+  }
+
+  /** Adds a text that the user edits in place. @param {Box} box @param {import("../controls/types").Editor} editor */
+  editor(box, editor) {
+    if (this.desk) this.editors.push({ ...editor, box: this.take(box) });
   }
 
   /** @param {Box} box @param {Style} style */

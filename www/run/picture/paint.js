@@ -1,9 +1,11 @@
 // Paints one moment of a run: the protocol's picture, and on it what all pictures share.
 
+import { drawWithCards } from "../controls/clients.js";
 import { drawCuts } from "./cuts.js";
 import { Drawing } from "./drawing.js";
 import { drawKey, drawMarks, drawNotes } from "./marks.js";
 import { drawMessages } from "./messages.js";
+import { drawWalls } from "./walls.js";
 
 /** The pictures that a run with these options offers. @param {StageView} view @param {ProtocolOptions} [options] */
 export const picturesOf = (view, options = {}) =>
@@ -20,12 +22,19 @@ export function pictureName(view, options, wanted) {
  * @param {string | undefined} picture its name
  * @param {Moment} moment
  * @param {Size} size
- * @param {{ ease?: Drawing["ease"], entrance?: number }} [motion]
+ * @param {{ ease?: Drawing["ease"], entrance?: number, canAct?: boolean, desk?: Drawing["desk"] }} [how] `canAct`: the
+ *   user can mend links; `desk`: the picture has the clients' cards and its controls
  */
-export function paint(view, picture, moment, size, { ease, entrance = 1 } = {}) {
+export function paint(view, picture, moment, size, { ease, entrance = 1, canAct = false, desk = null } = {}) {
   const drawing = new Drawing(size, ease);
-  view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
+  drawing.canAct = canAct;
+  drawing.desk = desk?.isStill ? null : desk;
+  const drawPicture = () => view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
+  const drawLinks = desk && drawWithCards(drawing, moment, /** @type {View} */ (view), desk, drawPicture);
+  if (!desk) drawPicture();
+  drawWalls(drawing, moment);
   if (drawing.wantsMessages) drawCuts(drawing, moment);
+  drawLinks?.();
   drawMarks(drawing, moment);
   const drawLabels = drawing.wantsMessages ? drawMessages(drawing, moment, view, entrance) : () => {};
   drawNotes(drawing, false);

@@ -30,6 +30,8 @@ export interface MessageLabel {
   routine?: boolean;
   /** By default, a reply is hollow and a request is filled. */
   hollow?: boolean;
+  /** The user's value that the message carries, such as "x = 42". Such a message always has a label. */
+  subject?: string;
 }
 
 /** Selects messages. Nodes are numbers; a client is a name such as "client 0". */
@@ -54,6 +56,8 @@ export interface Mark {
   messages?: MessagePattern[];
   /** Instructions for the protocol's picture, such as `{ "entry": 12 }`. */
   focus?: Record<string, any>;
+  /** Whether a step also shows the held messages, and those that carry the user's value. */
+  live?: boolean;
 }
 
 export type Flight = ReturnType<import("../stage/frame.js").Frame["flight"]>;
@@ -88,6 +92,12 @@ export interface Moment<V = any> {
   detail(id: number): NodeDetail<V>;
   /** How many clients there are. */
   clients: number;
+  /** The client that sentences call "you". */
+  you: number;
+  /** The state of each client. */
+  clientStates(): ReturnType<Simulation["clients"]>;
+  /** A client's last requests, oldest first. */
+  requestsOf(client: number): ReturnType<Simulation["requests"]>;
   pausedClients: Set<number>;
   /** The nodes that each client cannot reach. */
   clientCuts: Map<number, number[]>;

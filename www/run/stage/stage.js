@@ -5,6 +5,7 @@ import { svgElement } from "../../lib/svg.js";
 import { LAYERS, TEXT_MIN } from "../picture/drawing.js";
 import { momentOf } from "../picture/moment.js";
 import { paint } from "../picture/paint.js";
+import { Controls } from "./controls.js";
 import { Gestures } from "./gestures.js";
 import { Motion } from "./motion.js";
 import { Targets } from "./targets.js";
@@ -15,7 +16,10 @@ import { Targets } from "./targets.js";
  * @property {(node: number) => void} focusNode
  * @property {(message: number, at: Point) => void} openMessage
  * @property {(client: number, at: Point) => void} openClient
- * @property {(action: Action) => unknown} [act] applies a gesture; without it, the stage has no gestures
+ * @property {(action: Action, ...more: Action[]) => unknown} [act] applies a gesture; without it, the stage has no gestures
+ * @property {Drawing["desk"]} [desk] with it, the picture has the clients' cards and its controls
+ * @property {(intent: import("../controls/types").Intent, at: Point) => string} [perform] does what a control asks
+ *   for. Returns why that was refused, or ""
  * @property {() => void} hold pauses playback, because the user has grabbed a message
  * @property {() => void} redraw
  * @property {boolean} [hasMenus] false if a click on a node, a client or a message opens no menu
@@ -39,13 +43,16 @@ export class Stage {
     this.layers = LAYERS.map((name) => ({ name, markup: "", element: svgElement("g", {}, art) }));
     /** The quorums and notes of the picture, for a screen reader. */
     this.description = Object.assign(document.createElement("p"), { className: "hidden" });
-    host.replaceChildren(this.svg, this.description);
+    this.controls = new Controls(this);
+    host.replaceChildren(this.controls.root, this.svg, this.description);
     this.targets = new Targets(this, svgElement("g", {}, this.svg));
     this.gestures = new Gestures(this, svgElement("g", { "aria-hidden": "true", class: "art" }, this.svg));
     this.motion = new Motion();
     /** The last drawing, and by how much the stage enlarges it. @type {Drawing | null} */
     this.drawing = null;
     this.scale = 1;
+    /** The moment of the last drawing. @type {Moment | null} */
+    this.moment = null;
     /** The host's size. Measuring it in each frame would lay out the page twice. */
     this.size = { width: 0, height: 0 };
     /** Identifies the layout of the last drawing. */
@@ -102,18 +109,21 @@ export class Stage {
     ].join();
     if (layout !== this.layout) this.motion.forget();
     this.layout = layout;
-    const moment = momentOf(player, story);
+    const moment = (this.moment = momentOf(player, story));
     // The user must see a message that they have selected in a list.
     if (message >= 0) moment.hasDots = true;
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
     const step = story.isStep && !player.playing ? `${player.histories} ${player.position}` : "";
-    this.drawing = paint(view, picture, moment, size, this.motion.frame(realNow, step));
+    const { act, desk } = this.callbacks;
+    const how = { ...this.motion.frame(realNow, step), canAct: Boolean(act), desk };
+    this.drawing = paint(view, picture, moment, size, how);
     for (const layer of this.layers) {
       const markup = this.drawing.markup[layer.name];
       if (markup !== layer.markup) layer.element.innerHTML = layer.markup = markup;
     }
     this.targets.draw(this.drawing, moment, view, { node, message });
+    this.controls.draw(this.drawing, this.scale);
     const { spoken } = this.drawing;
     if (spoken !== this.description.textContent) this.description.textContent = spoken;
   }

@@ -41,7 +41,7 @@ export class Targets {
   }
 
   /** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @param {{ node: number, message: number }} selected */
-  draw({ parts, names, messages, breaks }, moment, view, selected) {
+  draw({ parts, names, cardTexts, messages, breaks }, moment, view, selected) {
     const of = `${moment.histories} ${moment.position} ${moment.nodes.length}`;
     if (of !== this.labels.of) {
       const labelOf = (/** @type {NodeSummary} */ node) =>
@@ -55,14 +55,18 @@ export class Targets {
       const look = `is-${status} ${id === selected.node ? "selected" : ""}`;
       if (box) all.push({ kind: "node", id, box, label: this.labels.texts[id], look });
     }
-    for (let id = 0; id < moment.clients; id++) {
+    // A client can have a card before its first request.
+    for (const id of new Set([...cardTexts.keys(), ...Array(moment.clients).keys()])) {
       const box = parts.get(`client ${id}`);
       if (box)
         all.push({
           kind: "client",
           id,
           box,
-          label: names.get(`client ${id}`) ?? `Client ${id}${moment.pausedClients.has(id) ? ", paused" : ""}`,
+          label:
+            cardTexts.get(id) ??
+            names.get(`client ${id}`) ??
+            `Client ${id}${moment.pausedClients.has(id) ? ", paused" : ""}`,
         });
     }
     // Moving messages and dots have no button. The pointer finds them in the drawing, and the keyboard in a list.

@@ -1,5 +1,6 @@
 // An attack: the reader makes moves until the run reaches a goal. After each move, the run plays for one turn.
 
+import { messageVerbs } from "../../../run/controls/verbs.js";
 import { actionsOf, entriesOf, resolveNode } from "../../../run/press.js";
 import { Mistake } from "../../../lib/data/shapes.js";
 import { isReached } from "../../../run/story/goal.js";
@@ -64,6 +65,18 @@ export class Attack extends Playback {
       .map(({ id }) => player.simulation.message(id))
       .filter(({ fate, kind }) => fate === "waiting" && kinds.includes(kind))
       .sort((a, b) => a.id - b.id);
+  }
+
+  /** The entries of a node's menu. @param {Pick<NodeSummary, "id" | "status">} node */
+  entriesOf(node) {
+    const frame = this.player.frame();
+    return this.isWon ? [] : entriesOf(this.data, node, { nodes: frame.everyNode(), cuts: frame.everyCut() });
+  }
+
+  /** What the reader can do to a message. With `drags`, that is any message. @param {MessageDetail} message */
+  verbsOf(message) {
+    const isOffered = this.data.drags || this.held.some(({ id }) => id === message.id);
+    return isOffered && !this.isWon ? messageVerbs(message) : [];
   }
 
   /** Makes one of the reader's moves. Without actions, only time passes. @param {Action[]} actions */
@@ -209,7 +222,7 @@ export class Attack extends Playback {
     const isNew = !this.hasPrevious;
     const isMoving = player.playing && player.held === 0;
     const say = isWon ? data.won : isNew ? data.start.say : isMoving ? "The run goes on…" : this.narrate();
-    const mark = { focus, ...(isNew ? first : {}) };
+    const mark = { focus, live: data.drags, ...(isNew ? first : {}) };
     if (!data.by_hand || isMoving) return { say, mark, isStep: isNew };
     const last = isNew ? undefined : this.events.findLast(({ kind }) => kind === "deliver")?.message;
     const arrived = last == null ? [] : [{ ...patternOf(player.simulation.message(last)), past: true }];

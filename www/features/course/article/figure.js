@@ -4,11 +4,11 @@ import { ExternalLink, StepBack, StepForward } from "lucide";
 import { html, nothing, render } from "../../../lib/dom.js";
 import { drawSoon } from "../../../lib/frames.js";
 import { icon } from "../../../lib/icons.js";
-import { openMenu } from "../../../lib/menu.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 import { momentAddress } from "../../../run/links/address.js";
 import { withFields } from "../../../run/links/route.js";
-import { messageMenu } from "../../../run/page/data.js";
+import { momentOf } from "../../../run/picture/moment.js";
+import { messageHead, nodeHead, showMenu } from "../../../run/stage/menus.js";
 import { Stage } from "../../../run/stage/stage.js";
 import { inline } from "./prose.js";
 import { drawLitRules } from "../../../run/panels/code.js";
@@ -22,8 +22,8 @@ import { drawLitRules } from "../../../run/panels/code.js";
  * @property {(say: string) => unknown} [caption] replaces the plain caption
  * @property {(drawing: Drawing) => unknown} [overlay] lies on the picture
  * @property {(node: NodeSummary) => import("../../../lib/menu.js").MenuItem[]} [menu] the entries of a node's menu
- * @property {(message: MessageDetail) => boolean} [takes] handles a click on a message; returns whether it did
- * @property {(action: Action) => void} [drag] applies a gesture
+ * @property {(message: MessageDetail) => import("../../../lib/menu.js").MenuItem[]} [messageMenu]
+ * @property {(...actions: Action[]) => void} [drag] applies a gesture
  * @property {() => void} [drawn] called after each frame
  */
 
@@ -53,7 +53,7 @@ export class Figure {
       focusNode: () => {},
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (id, at) =>
-        this.openNote({ ...at, title: `Client ${id}`, text: "A client sends requests to the nodes." }),
+        showMenu({ ...at, title: `Client ${id}`, text: "A client sends requests to the nodes." }),
       act: parts.drag,
       hold: () => this.shown?.player.pause(),
       redraw: () => this.redraw(),
@@ -132,24 +132,18 @@ export class Figure {
   openNode(id) {
     if (!this.shown) return;
     const { player, view } = this.shown;
-    const { right: x = 0, top: y = 0 } = this.stage.targets.rectOf(id) ?? {};
-    const node = player.frame().node(id);
-    const text = view.node(node, player.simulation.node(id)).state;
-    this.openNote({ x, y, title: `Node ${id}`, text }, this.parts.menu?.(node));
+    showMenu(nodeHead({ player, view, stage: this.stage }, id), this.parts.menu?.(player.frame().node(id)));
   }
 
   /** @param {number} id @param {Point} at */
   openMessage(id, at) {
-    const message = this.shown?.player.simulation.message(id);
-    if (!message || this.parts.takes?.(message)) return;
-    const { drag } = this.parts;
-    const drop = { label: "Drop", run: () => drag?.({ do: "drop", message: id }) };
-    const text = this.shown?.labelOf(message) ?? "";
-    this.openNote({ ...at, ...messageMenu(message), text }, drag && message.fate === "flying" ? [drop] : []);
-  }
-
-  /** @param {Point & { title: string, text: string }} note @param {import("../../../lib/menu.js").MenuItem[]} [items] */
-  openNote(note, items = []) {
-    openMenu({ ...note, items: [...items, { label: "Close", run: () => {} }] });
+    const { shown } = this;
+    const message = shown?.player.simulation.message(id);
+    if (!shown || !message) return;
+    const head = messageHead(message, shown.view, momentOf(shown.player, shown.caption()));
+    const items = this.parts.messageMenu?.(message) ?? [];
+    // The message must still be on its way when the reader chooses.
+    if (items.length > 0) shown.player.pause();
+    showMenu({ ...at, ...head }, items);
   }
 }

@@ -1,6 +1,6 @@
 // Checks the fields of a chapter and the names that they refer to. verify.js checks the rest by playing the chapter.
 
-import { ENTRIES } from "../../../run/press.js";
+import { ENTRY_NAMES } from "../../../run/press.js";
 import { EVENT, eventShape, markShape, messageShape, whenShape } from "../../../run/story/selector-shapes.js";
 import { TITLES } from "../../../run/titles.js";
 import {
@@ -53,9 +53,10 @@ const node = shape(
 );
 /** @type {Shape} */
 const entry = (value, path) =>
-  (typeof value === "string"
-    ? oneOf(...Object.keys(ENTRIES))
-    : fields({ label: text, do: object }, { on: status }))(value, path);
+  (typeof value === "string" ? oneOf(...ENTRY_NAMES) : fields({ label: text, do: object }, { on: status }))(
+    value,
+    path,
+  );
 
 /** @type {Shape} */
 function move(value, path) {

@@ -5,7 +5,9 @@ import { html, nothing } from "../../../lib/dom.js";
 import { capital, peerName } from "../../../lib/format.js";
 import { icon } from "../../../lib/icons.js";
 import { notice, refusalWords } from "../../../lib/notices.js";
-import { actionsOf, entriesOf } from "../../../run/press.js";
+import { actionsIn } from "../../../run/controls/forms.js";
+import { actionsOf } from "../../../run/press.js";
+import { itemsOf } from "../../../run/stage/menus.js";
 import { Attack } from "./attack.js";
 import { Figure, control } from "./figure.js";
 import { inline } from "./prose.js";
@@ -31,15 +33,10 @@ export class AttackStep extends StepView {
           ${inline(say)}
         </p>`,
       bar: () => this.drawBar(),
-      menu: (node) =>
-        (this.attack.isWon ? [] : entriesOf(data, node)).map(({ label, action }) => ({
-          label,
-          danger: action.do === "crash",
-          run: () => this.move([action]),
-        })),
-      takes: ({ id }) =>
-        this.attack.held.some((each) => each.id === id) && this.move([{ do: "deliver", message: id }]),
-      drag: data.drags ? (action) => void this.move([action]) : undefined,
+      menu: (node) => itemsOf(this.attack.entriesOf(node), ({ action }) => this.move([action])),
+      messageMenu: (message) =>
+        itemsOf(this.attack.verbsOf(message), ({ intent }) => this.move(actionsIn(intent) ?? [])),
+      drag: data.drags ? (...actions) => this.move(actions) : undefined,
       drawn: () => this.follow(),
     });
     this.figure.show(new Attack(this.context.source, data, [...this.path, "attack"]), this.rulesOf(data));
@@ -49,7 +46,7 @@ export class AttackStep extends StepView {
     return /** @type {Attack} */ (this.figure?.shown);
   }
 
-  /** Returns true, also if the simulator has refused the move. @param {Action[]} actions */
+  /** @param {Action[]} actions */
   move(actions) {
     this.keepsFocus = this.box.contains(document.activeElement);
     try {
@@ -57,7 +54,6 @@ export class AttackStep extends StepView {
     } catch (error) {
       notice(refusalWords(error), { bad: true });
     }
-    return true;
   }
 
   /** Runs after each frame. */

@@ -8,6 +8,7 @@ import { walk } from "./walk.js";
 import { simulateAt } from "../../../run/places.js";
 import { protocolInfo, simulate, startRuns } from "../../../wasm/simulator.js";
 import { Scene } from "../../../run/scene.js";
+import { itemsOf } from "../../../run/stage/menus.js";
 
 /** @typedef {import("../../../run/story/goal.js").GoalWatch} GoalWatch */
 
@@ -185,11 +186,7 @@ export class Guide {
   /** @param {NodeSummary} node */
   actionsOf(node) {
     if (!this.door) return [];
-    return entriesOf(this.door, node).map(({ label, action }) => ({
-      label,
-      danger: action.do === "crash",
-      run: () => this.act(action),
-    }));
+    return itemsOf(entriesOf(this.door, node), ({ action }) => this.act(action));
   }
 
   /** Applies the reader's action, and plays the run to show its effects. @param {Action} action */

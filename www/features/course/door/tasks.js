@@ -31,7 +31,7 @@ import { GoalWatch } from "../../../run/story/goal.js";
  * @typedef {object} Door
  * @property {Scenario & { protocol: string }} run it continues through all steps
  * @property {number} open_ms the time at which the run opens
- * @property {string[]} menu each node's menu: names from `ENTRIES`
+ * @property {string[]} menu each node's menu: names from `ENTRY_NAMES`
  * @property {Step[]} steps
  */
 

@@ -22,7 +22,7 @@ export class Board {
     this.view = view;
     this.player = new Player(protocolInfo(view.protocol), SILENT);
     this.headline = "";
-    /** The picture labels only the next message. @type {Pick<Story, "mark" | "isStep">} */
+    /** The picture labels the next message and the held ones. @type {Pick<Story, "mark" | "isStep">} */
     this.story = { mark: {}, isStep: true };
     /** Each message keeps the label that it had when it was next. @type {WeakMap<MessageDetail, MessageLabel>} */
     this.labels = new WeakMap();
@@ -40,13 +40,12 @@ export class Board {
     player.judgeNow();
     const { breaks } = game.puzzle.goal;
     const broken = player.violations.find(({ invariant }) => game.isSolved && invariant === breaks);
-    const headline = broken
+    this.headline = broken
       ? brokenWords(broken.invariant, broken.subject)
-      : headlineOf(player, view).headline;
-    this.headline = view.reword?.(headline, game.puzzle.focus) ?? headline;
+      : headlineOf(player, view, game.puzzle.focus).headline;
     const messages = next ? [{ id: next.id }] : [];
     const wrong = broken ? partsAtFault(broken) : [];
-    this.story = { mark: { messages, wrong, focus: game.puzzle.focus }, isStep: true };
+    this.story = { mark: { messages, wrong, live: true, focus: game.puzzle.focus }, isStep: true };
   }
 
   /** The label of a message, as the picture has it. @param {MessageDetail} message @returns {MessageLabel} */

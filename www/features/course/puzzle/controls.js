@@ -1,10 +1,11 @@
 // The templates of the controls beside a puzzle's picture: the budget, the next message, and the moves.
 
-import { ArrowRight, Copy, Hand, Pause, Play, Power, RotateCcw, Undo2, X } from "lucide";
+import { ArrowRight, ChevronsRight, Copy, Hand, Pause, Play, Power, RotateCcw, Undo2, X } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
 import { capital, peerName } from "../../../lib/format.js";
 import { icon } from "../../../lib/icons.js";
 import { menuButton } from "../../../lib/menu.js";
+import { LABELS } from "../../../run/controls/verbs.js";
 import { endsOf } from "./board.js";
 import { FAULTS, shortestOf } from "./format.js";
 
@@ -13,22 +14,23 @@ import { FAULTS, shortestOf } from "./format.js";
 
 /** `key`: the shortcut. */
 export const VERB_LOOKS = {
-  next: { label: "Deliver", past: "Delivered", key: "n", picture: ArrowRight },
-  drop: { label: "Drop", past: "Dropped", key: "d", picture: X },
-  hold: { label: "Hold", past: "Held", key: "h", picture: Hand },
-  duplicate: { label: "Copy", past: "Copied", key: "c", picture: Copy },
-  crash: { label: "Crash", past: "Crashed", key: "", picture: Power },
-  release: { label: "Release", past: "Released", key: "", picture: ArrowRight },
-  restart: { label: "Restart", past: "Restarted", key: "", picture: Power },
+  next: { label: LABELS.deliver, past: "Delivered", key: "n", picture: ArrowRight },
+  drop: { label: LABELS.drop, past: "Dropped", key: "d", picture: X },
+  hold: { label: LABELS.hold, past: "Held", key: "h", picture: Hand },
+  duplicate: { label: LABELS.duplicate, past: "Duplicated", key: "c", picture: Copy },
+  crash: { label: LABELS.crash, past: "Crashed", key: "", picture: Power },
+  release: { label: LABELS.deliver, past: "Delivered the held", key: "", picture: ArrowRight },
+  restart: { label: LABELS.restart, past: "Restarted", key: "", picture: Power },
 };
-const BUDGET_NAMES = { drop: "Drops", hold: "Holds", duplicate: "Copies", crash: "Crashes" };
+const BUDGET_NAMES = { drop: "Drops", hold: "Holds", duplicate: "Duplicates", crash: "Crashes" };
 /** How many of the later messages the panel lists. */
 const LATER_MAX = 3;
 
-/** A disabled button would lose the focus. @param {unknown} content @param {boolean} isPossible @param {() => void} run @param {{ kind?: string, key?: string }} [how] */
-export const control = (content, isPossible, run, { kind, key } = {}) =>
+/** A disabled button would lose the focus. @param {unknown} content @param {boolean} isPossible @param {() => void} run @param {{ kind?: string, key?: string, name?: string }} [how] */
+export const control = (content, isPossible, run, { kind, key, name } = {}) =>
   html`<button
     class=${kind ?? nothing}
+    aria-label=${name ?? nothing}
     aria-keyshortcuts=${key || nothing}
     title=${key ? `Key: ${key.toUpperCase()}` : nothing}
     aria-disabled=${!isPossible}
@@ -96,8 +98,18 @@ function drawChoices(view) {
       const kind = verb === "next" ? "primary" : undefined;
       return control(content, game.allows({ do: verb }), () => view.choose({ do: verb }), { kind, key });
     });
+  const all = html`${icon(ChevronsRight)} Deliver all`;
+  buttons.splice(
+    1,
+    0,
+    control(all, game.next !== null, () => view.deliverAll(), { key: "a" }),
+  );
   if (!puzzle.budget.crash) return buttons;
-  const items = () => game.nodes.flatMap(({ id }) => view.items([{ do: "crash", which: id }]));
+  const items = () =>
+    game.nodes
+      .map(({ id }) => /** @type {Choice} */ ({ do: "crash", which: id }))
+      .filter((choice) => game.allows(choice))
+      .map((choice) => ({ label: choiceWords(choice), run: () => view.choose(choice) }));
   const crash =
     game.left("crash") > 0
       ? menuButton("Crash", items, { title: "Crash a node" })
@@ -124,13 +136,19 @@ export const choiceWords = ({ do: verb, which }) =>
 export function drawWaiting(view) {
   const { table } = view;
   const { game } = table;
-  /** @param {unknown} content @param {Choice} choice */
-  const row = (content, choice) =>
+  /** @param {unknown} content @param {Choice} choice @param {string} [name] */
+  const row = (content, choice, name) =>
     html`<li>
       <p>${content}</p>
-      ${control(VERB_LOOKS[choice.do].label, table.allows(choice), () => view.choose(choice))}
+      ${control(VERB_LOOKS[choice.do].label, table.allows(choice), () => view.choose(choice), { name })}
     </li>`;
-  const held = game.held.map((message, which) => row(drawMessage(view, message), { do: "release", which }));
+  const held = game.held.map((message, which) =>
+    row(
+      drawMessage(view, message),
+      { do: "release", which },
+      `Deliver the held “${view.board.wordsOf(message)}”, ${endsOf(message)}`,
+    ),
+  );
   const down = game.nodes
     .filter(({ id }) => game.allows({ do: "restart", which: id }))
     .map(({ id }) => row(html`<b>Node ${id}</b> <span>Crashed</span>`, { do: "restart", which: id }));
@@ -142,9 +160,7 @@ export function drawWaiting(view) {
 
 /** The messages behind the next one. @param {PuzzleView} view */
 export function drawLater({ table: { game }, board }) {
-  const later = game.flights
-    .map(({ id }) => game.sim.message(id))
-    .filter((message) => message.id !== game.next?.id && game.isOffered(message));
+  const later = game.coming.filter(({ id }) => id !== game.next?.id);
   if (game.isOver || later.length === 0) return nothing;
   const rows = later
     .slice(0, LATER_MAX)
@@ -197,7 +213,7 @@ export function drawTools(view) {
       });
   const leave = replay?.source === "rule" ? "Back to my attack" : "Try it myself";
   return html`<div class="puzzle-tools">
-    ${control(html`${icon(Undo2)} ${replay ? "Back" : "Undo"}`, turns > 0, () => view.goBack(turns - 1), { kind: "quiet", key: "u" })}
+    ${control(html`${icon(Undo2)} ${replay ? "Back" : "Undo"}`, turns > 0, () => view.goBack(game.lastClick), { kind: "quiet", key: "u" })}
     ${control(html`${icon(RotateCcw)} Start again`, turns > 0, () => view.goBack(0), { kind: "quiet" })}
     ${replay ? control(leave, true, () => view.endReplay()) : help}
   </div>`;

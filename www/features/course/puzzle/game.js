@@ -1,6 +1,6 @@
 // The rules of the game. The run stops before each message arrives, and the learner chooses its fate. It draws nothing.
 
-import { Frame } from "../../../run/stage/frame.js";
+import { Frame, holdMessage } from "../../../run/stage/frame.js";
 import { protocolInfo, simulate } from "../../../wasm/simulator.js";
 import { FAULTS } from "./format.js";
 
@@ -9,8 +9,8 @@ import { FAULTS } from "./format.js";
 
 /**
  * What the learner does in one turn. "next" delivers the next message, or waits if there is none. `which` is a node,
- * or for "release" an index of the held messages.
- * @typedef {{ do: "next" | Fault | "release" | "restart", which?: number }} Choice
+ * or for a message an index of the held ones. `isPart`: one click has made this choice together with the one before.
+ * @typedef {{ do: "next" | Fault | "release" | "restart", which?: number, isPart?: boolean }} Choice
  */
 
 /** A message with the name that it has in solutions. @typedef {MessageDetail & { name: string }} NamedMessage */
@@ -23,9 +23,6 @@ import { FAULTS } from "./format.js";
  * @property {{ before?: string, after?: string }} when
  * @property {number} position of the run, before the choice
  */
-
-/** A held message is delayed beyond the end of any puzzle. */
-const HOLD_MS = 100_000_000;
 
 /** @param {Peer} peer */
 const endOf = ({ node, client }) => (node == null ? `c${client}` : String(node));
@@ -88,8 +85,17 @@ export class Game {
   /** The messages that will arrive by themselves, the earliest first. */
   get flights() {
     const flights = this.reader.read(this.sim.frame()).everyFlight();
-    const moving = flights.filter(({ id, due }) => due >= 0 && !this.held.some((held) => held.id === id));
-    return moving.sort((a, b) => a.due - b.due || a.id - b.id);
+    return flights.filter(({ due }) => due >= 0).sort((a, b) => a.due - b.due || a.id - b.id);
+  }
+
+  /** The messages on their way that will get a turn, the earliest first. */
+  get coming() {
+    return this.flights.map(({ id }) => this.sim.message(id)).filter((message) => this.isOffered(message));
+  }
+
+  /** The first turn of the last click. */
+  get lastClick() {
+    return this.turns.findLastIndex(({ choice }) => !choice.isPart);
   }
 
   /** Whether the learner decides about a message. @param {MessageDetail} message */
@@ -98,12 +104,15 @@ export class Game {
   }
 
   /** @param {Choice} choice */
-  allows({ do: verb, which = 0 }) {
+  allows({ do: verb, which }) {
     if (this.isOver) return false;
     if (verb === "next") return true;
-    if (verb === "release") return which < this.held.length;
-    if (verb !== "crash" && verb !== "restart") return this.next !== null && this.left(verb) > 0;
-    const status = this.nodes[which]?.status;
+    if (verb === "release") return (which ?? 0) < this.held.length;
+    if (verb !== "crash" && verb !== "restart") {
+      const isThere = which === undefined ? this.next !== null : verb !== "hold" && which < this.held.length;
+      return isThere && this.left(verb) > 0;
+    }
+    const status = this.nodes[which ?? 0]?.status;
     if (verb === "crash") return status === "up" && this.left(verb) > 0;
     // A node that the script has crashed stays down.
     return status === "crashed" && this.choices.some((each) => each.do === "crash" && each.which === which);
@@ -115,21 +124,38 @@ export class Game {
     const { do: verb, which = 0 } = choice;
     const { position } = this.sim;
     const isAboutNode = verb === "crash" || verb === "restart";
-    const message = verb === "release" ? this.held.splice(which, 1)[0] : isAboutNode ? null : next;
+    const isHeld = verb === "release" || (!isAboutNode && choice.which !== undefined);
+    const message = isHeld ? this.held[which] : isAboutNode ? null : next;
+    if (isHeld && verb !== "duplicate") this.held.splice(which, 1);
     const when = last ? { after: last } : last === "" && next ? { before: next.name } : {};
     this.turns.push({ choice, message, when, position });
     if (isAboutNode) this.apply({ do: verb, node: which });
     else if (message) this.pass(verb, message);
-    if (verb === "next" || verb === "drop" || verb === "hold") this.last = next?.name ?? "";
+    if (!isHeld && ["next", "drop", "hold"].includes(verb)) this.last = next?.name ?? "";
     this.judge(position);
     this.runOn(verb === "next" && !next);
+  }
+
+  /** Delivers the messages that are on their way now. It stops at one that is sent meanwhile. */
+  deliverAll() {
+    const ids = new Set(this.coming.map(({ id }) => id));
+    for (let isPart = false; !this.isOver && ids.has(this.next?.id ?? -1); isPart = true)
+      this.choose({ do: "next", isPart });
+  }
+
+  /** Delivers the messages that arrive before one, and then decides about it. @param {number} id @param {Choice["do"]} verb */
+  chooseFor(id, verb) {
+    let isPart = false;
+    for (; !this.isOver && this.next?.id !== id && this.flights.some((each) => each.id === id); isPart = true)
+      this.choose({ do: "next", isPart });
+    if (this.next?.id === id && this.allows({ do: verb })) this.choose({ do: verb, isPart });
   }
 
   /** @param {Exclude<Choice["do"], "crash" | "restart">} verb @param {NamedMessage} named */
   pass(verb, named) {
     const message = named.id;
     if (verb === "next") this.sim.step();
-    else if (verb === "hold") this.apply({ do: "delay", message, by_ms: HOLD_MS });
+    else if (verb === "hold") this.apply(holdMessage(message));
     else this.apply({ do: verb === "release" ? "deliver" : verb, message });
     if (verb === "hold") this.held.push(named);
   }

@@ -2,20 +2,20 @@
 
 import { copyText } from "../../../lib/copying.js";
 import { html, nothing, render } from "../../../lib/dom.js";
-import { capital } from "../../../lib/format.js";
+import { counted } from "../../../lib/format.js";
 import { drawSoon } from "../../../lib/frames.js";
 import { keyName } from "../../../lib/keys.js";
-import { openMenu } from "../../../lib/menu.js";
 import { errorWords, notice } from "../../../lib/notices.js";
+import { messageVerbs, nodeFaults } from "../../../run/controls/verbs.js";
 import { pageAddress } from "../../../run/links/route.js";
-import { nodeMenu } from "../../../run/page/data.js";
+import { momentOf } from "../../../run/picture/moment.js";
+import { itemsOf, messageHead, nodeHead, showMenu } from "../../../run/stage/menus.js";
 import { Stage } from "../../../run/stage/stage.js";
 import { loadProtocol, viewOf } from "../../../run/views.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
-import { Board, endsOf } from "./board.js";
+import { Board } from "./board.js";
 import {
   VERB_LOOKS,
-  choiceWords,
   drawBudget,
   drawLater,
   drawMoves,
@@ -136,9 +136,17 @@ export class PuzzleView {
 
   /** @param {Choice} choice */
   choose(choice) {
-    if (!this.table.allows(choice)) return;
+    if (this.table.allows(choice)) this.move((game) => game.choose(choice));
+  }
+
+  deliverAll() {
+    if (this.table.allows({ do: "next" })) this.move((game) => game.deliverAll());
+  }
+
+  /** Plays the learner's turns, and shows what follows. @param {(game: import("./game.js").Game) => void} play */
+  move(play) {
     const { game } = this.table;
-    game.choose(choice);
+    play(game);
     this.mistake = "";
     this.update();
     this.host.querySelector(".puzzle-outcome")?.scrollIntoView({ block: "nearest" });
@@ -190,54 +198,56 @@ export class PuzzleView {
     const key = keyName(event).toLowerCase();
     const verb = MESSAGE_VERBS.find((each) => VERB_LOOKS[each].key === key);
     if (event.altKey) return;
-    if (key === "u" || key === "ctrl+z") this.goBack(game.turns.length - 1);
+    if (key === "u" || key === "ctrl+z") this.goBack(game.lastClick);
+    else if (key === "a") this.deliverAll();
     else if (verb === "next" && replay) this.step();
     else if (verb) this.choose({ do: verb });
     else return;
     event.preventDefault();
   }
 
-  /** The entries of a menu, for those choices that are allowed. @param {Choice[]} choices */
-  items(choices) {
-    return choices
-      .filter((choice) => this.table.allows(choice))
-      .map((choice) => ({ label: choiceWords(choice), run: () => this.choose(choice) }));
-  }
-
   /** @param {number} which */
   openNode(which) {
-    const { player, view } = this.board;
-    const note = nodeMenu({ player, view, stage: this.stage }, which);
-    this.openNote(note, [
-      { do: "crash", which },
-      { do: "restart", which },
-    ]);
+    const { table, board, stage } = this;
+    const choiceOf = (/** @type {{ id: string }} */ { id }) => /** @type {Choice} */ ({ do: id, which });
+    const verbs = nodeFaults(table.game.nodes[which]).filter(
+      (verb) => ["crash", "restart"].includes(verb.id) && table.allows(choiceOf(verb)),
+    );
+    const head = nodeHead({ player: board.player, view: board.view, stage }, which);
+    this.openNote(
+      head,
+      itemsOf(verbs, (verb) => this.choose(choiceOf(verb))),
+    );
   }
 
   /** @param {number} id @param {Point} at */
   openMessage(id, at) {
-    const { game } = this.table;
+    const { table, board } = this;
+    const { game } = table;
     const message = game.sim.message(id);
-    const note = { ...at, title: this.board.wordsOf(message) };
-    const ends = `${capital(endsOf(message))}.`;
+    const head = messageHead(message, board.view, momentOf(board.player, board.story));
     const which = game.held.findIndex((held) => held.id === id);
-    if (id === game.next?.id)
-      this.openNote(
-        { ...note, text: ends },
-        MESSAGE_VERBS.map((verb) => ({ do: verb })),
-      );
-    else if (which >= 0) this.openNote({ ...note, text: `${ends} You hold it.` }, [{ do: "release", which }]);
-    else
-      this.openNote({
-        ...note,
-        text: `${ends} ${game.isOffered(message) ? "Its turn comes later." : "It arrives by itself."}`,
-      });
+    const earlier = game.coming.findIndex((each) => each.id === id);
+    /** @param {{ id: string }} verb @returns {Choice} */
+    const choiceOf = ({ id: verb }) => {
+      const own = verb === "deliver" ? (which < 0 ? "next" : "release") : verb;
+      return /** @type {Choice} */ (which < 0 ? { do: own } : { do: own, which });
+    };
+    const offered = which >= 0 || earlier >= 0 ? messageVerbs(message) : [];
+    const verbs = offered.filter((verb) => verb.id !== "delay" && table.allows(choiceOf(verb)));
+    const items = itemsOf(verbs, (verb) =>
+      which < 0 ? this.move(() => game.chooseFor(id, choiceOf(verb).do)) : this.choose(choiceOf(verb)),
+    );
+    const order =
+      earlier > 0 ? ` ${counted(earlier, "other message arrives", "other messages arrive")} first.` : "";
+    const text = `${head.text}${game.isOffered(message) ? order : " It arrives by itself."}`;
+    this.openNote({ ...at, ...head, text }, items);
   }
 
-  /** @param {Point & { title: string, text: string }} note @param {Choice[]} [choices] */
-  openNote(note, choices = []) {
+  /** @param {import("../../../run/stage/menus.js").Head} head @param {import("../../../lib/menu.js").MenuItem[]} [items] */
+  openNote(head, items) {
     if (this.timer) this.play(false);
-    openMenu({ ...note, items: [...this.items(choices), { label: "Close", run: () => {} }] });
+    showMenu(head, items);
   }
 
   /** Shows the game after it has changed. */

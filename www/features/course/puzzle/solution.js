@@ -12,8 +12,8 @@ import { Game, played } from "./game.js";
 /** The maximum number of turns in one game. */
 export const TURNS_MAX = 500;
 
-/** The version of the moves in a link. Moves without a version have the first. */
-const MOVES_VERSION = 1;
+/** The latest version of the moves in a link. Moves without a version have the first. The second can drop and duplicate a held message. */
+const MOVES_VERSION = 2;
 
 /** Thrown for a link that a later version of Synod has made. */
 export class NewerMovesError extends Error {}
@@ -32,10 +32,11 @@ export const movesOf = ({ turns }) =>
 function choiceFor(game, move, isFirst) {
   const verb = VERBS.find((each) => each in move) ?? "drop";
   const { before, after, [verb]: target } = move;
-  if (verb === "drop" || verb === "hold" || verb === "duplicate")
-    return game.next?.name === target ? { do: verb } : null;
+  const isAboutNode = verb === "crash" || verb === "restart";
+  if (!isAboutNode && verb !== "release" && !before && !after && game.next?.name === target)
+    return { do: verb };
   const isDue = before ? game.next?.name === before : after ? game.last === after : isFirst;
-  const which = verb === "release" ? game.held.findIndex(({ name }) => name === target) : Number(target);
+  const which = isAboutNode ? Number(target) : game.held.findIndex(({ name }) => name === target);
   return isDue && which >= 0 ? { do: verb, which } : null;
 }
 
@@ -64,13 +65,17 @@ export function withRule(puzzle) {
   return { ...puzzle, run: { ...puzzle.run, options: run.options } };
 }
 
+/** @param {Choice} choice */
+const needsSecondVersion = ({ do: verb, which }) =>
+  which !== undefined && (verb === "drop" || verb === "duplicate");
+
 /**
  * Such as "v1-n3dn2c1n4": the version, and then the moves. A number counts the turns after "n", and is `which` after the
  * other letters.
  * @param {Choice[]} choices
  */
 export const packChoices = (choices) =>
-  `v${MOVES_VERSION}-` +
+  `v${choices.some(needsSecondVersion) ? 2 : 1}-` +
   choices
     .map((choice) => `${LETTERS[choice.do]}${choice.which ?? ""}`)
     .join("")
@@ -83,7 +88,7 @@ export function unpackSolution(puzzle, versioned) {
     throw new NewerMovesError(
       `The solution in this link has version ${version}, and this Synod reads version ${MOVES_VERSION}. Open the link in a newer Synod, or solve the puzzle yourself.`,
     );
-  if (!/^([dht]|[rcs]\d|n\d{1,3}){1,200}$/.test(packed)) throw new Error("Its moves cannot be read.");
+  if (!/^(h|[dt]\d?|[rcs]\d|n\d{1,3}){1,200}$/.test(packed)) throw new Error("Its moves cannot be read.");
   /** @type {Choice[]} */
   const choices = [...packed.matchAll(/(\D)(\d*)/g)].flatMap(([, letter, number]) => {
     const verb = VERBS.find((each) => LETTERS[each] === letter);

@@ -1,0 +1,56 @@
+// The controls in the picture: focus, keys and typed text.
+import { expect, test } from "@playwright/test";
+import { barriersIn } from "./barriers.js";
+import { failOnErrors, openOwn } from "./runs.js";
+
+failOnErrors();
+test.use({ reducedMotion: "reduce" });
+
+const requests = (page) =>
+  page.evaluate(() => window.synod.player.scenario.script.filter((entry) => entry.do === "request"));
+
+test("a card keeps its text and focus while the run plays, refuses bad input, and sends on Enter", async ({
+  page,
+}) => {
+  await openOwn(page, "raft");
+  const you = page.getByRole("group", { name: "You", exact: true });
+  const value = you.getByLabel("Value");
+  await you.getByRole("button", { name: "Write" }).click();
+  await page.keyboard.press("r");
+  await page.evaluate(() => window.synod.player.play());
+  // Each of these letters is a shortcut of the page.
+  await page.keyboard.type("n o t");
+  await expect(page.locator('[data-client="0"]')).toHaveAccessibleName(/write x = 42: ok/, {
+    timeout: 20_000,
+  });
+  await expect(value).toBeFocused();
+  await expect(value).toHaveValue("n o t");
+  await value.press("Enter");
+  await expect(page.locator("#stage").getByRole("alert")).toHaveText("“Value” must be a whole number.");
+  await value.fill("-7");
+  await value.press("Enter");
+  await expect(value).toHaveValue("");
+  expect((await requests(page)).map(({ op }) => op.put[1])).toEqual([42, -7]);
+  await expect(page.locator("#stage [data-node]")).toHaveCount(3);
+});
+
+test("the keyboard adds a client, and asks through the dialog in its menu", async ({ page }) => {
+  await openOwn(page, "raft");
+  await page.getByRole("button", { name: "Add a client" }).press("Enter");
+  await expect(
+    page.getByRole("group", { name: "Client 1" }).getByRole("button", { name: "Write" }),
+  ).toBeFocused();
+  expect(await barriersIn(page)).toEqual([]);
+  await page.locator('[data-client="1"]').press("Enter");
+  await page.getByRole("menuitem", { name: "Another request…" }).press("Enter");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Kind of request").selectOption("delete");
+  await expect(dialog.getByLabel("Value", { exact: true })).toHaveCount(0);
+  await dialog.getByLabel("Key").fill("y".repeat(21));
+  await dialog.getByLabel("Key").press("Enter");
+  await expect(dialog.getByRole("alert")).toContainText("at most 20 characters");
+  await dialog.getByLabel("Key").fill("y");
+  await dialog.getByLabel("Key").press("Enter");
+  await expect(dialog).toBeHidden();
+  expect(await requests(page)).toMatchObject([{ client: 1, op: { delete: "y" } }]);
+});

@@ -1,0 +1,171 @@
+// One client's card: its name, its latest requests with their results, and its form.
+
+import { Check, X } from "lucide";
+import { centreOf, grown } from "../picture/geometry.js";
+import { textWidth } from "../picture/measure.js";
+import { fieldWidth } from "./layout.js";
+import { obstacleOf, requestsOf } from "./requests.js";
+import { valuesOf } from "./forms.js";
+
+/** @typedef {import("./types").ClientCard} ClientCard */
+/** @typedef {import("./types").CardRequest} CardRequest */
+/** @typedef {import("./types").Field} Field */
+
+export const CARD_PAD = 10;
+export const CARD_HEAD = 30;
+export const LINE = 24;
+const ANY_NODE = "any";
+/** @type {Record<Colour, import("../../lib/icons.js").Icon | undefined>} */
+const RESULT_ICONS = { good: Check, bad: X };
+
+/** The height of a card without a form. @param {number} lines how many requests it lists */
+export const cardHeight = (lines) => CARD_HEAD + lines * LINE + (lines > 0 ? 2 : 0);
+
+/** "You" or "Client 2". A picture without the user's cards has only numbers. @param {Drawing} drawing @param {Moment} moment @param {number} id */
+export const clientTitle = ({ hasCards }, { you }, id) => (hasCards && id === you ? "You" : `Client ${id}`);
+
+/** Draws the frame of a card, and makes it the part "client N". @param {Drawing} drawing @param {Moment} moment @param {number} id @param {Box} box @param {boolean} [isOpen] */
+export function drawFrame(drawing, moment, id, box, isOpen = false) {
+  const isPaused = moment.pausedClients.has(id);
+  const style = isPaused
+    ? { stroke: "warn", width: 2, dash: "6 4" }
+    : { stroke: isOpen ? "ink" : "mark", width: isOpen ? 2 : 1 };
+  drawing.rect(drawing.take(drawing.part(`client ${id}`, box)), { ...style, fill: "panel", radius: 12 });
+}
+
+/** Draws a card's name at the start of a line, and returns where it ends. @param {Drawing} drawing @param {Moment} moment @param {number} id @param {Box} line */
+export function drawTitle(drawing, moment, id, line) {
+  const { y } = centreOf(line);
+  const title = clientTitle(drawing, moment, id);
+  const isPaused = moment.pausedClients.has(id);
+  const texts = isPaused ? [`${title} · paused`, `C${id} · paused`, title] : [title, `C${id}`];
+  const style = { size: line.width < 100 && !isPaused ? 14 : 15, bold: true, room: line.width };
+  const { x, width } = drawing.text(texts, { x: line.x, y }, { ...style, colour: isPaused ? "warn" : "ink" });
+  return x + width;
+}
+
+/** @param {ClientCard} card @param {CardRequest} request @returns {{ text: string | string[], colour?: Colour }} */
+function resultOf(card, request) {
+  const { status, response } = request;
+  if (status === "waiting") return { text: "waiting…", colour: "soft" };
+  if (status === "gave up") return { text: "no answer", colour: "bad" };
+  if (status === "refused") return { text: "refused", colour: "bad" };
+  return card.result?.(request) ?? { text: response ?? "done" };
+}
+
+/**
+ * Draws a request and its result in one line.
+ * @param {Drawing} drawing
+ * @param {ClientCard} card
+ * @param {CardRequest} request
+ * @param {Box} line
+ * @param {boolean} isLatest
+ */
+export function drawRequest(drawing, card, request, line, isLatest) {
+  const { id, event, op, status } = request;
+  const { text, colour = "ink" } = resultOf(card, request);
+  const words = [card.words(op)].flat();
+  const icon = RESULT_ICONS[colour];
+  const { y } = centreOf(line);
+  const isWaiting = status === "waiting";
+  const bold = isWaiting && line.width >= 170;
+  const inset = icon ? 17 : 0;
+  const spare = line.width - textWidth(words.at(-1) ?? "", 14, bold) - 8;
+  const room = Math.max(spare, line.width * 0.5) - inset;
+  const style = { colour, bold: !isWaiting, room, align: /** @type {const} */ ("end") };
+  const result = drawing.text(text, { x: line.x + line.width, y }, style);
+  if (icon) drawing.icon(icon, { x: result.x - 9, y }, 14, colour);
+  const left = { colour: isLatest ? "ink" : "soft", bold, room: result.x - inset - 6 - line.x };
+  drawing.text(words, { x: line.x, y }, left);
+  const box = drawing.part(`operation ${event}`, grown(line, 3, -2));
+  if (card.partName) drawing.part(`client ${id.client} ${card.partName(op)}`, box);
+  if (!isWaiting || !drawing.desk) return;
+  const under = y + 9;
+  drawing.line(
+    { ...result, y: under },
+    { x: result.x + result.width, y: under },
+    { stroke: "mark", width: 1 },
+  );
+  const label = `Go to the end of “${words[0]}”`;
+  drawing.control(grown(result, 3, 0), {
+    name: `request of ${id.client}`,
+    buttons: [{ label, look: "area", press: () => ({ follow: id }) }],
+  });
+}
+
+/** Lists a client's latest requests in a box, and tells a screen reader about the card. @param {Drawing} drawing @param {Moment} moment @param {ClientCard} card @param {number} id @param {Box} box */
+export function drawRequests(drawing, moment, card, id, box) {
+  const all = requestsOf(moment, card, id);
+  const requests = all.slice(Math.max(0, all.length - Math.floor(box.height / LINE + 0.01)));
+  requests.forEach((request, k) => {
+    const line = { ...box, y: box.y + k * LINE, height: LINE };
+    drawRequest(drawing, card, request, line, request === all.at(-1));
+  });
+  if (all.length === 0 && box.height >= LINE)
+    drawing.text(
+      ["No request yet", ""],
+      { x: box.x, y: box.y + LINE / 2 },
+      { colour: "soft", room: box.width },
+    );
+}
+
+/** What a screen reader says of a card. @param {Drawing} drawing @param {Moment} moment @param {ClientCard} card @param {number} id */
+export function spokenCard(drawing, moment, card, id) {
+  const first = (/** @type {string | string[] | undefined} */ texts) => [texts].flat()[0];
+  const title = clientTitle(drawing, moment, id);
+  const parts = [
+    title === "You" ? `You, client ${id}` : title,
+    moment.pausedClients.has(id) && "paused",
+    first(card.status?.(moment, id)?.text),
+    ...requestsOf(moment, card, id).map(
+      (each) => `${first(card.words(each.op))}: ${first(resultOf(card, each).text)}`,
+    ),
+  ];
+  return parts.filter(Boolean).join(", ");
+}
+
+/** Draws a card without a form. It lists as many requests as fit. @param {Drawing} drawing @param {Moment} moment @param {ClientCard} card @param {number} id @param {Box} box */
+export function drawClientCard(drawing, moment, card, id, box) {
+  const inner = grown(box, -CARD_PAD, 0);
+  drawFrame(drawing, moment, id, box);
+  drawTitle(drawing, moment, id, { ...inner, y: box.y + 2, height: CARD_HEAD - 2 });
+  drawRequests(drawing, moment, card, id, {
+    ...inner,
+    y: box.y + CARD_HEAD - 2,
+    height: box.height - CARD_HEAD,
+  });
+}
+
+/** The field in which the user chooses the node that a client asks. @param {Moment} moment @param {ClientCard} card @param {number} id @returns {Field} */
+function nodeField(moment, card, id) {
+  const options = [
+    { value: ANY_NODE, label: "ask any node" },
+    ...moment.nodes.map((node) => ({ value: String(node.id), label: `ask node ${node.id}` })),
+  ];
+  const value = String(card.node?.(moment, id) ?? ANY_NODE);
+  return { name: "asks", label: "Whom to ask", kind: "choice", value, options };
+}
+
+/**
+ * Returns the form of a client, the field for the node that it asks, and that node.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {ClientCard} card
+ * @param {number} client
+ */
+export function clientForm(drawing, moment, card, client) {
+  const name = `client ${client}`;
+  const field = card.choosesNode === false ? null : nodeField(moment, card, client);
+  const chosen = field ? valuesOf({ fields: [field] }, drawing.desk?.typedIn(name) ?? {}).asks : ANY_NODE;
+  const node = chosen === ANY_NODE ? undefined : Number(chosen);
+  const { fields = [], buttons } = card.form(moment, client, (op) => ({ do: "request", client, node, op }));
+  const obstacle = obstacleOf(moment, client);
+  /** @type {import("./types").Form} */
+  const form = {
+    name,
+    label: clientTitle(drawing, moment, client),
+    fields,
+    buttons: buttons.map((button) => ({ ...button, blocked: obstacle ?? button.blocked })),
+  };
+  return { form, node, asks: field && { ...field, width: fieldWidth(field) - 4 } };
+}

@@ -1,0 +1,294 @@
+// The clients' cards beside a picture: a column, or one row on a phone.
+
+import { drawLink } from "../picture/cuts.js";
+import { centreOf, grown } from "../picture/geometry.js";
+import { cardOf } from "./asks.js";
+import {
+  CARD_HEAD,
+  CARD_PAD,
+  LINE,
+  cardHeight,
+  clientForm,
+  drawFrame,
+  drawRequests,
+  drawTitle,
+  spokenCard,
+} from "./client-card.js";
+import { ROW, buttonWidth, formHeight } from "./layout.js";
+import { LISTED_MAX, clientsWithCards, isWaiting } from "./requests.js";
+
+/** @typedef {import("./types").ClientCard} ClientCard */
+/** @typedef {import("./types").Intent} Intent */
+/** @typedef {{ id: number } & ReturnType<typeof clientForm>} OpenCard */
+
+const WIDTH = 232;
+/** A narrower picture has the cards in a row above it. */
+const COLUMN_FROM = 700;
+/** Between two cards, and between the cards and the picture. */
+const [GAP, COLUMN_GAP, ROW_GAP] = [6, 28, 12];
+const CHIP = { width: 41, height: 26 };
+const ROW_CHIP = 30;
+const ROW_CHIPS_MAX = 3;
+const OPEN_MAX = 3;
+const MENU_MAX = 30;
+
+/** The cards of one drawing. */
+class Cards {
+  /** @param {Drawing} drawing @param {Moment} moment @param {View} view @param {import("./desk.js").Desk} desk @param {ClientCard} card */
+  constructor(drawing, moment, view, desk, card) {
+    this.drawing = drawing;
+    this.moment = moment;
+    this.view = view;
+    this.desk = desk;
+    this.card = card;
+    this.ids = clientsWithCards(moment);
+    const opened = desk.opened.filter((id) => this.ids.includes(id));
+    /** The clients whose forms are open if there is room, the most wanted first. */
+    this.wanted = [...new Set([...opened, moment.you])].slice(0, OPEN_MAX);
+    /** The cards that have a form. @type {OpenCard[]} */
+    this.open = [];
+  }
+
+  /** @param {number} id @returns {OpenCard} */
+  formOf(id) {
+    return { id, ...clientForm(this.drawing, this.moment, this.card, id) };
+  }
+
+  /** What "+ Client" and "+ Node" do. */
+  get additions() {
+    const { view, moment, desk } = this;
+    /** @type {Intent | null} */
+    const join = desk.info.membership ? { do: "join" } : null;
+    const node = view.play?.addNode ? view.play.addNode(moment) : join;
+    return [
+      { id: "Client", label: "Add a client", intent: /** @type {Intent} */ ({ card: "new" }) },
+      ...(node ? [{ id: "Node", label: "Add a node", intent: node }] : []),
+    ];
+  }
+
+  /** A menu that opens the forms of clients that have no room. @param {number[]} ids */
+  verbsFor(ids) {
+    const verb = (/** @type {number} */ id) => ({
+      id: `client ${id}`,
+      label: this.askAs(id),
+      intent: { card: id },
+    });
+    return ids.slice(0, MENU_MAX).map(verb);
+  }
+
+  /** @param {number} id */
+  askAs(id) {
+    return id === this.ids[0] ? "Ask as yourself" : `Ask as client ${id}`;
+  }
+
+  /** @param {Box} box @param {string} name @param {Omit<import("./types").Button, "press">} button @param {Intent} intent */
+  button(box, name, button, intent) {
+    this.drawing.control(box, { name, buttons: [{ ...button, press: () => intent }] });
+  }
+
+  /** @param {OpenCard} open @param {number} lines */
+  heightOf({ form }, lines) {
+    const height = formHeight(this.drawing, form, WIDTH - 2 * CARD_PAD);
+    return cardHeight(lines + (this.card.status ? 1 : 0)) + (height > 0 ? height + CARD_PAD + 2 : 4);
+  }
+
+  /** Returns the richest arrangement that fits a height. @param {number} room */
+  plan(room) {
+    const { ids, wanted } = this;
+    const forms = wanted.map((id) => this.formOf(id));
+    for (let count = forms.length; count > 0; count--)
+      for (let lines = ids.length === 1 ? LISTED_MAX : 2; lines > 0; lines--) {
+        const open = forms.slice(0, count);
+        const closed = (ids.length - count) * (cardHeight(1) - 2 + GAP);
+        if (open.reduce((sum, each) => sum + this.heightOf(each, lines) + GAP, closed) <= room)
+          return { open, lines, hasChips: false };
+      }
+    return { open: forms.slice(0, 1), lines: room > 260 ? 2 : 1, hasChips: true };
+  }
+
+  drawColumn() {
+    const { drawing, ids } = this;
+    const { area } = drawing;
+    const bottom = area.y + area.height - (drawing.desk ? ROW : 0);
+    const { open, lines, hasChips } = this.plan(bottom - area.y);
+    this.open = open;
+    let { y } = area;
+    for (const id of hasChips ? [open[0].id] : ids) {
+      const own = open.find((each) => each.id === id);
+      const height = own ? this.heightOf(own, lines) : cardHeight(1) - 2;
+      if (own) this.drawOpen(own, { x: area.x, y, width: WIDTH, height }, lines);
+      else this.drawClosed(id, { x: area.x, y, width: WIDTH, height });
+      y += height + GAP;
+    }
+    const rest = ids.filter((id) => id !== open[0].id);
+    if (hasChips) y = this.drawChips(rest, { x: area.x, y, width: WIDTH, height: bottom - y });
+    let { x } = area;
+    for (const { id, label: spoken, intent } of this.additions) {
+      const box = { x, y, width: buttonWidth(`+ ${id}`), height: ROW - 2 };
+      this.button(box, `add ${id}`, { label: `+ ${id}`, spoken, look: "quiet" }, intent);
+      x += box.width + GAP;
+    }
+    drawing.area = { ...area, x: area.x + WIDTH + COLUMN_GAP, width: area.width - WIDTH - COLUMN_GAP };
+  }
+
+  /** @param {OpenCard} open @param {Box} box @param {number} lines */
+  drawOpen({ id, form, asks }, box, lines) {
+    const { drawing, moment, card } = this;
+    const inner = grown(box, -CARD_PAD, 0);
+    const width = asks && drawing.desk ? asks.width : 0;
+    drawFrame(drawing, moment, id, box, Boolean(drawing.desk));
+    drawTitle(drawing, moment, id, {
+      ...inner,
+      y: box.y + 3,
+      width: inner.width - width,
+      height: CARD_HEAD - 2,
+    });
+    let y = box.y + CARD_HEAD;
+    if (card.status) {
+      this.drawStatus(id, { ...inner, y, height: LINE });
+      y += LINE;
+    }
+    drawRequests(drawing, moment, card, id, { ...inner, y, height: lines * LINE });
+    const place = { x: box.x + box.width - width - 5, y: box.y + 4, width, height: CARD_HEAD - 4 };
+    const fields = [...(asks ? [{ ...asks, place }] : []), ...(form.fields ?? [])];
+    drawing.control({ ...inner, y: y + lines * LINE + 4, height: ROW }, { ...form, fields });
+  }
+
+  /** Returns whether the client has a status. @param {number} id @param {Box} line */
+  drawStatus(id, line) {
+    const { text = "", colour = "ink" } = this.card.status?.(this.moment, id) ?? {};
+    this.drawing.text(text, { x: line.x, y: centreOf(line).y }, { colour, bold: true, room: line.width });
+    return text.length > 0;
+  }
+
+  /** Draws the one thing to know of a client: the request that it waits for, its status, or its last result. @param {number} id @param {Box} line */
+  drawLatest(id, line) {
+    const { drawing, moment, card } = this;
+    if (isWaiting(moment, id) || !this.drawStatus(id, line)) drawRequests(drawing, moment, card, id, line);
+  }
+
+  /** @param {number} id @param {Box} box */
+  drawClosed(id, box) {
+    const { drawing, moment } = this;
+    const inner = grown(box, -CARD_PAD, 0);
+    const width = buttonWidth("Ask…");
+    drawFrame(drawing, moment, id, box);
+    drawTitle(drawing, moment, id, { ...inner, y: box.y + 3, width: inner.width - width, height: LINE });
+    const place = { x: box.x + box.width - width - 3, y: box.y + 3, width, height: LINE };
+    this.button(
+      place,
+      `client ${id}`,
+      { label: "Ask…", spoken: this.askAs(id), look: "quiet" },
+      { card: id },
+    );
+    this.drawLatest(id, { ...inner, y: box.y + LINE + 3, height: LINE });
+  }
+
+  /** @param {number} id @param {Box} box */
+  drawChip(id, box) {
+    const { drawing, moment } = this;
+    const texts = id === this.ids[0] ? "You" : [`C${id}`, String(id)];
+    drawFrame(drawing, moment, id, box);
+    drawing.text(texts, centreOf(box), { size: 13, bold: true, align: "middle", room: box.width - 2 });
+    this.button(box, `client ${id}`, { label: this.askAs(id), look: "area" }, { card: id });
+  }
+
+  /** Draws small cards in rows, and counts those without room. Returns where they end. @param {number[]} ids @param {Box} room */
+  drawChips(ids, room) {
+    const [across, down] = [CHIP.width + GAP, CHIP.height + GAP];
+    const columns = Math.floor((room.width + GAP) / across);
+    const rows = Math.max(0, Math.floor(room.height / down));
+    const shown = ids.length <= rows * columns ? ids : ids.slice(0, Math.max(0, rows - 1) * columns);
+    shown.forEach((id, k) => {
+      const place = { x: room.x + (k % columns) * across, y: room.y + Math.floor(k / columns) * down };
+      this.drawChip(id, { ...place, ...CHIP });
+    });
+    const y = room.y + Math.ceil(shown.length / columns) * down;
+    const rest = ids.slice(shown.length);
+    if (rest.length === 0 || rows === 0) return y;
+    const label = `${rest.length} more`;
+    const menu = { title: "Clients", verbs: this.verbsFor(rest) };
+    this.button(
+      { ...room, y, height: CHIP.height },
+      "more clients",
+      { label, spoken: `${label} clients` },
+      { menu },
+    );
+    return y + down;
+  }
+
+  /** Draws one card across the picture. The other clients are small cards in its head. */
+  drawRow() {
+    const { drawing, moment, ids } = this;
+    const { area } = drawing;
+    const open = this.formOf(this.wanted[0]);
+    const { id, asks } = open;
+    const form = { ...open.form, fields: [...(asks ? [asks] : []), ...(open.form.fields ?? [])] };
+    const inner = grown(area, -GAP, 0);
+    const height = formHeight(drawing, form, inner.width);
+    const box = { ...area, height: CARD_HEAD + 2 + (height && height + GAP) };
+    this.open = [open];
+    drawFrame(drawing, moment, id, box, Boolean(drawing.desk));
+    drawing.control({ ...inner, y: box.y + CARD_HEAD + 2, height: ROW }, form);
+    const others = ids.filter((other) => other !== id);
+    const chips = others.slice(0, ROW_CHIPS_MAX);
+    const seat = (/** @type {number} */ k) => ({
+      x: inner.x + inner.width - (chips.length + 1 - k) * (ROW_CHIP + 2) + 2,
+      y: box.y + 4,
+      width: ROW_CHIP,
+      height: LINE,
+    });
+    chips.forEach((other, k) => this.drawChip(other, seat(k)));
+    const menu = {
+      title: "Clients and nodes",
+      verbs: [...this.additions, ...this.verbsFor(others.slice(chips.length))],
+    };
+    this.button(seat(chips.length), "add", { label: "+", spoken: menu.title, look: "quiet" }, { menu });
+    const head = { x: box.x + CARD_PAD, y: box.y + 4, width: 120, height: LINE };
+    const x = drawTitle(drawing, moment, id, head) + CARD_PAD;
+    this.drawLatest(id, { ...head, x, width: seat(0).x - GAP - x });
+    drawing.area = { ...area, y: area.y + box.height + ROW_GAP, height: area.height - box.height - ROW_GAP };
+  }
+
+  /** Draws a dashed line from each open card to the node that it asks, unless one of its messages travels. */
+  drawLinks() {
+    const { drawing, moment } = this;
+    for (const { id, node } of drawing.desk ? this.open : []) {
+      const isBusy = moment.flights.some(({ from, to }) => from === -id - 1 || to === -id - 1);
+      if (node !== undefined && !isBusy) drawLink(drawing, moment, `client ${id}`, `node ${node}`);
+    }
+  }
+}
+
+/**
+ * Draws the clients' cards, and the picture in the area that they leave. Returns a function that draws the lines
+ * between them, once the walls stand.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {View} view
+ * @param {import("./desk.js").Desk} desk
+ * @param {() => void} drawPicture
+ */
+export function drawWithCards(drawing, moment, view, desk, drawPicture) {
+  const card = cardOf(view, moment.options);
+  if (!card) {
+    drawPicture();
+    return () => {};
+  }
+  const { area } = drawing;
+  const cards = new Cards(drawing, moment, view, desk, card);
+  drawing.hasCards = true;
+  if (drawing.width < COLUMN_FROM) cards.drawRow();
+  else cards.drawColumn();
+  const drawn = cards.ids.flatMap((id) => {
+    const box = drawing.parts.get(`client ${id}`);
+    return box ? [{ id, box }] : [];
+  });
+  drawPicture();
+  drawing.area = area;
+  for (const { id, box } of drawn) {
+    drawing.part(`client ${id}`, box);
+    drawing.cardTexts.set(id, spokenCard(drawing, moment, card, id));
+  }
+  return () => cards.drawLinks();
+}

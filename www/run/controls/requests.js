@@ -1,0 +1,57 @@
+// The clients' latest requests, as their cards show them.
+
+/** @typedef {import("./types").CardRequest} CardRequest */
+
+/** How many requests of a client a card can list. */
+export const LISTED_MAX = 3;
+
+/**
+ * The latest requests of a client that its card has words for, oldest first.
+ * @param {Moment} moment
+ * @param {Pick<import("./types").ClientCard, "words">} card
+ * @param {number} client
+ * @returns {CardRequest[]}
+ */
+export function requestsOf(moment, card, client) {
+  const all = client < moment.clients ? moment.requestsOf(client) : [];
+  return all
+    .filter(({ op }) => card.words(op).length > 0)
+    .slice(-LISTED_MAX)
+    .map(({ serial, event, end_event, op, status, result, response }) => ({
+      ...{ id: { client, serial }, began: event, event: end_event ?? event, op, result },
+      status: status === "gave_up" ? "gave up" : /** @type {CardRequest["status"]} */ (status),
+      response: response ?? undefined,
+    }));
+}
+
+/** Whether a client waits for an answer. @param {Moment} moment @param {number} client */
+export const isWaiting = (moment, client) => Boolean(moment.clientStates()[client]?.waiting);
+
+/** @type {Reader<{ count: number }>} */
+const COUNT = {
+  start: () => ({ count: 0 }),
+  take: (state, { kind }) => void (kind === "request" && state.count++),
+};
+
+/** How many requests all clients have sent so far. @param {Moment} moment */
+export const requestCount = (moment) => moment.fold(COUNT).count;
+
+/** The clients that have a card: the user's first, then all that have a part in the run. @param {Moment} moment */
+export function clientsWithCards(moment) {
+  const takesPart = (/** @type {ReturnType<Moment["clientStates"]>[number]} */ client) =>
+    client.is_own ||
+    client.is_automatic ||
+    client.is_paused ||
+    client.cut_from.length > 0 ||
+    moment.requestsOf(client.id).length > 0;
+  const others = moment.clientStates().filter((client) => client.id !== moment.you && takesPart(client));
+  return [moment.you, ...others.map(({ id }) => id)];
+}
+
+/** Says why a client cannot send a request now. @param {Moment} moment @param {number} client */
+export function obstacleOf(moment, client) {
+  const { is_paused: isPaused = false, can_ask: canAsk = true } = moment.clientStates()[client] ?? {};
+  const who = client === moment.you ? "You are" : `Client ${client} is`;
+  if (isPaused) return `${who} paused. Click the card to resume.`;
+  return canAsk ? undefined : `${who} still waiting for an answer. Press Next, or ask as another client.`;
+}

@@ -1,0 +1,62 @@
+// The menus of a picture's nodes, clients and messages. The playground, scenes, chapters and puzzles all open these.
+
+import { capital, nodesListed, peerName } from "../../lib/format.js";
+import { openMenu } from "../../lib/menu.js";
+import { clientClock } from "../clients.js";
+import { plainLabel } from "../picture/chosen-messages.js";
+
+/** @typedef {import("../controls/types").Verb} Verb */
+/** @typedef {Point & { title: string, text?: string, isAnswer?: boolean }} Head where a menu opens, and what stands above its entries */
+
+/**
+ * @template {Omit<Verb, "id" | "intent">} Entry
+ * @param {Entry[]} verbs
+ * @param {(verb: Entry) => unknown} choose
+ * @returns {import("../../lib/menu.js").MenuItem[]}
+ */
+export const itemsOf = (verbs, choose) =>
+  verbs.map((verb) => {
+    const { label, danger, isRare, checked } = verb;
+    return { label, danger, isRare, checked, run: () => void choose(verb) };
+  });
+
+/** A menu without entries gets one that closes it, so that it can take the focus. @param {Head} head @param {import("../../lib/menu.js").MenuItem[]} [items] @param {() => void} [onClose] */
+export function showMenu(head, items = [], onClose = undefined) {
+  openMenu({ ...head, items: items.length > 0 ? items : [{ label: "Close", run: () => {} }], onClose });
+}
+
+/** @param {import("./stage.js").Stage} stage @param {number} id @param {"node" | "client"} [kind] @returns {Point} */
+export function cornerOf({ targets, host }, id, kind = "node") {
+  const box = targets.rectOf(id, kind);
+  if (box) return { x: box.right - 10, y: box.top };
+  const { left, width, top } = host.getBoundingClientRect();
+  return { x: left + width / 2, y: top + 20 };
+}
+
+/** @param {{ player: Player, view: View, stage: import("./stage.js").Stage }} shown @param {number} id @returns {Head} */
+export function nodeHead({ player, view, stage }, id) {
+  const { state } = view.node(player.frame().node(id), player.simulation.node(id));
+  return { ...cornerOf(stage, id), title: `Node ${id}`, text: state };
+}
+
+/** Names a message as its label in the picture does. @param {MessageDetail} message @param {StageView} view @param {Moment} moment */
+export function messageHead(message, view, moment) {
+  const { text, cargo = [] } = view.label?.(message, moment) ?? plainLabel(message, view);
+  const ends = `From ${peerName(message.from)} to ${peerName(message.to)}.`;
+  return {
+    title: [text, ...cargo.map((cell) => `[${cell.text}]`)].join(" "),
+    text: message.fate === "waiting" ? `${ends} You hold it.` : ends,
+  };
+}
+
+/** @param {number} client @param {Moment} moment */
+export function clientHead(client, { scenario, now, pausedClients, clientCuts }) {
+  const { pace } = clientClock(scenario.script ?? [], client, now);
+  const cut = clientCuts.get(client);
+  const facts = [
+    pausedClients.has(client) && "paused",
+    cut && `cut off from ${nodesListed(cut)}`,
+    pace !== 1 && `its clock is ${pace > 1 ? "fast" : "slow"}`,
+  ];
+  return { title: `Client ${client}`, text: capital(facts.filter(Boolean).join("; ")) };
+}
