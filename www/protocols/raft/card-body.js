@@ -7,7 +7,7 @@ import { colourOf } from "../../run/picture/drawing.js";
 import { boundsOf, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { drawValue } from "./card.js";
-import { TWO_LINES, VALUE_WIDTH, drawIndices, drawLog, indicesFrom } from "./cells.js";
+import { TWO_LINES, VALUE_WIDTH, drawIndices, drawLog, indicesFrom, valueWidthOf } from "./cells.js";
 import { showsTerms, showsValues } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -92,7 +92,9 @@ function slotsOf(scene, row, hasCommands, stressed) {
   const fitting = (/** @type {number} */ least) =>
     Math.max(1, Math.floor((room.width + CELL_GAP) / (least + CELL_GAP)));
   const plain = hasCommands ? COMMANDS.count : fitting(width);
-  const count = hasValues ? Math.min(fitting(VALUE_WIDTH), Math.max(VALUES_MIN, scene.last)) : plain;
+  const ids = scene.nodes.map(({ id }) => id);
+  const values = () => Math.max(fitting(valueWidthOf(scene, ids)), Math.min(2, fitting(VALUE_WIDTH)));
+  const count = hasValues ? Math.min(values(), Math.max(VALUES_MIN, scene.last)) : plain;
   const first = Math.min(scene.last - count + 1, ...stressed.map((index) => index - (count > 2 ? 1 : 0)));
 
   const boxes = columnsOf(room, count, CELL_GAP);

@@ -1,9 +1,13 @@
 // What a node's card says in both pictures: its role, its votes, and its value.
 
 import { capital } from "../../lib/format.js";
-import { showsTerms } from "./values.js";
+import { textWidth } from "../../run/picture/measure.js";
+import { showsTerms, valueAt, valueWords } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
+
+/** Further keys may fill this part of a line. */
+const KEYS_SHARE = 0.62;
 
 /**
  * Whether a node without a vote has left, or has yet to be let in. Its own log names the members.
@@ -30,11 +34,25 @@ export function cardLook({ moment }, { id, role, epoch }) {
 
 /** Draws a node's value of a key at the right end of a line, and returns its width. @param {Drawing} drawing @param {Scene} scene @param {number} id @param {string} key @param {Box} line @param {Colour} [colour] */
 export function drawValue(drawing, scene, id, key, line, colour) {
-  const value = /** @type {Record<string, unknown>} */ (scene.view(id).machine)[key];
+  const view = scene.view(id);
+  const value = valueAt(view, key);
   const at = { x: line.x + line.width, y: line.y + line.height / 2 };
-  const size = Math.min(18, line.height);
-  const text = value === undefined ? `no ${key}` : `${key} = ${value}`;
+  const size = Math.min(scene.isFree ? 15 : 18, line.height);
+  const plain = value === undefined ? `no ${key}` : `${key} = ${value}`;
+  const text = scene.isFree ? valueTexts(view, key, line.width, size) : plain;
   const box = drawing.text(text, at, { size, colour, bold: true, align: "end", room: line.width });
   drawing.part(`node ${id} value`, { ...box, x: box.x - 2, width: box.width + 4 });
   return box.width;
+}
+
+/** "x is 7", after as many other keys as fit. @param {RaftView} view @param {string} key @param {number} width @param {number} size */
+function valueTexts(view, key, width, size) {
+  const value = valueAt(view, key);
+  let text = valueWords(key, value);
+  for (const other of Object.keys(view.machine).filter((each) => each !== key)) {
+    const longer = `${valueWords(other, valueAt(view, other))}, ${text}`;
+    if (textWidth(longer, size, true) > width * KEYS_SHARE) break;
+    text = longer;
+  }
+  return [text, value === undefined ? `no ${key}` : `${key}: ${value}`];
 }

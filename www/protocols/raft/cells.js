@@ -3,7 +3,7 @@
 import { colourOf } from "../../run/picture/drawing.js";
 import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
 import { fitText, textWidth } from "../../run/picture/measure.js";
-import { contentOf, showsTerms, showsValues } from "./values.js";
+import { contentOf, keyOf, showsTerms, showsValues } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./scene.js").Entry} Entry */
@@ -16,6 +16,9 @@ export const NAMED_FROM = 52;
 const ROOMY = { width: 58, height: 34 };
 /** A cell needs this width for a value, and this height for a value and a term. */
 export const [VALUE_WIDTH, TWO_LINES] = [43, 30];
+
+/** In free play, the least width of a cell depends on the values. */
+const FREE_WIDTH = { min: 50, max: 96 };
 
 const KEY = {
   solid: "committed",
@@ -61,10 +64,15 @@ function drawEntry(drawing, scene, box, id, entry) {
   const colour = colourOf(entry.term);
   const term = [`term ${entry.term}`, String(entry.term), ""];
   if (!drawing.key.some((known) => known.text === KEY[look])) addToKey(drawing, look);
-  if (showsValues(moment)) {
-    const text = contentOf(entry, scene.content(id, entry).op);
-    return drawContent(drawing, box, { ...entry, text }, look, showsTerms(moment) ? term : null);
-  }
+  if (showsValues(moment))
+    return drawContent(
+      drawing,
+      box,
+      entry,
+      textsOf(scene, id, entry),
+      look,
+      showsTerms(moment) ? term : null,
+    );
   if (box.width < ROOMY.width || box.height < ROOMY.height) {
     const isNamed = box.width >= NAMED_FROM;
     const size = isNamed || entry.term > 9 ? 14 : undefined;
@@ -92,13 +100,23 @@ function drawEntry(drawing, scene, box, id, entry) {
   );
 }
 
-/** Draws what an entry holds, and its term below. @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {keyof typeof KEY} look @param {string[] | null} term */
-function drawContent(drawing, box, entry, look, term) {
+/** What a cell with values says, longest first. @param {Scene} scene @param {number} id @param {Entry} entry */
+export function textsOf(scene, id, entry) {
+  if (entry.kind === "config" && scene.isFree) return commandOf(scene, id, entry).slice(1);
+  const { op } = scene.content(id, entry);
+  const content = contentOf(entry, op);
+  // The card names its key, so a narrow cell may leave it out.
+  const value = op?.put && keyOf(op) === scene.key ? [String(op.put[1])] : [];
+  return [content, content.replaceAll(" = ", "="), ...value];
+}
+
+/** Draws what an entry holds, and its term below. @param {Drawing} drawing @param {Box} box @param {Entry} entry @param {string[]} texts @param {keyof typeof KEY} look @param {string[] | null} term */
+function drawContent(drawing, box, entry, texts, look, term) {
   const colour = colourOf(entry.term);
   drawing.cell(box, "", { colour, look });
-  const content = entry.text;
   const hasTerm = term && box.height >= TWO_LINES;
-  const size = Math.max(13, Math.min(22, box.width / 3.8, box.height / (hasTerm ? 2.6 : 1.6)));
+  const fitting = ((box.width - 6) * 13) / textWidth(texts[0], 13, true);
+  const size = Math.max(13, Math.min(22, fitting, box.width / 3.8, box.height / (hasTerm ? 2.6 : 1.6)));
   const { x, y } = centreOf(box);
   const style = {
     align: /** @type {const} */ ("middle"),
@@ -106,18 +124,19 @@ function drawContent(drawing, box, entry, look, term) {
     room: box.width - 1,
   };
   const at = { x, y: hasTerm ? y - size / 2 : y };
-  drawing.text([content, content.replaceAll(" ", "")], at, { ...style, size, bold: entry.kind !== "noop" });
+  drawing.text(texts, at, { ...style, size, bold: entry.kind !== "noop" });
   if (hasTerm) drawing.text(term, { x, y: y + size * 0.6 }, { ...style, size: size * 0.72 });
 }
 
 /** What an entry holds, from the longest wording to the shortest. @param {Scene} scene @param {number} id @param {Entry} entry */
 function commandOf(scene, id, entry) {
-  const { kind, text } = entry;
+  const { kind } = entry;
   if (kind === "noop") return ["empty"];
-  if (kind !== "config") return [text, text.split(" ").slice(0, 2).join(" ")];
-  const { outgoing = [], learners = [] } = scene.content(id, entry).config ?? {};
+  const { op, config } = scene.content(id, entry);
+  if (kind !== "config") return [contentOf(entry, op), contentOf(entry, op).replaceAll(" = ", "=")];
+  const { outgoing = [], learners = [] } = config ?? {};
   if (outgoing.length > 0) return ["old + new members", "old + new", "joint"];
-  return learners.length > 0 ? ["add learner", "learner"] : ["new members", "members"];
+  return learners.length > 0 ? ["add learner", "learner"] : ["new members", "members", "new"];
 }
 
 /** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof typeof KEY} look */
@@ -137,4 +156,19 @@ export function drawIndices(drawing, slots, y, stressed, size = 13) {
     drawing.text([text, ""], { x: centreOf(box).x, y }, { ...style, align: "middle" });
   }
   return isNamed;
+}
+
+/** The least width of a cell that shows the newest values of some logs in full. @param {Scene} scene @param {number[]} ids */
+export function valueWidthOf(scene, ids) {
+  if (!scene.isFree) return VALUE_WIDTH;
+  const newest = ids.flatMap((id) =>
+    scene
+      .view(id)
+      .log.entries.slice(-3)
+      .map((entry) => textsOf(scene, id, entry)[0]),
+  );
+  return Math.min(
+    FREE_WIDTH.max,
+    Math.max(FREE_WIDTH.min, ...newest.map((text) => textWidth(text, 13, true) + 6)),
+  );
 }

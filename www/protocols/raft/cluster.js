@@ -1,5 +1,7 @@
 // What the simulator knows of the whole cluster. src/protocol/raft/facts.rs answers these queries.
 
+/** @import { RequestId } from "../../types" */
+
 /**
  * @typedef {object} ClusterFacts
  * @property {number[]} committed for each node, the index up to which its log is committed. The node may not know that
@@ -19,7 +21,23 @@
  * @property {Group | null} outgoing the old voters, while the members change
  */
 
-/** What an entry holds. A no-op has neither. @typedef {{ op?: import("./values.js").Op, config?: RaftView["config"] }} Content */
+/** What an entry holds. A no-op has neither. @typedef {{ op?: import("./values.js").Op, request?: RequestId | null, config?: RaftView["config"] }} Content */
+
+/** A set of voters, and those of them that a query names. @typedef {{ members: number[], among: number[], needed: number }} Share */
+
+/**
+ * What some nodes can do for one node.
+ * @typedef {object} Support
+ * @property {boolean} is_quorum whether they are a quorum of its configuration
+ * @property {number[]} willing those whose logs let them vote for it
+ * @property {boolean} could_win whether those are a quorum
+ * @property {boolean} may_campaign whether the node stands for election at all
+ * @property {Share} voters
+ * @property {Share | null} outgoing the old voters, while the members change
+ */
+
+/** An entry that holds a request. @typedef {{ node: number, index: number, term: number, is_committed: boolean }} Copy */
+/** A request among the entries that an event commits or removes. @typedef {[index: number, term: number, client: number, serial: number]} Noted */
 
 /** @param {Moment} moment */
 export const clusterOf = (moment) => /** @type {ClusterFacts} */ (moment.cluster());
@@ -31,3 +49,13 @@ export const entryFacts = (moment, node, entry) =>
 /** @param {Moment} moment @param {number} node @param {number} index */
 export const contentAt = (moment, node, index) =>
   /** @type {Content} */ (moment.cluster({ node, content: index }) ?? {});
+
+/** @param {Moment} moment @param {number} node @param {number[]} among */
+export const supportOf = (moment, node, among) => /** @type {Support} */ (moment.cluster({ node, among }));
+
+/** @param {Moment} moment @param {RequestId} request */
+export const copiesOf = (moment, { client, serial }) =>
+  /** @type {Copy[]} */ (moment.cluster({ request: { client, serial } }) ?? []);
+
+/** @param {Moment} moment @param {number} id */
+export const viewOf = (moment, id) => /** @type {RaftView} */ (moment.detail(id).view);

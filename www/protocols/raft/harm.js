@@ -1,9 +1,11 @@
 // Finds the two things that conflict in a violation, and marks them in red.
 
+import { capital } from "../../lib/format.js";
 import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
+import { who } from "../common/telling.js";
 import { areSame } from "./scene.js";
-import { wordsOf } from "./values.js";
+import { isFreePlay, requestWords } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -58,9 +60,12 @@ function wrongResponse({ moment, past }, { event }) {
   const write = past.answered.findLast(({ id, op: { put } }) => id < event && put && put[0] === key);
   const missed = write && String(write.op.put?.[1]) !== result ? [write] : [];
   const sides = [answer, ...missed].map((each) => [`operation ${each.id}`, `client ${each.client}`]);
-  const after = missed.map((each) => `\nBut ${wordsOf(moment, each.op)} had finished.`).join("");
-  const what = key ? `read ${key} = ${result}` : `got “${result}” for ${wordsOf(moment, op)}`;
-  return { sides, text: `Client ${client} ${what}${after}` };
+  const after = missed.map((each) => `\nBut ${requestWords(each.op)} had finished.`).join("");
+  const what = key ? `read ${key} = ${result}` : `got “${result}” for ${requestWords(op)}`;
+  return {
+    sides,
+    text: `${isFreePlay(moment) ? capital(who(moment, client)) : `Client ${client}`} ${what}${after}`,
+  };
 }
 
 /** Outlines the things in conflict, and says what is wrong. A step may do either itself. @param {Drawing} drawing @param {Scene} scene @param {Harm | null} harm @param {string} [beside] the ending of the name of the part that a note about a node stands beside */
@@ -75,4 +80,14 @@ export function drawHarm(drawing, { moment }, harm, beside = "") {
   const owner = harm.sides[0]?.at(-1);
   const near = drawing.parts.get(`${owner}${beside}`) ?? drawing.parts.get(`${owner}`);
   if (near && !(isStep && mark.notes)) drawing.note(harm.text, grown(near, 6), { colour: "bad" });
+}
+
+/** Shows where a node has just overwritten a request that the story follows. @param {Drawing} drawing @param {Scene} scene @param {string} [beside] as in `drawHarm` */
+export function drawLoss(drawing, { focus }, beside = "") {
+  if (!focus?.lost) return;
+  const { node, index, text } = focus.lost;
+  const cell = drawing.parts.get(`node ${node} entry ${index}`);
+  const near = drawing.parts.get(`node ${node}${beside}`);
+  if (cell) drawOutline(drawing, cell, "bad");
+  if (near) drawing.note(`${text} is overwritten\nIt was entry ${index}.`, grown(near, 6), { colour: "bad" });
 }

@@ -1,17 +1,25 @@
-// What is happening in a Raft cluster, in one sentence, and what to watch for, in another.
+// How things stand in a Raft cluster, in one sentence, and what to watch for, in another. The stops say what has just happened.
 
 import { capital, counted, duration, listed, nodesListed } from "../../lib/format.js";
-import { said, stretch, subject } from "../common/words.js";
-import { fallenLeader, latestFirst, news, nextElection, reachable } from "../common/telling.js";
-import { clusterOf, entryFacts } from "./cluster.js";
+import { statusWords, stretch, subject } from "../common/words.js";
+import { fallenLeader, latestFirst, nextElection, reachable } from "../common/telling.js";
+import { contentAt, entryFacts } from "./cluster.js";
+import { lacksQuorum, whyCannotWin, whyNoLeader } from "./reach.js";
+import { joined } from "./step.js";
+import { changeOf } from "./stops-members.js";
+import { effectOf, keyOf, showsTerms } from "./values.js";
 
-/** How long what has just happened is the headline, in virtual milliseconds. */
-const FRESH_MS = 40;
-/** How long the headline says what a new leader saved. */
-const SAVED_MS = 150;
+/** A term's number after some words, unless the reader does not know terms yet. @param {StageState} state @param {string} words @param {number} term */
+const withTerm = ({ moment }, words, term) => (showsTerms(moment) ? ` ${words} ${term}` : "");
 
 /** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
+  // A headline that names no entry and no election ends the focus of the stop before it.
+  return { mark: { focus: {} }, ...standing(state) };
+}
+
+/** @param {StageState} state @returns {Headline} */
+function standing(state) {
   const up = state.nodes.filter((node) => node.status === "up");
   if (up.length === 0)
     return { headline: "No node is up", watch: "The cluster can go on when a majority is up again." };
@@ -23,14 +31,6 @@ export function raftHeadline(state) {
   const unelected = leaders.find(({ id, glance }) => glance.voted_for !== id);
   if (unelected && state.options?.mutant === "keeps_leading") return staysInOffice(unelected);
   if (leaders.length > 1) return twoLeaders(state, leaders);
-  const removed = news(state, "truncated", FRESH_MS);
-  if (removed)
-    return {
-      node: removed.node,
-      headline: removed.text,
-      watch: whatIsRemoved(state),
-      step: "truncated",
-    };
   const apart = leader ? standingApart(state, leader) : [];
   if (apart.length > 0) {
     const story = leading(state, leader);
@@ -41,15 +41,6 @@ export function raftHeadline(state) {
     return rival ? rivals(state, candidates) : election(state, candidate, leader);
   if (leader) return leading(state, leader);
   return asking ? election(state, asking) : leaderless(state, up, term);
-}
-
-/** @param {StageState} state */
-function whatIsRemoved({ moment, violation }) {
-  const { risk } = clusterOf(moment);
-  if (risk === "mutant") return "Here a rule is left out, so a node may remove even committed entries.";
-  if (risk === "lost_disk") return "A node has lost its disk, so a node may remove even committed entries.";
-  if (violation) return "A property is already broken, so a node may remove even committed entries.";
-  return "Raft removes only entries that were never committed. No client has received a response for them.";
 }
 
 /**
@@ -110,16 +101,15 @@ function twoLeaders(state, leaders) {
       : `Node ${older.id} steps down when it hears of term ${newer.epoch}.`;
   return {
     node: newer.id,
-    headline: `Node ${newer.id} leads term ${newer.epoch}; node ${older.id} still thinks it leads term ${older.epoch}`,
-    watch: lacksMajority(state, older, `Node ${older.id}`) || stepsDown,
+    headline: `Node ${newer.id} leads${withTerm(state, "term", newer.epoch)}; node ${older.id} still thinks it leads${withTerm(state, "term", older.epoch)}`,
+    watch: cannotCommit(state, older) || stepsDown,
   };
 }
 
-/** That a leader cannot commit, if it reaches too few. @param {StageState} state @param {NodeSummary} leader @param {string} who */
-function lacksMajority(state, { id, glance }, who) {
-  const reach = votersReached(state, id).length;
-  if (reach >= glance.needed) return "";
-  return `${who} reaches ${counted(reach, "node")}, itself included, and needs ${glance.needed}, so it cannot commit new requests.`;
+/** Says that a leader cannot commit, if it reaches too few. @param {StageState} state @param {NodeSummary} leader */
+function cannotCommit({ moment }, { id }) {
+  const lacks = lacksQuorum(moment, id);
+  return lacks && `${lacks} So it cannot commit new requests.`;
 }
 
 /** Who must agree while the members change. @param {ProtocolOptions} [options] */
@@ -151,14 +141,19 @@ function election(state, { id, role, epoch, glance: { votes, needed } }, leader)
   const lost = leader ? "" : lostLeader(state, id);
   return {
     node: id,
-    headline: candidacy(id, role, epoch),
-    watch: isReal ? `${tally}${lost}` : `Its term has not changed yet. ${tally}`,
-    step: role,
+    headline: showsTerms(state.moment) ? candidacy(id, role, epoch) : `Node ${id} asks for votes`,
+    watch: joined(
+      !isReal && "Its term has not changed yet.",
+      tally,
+      whyCannotWin(state.moment, id) || (isReal && lost),
+    ),
+    mark: { focus: { votes: true, of: [id] } },
   };
 }
 
 /** @param {StageState} state @param {NodeSummary[]} candidates several of one term */
-function rivals({ options }, candidates) {
+function rivals(state, candidates) {
+  const { options } = state;
   const both = candidates.length === 2 ? "both" : "all";
   const [{ epoch, glance }] = candidates;
   const votes = candidates.map((node) => `node ${node.id} has ${counted(node.glance.votes, "vote")}`);
@@ -167,9 +162,8 @@ function rivals({ options }, candidates) {
     candidates.length <= 4 ? capital(listed(votes)) : `No node has more than ${counted(best, "vote")}`;
   return {
     node: candidates[0].id,
-    headline: `${subject(candidates, both, both)} ask for votes in term ${epoch}`,
+    headline: `${subject(candidates, both, both)} ask for votes${withTerm(state, "in term", epoch)}`,
     watch: `${options?.mutant ? "" : "Each node has one vote per term. "}${tally}. If no node gets ${glance.needed}, they try again in a later term.`,
-    step: "rivals",
   };
 }
 
@@ -177,8 +171,13 @@ function rivals({ options }, candidates) {
 function leading(state, leader) {
   const { id, epoch } = leader;
   const { commit, last } = leader.glance;
-  const stuck = lacksMajority(state, leader, "It");
-  if (stuck) return { node: id, headline: `Node ${id} leads term ${epoch} without a majority`, watch: stuck };
+  const stuck = cannotCommit(state, leader);
+  if (stuck)
+    return {
+      node: id,
+      headline: `Node ${id} leads${withTerm(state, "term", epoch)} without a majority`,
+      watch: stuck,
+    };
   const heir = viewOf(state, id).transfer_to;
   if (heir != null)
     return {
@@ -186,44 +185,41 @@ function leading(state, leader) {
       headline: `Node ${id} hands its leadership over to node ${heir}`,
       watch: `It takes no new writes. When node ${heir} has the whole log, it will start an election at once.`,
     };
-  const elected = state.recent.findLast((e) => e.class === "leadership" && e.node === id);
-  const special = savedBy(state, leader, elected) ?? changing(state, leader) ?? oldOnMajority(state, leader);
+  const special = changing(state, leader) ?? oldOnMajority(state, leader);
   if (special) return special;
-  const everyday =
-    last > commit
-      ? `Node ${id} copies ${entries(commit + 1, last)} to the others`
-      : `Node ${id} leads term ${epoch}`;
+  if (last > commit) {
+    const { op } = contentAt(state.moment, id, last);
+    const what = op?.put && last === commit + 1 ? ` (${effectOf(op)})` : "";
+    return {
+      node: id,
+      headline: `Node ${id} copies ${entries(commit + 1, last)}${what} to the others`,
+      watch: copying(state, leader),
+      mark: { focus: { entry: last, of: [id], key: keyOf(op) } },
+      calm: true,
+    };
+  }
   const done =
     commit === 0 ? "It has committed nothing yet." : `It has committed everything up to entry ${commit}.`;
   const rest =
     state.nodes.length === 1
       ? "It is the only node, so its own copy is a majority."
       : "Followers that hear its heartbeats start no election.";
-  const isNew = elected !== undefined && state.now - elected.at_ms < FRESH_MS;
   return {
     node: id,
-    headline: isNew ? `Node ${id} is elected leader of term ${epoch}` : everyday,
-    watch: last > commit ? copying(state, leader) : `${done} ${rest}`,
-    ...(isNew ? { step: "elected" } : { calm: true }),
+    headline: `Node ${id} leads${withTerm(state, "term", epoch)}`,
+    watch: `${done} ${rest}`,
+    calm: true,
   };
 }
 
 /** A leader whose log ends in a joint configuration. @param {StageState} state @param {NodeSummary} leader */
 function changing(state, leader) {
-  const { voters, outgoing } = viewOf(state, leader.id).config;
-  if (outgoing.length === 0) return null;
-  const only = (/** @type {number[]} */ ids, /** @type {number[]} */ others) =>
-    ids.filter((id) => !others.includes(id));
-  const [added, removed] = [only(voters, outgoing), only(outgoing, voters)];
-  const changes = said(
-    added.length > 0 && `adds ${nodesListed(added)}`,
-    removed.length > 0 && `removes ${nodesListed(removed)}`,
-  );
+  const { config } = viewOf(state, leader.id);
+  if (config.outgoing.length === 0) return null;
   return {
     node: leader.id,
-    headline: `Node ${leader.id} changes the members${changes.length > 0 ? `: it ${listed(changes)}` : ""}`,
+    headline: `Node ${leader.id} changes the members: it ${changeOf(config)}`,
     watch: copying(state, leader),
-    step: "members",
   };
 }
 
@@ -236,39 +232,7 @@ function oldOnMajority(state, leader) {
     node: leader.id,
     headline: `Node ${leader.id} has entry ${last} on a majority, yet cannot commit it`,
     watch: copying(state, leader),
-    step: "old entry",
-  };
-}
-
-/**
- * The entries of older terms that a new leader has committed along with its first: what was under way
- * when the one before was lost. null where there are none.
- * @param {StageState} state
- * @param {NodeSummary} leader
- * @param {TraceEvent} [elected]
- */
-function savedBy(state, leader, elected) {
-  if (!elected || state.now - elected.at_ms > SAVED_MS) return null;
-  const done = state.recent.find(
-    (e) => e.name === "committed" && e.node === leader.id && e.at_ms >= elected.at_ms,
-  );
-  if (!done) return null;
-  const { first, index: last } = /** @type {import("../common/facts.js").RaftFacts} */ (done.fact).committed;
-  const log = viewOf(state, leader.id).log.entries;
-  // Only a leader without the commit rule gets here.
-  if (log.some(({ index, term }) => index === last && term < leader.epoch))
-    return {
-      headline: `Node ${leader.id} commits entry ${last} of an older term`,
-      watch: "It only counted the copies. A later leader may still overwrite this entry.",
-      node: leader.id,
-    };
-  const older = log.filter(({ index, term }) => index >= first && index < last && term < leader.epoch);
-  if (older.length === 0) return null;
-  const [are, them, they] = older.length === 1 ? ["is", "it", "it"] : ["are", "them", "they"];
-  return {
-    headline: `${capital(entries(older[0].index, older[older.length - 1].index))} ${are} committed`,
-    watch: `The new leader had ${them} from an older term in its log. Now ${they} ${are} committed, together with entry ${last} of its own term.`,
-    step: "saved",
+    mark: { focus: { entry: last, of: [leader.id] } },
   };
 }
 
@@ -287,7 +251,12 @@ function copying(state, { id: leader, epoch, glance: { commit, last } }) {
     `${confirmed.length} of ${members.length}`;
   if (outgoing)
     return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${share(outgoing)} old members and ${share(voters)} new ones have confirmed entry ${last}.`;
-  const counts = `Entry ${last} needs ${counted(voters.needed, "copy", "copies")}. The leader knows of ${voters.confirmed.length} so far.`;
+  const followers = voters.confirmed.filter((id) => id !== leader);
+  const confirmed =
+    followers.length === 0
+      ? "No follower has confirmed it yet."
+      : `${capital(nodesListed(followers))} ${followers.length === 1 ? "has" : "have"} confirmed it so far.`;
+  const counts = `Entry ${last} needs ${counted(voters.needed, "copy", "copies")}. ${confirmed}`;
   const old = log.entries.filter((entry) => entry.index > commit && entry.term < epoch).length;
   if (old === 0) return counts;
   const [they, are] = old === 1 ? ["it", "is"] : ["they", "are"];
@@ -311,12 +280,12 @@ function leaderless(state, up, term) {
       ? "No voter is up"
       : `Only ${able} of ${counted(voters.length, "voter")} ${able === 1 ? "is" : "are"} up`;
   const wait = `A leader needs ${counted(needed, "vote")}, so the cluster has to wait until more voters are up.`;
-  const first = nextElection(state, up, "follower", "asks for votes");
+  const first = whyNoLeader(state.moment) || nextElection(state, up, "follower", "asks for votes");
   const fallen = fallenLeader(state);
   if (fallen && fallen.epoch >= term)
     return {
       node: fallen.id,
-      headline: `The leader, node ${fallen.id}, ${fallen.status === "paused" ? "is paused" : "has crashed"}`,
+      headline: `The leader, node ${fallen.id}, ${statusWords(fallen)}`,
       watch: able < needed ? `${few}. ${wait}` : `The others notice when no more heartbeats arrive. ${first}`,
     };
   if (able < needed) return { headline: few, watch: wait };
@@ -324,7 +293,7 @@ function leaderless(state, up, term) {
     headline:
       term === 0
         ? `No leader yet: ${counted(up.length, "follower waits", "followers wait")}`
-        : `No leader in term ${term}`,
+        : `No leader${withTerm(state, "in term", term)}`,
     watch: first,
   };
 }
@@ -335,7 +304,7 @@ function lostLeader(state, candidate) {
   if (!gone || gone.id === candidate) return "";
   const when = state.recent.findLast((e) => e.node === gone.id && e.kind === "action" && e.name === "crash");
   const ago = when ? ` ${duration(state.now - when.at_ms)} ago` : "";
-  return ` Node ${gone.id}, leader of term ${gone.epoch}, ${gone.status === "paused" ? "was paused" : "crashed"}${ago}.`;
+  return `Node ${gone.id}, leader of term ${gone.epoch}, ${gone.status === "paused" ? "was paused" : "crashed"}${ago}.`;
 }
 
 /** Who votes, as a node knows it: all, where it has not learnt of any. @param {StageState} state @param {number} id */

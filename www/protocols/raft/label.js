@@ -1,10 +1,17 @@
 // The labels of Raft's messages.
 
-import { capital } from "../../lib/format.js";
+import { capital, shortened } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { requestName } from "../common/operations.js";
-import { pastOf } from "./record.js";
-import { contentOf, responseWords, showsValues, spelledOut } from "./values.js";
+import { hasCard, operationOf } from "./commands.js";
+import {
+  contentOf,
+  effectOf,
+  isFreePlay,
+  requestWords,
+  responseWords,
+  showsValues,
+  valueWords,
+} from "./values.js";
 
 /** @typedef {{ index: number, term: number }} Position */
 /** @typedef {{ term: number, kind?: string, text?: string, request?: { client: number, serial: number } | null, op?: import("./values.js").Op }} Entry */
@@ -15,10 +22,28 @@ import { contentOf, responseWords, showsValues, spelledOut } from "./values.js";
  * @property {number} term
  * @property {boolean} granted
  * @property {Position} prev
+ * @property {number} commit
  * @property {Entry[]} entries
  * @property {{ accepted?: { matched: number }, refused?: { prev: number } }} result
  * @property {{ last: Position }} snapshot
  */
+
+/** A label quotes at most this many characters of an operation. */
+const QUOTED_MAX = 20;
+
+/** What a refused vote says in free play, by the rule that refused it. @type {Record<string, string>} */
+const REFUSALS = {
+  refuse_vote_older_term: "No: that term is over",
+  refuse_vote_already_voted: "No: I have voted",
+  refuse_vote_later_last_term: "No: my log is newer",
+  refuse_vote_longer_log: "No: my log is longer",
+};
+
+/** The event in which a node has sent a message. @param {MessageDetail} message @param {Moment} moment */
+const inputOf = ({ sent_by }, moment) => moment.trace(sent_by, sent_by + 1).at(0);
+
+/** @param {MessageDetail} message @param {Moment} moment @param {string} rule */
+const isSentBy = (message, moment, rule) => Boolean(inputOf(message, moment)?.rules?.includes(rule));
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */
 export function label(message, moment) {
@@ -29,15 +54,15 @@ export function label(message, moment) {
     case "RequestVote":
       return { text: "Vote for me" };
     case "RequestVoteReply":
-      return { text: body.granted ? "Vote: yes" : "Vote: no" };
+      return { text: body.granted ? "Vote: yes" : refusalOf(message, moment) };
     case "PreVote":
       return { text: "Could I win?" };
     case "PreVoteReply":
       return { text: body.granted ? "Pre-vote: yes" : "Pre-vote: no" };
     case "AppendEntries":
-      return showsValues(moment)
-        ? appendLabel(withOperations(body, moment), message.copy, true)
-        : appendLabel(body, message.copy);
+      return body.entries.length === 0
+        ? heartbeatLabel(message, body, moment)
+        : entriesLabel(message, body, moment);
     case "AppendEntriesReply":
       return replyLabel(message, body, moment);
     case "InstallSnapshot":
@@ -47,28 +72,66 @@ export function label(message, moment) {
     case "TimeoutNow":
       return { text: "Start an election now" };
     case "Request":
-      return showsValues(moment)
-        ? { text: capital(spelledOut(message.body ?? {})), colour: "soft" }
-        : undefined;
-    case "Reply": {
-      const words = responseWords(message.body);
-      return {
-        text: showsValues(moment) ? `Response: ${words}` : `Response “${words}”`,
-        colour: "soft",
-        routine: message.body?.not_leader !== undefined,
-      };
-    }
+    case "Reply":
+      return clientLabel(message, moment);
     default:
       return undefined;
   }
 }
 
-/** Gives each entry of an append the operation of its request. @param {Body} body @param {Moment} moment */
-function withOperations({ prev, entries }, moment) {
-  const { requests } = pastOf(moment);
-  const opOf = (/** @type {Entry} */ { request }) =>
-    request ? requests.get(requestName(request)) : undefined;
-  return { prev, entries: entries.map((entry) => ({ ...entry, op: opOf(entry) })) };
+/** @param {MessageDetail} message @param {Moment} moment */
+function refusalOf(message, moment) {
+  const rules = (isFreePlay(moment) && inputOf(message, moment)?.rules) || [];
+  return rules.map((rule) => REFUSALS[rule]).find(Boolean) ?? "Vote: no";
+}
+
+/** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel} */
+function clientLabel({ reply, body, request }, moment) {
+  const op = (reply ? operationOf(moment, request) : body) ?? {};
+  const isFollowed = isFreePlay(moment) && request !== undefined && hasCard(moment, request.client);
+  if (!reply) {
+    const subject = isFollowed ? shortened(effectOf(op), QUOTED_MAX) : undefined;
+    return { text: capital(requestWords(op) || (request?.words ?? "request")), colour: "soft", subject };
+  }
+  const words = responseWords(body);
+  const isRedirect = body?.not_leader !== undefined;
+  if (!isFollowed)
+    return {
+      text: showsValues(moment) ? `Response: ${words}` : `Response “${words}”`,
+      colour: "soft",
+      routine: isRedirect,
+    };
+  const { get: key } = /** @type {import("./values.js").Op} */ (op);
+  const text = isRedirect ? capital(words) : key === undefined ? words : valueWords(key, body);
+  return { text: body?.refused === undefined ? text : "Refused", colour: "soft", subject: "The response" };
+}
+
+/** In free play, a heartbeat that matters says why. @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
+function heartbeatLabel(message, { commit }, moment) {
+  const routine = { text: "Heartbeat", routine: true };
+  if (!isFreePlay(moment)) return routine;
+  if (isSentBy(message, moment, "begin_read_round")) return { text: "Do I still lead?" };
+  const arrival = moment.recent().findLast((event) => event.message === message.id);
+  const isNews = arrival?.rules?.includes("learn_commit");
+  return isNews ? { text: `Committed up to ${commit}` } : routine;
+}
+
+/** The course and its puzzles call the message an append. Elsewhere it says what it carries. @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
+function entriesLabel({ copy }, body, moment) {
+  const entries = body.entries.map((entry) => ({ ...entry, op: operationOf(moment, entry.request) }));
+  const isFree = isFreePlay(moment);
+  if (showsValues(moment) && !isFree) return appendLabel({ ...body, entries }, copy, true);
+  const [first, last] = [body.prev.index + 1, body.prev.index + entries.length];
+  const hasValues = isFree || first === last;
+  const name = first === last ? `entry ${first}:` : `entries ${first}–${last}${hasValues ? ":" : ", terms"}`;
+  const own = entries.findLast(
+    ({ op, request }) => isFree && op && request && hasCard(moment, request.client),
+  );
+  return {
+    text: capital(`${copy ? "duplicate " : ""}${name}`),
+    cargo: appendLabel({ ...body, entries }, copy, hasValues).cargo,
+    subject: own?.op && shortened(effectOf(own.op), QUOTED_MAX),
+  };
 }
 
 /** @param {{ prev: { index: number }, entries: Body["entries"] }} body @param {boolean} isCopy @param {boolean} [hasValues] @returns {MessageLabel} */
@@ -85,12 +148,23 @@ export function appendLabel({ prev, entries }, isCopy, hasValues = false) {
 }
 
 /** @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
-function replyLabel({ to, sent_by }, { term, result: { accepted, refused } }, moment) {
+function replyLabel(message, { term, result: { accepted, refused } }, moment) {
   if (accepted) {
-    const isNews = accepted.matched > (moment.nodes[to.node ?? 0]?.glance.commit ?? 0);
+    const isNews = accepted.matched > (moment.nodes[message.to.node ?? 0]?.glance.commit ?? 0);
+    if (isFreePlay(moment)) return confirmationLabel(message, accepted.matched, isNews, moment);
     return { text: `Stored ${accepted.matched}`, routine: !isNews };
   }
-  const [input] = moment.trace(sent_by, sent_by + 1);
-  const isOutdated = input?.rules?.includes("refuse_append_older_term");
+  const isOutdated = isSentBy(message, moment, "refuse_append_older_term");
   return { text: isOutdated ? `Refused: I am in term ${term}` : `No match at entry ${refused?.prev}` };
+}
+
+/** Names what a follower has stored. @param {MessageDetail} message @param {number} matched @param {boolean} isNews @param {Moment} moment @returns {MessageLabel} */
+function confirmationLabel(message, matched, isNews, moment) {
+  const id = inputOf(message, moment)?.message;
+  const append = id == null ? undefined : moment.message(id);
+  const last = /** @type {Entry[] | undefined} */ (append?.body?.entries)?.at(-1);
+  if (append && !last && isSentBy(append, moment, "begin_read_round")) return { text: "You still lead" };
+  const op = operationOf(moment, last?.request);
+  const text = `Stored ${op?.put ? shortened(effectOf(op), QUOTED_MAX) : `entry ${matched}`}`;
+  return { text, routine: !isNews && !last };
 }

@@ -12,10 +12,11 @@ import {
   straight,
 } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
+import { sidesOf } from "../../run/picture/sides.js";
 import { drawBody } from "./card-body.js";
 import { cardLook } from "./card.js";
 import { clientColumn, drawClients } from "./clients.js";
-import { drawHarm, harmOf } from "./harm.js";
+import { drawHarm, drawLoss, harmOf } from "./harm.js";
 import { quorumsOf } from "./quorums.js";
 import { Scene } from "./scene.js";
 import { showsValues } from "./values.js";
@@ -38,6 +39,17 @@ const VALUE_SIZES = [
   { width: 160, height: 128 },
   { width: 160, height: 104 },
   { width: 126, height: 104 },
+];
+/** Free play has less room, and its cards must show values also among seven nodes on a phone. */
+const FREE_SIZES = [
+  { width: 300, height: 140 },
+  { width: 252, height: 132 },
+  { width: 224, height: 122 },
+  { width: 190, height: 118 },
+  { width: 156, height: 126 },
+  { width: 172, height: 88 },
+  { width: 126, height: 104 },
+  { width: 108, height: 100 },
 ];
 /** The room for the legend below a few cards with values. */
 const LEGEND = 20;
@@ -65,9 +77,10 @@ export const clusterPicture = {
         if (!scene.isLarge) drawBody(drawing, scene, node, body, stressed);
       });
     }
-    drawClients(drawing, scene);
+    drawClients(drawing, moment);
     if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene);
     drawHarm(drawing, scene, harm);
+    drawLoss(drawing, scene);
     quorums.forEach((quorum, k) => drawQuorum(drawing, quorum, BAND_PAD - (quorum.among ? 4 * k : 0)));
     noteClocks(drawing, scene);
   },
@@ -89,22 +102,24 @@ export function drawQuorum(drawing, { nodes, colour, label }, pad) {
 }
 
 /** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area */
-function sizesFor({ isNarrow }, { nodes, isLarge, moment }, area) {
+function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area) {
   if (isLarge) return [];
   if (nodes.length === 1 && showsValues(moment)) return VALUE_SIZES.slice(isNarrow ? 1 : 0);
   const [across, down] = nodes.length > 4 ? [3.6, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
-  const sizes = showsValues(moment) ? VALUE_SIZES : SIZES;
+  const sizes = isFree ? FREE_SIZES : showsValues(moment) ? VALUE_SIZES : SIZES;
   const fitting = sizes.filter(
     ({ width, height }) =>
       width * (isNarrow ? Math.min(across, 2.2) : across) <= area.width && height * down <= area.height,
   );
-  return isNarrow && nodes.length > 4 ? sizes.slice(-1) : [...new Set([...fitting, ...sizes.slice(-1)])];
+  return isNarrow && nodes.length > 4
+    ? sizes.slice(isFree ? -2 : -1)
+    : [...new Set([...fitting, ...sizes.slice(-1)])];
 }
 
 /** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene */
 function drawLinks(drawing, { moment, nodes }) {
   const { cuts, mark, isStep, isStill } = moment;
-  const showsAll = cuts.length > 0 && drawing.walls.length === 0;
+  const showsAll = cuts.length > 0 && sidesOf(moment).groups.length === 1;
   if (isStep && (mark.messages || mark.focus?.entry || mark.focus?.votes) && !showsAll) return;
   const follows = (/** @type {NodeSummary} */ node, /** @type {NodeSummary} */ leader) =>
     node.glance.leader === leader.id && leader.role === "leader" && leader.status === "up";

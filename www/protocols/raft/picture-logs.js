@@ -5,9 +5,9 @@ import { boxAround, centreOf, clamp, columnsOf } from "../../run/picture/geometr
 import { lineLayout } from "../../run/picture/layout.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { cardLook, drawValue } from "./card.js";
-import { GAP, NAMED_FROM, VALUE_WIDTH, drawIndices, drawLog, indicesFrom, nameStretches } from "./cells.js";
+import { GAP, NAMED_FROM, drawIndices, drawLog, indicesFrom, nameStretches, valueWidthOf } from "./cells.js";
 import { drawClientStrip } from "./clients.js";
-import { drawHarm, harmOf } from "./harm.js";
+import { drawHarm, drawLoss, harmOf } from "./harm.js";
 import { checkOf, drawCheck, drawCommitMarks, drawConflicts, drawQuorums } from "./log-marks.js";
 import { quorumsOf } from "./quorums.js";
 import { LOGS_MAX, Scene } from "./scene.js";
@@ -21,7 +21,7 @@ import { showsValues } from "./values.js";
  * @property {Box} lane the room beside the logs, for notes and messages
  */
 
-const [HEAD, FOOT] = [32, 26];
+const [HEAD, INDICES, FOOT] = [32, 22, 26];
 /** A narrow picture has its notes below the rows. */
 const NOTES = 76;
 /** A picture with values has a strip of clients on top, and lower cells. Labels fit between its rows. */
@@ -46,12 +46,14 @@ export const logsPicture = {
     const check = checkOf(scene, ids);
     const stressed = scene.stressed([harm, check, ...quorums]);
     const table = drawTable(drawing, scene, ids, room, stressed);
-    if (showsValues(moment)) drawClientStrip(drawing, scene, { ...drawing.area, height: HEAD_TALL });
-    else drawClients(drawing, moment, table);
+    if (!drawing.hasCards && showsValues(moment))
+      drawClientStrip(drawing, moment, { ...drawing.area, height: HEAD_TALL });
+    else if (!drawing.hasCards) drawClients(drawing, moment, table);
     routeMessages(drawing, table);
     drawHarm(drawing, scene, harm, " log");
+    drawLoss(drawing, scene, " log");
     drawCommitMarks(drawing, scene, table);
-    if (scene.focus?.conflicts ?? !scene.focus) drawConflicts(drawing, scene, table);
+    if (scene.focus?.conflicts ?? (scene.isFree || !scene.focus)) drawConflicts(drawing, scene, table);
     if (check) drawCheck(drawing, scene, table, check);
     drawQuorums(drawing, table, quorums);
   },
@@ -61,7 +63,8 @@ export const logsPicture = {
 function chooseRows(drawing, scene) {
   const { area } = drawing;
   const { nodes, leaders, candidates, moment } = scene;
-  const { head, notes } = showsValues(moment) ? VALUES : { head: HEAD, notes: NOTES };
+  const { head: above, notes } = showsValues(moment) ? VALUES : { head: HEAD, notes: NOTES };
+  const head = drawing.hasCards ? INDICES : above;
   const room = {
     ...area,
     y: area.y + head,
@@ -111,7 +114,7 @@ function drawTable(drawing, scene, ids, room, stressed) {
         : low >= 46
           ? 126
           : 84;
-  const value = key && !drawing.isNarrow ? 76 : 0;
+  const value = key && !drawing.isNarrow ? (scene.isFree ? 94 : 76) : 0;
   const left = room.x + card + 12;
   const spare = drawing.isNarrow
     ? hasValues
@@ -186,7 +189,7 @@ function drawCentredCard(drawing, scene, node, box) {
 function columnsFor(scene, ids, stressed, { x: left, width: room }, widest) {
   const last = Math.max(COLUMNS_MIN, scene.last);
   const least = Math.max(
-    showsValues(scene.moment) ? VALUE_WIDTH + 5 : room > 500 ? 40 : 28,
+    showsValues(scene.moment) ? valueWidthOf(scene, ids) + 5 : room > 500 ? 40 : 28,
     textWidth(String(last), 13, true) + 8,
   );
   const count = clamp(
@@ -248,6 +251,12 @@ function routeMessages(drawing, { rows, lane }) {
     if (row) drawing.ports.set(key, boxAround({ x, y: centreOf(row.stripe).y }, { width: 2, height: 2 }));
     return row ? key : name;
   };
+  // The user's cards stand on the other side of the logs.
+  const cardPort = (/** @type {string} */ name) => {
+    const card = idOf(name) < 0 ? undefined : drawing.parts.get(name);
+    if (card) drawing.ports.set(`${name} card`, card);
+    return card ? `${name} card` : name;
+  };
   const right = lane.x + lane.width - 12;
   const slant = Math.min(SLANT, lane.width - 20);
   const pitch = Math.min(lane.width * 0.6 - slant, 260) / ids.length;
@@ -255,6 +264,7 @@ function routeMessages(drawing, { rows, lane }) {
   for (const id of ids) port(`node ${id}`, right - slant / 2, `node ${id}`);
   drawing.endsOf = (from, to, isReply) => {
     const client = drawing.parts.get([from, to].find((name) => idOf(name) < 0) ?? "");
+    if (client && drawing.hasCards) return [cardPort(from), cardPort(to)];
     if (client) return [port(from, Math.max(lane.x, client.x)), port(to, Math.max(lane.x, client.x))];
     const x = right - Math.max(0, pitch) * (ids.length - ids.indexOf(idOf(isReply ? from : to)));
     return [port(from, x - slant), port(to, x)];

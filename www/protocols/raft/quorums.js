@@ -1,8 +1,9 @@
 // The groups of nodes that a picture holds together: those that store an entry, and those that voted for a node.
 
+import { shortened } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { entryFacts } from "./cluster.js";
-import { showsTerms } from "./values.js";
+import { entryFacts, supportOf } from "./cluster.js";
+import { effectOf, showsTerms } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -17,6 +18,8 @@ import { showsTerms } from "./values.js";
 
 /** More bands than this would hide each other. */
 const QUORUMS_MAX = 2;
+/** A label quotes at most this many characters of a write. */
+const NAME_MAX = 18;
 
 /** @param {Scene} scene @returns {Quorum[]} */
 export function quorumsOf(scene) {
@@ -27,9 +30,21 @@ export function quorumsOf(scene) {
     return [...votes(candidates.slice(0, QUORUMS_MAX)), ...pending].slice(0, QUORUMS_MAX);
   }
   const { entry, of } = focus;
-  const owners = of?.map((id) => scene.nodes[id]);
-  if (focus.votes) return votes(owners ?? [...candidates, ...leaders]).slice(0, QUORUMS_MAX);
+  const owners = of?.flatMap((id) => scene.nodes[id] ?? []);
+  const standing = [...candidates, ...leaders];
+  // A stop's focus outlasts its election.
+  if (focus.votes && scene.isFree)
+    return votes(standing.filter((node) => owners?.includes(node))).slice(0, QUORUMS_MAX);
+  if (focus.votes) return votes(owners ?? standing).slice(0, QUORUMS_MAX);
+  if (focus.round && owners?.length) return roundOf(scene, owners[0], focus.round);
   return entry ? (owners ?? leaders.slice(0, 1)).flatMap((node) => holdersOf(scene, node, entry)) : [];
+}
+
+/** The nodes that have confirmed a leader for a read. @param {Scene} scene @param {NodeSummary} leader @param {number[]} nodes @returns {Quorum[]} */
+function roundOf({ moment }, { id, epoch }, nodes) {
+  const { among, members } = supportOf(moment, id, nodes).voters;
+  const label = `${among.length} of ${members.length} confirmed that node ${id} leads`;
+  return nodes.length > 1 ? [{ nodes, colour: colourOf(epoch), label }] : [];
 }
 
 /** What a leader waits for. A new leader shows its voters until a follower responds. @param {Scene} scene @param {NodeSummary} leader */
@@ -66,7 +81,9 @@ function holdersOf(scene, owner, index) {
       return { nodes, among, index, colour: k === 0 ? "soft" : colour, label };
     });
   const nodes = voters.stored;
-  const count = `${nodes.length} of ${voters.members.length} ${nodes.length === 1 ? "stores" : "store"} entry ${index}`;
+  const { op } = scene.isFree ? scene.content(owner.id, entry) : {};
+  const name = op?.put ? shortened(effectOf(op), NAME_MAX) : `entry ${index}`;
+  const count = `${nodes.length} of ${voters.members.length} ${nodes.length === 1 ? "stores" : "store"} ${name}`;
   return [{ nodes, index, colour, label: `${count}\n${verdictOn(facts)}` }];
 }
 
@@ -77,5 +94,8 @@ const verdictOn = ({ status, voters: { needed, confirmed } }) =>
     too_few_copies: `Not committed. It needs ${needed}.`,
     no_leader: "A majority, but no leader has committed it.",
     older_term: "A majority, but not committed: it is from an older term.",
-    unconfirmed: `The leader knows of ${confirmed.length}. It needs ${needed}.`,
+    unconfirmed:
+      confirmed.length > 1
+        ? `Only ${confirmed.length} of them are confirmed. It needs ${needed}.`
+        : "No follower has confirmed it yet.",
   })[status];

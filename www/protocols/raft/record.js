@@ -1,13 +1,11 @@
 // What the pictures need from the past of a run: commits, elections and the clients' operations.
 
 import { requestName, resultWords } from "../common/operations.js";
+import { keyOf } from "./values.js";
 
 /** @typedef {import("./values.js").Op} Op */
-/** @typedef {{ id: number, client: number, op: Op, result: string | null }} Operation `id` is its latest event */
+/** @typedef {{ id: number, client: number, op: Op, result: string }} Operation `id` is the event of its result */
 /** @typedef {import("../common/facts.js").RaftFacts} RaftFacts */
-
-/** How many operations of each client the pictures list. */
-const OPERATIONS_KEPT = 2;
 
 class Past {
   /** The highest index that any leader has committed. */
@@ -16,8 +14,10 @@ class Past {
   atCrash = new Map();
   /** The voters of each node's last victory. @type {Map<number, number[]>} */
   voters = new Map();
-  /** The last operations of each client, oldest first. @type {Map<number, Operation[]>} */
-  operations = new Map();
+  /** The register that each client has asked about last. @type {Map<number, string>} */
+  keys = new Map();
+  /** The names of the requests whose entry a node has overwritten. @type {Set<string>} */
+  overwritten = new Set();
   /** The operation of each request, by a name such as "c0#1". @type {Map<string, Op>} */
   requests = new Map();
   /** The operations that got a result, oldest first. @type {Operation[]} */
@@ -32,6 +32,9 @@ class Past {
     if (kind === "action" && name === "crash") this.atCrash.set(node, this.highest);
     if (kind !== "milestone") return;
     if (name === "elected") this.voters.set(node, fact.elected.votes);
+    if (name === "truncated")
+      for (const [, , client, serial] of event.notes?.truncated ?? [])
+        this.overwritten.add(requestName({ client, serial }));
     if (name === "committed") this.highest = Math.max(this.highest, fact.committed.index);
   }
 
@@ -39,15 +42,11 @@ class Past {
   takeOperation(request, { id, kind, data }) {
     const { client } = request;
     const { op, result } = /** @type {{ op: Op, result?: unknown }} */ (data);
-    const known = this.operations.get(client) ?? [];
-    if (kind === "request") {
-      this.requests.set(requestName(request), op);
-      this.operations.set(client, [...known, { id, client, op, result: null }].slice(-OPERATIONS_KEPT));
-    }
-    const words = { answer: resultWords(result), refused: "refused", give_up: "gave up" }[kind];
-    if (words === undefined || known.length === 0) return;
-    known[known.length - 1] = { id, client, op, result: words };
-    if (kind === "answer") this.answered.push(known[known.length - 1]);
+    if (kind === "answer") this.answered.push({ id, client, op, result: resultWords(result) });
+    if (kind !== "request") return;
+    this.requests.set(requestName(request), op);
+    const key = keyOf(op);
+    if (key !== undefined) this.keys.set(client, key);
   }
 }
 

@@ -3,6 +3,7 @@
 import { latestFirst } from "../common/telling.js";
 import { clusterOf, contentAt } from "./cluster.js";
 import { pastOf } from "./record.js";
+import { isFreePlay } from "./values.js";
 
 /** @typedef {import("../../pkg/types").EntryView} Entry */
 
@@ -17,6 +18,10 @@ import { pastOf } from "./record.js";
  * @property {number} [columns] how many entries of each log to show, so that their commands have room
  * @property {string} [key] the key whose value each node shows
  * @property {string} [values] as `key`, and entries, messages and clients show their values too
+ * @property {boolean} [free] with `values`: the picture follows the user's requests, and a stop's focus lasts
+ * @property {number} [at] in free play: an index that must be in sight
+ * @property {number[]} [round] in free play: the nodes that have confirmed the leader `of` for a read
+ * @property {{ node: number, index: number, text: string }} [lost] in free play: an entry that has just been overwritten
  * @property {boolean} [terms] with `values`: false leaves out terms and timers
  */
 
@@ -31,8 +36,11 @@ export class Scene {
   constructor(moment) {
     this.moment = moment;
     this.nodes = moment.nodes;
-    /** Null if no step is shown. @type {Focus | null} */
-    this.focus = moment.isStep ? (moment.mark.focus ?? {}) : null;
+    const { focus = {} } = moment.mark;
+    this.isFree = isFreePlay(moment);
+    const isNamed = this.isFree ? focus.entry || focus.votes || focus.round : moment.isStep;
+    /** Null if the picture chooses what to show. @type {Focus | null} */
+    this.focus = isNamed ? focus : null;
     const running = moment.nodes.filter(({ status }) => status !== "crashed");
     /** The newest first. */
     this.leaders = latestFirst(running.filter(({ role }) => role === "leader"));
@@ -78,12 +86,17 @@ export class Scene {
   /** The indices that must be in sight: those of the given things, and those that a step marks as wrong. @param {({ index?: number } | null)[]} things */
   stressed(things) {
     const wrong = (this.moment.mark.wrong ?? []).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
-    return [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];
+    const { at, entry, lost } = this.isFree ? (this.moment.mark.focus ?? {}) : {};
+    // The index that the headline names is in sight, even if a band is about another one.
+    const named = lost?.index ?? at ?? entry;
+    return named > 0 ? [named] : [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];
   }
 
   /** The key whose value the nodes show, in runs that are about what clients read. */
   get key() {
-    const { mark, options } = this.moment;
+    const { mark, options, you } = this.moment;
+    if (this.isFree)
+      return /** @type {string} */ (mark.focus?.key ?? this.past.keys.get(you) ?? mark.focus?.values);
     const isAtRisk = options.reads === "local" || options.reads === "lease" || options.sessions === false;
     const shown = this.leaders[0] ?? this.nodes[0];
     return /** @type {string | undefined} */ (

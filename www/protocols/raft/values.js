@@ -1,32 +1,43 @@
-// Words for a picture that shows values. The focus `{ "values": "x" }` asks for one.
+// Words for operations and entries, and the settings of a picture that shows values.
 
-import { opWords, resultWords } from "../common/operations.js";
+import { opNoun, opWords, resultWords } from "../common/operations.js";
 
 /** @typedef {import("../common/operations.js").RegisterOp & Partial<Record<"transfer" | "add" | "remove" | "add_learner", number>>} Op */
 
-/** @param {Moment} moment */
+/** The focus `{ "values": "x" }` asks for values in cells and messages. @param {Moment} moment */
 export const showsValues = ({ mark }) => mark.focus?.values !== undefined;
+
+/** In free play the picture follows the user's requests, and the story's latest stop. @param {Moment} moment */
+export const isFreePlay = ({ mark }) => mark.focus?.free === true;
 
 /** A reader who does not know elections yet sees neither terms nor timers. @param {Moment} moment */
 export const showsTerms = ({ mark }) => mark.focus?.terms !== false;
 
-/** "put x 2", "add node 3". @param {Op} op */
-export function requestWords(op) {
-  if (op.transfer !== undefined) return `transfer to ${op.transfer}`;
+/** "add node 3". Returns undefined for an operation on a register. @param {Op} op */
+export function changeWords(op) {
+  if (op.transfer !== undefined) return `make node ${op.transfer} the leader`;
   if (op.add !== undefined) return `add node ${op.add}`;
   if (op.add_learner !== undefined) return `add node ${op.add_learner} as a learner`;
-  return op.remove === undefined ? (opWords(op) ?? "") : `remove node ${op.remove}`;
+  return op.remove === undefined ? undefined : `remove node ${op.remove}`;
 }
 
-/** "x = 2" for a write, and "read x" for a read. @param {Op} op */
-export const effectOf = (op) =>
-  op.put ? `${op.put[0]} = ${op.put[1]}` : op.get === undefined ? requestWords(op) : `read ${op.get}`;
+/** "write x = 2", "read x", "add node 3". @param {Op} op */
+export const requestWords = (op) => changeWords(op) ?? opWords(op) ?? "";
 
-/** "write x = 2", "read x". @param {Op} op */
-export const spelledOut = (op) => `${op.put ? "write " : ""}${effectOf(op)}`;
+/** What follows "your" in a sentence: "x = 2", "read of x", "request to add node 3". @param {Op} op */
+export const nounOf = (op) => (changeWords(op) ? `request to ${changeWords(op)}` : opNoun(op));
 
-/** An operation in the words of the picture. @param {Moment} moment @param {Op} op */
-export const wordsOf = (moment, op) => (showsValues(moment) ? spelledOut(op) : requestWords(op));
+/** The register of an operation. @param {Op} [op] */
+export const keyOf = (op) => op?.put?.[0] ?? op?.cas?.[0] ?? op?.get ?? op?.delete;
+
+/** An operation as a cell or a message shows it: "x = 2", "x = 2?" for a conditional write, "read x". @param {Op} op */
+export function effectOf(op) {
+  if (op.put) return `${op.put[0]} = ${op.put[1]}`;
+  return op.cas ? `${op.cas[0]} = ${op.cas[2]}?` : requestWords(op);
+}
+
+/** Names an operation's part as a script writes it, because authors' steps mark it: "put x 2". @param {Op} op */
+export const partName = (op) => Object.entries(op).flat(2).map(String).join(" ");
 
 /** A node's response to a client: "ok", "ask node 2". @param {unknown} reply */
 export function responseWords(reply) {
@@ -37,17 +48,16 @@ export function responseWords(reply) {
   return refused === undefined ? resultWords(reply) : `refused: ${refused}`;
 }
 
-/** Puts a sentence that is shown into the words of the picture. @param {string} text @param {Mark["focus"]} focus */
-export function reword(text, { values, terms } = {}) {
-  const words = values
-    ? text.replaceAll(/\bput (\S+) (-?\d+)/g, "write $1 = $2").replace(/(?<=^|: |requests )get /, "read ")
-    : text;
-  return terms === false ? words.replaceAll(/( in| of)? term \d+/g, "") : words;
-}
+/** "x is 7", "x is empty". @param {string} key @param {unknown} value */
+export const valueWords = (key, value) => `${key} is ${value ?? "empty"}`;
+
+/** A node's value of a key. @param {RaftView} view @param {string} key */
+export const valueAt = ({ machine }, key) =>
+  Object.hasOwn(machine, key) ? /** @type {Record<string, number>} */ (machine)[key] : undefined;
 
 /** What an entry holds, such as "x = 2". @param {{ kind?: string, text?: string }} entry @param {Op} [op] its command */
 export function contentOf({ kind, text = "" }, op) {
   if (kind === "noop") return "empty";
   if (kind === "config") return "members";
-  return op ? effectOf(op) : text;
+  return (op && effectOf(op)) || text;
 }

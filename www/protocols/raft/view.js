@@ -8,7 +8,8 @@ import { label } from "./label.js";
 import { drawLogs } from "./log.js";
 import { clusterPicture } from "./picture-cluster.js";
 import { logsPicture } from "./picture-logs.js";
-import { reword } from "./values.js";
+import { play } from "./play.js";
+import { timeline } from "./timeline.js";
 
 /** @type {OwnView} */
 export const raft = {
@@ -20,7 +21,8 @@ export const raft = {
   question,
   pictures: { cluster: clusterPicture, logs: logsPicture },
   label,
-  reword,
+  play,
+  timeline,
   tables: drawLogs,
   actions: [
     {

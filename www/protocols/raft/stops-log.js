@@ -1,0 +1,378 @@
+// The stops on an entry's way: it is appended, stored, refused, committed, applied or overwritten.
+
+import { capital, counted, listed, nodesListed } from "../../lib/format.js";
+import { who } from "../common/telling.js";
+import { statusWords, stretch } from "../common/words.js";
+import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
+import { followed, followedAmong, followedAt, followedIn, isOpen } from "./commands.js";
+import { lacksQuorum, reachedBy } from "./reach.js";
+import { joined, stopAt } from "./step.js";
+import { effectOf, valueAt, valueWords } from "./values.js";
+
+/** @typedef {import("./step.js").Step} Step */
+/** @typedef {import("./step.js").Telling} Telling */
+/** @typedef {import("./commands.js").Command} Command */
+
+/** Puts the band around the copies of a node's entry. @param {number} entry @param {number} owner @param {Command} [command] @returns {Mark} */
+export const copiesMark = (entry, owner, command) => ({ focus: { entry, of: [owner], key: command?.key } });
+
+/** "your x = 42", "your x = 42 and client 1’s x = 43", "your x = 42 and 2 more requests". @param {Command[]} commands */
+function allOwned(commands) {
+  const names = [...new Set(commands.map(({ owned }) => owned))];
+  return names.length > 2 ? `${names.at(-1)} and ${names.length - 1} earlier requests` : listed(names);
+}
+
+/** "2 of 3 nodes have it now." @param {import("./cluster.js").EntryFacts} facts */
+function copiesWords({ voters, outgoing }) {
+  const { stored, members } = voters;
+  if (outgoing)
+    return `${outgoing.stored.length} of ${outgoing.members.length} old members and ${stored.length} of ${members.length} new ones have it now.`;
+  return `${stored.length} of ${counted(members.length, "node")} ${stored.length === 1 ? "has" : "have"} it now.`;
+}
+
+/** @param {Step} step */
+function appended(step) {
+  const { moment, id, view, message } = step;
+  const index = view.log.last;
+  const command = followed(step, message?.request);
+  const facts = entryFacts(moment, id, index);
+  if (!command || !facts) return null;
+  const isAgain = copiesOf(moment, command.request).some((copy) => copy.node === id && copy.index < index);
+  const needs = facts.outgoing
+    ? "a majority of the old and of the new members"
+    : counted(facts.voters.needed, "copy", "copies");
+  return {
+    name: "The leader stores it",
+    headline: `Node ${id} has added ${command.owned} to its log${isAgain ? " again" : ""}`,
+    why: joined(
+      `It is entry ${index}, and not committed yet.`,
+      lacksQuorum(moment, id) || `That takes ${needs}, so the leader sends it to the others.`,
+    ),
+    request: command.request,
+    mark: copiesMark(index, id, command),
+    claims: { entry: { node: id, index, op: command.op, isCommitted: false } },
+  };
+}
+
+/** What follows from a follower's copy. @param {Step} step @param {import("./cluster.js").EntryFacts} facts @param {Command} command */
+function afterStoring(step, { status, voters, outgoing }, { request }) {
+  const { moment, id, from } = step;
+  if (status === "committed") return "It was committed before, without this copy.";
+  if (![...voters.members, ...(outgoing?.members ?? [])].includes(id))
+    return `Node ${id} has no vote, so its copy does not count.`;
+  if (status === "too_few_copies") return outgoing ? "That is not enough yet." : `It needs ${voters.needed}.`;
+  if (status === "no_leader")
+    return `But node ${from} no longer leads, so only a later leader can commit it.`;
+  if (status === "older_term")
+    return "It is from an older term, so it is committed only together with a newer entry.";
+  const isLast = supportOf(moment, from, [...voters.confirmed, ...(outgoing?.confirmed ?? []), id]).is_quorum;
+  const answers = isOpen(step, request) ? ` and answers ${who(moment, request.client)}` : "";
+  return `When ${isLast ? "this reply arrives" : "their replies arrive"}, the leader commits it${answers}.`;
+}
+
+/** The first copy, the one that completes a quorum, and late ones are stops. @param {Step} step */
+function stored(step) {
+  const { moment, context, id, from, body } = step;
+  const commands = followedIn(step, body);
+  const command = commands.at(-1);
+  if (!command) return null;
+  const { index, term } = command;
+  const facts = entryFacts(moment, from, index);
+  const isSame = facts?.stored.includes(id);
+  if (facts && isSame && facts.status !== "committed" && !context.isByUser && facts.stored.length > 2) {
+    const others = facts.stored.filter((node) => node !== id);
+    if (facts.status === "too_few_copies" || supportOf(moment, from, others).is_quorum) return null;
+  }
+  const isLate = isSame && facts?.status === "committed";
+  return {
+    name: `Node ${id} ${isLate ? "catches up" : "stores it"}`,
+    headline: `Node ${id} has stored ${allOwned(commands)}`,
+    why:
+      facts && isSame
+        ? joined(
+            commands.length > 1 && `The newest is entry ${index}.`,
+            copiesWords(facts),
+            afterStoring(step, facts, command),
+          )
+        : `It is entry ${index} of term ${term}, as node ${from} sent it.`,
+    request: command.request,
+    mark: copiesMark(index, isSame ? from : id, command),
+    claims: { entry: { node: id, index, op: command.op } },
+  };
+}
+
+/** The followed requests of a commit. @param {Step} step */
+const committedRequests = (step) => followedAmong(step, step.event.notes?.committed?.[1] ?? []);
+
+/** Why a leader may commit. @param {Step} step */
+function quorumWords({ moment, event, id, fact }) {
+  const counts = /** @type {number[]} */ (event.notes?.committed?.[0] ?? []);
+  const others = counts.filter((node) => node !== id);
+  if (others.length === 0) return "Its own copy is enough.";
+  const { voters, outgoing } = supportOf(moment, id, counts);
+  const confirmed = `${capital(nodesListed(others))} ${others.length === 1 ? "has" : "have"} confirmed entry ${fact.index}`;
+  if (outgoing || !voters.members.includes(id)) return `${confirmed}.`;
+  return `${confirmed}. With the leader, that is ${voters.among.length} of ${voters.members.length}.`;
+}
+
+/** @param {Step} step */
+function committed(step) {
+  const { moment, id, view, fact, reports } = step;
+  const commands = committedRequests(step);
+  const command = commands.at(-1);
+  if (!command) return null;
+  const { index, term, key = "", request } = command;
+  const isAnswered = step.sent().some((message) => message.to.client === request.client);
+  const state = `${valueWords(key, valueAt(view, key))} on node ${id} now`;
+  const result = reports("duplicate_skipped")
+    ? "A request that has run before does not run again."
+    : `So ${state}${isAnswered && isOpen(step, request) ? `, and it answers ${who(moment, request.client)}` : ""}.`;
+  return {
+    name: "The leader commits",
+    headline: `Node ${id} commits ${allOwned(commands)}`,
+    why: joined(
+      quorumWords(step),
+      term < fact.term && `That also commits entry ${index} from term ${term}.`,
+      result,
+    ),
+    request,
+    mark: copiesMark(fact.index, id, command),
+    claims: {
+      entry: { node: id, index, op: command.op, isCommitted: true },
+      commits: { node: id, index: fact.index },
+    },
+  };
+}
+
+/** A new leader commits its empty entry. @param {Step} step */
+function committedEmpty(step) {
+  const { id, view, fact } = step;
+  const empty = view.log.entries.find(
+    ({ index, kind, term }) =>
+      index >= fact.first && index <= fact.index && kind === "noop" && term === view.term,
+  );
+  if (!empty) return null;
+  return {
+    name: "The leader commits",
+    headline: `Node ${id} commits entry ${empty.index}, the empty entry of term ${view.term}`,
+    why: joined(quorumWords(step), "Now it knows how far the log is committed, and can answer reads."),
+    mark: copiesMark(fact.index, id),
+    claims: { commits: { node: id, index: fact.index } },
+  };
+}
+
+/** The last follower within the leader's reach learns of a commit. @param {Step} step */
+function learnt(step) {
+  const { moment, id, from, view } = step;
+  const index = view.commit;
+  const { op } = contentAt(moment, id, index);
+  const command = followedAt(step, index);
+  if ((op && !command) || moment.nodes[from].glance.commit > index) return null;
+  const followers = reachedBy(moment, from).filter(
+    (node) => moment.nodes[node].glance.leader === from && node !== from,
+  );
+  if (followers.some((node) => moment.nodes[node].glance.commit < index) || !entryFacts(moment, id, index))
+    return null;
+  const nodes = [...new Set([...followers, id])].sort((a, b) => a - b);
+  const know = nodes.length === 1 ? "knows" : "know";
+  const key = command?.key;
+  return {
+    name: nodes.length === 1 ? `Node ${id} applies it` : "Followers apply it",
+    headline: `${capital(nodesListed(nodes))} now ${know} that ${command?.owned ?? `entry ${index}`} is committed`,
+    why: joined(
+      "The leader’s messages say how far the log is committed, and a follower applies it that far.",
+      key !== undefined && `So ${valueWords(key, valueAt(view, key))} on node ${id} too.`,
+    ),
+    request: command?.request,
+    mark: { ...copiesMark(index, id, command), outline: nodes.map((node) => `node ${node}`) },
+    repeats: `learns ${index}`,
+    claims: {
+      know: { nodes, index },
+      ...(command && { entry: { node: id, index, op: command.op, isCommitted: true } }),
+    },
+  };
+}
+
+/** What has become of a request whose entry a node has removed. @param {Step} step @param {Command} command */
+function fateOf(step, { request }) {
+  const { moment } = step;
+  const copies = copiesOf(moment, request);
+  const record = moment.requestsOf(request.client).find(({ serial }) => serial === request.serial);
+  const client = who(moment, request.client);
+  if (clusterOf(moment).risk && record?.status === "answered")
+    return { isLost: copies.length === 0, why: `But ${client} already had a response for it.` };
+  if (record?.status === "answered" || copies.some((copy) => copy.is_committed))
+    return {
+      isLost: false,
+      why: `This copy was never committed. The request took effect only because ${client} sent it again.`,
+    };
+  const holders = [...new Set(copies.map(({ node }) => node))];
+  if (holders.length > 0)
+    return {
+      isLost: false,
+      why: `${capital(nodesListed(holders))} still ${holders.length === 1 ? "has" : "have"} a copy, which is not committed.`,
+    };
+  return { isLost: true, why: `It was never committed, and ${client} never got “ok” for it.` };
+}
+
+/** @param {Step} step @returns {Telling} */
+function overwritten(step) {
+  const { moment, event, id, from, body, fact, view, reports } = step;
+  const commands = followedAmong(step, event.notes?.truncated ?? []);
+  const [command] = commands;
+  const removed = stretch(["entry", "entries"], fact.from, fact.to);
+  const leads = `Node ${from} leads term ${body?.term}, and has another entry ${fact.from}.`;
+  const replaces = reports("stepped_down") ? `${leads} Node ${id} steps down and takes that one.` : leads;
+  const focus = { entry: Math.min(fact.from, view.log.last), of: [id], key: command?.key };
+  const claims = { removes: { node: id, from: fact.from } };
+  if (!command)
+    return {
+      name: `Node ${id} overwrites`,
+      headline: `Node ${id} removes ${removed} from its log`,
+      why: joined(
+        replaces,
+        clusterOf(moment).risk
+          ? "Here even committed entries can be lost."
+          : "Raft removes only entries that were never committed.",
+      ),
+      mark: { focus },
+      claims,
+    };
+  const { isLost, why } = fateOf(step, command);
+  const lost = { node: id, index: command.index, text: effectOf(command.op) };
+  return {
+    name: isLost ? `${lost.text} is lost` : `Node ${id} overwrites`,
+    headline: isLost
+      ? `${capital(command.owned)} is lost: node ${id} has overwritten it`
+      : `Node ${id} overwrites its copy of ${command.owned}`,
+    why: joined(
+      replaces,
+      why,
+      commands.length > 1 &&
+        `${counted(commands.length - 1, "later request goes", "later requests go")} with it.`,
+    ),
+    request: command.request,
+    mark: { focus: { ...focus, lost } },
+    claims: { ...claims, ...(isLost && { lost: command.request }) },
+  };
+}
+
+/** @param {Step} step @returns {Telling} */
+function refused({ id, from, body: { prev }, view: { log } }) {
+  const own = log.entries.find(({ index }) => index === prev.index);
+  const found = own
+    ? `Its own entry ${prev.index} is of term ${own.term}`
+    : log.last === 0
+      ? "Its own log is empty"
+      : `Its own log ends at entry ${log.last}`;
+  return {
+    name: `Node ${id} refuses`,
+    headline: `Node ${id} refuses: its log does not match node ${from}’s at entry ${prev.index}`,
+    why: joined(
+      `The message continues after entry ${prev.index} of term ${prev.term}.`,
+      (own || log.last < prev.index) && `${found}.`,
+      "A follower stores nothing behind a gap or a difference.",
+    ),
+    mark: { focus: { at: prev.index } },
+    claims: { differs: { node: id, ...prev } },
+  };
+}
+
+/** @param {Step} step */
+function repaired(step) {
+  const { id, from } = step;
+  const [again] = step.sent();
+  const body = /** @type {any} */ (again?.body);
+  if (again?.kind === "InstallSnapshot")
+    return {
+      name: "Snapshot is sent",
+      headline: `Node ${id} sends its snapshot to node ${from}`,
+      why: `Node ${from} lacks entries that the leader no longer has. The snapshot holds the state after entry ${body.snapshot.last.index}.`,
+    };
+  if (!body?.entries?.length) return null;
+  const first = body.prev.index + 1;
+  const command = followedIn(step, body).at(-1);
+  return {
+    name: "The leader repairs",
+    headline: `Node ${id} goes back, and sends node ${from} ${stretch(["entry", "entries"], first, body.prev.index + body.entries.length)}`,
+    why: `After a refusal, the leader starts earlier in its log. It does so until the two logs match.`,
+    request: command?.request,
+    mark: { focus: { at: first, key: command?.key } },
+    repeats: `repairs ${from}`,
+  };
+}
+
+/** Only the loss of an entry's first message is a stop. The leader repeats it with each heartbeat. @param {Step} step */
+function undelivered(step) {
+  const { moment, context, id, from, body, message } = step;
+  const command = followedIn(step, body).at(-1);
+  if (
+    !command ||
+    !message ||
+    !moment.trace(message.sent_by, message.sent_by + 1)[0]?.rules?.includes("append_command")
+  )
+    return null;
+  const facts = entryFacts(moment, from, command.index);
+  if (context.isByUser || context.previous?.event.kind === "lose" || facts?.status !== "too_few_copies")
+    return null;
+  const node = moment.nodes[id];
+  const cause =
+    node.status === "crashed" ? `Node ${id} ${statusWords(node)}.` : "The message is lost on its way.";
+  return {
+    name: `Node ${id} misses it`,
+    headline: `${capital(command.owned)} does not reach node ${id}`,
+    why: joined(
+      cause,
+      lacksQuorum(moment, from) || "The other nodes are enough, and the leader will try again.",
+    ),
+    request: command.request,
+    mark: copiesMark(command.index, from, command),
+  };
+}
+
+/** Figure 8 of the paper. @param {Step} step */
+function mustWait({ moment, id, view }) {
+  const entry = view.log.entries.findLast(
+    ({ index, term }) =>
+      index > view.commit && term < view.term && entryFacts(moment, id, index)?.is_confirmed,
+  );
+  if (!entry || view.log.last_term === view.term) return null;
+  return {
+    name: "Old entry waits",
+    headline: `Node ${id} has entry ${entry.index} on a majority, yet cannot commit it`,
+    why: `It is from term ${entry.term}, so a later leader could still overwrite it. A write in term ${view.term} would commit both.`,
+    mark: copiesMark(entry.index, id),
+    claims: { older: { node: id, index: entry.index } },
+  };
+}
+
+/** Stops that matter more than an election's in the same step. */
+export const decisiveStops = [
+  stopAt({ kind: "milestone", name: "truncated" }, overwritten),
+  stopAt({ kind: "milestone", name: "committed" }, committed),
+];
+
+/** The most important first. */
+export const logStops = [
+  stopAt({ kind: "deliver", rule: "append_command" }, appended),
+  stopAt({ kind: "milestone", name: "committed" }, committedEmpty),
+  stopAt({ kind: "deliver", rule: "store_entry" }, stored),
+  stopAt({ kind: "milestone", name: "snapshot_installed" }, ({ id, from, fact: { index } }) => ({
+    name: "Snapshot arrives",
+    headline: `Node ${id} installs the snapshot of node ${from}`,
+    why: `The snapshot takes the place of its log up to entry ${index}, and gives it the state after that entry.`,
+    mark: { focus: { at: index } },
+  })),
+  stopAt({ kind: "deliver", rule: "learn_commit" }, learnt),
+  stopAt({ kind: "deliver", rule: "refuse_append_mismatch" }, refused),
+  stopAt({ kind: "deliver", rule: "back_up" }, repaired),
+  stopAt({ kind: "deliver", rule: "wait_for_own_term" }, mustWait),
+  stopAt({ kind: "lose", name: "AppendEntries", body: { entries: [{}] } }, undelivered),
+  stopAt({ kind: "milestone", name: "snapshot_taken" }, ({ id, fact: { index } }) => ({
+    name: "Snapshot",
+    headline: `Node ${id} replaces its log up to entry ${index} with a snapshot`,
+    why: "These entries are committed and applied, so their result is enough. Each node decides this by itself.",
+    mark: { focus: { at: index } },
+    repeats: "takes a snapshot",
+  })),
+];

@@ -1,0 +1,96 @@
+// The stops of a change of members (joint consensus).
+
+import { capital, counted, listed, nodesListed } from "../../lib/format.js";
+import { said } from "../common/words.js";
+import { supportOf } from "./cluster.js";
+import { lacksQuorum } from "./reach.js";
+import { joined, stopAt } from "./step.js";
+import { copiesMark } from "./stops-log.js";
+
+/** @typedef {import("./step.js").Step} Step */
+/** @typedef {import("./step.js").Telling} Telling */
+
+/** @param {number[]} ids @param {number[]} others */
+const without = (ids, others) => ids.filter((id) => !others.includes(id));
+
+/** "adds node 3", "removes node 0". @param {RaftView["config"]} config a joint one */
+export function changeOf({ voters, outgoing }) {
+  const [added, removed] = [without(voters, outgoing), without(outgoing, voters)];
+  return listed(
+    said(
+      added.length > 0 && `adds ${nodesListed(added)}`,
+      removed.length > 0 && `removes ${nodesListed(removed)}`,
+    ),
+  );
+}
+
+/** @param {Step} step @returns {Telling} */
+function proposed({ moment, id, view, context }) {
+  // If the leader alone is a majority, one step takes several stages. The last one is in effect.
+  const last = context.events.findLast(({ name }) => name === "config_appended");
+  const { index } = /** @type {{ config_appended: { index: number } }} */ (last?.fact).config_appended;
+  const { config } = view;
+  const { voters, outgoing } = supportOf(moment, id, []);
+  const about = {
+    mark: copiesMark(index, id),
+    repeats: `members ${index}`,
+    claims: { members: { node: id, config } },
+  };
+  const stuck = lacksQuorum(moment, id);
+  if (outgoing)
+    return {
+      ...about,
+      name: "Old and new members",
+      headline: `Node ${id} starts the change that ${changeOf(config)}`,
+      why: joined(
+        `From entry ${index} on, each decision needs ${outgoing.needed} of the ${outgoing.members.length} old members and ${voters.needed} of the ${voters.members.length} new ones.`,
+        stuck || "So the two groups cannot decide differently.",
+      ),
+    };
+  const joining = without(config.learners, config.permanent_learners ?? []);
+  const followsJoint = context.events.some(({ name }) => name === "config_committed");
+  const learners = joining.length > 0 ? joining : config.learners;
+  if (!followsJoint && learners.length > 0)
+    return {
+      ...about,
+      name: "A learner first",
+      headline: `Node ${id} sends its log to ${nodesListed(learners)}, without a vote${joining.length > 0 ? " for now" : ""}`,
+      why: joined(
+        `Entry ${index} names the learners. A learner copies the log, but does not count for a majority.`,
+        stuck,
+      ),
+    };
+  return {
+    ...about,
+    name: "New members only",
+    headline: `Node ${id} writes the new list of members`,
+    why: joined(
+      followsJoint && "Enough members have the previous entry.",
+      `From entry ${index} on, a decision needs ${voters.needed} of ${nodesListed(config.voters)}.`,
+      stuck,
+    ),
+  };
+}
+
+/** @param {Step} step */
+function done({ moment, id, view, fact: { index, config } }) {
+  if (config.outgoing.length > 0 || view.commit < index) return null;
+  const { needed } = supportOf(moment, id, []).voters;
+  const voters = `${capital(nodesListed(config.voters))} ${config.voters.length === 1 ? "has a vote" : "have votes"}`;
+  const joining = without(config.learners, config.permanent_learners ?? []);
+  return {
+    name: joining.length > 0 ? "Learner is known" : "Members changed",
+    headline:
+      joining.length > 0
+        ? `${capital(nodesListed(joining))} must catch up to get a vote`
+        : `The cluster now has ${counted(config.voters.length, "voting member")}`,
+    why: `Entry ${index} is committed. ${voters}, and a decision needs ${needed}.`,
+    mark: copiesMark(index, id),
+    claims: { members: { node: id, config }, commits: { node: id, index: view.commit } },
+  };
+}
+
+export const memberStops = [
+  stopAt({ kind: "milestone", name: "config_appended" }, proposed),
+  stopAt({ kind: "milestone", name: "config_committed" }, done),
+];
