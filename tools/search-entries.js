@@ -48,11 +48,11 @@ const stepsText = (steps = []) => steps.map(({ headline, why }) => `${headline}.
 
 /** @param {string} protocol @param {Lesson} lesson @returns {Entry} */
 function lessonEntry(protocol, { name, scenario, answer, keywords = [], guide }) {
-  const { title = name, about = "", watch = "" } = scenario;
+  const { title, about, watch } = scenario;
   return {
-    ...{ protocol, fields: { lesson: name }, title, answer: answer || about },
+    ...{ protocol, fields: { lesson: name }, title: title ?? name, answer: answer || (about ?? "") },
     keywords: keywords.join(". "),
-    text: [guide?.idea ?? "", watch, about, stepsText(guide?.steps)].join(". "),
+    text: [guide?.idea, watch, about, stepsText(guide?.steps)].join(". "),
   };
 }
 
@@ -67,10 +67,15 @@ function variantEntry(protocol, { name, scenario, rules, guide }, k) {
 }
 
 /** @param {Scenario} scenario @returns {Entry} */
-function storedEntry({ protocol = "", title = "", about = "", options }) {
+function storedEntry({ protocol = "", title, about, options }) {
   const { mutant = "" } = /** @type {ProtocolOptions} */ (options);
   return {
-    ...{ protocol, fields: { counterexample: mutant }, title, change: "With a deliberate bug." },
-    ...{ answer: about, keywords: "", text: mutant.replaceAll("_", " ") },
+    ...{
+      protocol,
+      fields: { counterexample: mutant },
+      title: title ?? mutant,
+      change: "With a deliberate bug.",
+    },
+    ...{ answer: about ?? "", keywords: "", text: mutant.replaceAll("_", " ") },
   };
 }

@@ -205,7 +205,7 @@ test("a run that is played past its steps ends with its recap and one thing to t
   expect(await now(page)).toBe(before);
   await recap.getByRole("button", { name: /Leave it out/ }).click();
   await page.waitForFunction(() => window.synod.page.current.turned === 0);
-  await page.getByRole("button", { name: "About", exact: true }).click();
+  await page.getByRole("button", { name: "About this run", exact: true }).click();
   await expect(page.locator("#about .rules .out")).toBeVisible();
   await page
     .locator("#about")
@@ -223,7 +223,7 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
     page.getByRole("button", { name: "Next step" }),
     page.locator("#theme"),
     page.locator("#headline"),
-    page.getByRole("button", { name: "Deliver by hand" }),
+    page.getByRole("button", { name: "Try it yourself" }),
   ];
   for (const target of clicks) {
     await target.click();
@@ -239,7 +239,7 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
   expect(await playing()).toBe(true);
   await page.keyboard.press("Space");
   // In a field it is a space.
-  const key = page.locator("#request input").first();
+  const key = page.locator("#stage .controls input").first();
   await key.click();
   await page.keyboard.press("Space");
   await expect(key).toHaveValue(" ");

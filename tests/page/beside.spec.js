@@ -17,11 +17,11 @@ async function choose(page, item) {
 }
 
 async function compareRule(page) {
-  await page.getByRole("button", { name: "Rules" }).click();
+  await page.getByRole("button", { name: "Break a rule", exact: true }).click();
   await page.getByRole("menuitem", { name: "With and without the rule" }).click();
 }
 
-test("the Rules menu offers the comparison before a rule is broken", async ({ page }) => {
+test("the menu “Break a rule” offers the comparison before a rule is broken", async ({ page }) => {
   await page.goto("./#/locks?lesson=sleeper");
   await compareRule(page);
   await expect(page.locator(".comparison-pair h2")).toHaveText(["With all rules", /^Left out: /]);

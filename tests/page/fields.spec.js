@@ -1,7 +1,7 @@
 // What a field shows is what the page uses, also when its panel is drawn again.
 
 import { expect, test } from "@playwright/test";
-import { chooseMore, failOnErrors, openLesson } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson, openRun } from "./runs.js";
 import { openTab } from "./tabs.js";
 
 failOnErrors();
@@ -15,6 +15,41 @@ test("Enter in an option runs with the value that was typed", async ({ page }) =
   await page.keyboard.press("Enter");
   await expect(page.locator("#dialog")).toBeHidden();
   expect(await page.evaluate(() => window.synod.player.scenario.options.batch)).toBe(7);
+});
+
+test("a click on the button runs with the number that was just typed, and an empty field is refused", async ({
+  page,
+}) => {
+  await openRun(page, "raft");
+  await chooseMore(page, "Options");
+  const run = page.getByRole("button", { name: "Run with these options" });
+  await page.locator("#option-nodes").fill("");
+  await run.click();
+  await expect(page.locator("#options-error")).toHaveText("Type a number for “Nodes”.");
+  await page.locator("#option-nodes").click();
+  await page.keyboard.type("7");
+  await run.click();
+  await expect(page.locator("#stage [data-node]")).toHaveCount(7);
+  // The scenario's own sentence describes the run with five nodes.
+  expect(await page.evaluate(() => window.synod.player.scenario.watch)).toBeFalsy();
+});
+
+test("a click moves the focus in a dialog, so a field that is left reports its text", async ({ page }) => {
+  await openRun(page, "raft");
+  await page.keyboard.press("b");
+  await page.getByLabel("Name of the branch").fill("Mine");
+  await page.getByRole("heading", { name: "Branches" }).click();
+  expect(await page.evaluate(() => window.synod.player.branch.name)).toBe("Mine");
+});
+
+test("the hunt starts with the number that was just typed", async ({ page }) => {
+  await page.goto("./#/hunt");
+  await page.getByText("Faults to try").first().click();
+  await page.getByLabel("Seed").click({ clickCount: 3 });
+  await page.keyboard.type("77");
+  await page.locator("#hunt-start").click();
+  await expect(page.locator("#hunt-stop")).toBeVisible();
+  expect(await page.evaluate(() => window.synod.hunt.seed)).toBe(77);
 });
 
 test("a branch that is given no name shows the one that it keeps", async ({ page }) => {

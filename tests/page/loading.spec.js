@@ -70,8 +70,8 @@ test("scenarios that could not be fetched come at the next try", async ({ page }
   await page.route("**/points/paxos.json", (route) => route.abort(), { times: 1 });
   await page.goto("./#/paxos");
   await expect(page.locator("#notices")).toContainText("The scenarios of Paxos could not be loaded");
-  await page.getByRole("link", { name: "Playground" }).click();
-  await page.getByRole("button", { name: "About", exact: true }).click();
+  await page.goto("./#/paxos");
+  await page.getByRole("button", { name: "About this run", exact: true }).click();
   await expect(page.locator("#about .rules")).toBeVisible();
 });
 

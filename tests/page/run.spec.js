@@ -1,6 +1,6 @@
 // The page of a run, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { chooseLesson, chooseProtocol, failOnErrors, openLesson } from "./runs.js";
+import { chooseLesson, chooseMore, chooseProtocol, failOnErrors, openLesson, tryIt } from "./runs.js";
 
 const errors = failOnErrors();
 
@@ -78,7 +78,7 @@ test("crash the leader, see another; go back, branch, and share the very event @
   await page.locator(`[data-node="${second}"]`).focus();
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Isolate" }).press("Enter");
-  await expect(page.locator("#branch-name")).toContainText("one of 2");
+  await expect(page.locator("#branch-name")).toContainText("Branches (2)");
   await playUntil(page, () => window.synod.player.now > 700);
   await page.getByRole("button", { name: "Branches" }).click();
   await expect(page.getByText(/The first \d+ events are the same/)).toBeVisible();
@@ -244,23 +244,16 @@ test("a stale read is reported by the verdict and the headline, and can be gone 
   await expect(page.locator("#headline")).toHaveClass(/broken/);
 });
 
-test("a request sent from a node's menu goes to that node", async ({ page }) => {
+test("a request goes to the node that its card asks", async ({ page }) => {
   await open(page);
-  await page.evaluate(() => window.synod.player.pause());
-  await page.locator('[data-node="2"]').click();
-  await page.getByRole("menuitem", { name: "Send a request" }).click();
-  await page.locator("#request input[name=key]").fill("y");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  const last = await page.evaluate(() => window.synod.player.scenario.script.at(-1));
-  const asked = await page.evaluate(
-    (at) =>
-      window.synod.player.scenario.script.filter(
-        (/** @type {any} */ e) => e.do === "request" && e.at_ms <= at,
-      ),
-    last.at_ms,
+  await tryIt(page);
+  await page.getByLabel("Whom to ask").selectOption("2");
+  await page.getByLabel("Value", { exact: true }).fill("1");
+  await page.getByRole("button", { name: "Write", exact: true }).click();
+  const asked = await page.evaluate(() =>
+    window.synod.player.scenario.script.filter((entry) => entry.do === "request"),
   );
-  expect(asked).toHaveLength(1);
-  expect(asked[0]).toMatchObject({ node: 2, op: { put: ["y", 1] } });
+  expect(asked).toMatchObject([{ node: 2, op: { put: ["x", 1] } }]);
 });
 
 test("the list of events is that of the run that is shown, beside what explains it", async ({ page }) => {
@@ -331,7 +324,7 @@ test("a telephone lists branches and the first events, and shows the scenario th
     player.seek(600);
     run.callbacks.act({ do: "crash", node: 1 });
   });
-  await page.getByRole("button", { name: "Branches" }).click();
+  await chooseMore(page, "Branches");
   await expect(page.getByRole("heading", { name: "Branches", exact: true })).toBeVisible();
   // Its columns stand under their heads, and nothing of it is cut off.
   const isWhole = (/** @type {Element} */ dialog) =>
@@ -364,12 +357,9 @@ test("a run fits a screen of 240 pixels across", async ({ page }) => {
 
 test("a message can be inspected and dropped, and a request asked for", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: "Act", exact: true }).click();
-  await page.locator("#request input[name=key]").fill("y");
-  await page.locator("#request input[name=value]").fill("42");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: /^Messages/ }).click();
+  await tryIt(page);
+  await page.getByRole("button", { name: "Write", exact: true }).click();
+  await page.keyboard.press("w");
   await page
     .getByRole("menuitem", { name: /request/ })
     .first()
@@ -445,7 +435,7 @@ test("who turns to another page while scenarios are on their way stays there", a
   expect(new URL(page.url()).hash).toBe("#/lab");
   await expect(page.locator("#lab")).toContainText("FugueMax");
 
-  // Back to the protocol that was shown, and its run.
+  // Back to the protocol that was shown.
   await nav.getByText("Playground", { exact: true }).click();
   await running(page);
   expect(new URL(page.url()).hash).toMatch(/^#\/raft/);

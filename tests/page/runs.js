@@ -92,7 +92,10 @@ export async function chooseProtocol(page, title) {
 /** Opens the user's own cluster, and waits for its picture. */
 export async function openOwn(page, protocol) {
   await page.goto(`./#/${protocol}?cluster=own`);
-  await page.waitForFunction((name) => window.synod?.page?.info.name === name && window.synod.page.isOwn, protocol);
+  await page.waitForFunction(
+    (name) => window.synod?.page?.info.name === name && window.synod.page.isOwn,
+    protocol,
+  );
   await expect(page.locator("#stage [data-node]").first()).toBeAttached();
 }
 

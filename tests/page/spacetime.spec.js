@@ -11,7 +11,7 @@ failOnErrors();
  */
 async function openDiagram(page) {
   await openWithoutSteps(page, "raft", "leader-crash");
-  await page.evaluate(() => ["tables", "act"].forEach((name) => window.synod.page.togglePanel(name, false)));
+  await page.evaluate(() => window.synod.page.togglePanel("tables", false));
   await seek(page, 1000);
   await page.getByRole("button", { name: "Timeline" }).click();
   await expect(page.getByRole("application", { name: "Space-time diagram of the run" })).toBeVisible();

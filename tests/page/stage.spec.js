@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
 import { longUnless } from "./long.js";
-import { failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson, openRun, openWithoutSteps, seek } from "./runs.js";
 
 failOnErrors();
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -120,13 +120,13 @@ test("panels open on demand, and stay as the user left them", async ({ page }) =
   await expect(page.locator("[data-panel]:visible")).toHaveCount(0);
   await page.getByRole("button", { name: "More" }).click();
   await page.getByRole("menuitemcheckbox", { name: "Inspector" }).click();
-  await page.getByRole("button", { name: "Act", exact: true }).click();
+  await chooseMore(page, "Speed and time");
   await page.reload();
   await expect(page.locator("#inspector h2").first()).toBeVisible();
-  await expect(page.locator("#request")).toBeVisible();
+  await expect(page.locator("#clock")).toBeVisible();
   await page.getByRole("button", { name: "Close: Inspector" }).click();
   await page.reload();
-  await expect(page.locator("#request")).toBeVisible();
+  await expect(page.locator("#clock")).toBeVisible();
   await expect(page.locator("#inspector")).toBeHidden();
 });
 
@@ -136,7 +136,7 @@ test("the gallery starts with five scenarios, groups the others by idea, and has
   await openRun(page, "raft");
   await page.locator("#scenarios").click();
   const groups = page.locator("#gallery section");
-  await expect(groups.first().getByRole("button")).toHaveCount(5);
+  await expect(groups.first().locator("[data-lesson]")).toHaveCount(5);
   expect(await groups.count()).toBeGreaterThan(2);
   const cards = page.locator("#gallery [data-lesson]");
   await cards.last().scrollIntoViewIfNeeded();

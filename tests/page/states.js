@@ -4,7 +4,16 @@ import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { TITLES } from "../../www/run/titles.js";
 import { sample } from "../js/recordings.js";
-import { openLesson, openWithoutSteps, seek } from "./runs.js";
+import {
+  chooseMore,
+  chooseOnNode,
+  openLesson,
+  openOwn,
+  openRun,
+  openWithoutSteps,
+  seek,
+  tryIt,
+} from "./runs.js";
 
 const hosts = readFileSync("www/index.html", "utf8").matchAll(/id="(\w+)" class="\1-page" hidden/g);
 /** The pages that are no run of a protocol. */
@@ -39,6 +48,12 @@ const shown = (page, selector) => expect(page.locator(`${selector}:visible`).fir
 const at = (address, selector) => (page) => page.goto(`./#/${address}`).then(() => shown(page, selector));
 const lesson = (protocol, name, ms) => (page) => openLesson(page, protocol, name, ms);
 const press = (name) => (page) => page.getByRole("button", { name, exact: true }).click();
+const own = (protocol) => (page) => openOwn(page, protocol);
+const ask = (question, selector) => (page) =>
+  page
+    .getByRole("searchbox")
+    .fill(question)
+    .then(() => shown(page, selector));
 const tab = (name) => (page) =>
   page.locator(".diagram-tabs").getByRole("button", { name, exact: true }).click();
 
@@ -65,7 +80,7 @@ async function playToEnd(page) {
 
 async function openTimeline(page) {
   await openWithoutSteps(page, "raft", "leader-crash");
-  await page.evaluate(() => ["tables", "act"].forEach((name) => window.synod.page.togglePanel(name, false)));
+  await page.evaluate(() => window.synod.page.togglePanel("tables", false));
   await seek(page, 1000);
   await press("Timeline")(page);
   await press("Legend")(page);
@@ -101,7 +116,32 @@ export const STATES = {
       visit(page, "pbft").then(() => page.locator("#faces").getByRole("button", { name: "Cluster" }).click()),
   ],
   "a recap": [playToEnd],
-  "the gallery": [(page) => visit(page, "raft").then(() => page.locator("#scenarios").click())],
+  "the gallery": [
+    (page) => visit(page, "raft").then(() => page.locator("#scenarios").click()),
+    ask("two leaders", ".found"),
+    ask("banana", "#gallery .actions"),
+  ],
+  "the own clusters of Raft, Paxos and PBFT": ["raft", "paxos", "pbft"].map(own),
+  "the own clusters of the store, the locks and the text": ["kv", "locks", "sequence"].map(own),
+  "free play": [
+    async (page) => {
+      await openOwn(page, "raft");
+      await press("Write")(page);
+      await press("Next step")(page);
+      await chooseMore(page, "Traffic");
+    },
+    press("About this run"),
+    press("Present"),
+    (page) => page.keyboard.press("Escape").then(() => press("Break a rule")(page)),
+  ],
+  "a changed scenario with its script": [
+    async (page) => {
+      await openRun(page, "raft?lesson=leader-crash");
+      await tryIt(page);
+      await chooseOnNode(page, 1, "Crash");
+    },
+    (page) => page.locator("#script").click(),
+  ],
   "the timeline with its legend": [openTimeline],
   "the note of a link": [at("raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]")],
   "a history with several keys": [at("histories?lesson=map", ".history-drawing")],

@@ -235,12 +235,13 @@ class Shell {
 
   /** The run that was left comes back after a reload, with its page. */
   async keepRun() {
-    const link = await this.run?.link();
+    const link = this.run?.isOwn ? undefined : await this.run?.link();
     if (link) remember(LEFT_RUN, new URL(link, location.href).hash);
   }
 
+  /** The address that a reload must open, if the current one is not enough. The own cluster keeps itself. */
   link() {
-    return this.shown === "run" ? this.run?.link() : undefined;
+    return this.shown === "run" && !this.run?.isOwn ? this.run?.link() : undefined;
   }
 
   /** @param {string} kind */
@@ -252,6 +253,7 @@ class Shell {
     this.presents = false;
     this.shown = kind;
     document.body.dataset.page = kind;
+    this.run?.limit.follow(this.run);
     for (const other of Object.keys(OTHERS)) byId(other).hidden = other !== kind;
   }
 
@@ -270,7 +272,7 @@ class Shell {
     try {
       await loadProtocol(protocol);
     } catch (error) {
-      const back = this.run?.player.sim ? routeHash(this.run.info.name) : before;
+      const back = this.run?.player.sim ? this.run.hash : before;
       this.asked = null;
       if (back === null) throw error;
       notice(`${TITLES[protocol]} cannot be fetched. ${errorWords(error)}`, { bad: true, stays: true });

@@ -2,8 +2,8 @@
 
 import { byId, html, nothing, render } from "../lib/dom.js";
 import { menuButton } from "../lib/menu.js";
-import { routeHash } from "../run/links/route.js";
-import { TITLES } from "../run/titles.js";
+import { ownHash, routeHash } from "../run/links/route.js";
+import { TITLES, hasOwnCluster } from "../run/titles.js";
 
 /** The pages in the menu "Tools". @type {Record<string, string>} */
 const TOOLS = {
@@ -15,12 +15,17 @@ const TOOLS = {
   playlist: "Playlists",
 };
 
-/** The link "Playground" leads to the protocol that the user opened last. */
+/** The link "Playground" leads to the user's own cluster, in the last protocol that has one. */
 let protocol = "raft";
 
 /** @param {string} current the name of the current page */
 export function drawNav(current) {
-  if (Object.hasOwn(TITLES, current)) protocol = current;
+  if (hasOwnCluster(current)) protocol = current;
+  const playground = html`<a
+    href=${ownHash(protocol)}
+    aria-current=${Object.hasOwn(TITLES, current) ? "page" : nothing}
+    >Playground</a
+  >`;
   const link = (/** @type {string} */ page, /** @type {string} */ title) =>
     html`<a href=${routeHash(page)} aria-current=${page === current ? "page" : nothing}>${title}</a>`;
   const tools = () =>
@@ -29,8 +34,7 @@ export function drawNav(current) {
       run: () => void (location.hash = routeHash(page)),
     }));
   render(
-    html`${link("learn", "Learn")} ${link(protocol, "Playground")} ${link("exercises", "Exercises")}
-    ${link("editor", "Editor")}
+    html`${link("learn", "Learn")} ${playground} ${link("exercises", "Exercises")} ${link("editor", "Editor")}
     ${menuButton("Tools", tools, { kind: Object.hasOwn(TOOLS, current) ? "current" : "" })}`,
     byId("nav"),
   );

@@ -1,5 +1,6 @@
 // Form controls that show a value and report the user's changes.
 
+import { live } from "lit-html/directives/live.js";
 import { html, nothing, valueOf } from "./dom.js";
 
 /**
@@ -35,7 +36,7 @@ export const tick = (words, ticked, change, { kind, title, disabled = false } = 
   html`<label class=${kind ?? nothing} title=${title ?? nothing}
     ><input
       type="checkbox"
-      .checked=${ticked}
+      .checked=${live(ticked)}
       ?disabled=${disabled}
       @change=${(/** @type {Event} */ event) =>
         change(/** @type {HTMLInputElement} */ (event.currentTarget).checked)}

@@ -15,8 +15,10 @@ import { takesText } from "./dom.js";
 /** The name of a pressed key, in the form of `Command.keys`. @param {KeyboardEvent} event */
 export function keyName(event) {
   const key = event.key === " " ? "Space" : event.key;
-  const shift = event.shiftKey && key.length > 1 ? "Shift+" : "";
-  return `${event.ctrlKey || event.metaKey ? "Ctrl+" : ""}${shift}${key}`;
+  const hasCtrl = event.ctrlKey || event.metaKey;
+  const shift = event.shiftKey && (key.length > 1 || hasCtrl) ? "Shift+" : "";
+  // With Ctrl, the case of a letter depends on the system and on Caps Lock.
+  return `${hasCtrl ? "Ctrl+" : ""}${shift}${hasCtrl && key.length === 1 ? key.toUpperCase() : key}`;
 }
 
 /** The label of a key, as printed on the keyboard. @param {string} key */

@@ -4,9 +4,11 @@ import { unsafeSVG } from "lit-html/directives/unsafe-svg.js";
 import { until } from "lit-html/directives/until.js";
 import { html, nothing } from "../lib/dom.js";
 import { protocolInfo } from "../wasm/simulator.js";
+import { Desk } from "./controls/desk.js";
 import { momentOf } from "./picture/moment.js";
 import { paint } from "./picture/paint.js";
 import { markupOf } from "./picture/slide.js";
+import { ownScenario } from "./play/scenario.js";
 import { Player } from "./player.js";
 import { Director } from "./story/director.js";
 import { viewOf } from "./views.js";
@@ -16,7 +18,7 @@ const SILENT = { onChange() {}, onJump() {}, onTrouble() {}, onForgotten() {} };
 
 /** The pictures wait for each other, so that the page stays responsive. */
 let queue = Promise.resolve("");
-/** @type {WeakMap<Lesson, Promise<unknown>>} */
+/** @type {WeakMap<Lesson | View, Promise<unknown>>} */
 const known = new WeakMap();
 
 /**
@@ -24,8 +26,9 @@ const known = new WeakMap();
  * @param {Scenario} scenario
  * @param {(director: Director) => void} go moves to the moment
  * @param {string} [picture]
+ * @param {boolean} [hasCards] whether it shows the clients' cards of free play
  */
-export function sketch(scenario, go, picture) {
+export function sketch(scenario, go, picture, hasCards = false) {
   const draw = async () => {
     await new Promise((done) => setTimeout(done));
     const info = protocolInfo(scenario.protocol ?? "");
@@ -36,7 +39,9 @@ export function sketch(scenario, go, picture) {
       go(director);
       player.frame();
       return markupOf(
-        paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE),
+        paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE, {
+          desk: hasCards ? new Desk(info, { isStill: true }) : undefined,
+        }),
       );
     } finally {
       player.close();
@@ -71,5 +76,16 @@ export function lessonThumbnail(lesson) {
   };
   const content = known.get(lesson) ?? contentOf(sketch(lesson.scenario, go));
   known.set(lesson, content);
+  return frameOf(content);
+}
+
+/** The user's own cluster as it first opens. @param {View} view */
+export function ownThumbnail(view) {
+  const { protocol, play } = view;
+  if (!play) return nothing;
+  const scenario = ownScenario(protocol, play);
+  const go = (/** @type {Director} */ { player }) => player.seek(scenario.open_ms ?? 0);
+  const content = known.get(view) ?? contentOf(sketch(scenario, go, play.picture, true));
+  known.set(view, content);
   return frameOf(content);
 }

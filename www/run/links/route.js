@@ -3,7 +3,7 @@
 /** @typedef {ReturnType<typeof parseRoute>} Route */
 
 /**
- * `#/raft?run=…`, `#/raft?lesson=…&at=700`, `#/raft?counterexample=…`, `#/editor?doc=…`,
+ * `#/raft?run=…`, `#/raft?lesson=…&at=700`, `#/raft?counterexample=…`, `#/raft?cluster=own`, `#/editor?doc=…`,
  * `#/experiments?question=…`, `#/`.
  * @param {string} hash
  */
@@ -15,6 +15,7 @@ export function parseRoute(hash) {
   return {
     page: path.replace(/\/$/, ""),
     lesson: fields.get("lesson"), // a ready scenario
+    cluster: fields.get("cluster"), // "own" for the user's own cluster
     run: fields.get("run"), // a packed run
     counterexample: fields.get("counterexample"), // the mutant whose stored run is played
     file: fields.get("file"), // the id of the file that `synod open` serves
@@ -40,6 +41,9 @@ export function routeHash(page, fields = {}) {
   const query = new URLSearchParams(fields).toString();
   return `#/${page}${query ? `?${query}` : ""}`;
 }
+
+/** The route of the user's own cluster. @param {string} protocol */
+export const ownHash = (protocol) => routeHash(protocol, { cluster: "own" });
 
 /**
  * Appends fields to an address. Skips empty fields.

@@ -14,6 +14,7 @@ import { prepareSteps } from "../story/lessons.js";
 import { openingOf } from "../story/narrator.js";
 import { TITLES } from "../titles.js";
 import { loadProtocol, rulesOf } from "../views.js";
+import { noOwnWords, openOwn } from "./own.js";
 
 /** @typedef {{ at_ms?: number, position?: number, lesson?: string | null, turned?: number, keep?: boolean, ahead_ms?: number }} How */
 /** Returns whether the user has meanwhile gone to another page or protocol. @typedef {() => boolean} IsLeft */
@@ -31,16 +32,16 @@ export function openLesson(run, name, turned = -1) {
   const scenario = scenarioOf(lesson, turned);
   if (openScenario(run, scenario, { at_ms: openingOf(scenario), lesson: name, turned })) return;
   // The new scenario's steps choose the picture again.
-  if (run.shown.face !== TIMELINE) run.state.set({ face: "" });
+  run.state.set({ trying: false, ...(run.shown.face !== TIMELINE && { face: "" }) });
   if (run.director.isGuided) run.director.goTo(0);
   else run.player.play();
   document.querySelector(".run-page")?.scrollTo(0, 0);
 }
 
-/** Opens the first ready scenario, unless a run is open. @param {RunPage} run */
+/** Opens the first ready scenario, unless a run other than the own cluster is open. @param {RunPage} run */
 function openFirst(run) {
   const [first] = run.lessons;
-  if (!run.player.sim && first) openLesson(run, first.name);
+  if ((!run.player.sim || run.isOwn) && first) openLesson(run, first.name);
 }
 
 /** Opens the stored run that shows what a rule is for. @param {RunPage} run @param {string} mutant @param {IsLeft} isLeft */
@@ -102,9 +103,9 @@ export function openScenario(run, scenario, { lesson = null, turned = -1, ...how
   } catch (error) {
     notice(errorWords(error), LASTING);
   }
-  Object.assign(run.current, { opens: true, newsAt: 0, writtenAt: 0 });
-  run.state.set({ pinned: "no" });
-  run.inspectNode(run.shown.node);
+  run.showOpened();
+  // A run from somebody's own cluster is about the clients' cards.
+  if (!lesson && run.player.clients.some(({ is_own }) => is_own)) run.state.set({ trying: true });
   // The address stays if it already names this run, because it may say more.
   const route = parseRoute(location.hash);
   const isNamed =
@@ -115,6 +116,7 @@ export function openScenario(run, scenario, { lesson = null, turned = -1, ...how
       "",
       withFields(routeHash(run.info.name), { ...lessonFields(run.director), step: "" }),
     );
+  else if (route.cluster === "own") history.replaceState(null, "", run.hash);
   return "";
 }
 
@@ -132,7 +134,7 @@ export function writeAddress({ director, info, shown }) {
 
 /** @param {RunPage} run @param {Route} route @returns {Promise<string | void>} */
 export async function openRoute(run, route) {
-  const { page, run: packed, lesson, counterexample, file, view } = route;
+  const { page, run: packed, lesson, counterexample, file, view, cluster } = route;
   run.turn(Object.hasOwn(TITLES, page) ? page : run.info.name);
   // The page drew nothing while another page was shown.
   run.redraw();
@@ -142,8 +144,16 @@ export async function openRoute(run, route) {
   await current.read;
   if (isLeft()) return;
   if (file !== null) return openServedScenario(run, file, isLeft);
-  if (packed === null && lesson === null && counterexample === null && run.player.sim)
-    return current.resume();
+  const namesNoRun = packed === null && lesson === null && counterexample === null;
+  if (namesNoRun && cluster !== null) {
+    if (cluster !== "own")
+      return `There is no cluster “${cluster}” here. The address of your own ends in “cluster=own”.`;
+    if (current.own) openOwn(run);
+    else await openInstead(run, isLeft);
+    if (view !== null) run.state.set({ face: view });
+    return;
+  }
+  if (namesNoRun && run.player.sim && !run.isOwn) return current.resume();
   if (packed === null) await prepareSteps(current.lessons);
   if (isLeft()) return;
   if (counterexample !== null) await openStored(run, counterexample, isLeft);
@@ -154,6 +164,16 @@ export async function openRoute(run, route) {
   // A moment of a playlist must not inherit the picture of the moment before it.
   if (current === run.current && (view !== null || document.body.classList.contains("lecturing")))
     run.state.set({ face: view ?? "" });
+}
+
+/** A protocol without an own cluster offers a ready scenario to act in. @param {RunPage} run @param {IsLeft} isLeft */
+async function openInstead(run, isLeft) {
+  await prepareSteps(run.lessons);
+  if (isLeft()) return;
+  history.replaceState(null, "", run.hash);
+  openFirst(run);
+  run.state.set({ trying: true });
+  notice(noOwnWords(run.info.name));
 }
 
 /** Opens a ready scenario at the step or time of a link. @param {RunPage} run @param {Route} route */

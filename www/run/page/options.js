@@ -2,7 +2,7 @@
 
 import { counted } from "../../lib/format.js";
 import { drawDialog, openDialog, redrawDialog } from "../../lib/dialog.js";
-import { notice } from "../../lib/notices.js";
+import { errorWords, notice } from "../../lib/notices.js";
 import { drawOptions } from "../panels/options.js";
 
 /** @param {RunPage} page */
@@ -10,24 +10,17 @@ export function openOptions(page) {
   const { player } = page;
   player.pause();
   /** @type {Scenario} */
-  let scenario = player.simulation.scenario();
+  let scenario = player.scenario;
   let error = "";
   const run = (/** @type {Scenario} */ wanted, /** @type {() => void} */ close) => {
-    const { nodes = 5, script = [], title = "Changed options" } = wanted;
-    const fitting = script.filter((entry) => fits(entry, nodes));
-    error = page.open({ ...wanted, script: fitting, title }, { keep: true });
-    if (error) return redrawDialog();
-    close();
-    player.play();
-    const dropped = script.length - fitting.length;
-    if (dropped > 0)
-      notice(
-        `Synod left out ${counted(dropped, "action")} of the script, because the cluster is now smaller.`,
-      );
+    const { options, nodes, seed, network, clients } = wanted;
+    error = page.isOwn ? replay(page, { options, nodes, seed, network, clients }) : runAgain(page, wanted);
+    if (error) redrawDialog();
+    else close();
   };
   openDialog("Options", (close) =>
     drawOptions({
-      ...{ scenario, error, view: page.view },
+      ...{ scenario, error, view: page.view, isOwn: page.isOwn },
       change: (next, wrong = "") => {
         [scenario, error] = [next, wrong];
         // At once: Enter changes a field and submits the form before the next frame.
@@ -36,6 +29,45 @@ export function openOptions(page) {
       run: (wanted) => run(wanted, close),
     }),
   );
+}
+
+/**
+ * Replays the user's actions up to now with other settings. Returns an error message, or "".
+ * @param {RunPage} page
+ * @param {Parameters<Player["replayWith"]>[0]} settings
+ */
+export function replay(page, settings) {
+  try {
+    const { leftOut } = page.player.replayWith(settings);
+    if (leftOut > 0)
+      notice(
+        `Synod left out ${counted(leftOut, "action")} that no longer ${leftOut === 1 ? "fits" : "fit"} the run.`,
+      );
+    return "";
+  } catch (error) {
+    if (page.player.dead) page.onTrouble("panic", error);
+    return errorWords(error);
+  }
+}
+
+/** Plays a changed scenario from its start. Returns an error message, or "". @param {RunPage} page @param {Scenario} wanted */
+function runAgain(page, wanted) {
+  // The scenario's own words and expected results describe the unchanged run.
+  const {
+    watch: _,
+    about: __,
+    expect: ___,
+    ...kept
+  } = /** @type {Scenario & { expect?: unknown }} */ (wanted);
+  const { nodes = 5, script = [], title = "Changed options" } = kept;
+  const fitting = script.filter((entry) => fits(entry, nodes));
+  const error = page.open({ ...kept, script: fitting, title }, { keep: true });
+  if (error) return error;
+  page.player.play();
+  const dropped = script.length - fitting.length;
+  if (dropped > 0)
+    notice(`Synod left out ${counted(dropped, "action")} of the script, because the cluster is now smaller.`);
+  return "";
 }
 
 /**

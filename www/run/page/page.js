@@ -1,7 +1,7 @@
 // The page of a run: one state, the panels that are drawn from it, and the frame in which they are drawn.
 
 import { momentAddress, withAndWithout } from "../links/address.js";
-import { byId, dropClickFocus, render } from "../../lib/dom.js";
+import { byId, dropClickFocus, nothing, render } from "../../lib/dom.js";
 import { duration } from "../../lib/format.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { listenForKeys } from "../../lib/keys.js";
@@ -11,22 +11,26 @@ import { drawBranchName } from "../panels/branches.js";
 import { drawClock } from "../panels/clock.js";
 import { drawDialog } from "../../lib/dialog.js";
 import { EventList } from "../panels/events.js";
-import { drawMoves, drawNamedSteps, drawOpeners } from "../panels/foot.js";
-import { drawAbout } from "../panels/gallery.js";
+import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners, drawReturn } from "../panels/foot.js";
+import { drawAbout } from "../panels/about.js";
+import { drawCode, hasCode } from "../panels/code.js";
 import { TIMELINE, drawCrumbs, drawFaces, drawTools } from "../panels/head.js";
 import { drawInspector } from "../panels/inspector.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { addCloseButtons, layOut, rememberedPanels } from "../panels/open-panels.js";
 import { drawRecap } from "../panels/recap.js";
 import { drawSpacetimeBar, drawSpacetimeLegend } from "../panels/spacetime-bar.js";
-import { drawStageBar } from "../panels/stage-bar.js";
+import { drawSwitches } from "../panels/switches.js";
 import { drawVerdict } from "../panels/verdict.js";
-import { pageAddress, routeHash, withFields } from "../links/route.js";
+import { ownHash, pageAddress, routeHash, withFields } from "../links/route.js";
 import { packRun } from "../links/share.js";
 import { pictureName } from "../picture/paint.js";
 import { Stage } from "../stage/stage.js";
 import { Timeline } from "../stage/timeline.js";
 import { leftOut } from "../views.js";
+import { keepChangedRun } from "./changed-run.js";
+import { fitStory } from "./fit.js";
+import { LimitWarning, freshStart } from "./own.js";
 import { commandsOf } from "./commands.js";
 import { momentOf } from "../picture/moment.js";
 import { tableControls } from "./data.js";
@@ -59,8 +63,7 @@ const INITIAL_STATE = {
   marked: 0, // that node, or the node of the selected event
   pinned: /** @type {"no" | "while up" | "always"} */ ("no"), // whether the inspector stays there, whatever the story does
   why: { event: -1, steps: 0 }, // the event of which more causes were asked for, and how many
-  verb: "", // of the next request; empty for the first kind
-  whom: "", // the next request is for: a node's number, or "" for any
+  trying: false, // whether "Try it yourself" is on
   face: "", // the picture that the user has chosen; "" lets the steps choose
   faces: /** @type {Record<string, string>} */ ({}), // of the protocols that were left
   faceBefore: "", // the one that the space-time diagram has replaced
@@ -83,6 +86,10 @@ const PARTS = [
   ["tools", drawTools],
   ["recap", drawRecap],
   ["verdict", drawVerdict],
+  ["lit-above", drawLitLine],
+  ["lit-below", drawLitLine],
+  ["switches", drawSwitches],
+  ["return", drawReturn],
   ["branch-name", drawBranchName],
   ["transport", drawMoves],
   ["steps", drawNamedSteps],
@@ -92,7 +99,6 @@ const PARTS = [
 /** The panels that open on demand. @type {Record<PanelName, (run: RunPage) => unknown>} */
 const PANELS = {
   about: (run) => render(drawAbout(run), byId("about")),
-  act: (run) => render(drawStageBar(run), byId("stage-bar")),
   inspect: (run) => render(drawInspector(run), byId("inspector")),
   time: (run) => render(drawClock(run), byId("clock")),
   events: (run) => run.events.draw(),
@@ -131,6 +137,11 @@ export class RunPage {
     this.face = new SpacetimeFace(this);
     this.doom = new RunNoReturn(this);
     this.commands = commandsOf(this);
+    this.limit = new LimitWarning();
+    this.restoreChanged = keepChangedRun(this);
+    // The headline is fitted to the window and to its font.
+    addEventListener("resize", () => this.redraw());
+    document.fonts.addEventListener("loadingdone", () => this.redraw());
     // Some diagrams are laid out by the room that they have.
     new ResizeObserver(() => this.player.changed()).observe(byId("diagram"));
     byId("diagram").addEventListener("click", dropClickFocus, true);
@@ -170,12 +181,31 @@ export class RunPage {
     return this.current.director;
   }
 
+  /** Whether the user's own cluster is shown. */
+  get isOwn() {
+    return this.player.sim !== null && this.player.isOwn;
+  }
+
+  /** Whether the picture has its controls: in the own cluster, and after "Try it yourself". */
+  get canAct() {
+    return this.isOwn || this.shown.trying;
+  }
+
+  /** The route that leads back to the run as it stands. */
+  get hash() {
+    return (this.isOwn ? ownHash : routeHash)(this.info.name);
+  }
+
   /** The name of the picture that is shown. */
   get picture() {
     const { shown, view, player, director } = this;
     return shown.face === TIMELINE
       ? TIMELINE
-      : pictureName(view, player.scenario.options, shown.face || director.picture);
+      : pictureName(
+          view,
+          player.scenario.options,
+          shown.face || director.picture || (this.canAct ? view.play?.picture : undefined),
+        );
   }
 
   get lessons() {
@@ -236,7 +266,7 @@ export class RunPage {
   settle() {
     const face = this.shown.faces[this.info.name] ?? "";
     const quiet = this.shown.quiet && this.view.heartbeats !== "";
-    this.state.set({ ...NOTHING, node: 0, marked: 0, verb: "", whom: "", face, quiet });
+    this.state.set({ ...NOTHING, node: 0, marked: 0, trying: false, face, quiet });
     this.face.diagram.reset();
     this.onTurn(this.info.name);
     this.onJump();
@@ -261,8 +291,26 @@ export class RunPage {
   }
 
   /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route */
-  go(route) {
-    return openRoute(this, route);
+  async go(route) {
+    const { hash } = location;
+    const wrong = await openRoute(this, route);
+    if (!wrong && route.page === this.info.name) this.restoreChanged(hash);
+    return wrong;
+  }
+
+  /** Shows the run that the player has just loaded from its first headline. */
+  showOpened() {
+    Object.assign(this.current, { opens: true, newsAt: 0, writtenAt: 0 });
+    this.state.set({ pinned: "no" });
+    this.inspectNode(this.shown.node);
+  }
+
+  undo() {
+    if (this.callbacks.attempt(() => this.player.undo())) this.inspectNode(this.shown.node);
+  }
+
+  redo() {
+    if (this.callbacks.attempt(() => this.player.redo())) this.inspectNode(this.shown.node);
   }
 
   /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
@@ -294,14 +342,19 @@ export class RunPage {
   async openHistory() {
     const address = await momentAddress(this.player, "histories");
     // The way back is to the run as it stands, not to the opening of a ready scenario.
-    history.replaceState(null, "", routeHash(this.info.name));
+    history.replaceState(null, "", this.hash);
     location.hash = address;
   }
 
   /** @param {number} id whether it can be shown */
   showBranch(id) {
+    const wasOwn = this.isOwn;
     const done = this.callbacks.attempt(() => this.player.show(id));
     if (done) this.inspectNode(this.shown.node);
+    if (this.isOwn !== wasOwn) {
+      this.director.begin(null);
+      history.replaceState(null, "", this.hash);
+    }
     return done;
   }
 
@@ -345,6 +398,7 @@ export class RunPage {
       [this.panelsAt, this.seen] = [realNow, version];
       this.drawPanels();
     }
+    fitStory();
     // The timeline measures its room. After the stage has changed, that would lay out the page twice in each frame.
     if (!playing || !isSteady || this.timeline.hasMoved(now)) this.timeline.draw(player, this.doom.doom);
     const { marked, message, presents } = this.shown;
@@ -363,7 +417,11 @@ export class RunPage {
   };
 
   drawPanels() {
+    const showsCode = this.canAct && hasCode(this);
+    byId("code").hidden = !showsCode;
+    render(showsCode ? drawCode(this) : nothing, byId("code"));
     for (const [id, part] of PARTS) render(part(this), byId(id));
+    this.limit.follow(this);
     for (const [name, draw] of Object.entries(PANELS))
       if (this.isOpen(/** @type {PanelName} */ (name)) && !this.shown.presents) draw(this);
     if (this.shown.legend && this.face.isShown) render(drawSpacetimeLegend(this), byId("spacetime-legend"));
@@ -406,14 +464,16 @@ export class RunPage {
     this.togglePanel(tab === "scenarios" ? "about" : tab, true);
   }
 
-  /** @param {PanelName} name */
+  /** @param {PanelName | "act"} name the deprecated name "act" stands for "Try it yourself", here and in the next two methods */
   isOpen(name) {
+    if (name === "act") return this.canAct;
     return this.shown.panels.split(" ").includes(name);
   }
 
-  /** Opens or closes a panel, and remembers that. @param {PanelName} name @param {boolean} [open] the default is the opposite of now */
+  /** Opens or closes a panel, and remembers that. @param {PanelName | "act"} name @param {boolean} [open] the default is the opposite of now */
   togglePanel(name, open = !this.isOpen(name)) {
     if (open === this.isOpen(name)) return;
+    if (name === "act") return this.state.set({ trying: open });
     const others = this.shown.panels.split(" ").filter((other) => other !== "" && other !== name);
     this.state.set({ panels: [...others, ...(open ? [name] : [])].join(" ") });
     // A run in a frame of the exercises has other needs than the page itself.
@@ -421,9 +481,10 @@ export class RunPage {
     if (open) this.reveal(name);
   }
 
-  /** Opens a panel, and scrolls to it if it is below the picture. @param {PanelName} name */
+  /** Opens a panel, and scrolls to it if it is below the picture. @param {PanelName | "act"} name */
   reveal(name) {
-    if (!this.isOpen(name)) return this.togglePanel(name);
+    if (name === "act") this.togglePanel(name, true);
+    if (!this.isOpen(name)) return void this.togglePanel(name);
     this.drawPanelsNow();
     document.querySelector(`[data-panel="${name}"]`)?.scrollIntoView({ block: "nearest" });
   }
@@ -485,7 +546,10 @@ export class RunPage {
       const most = String(expected ?? "no more").replace(/\d+/, (count) =>
         Number(count).toLocaleString("en"),
       );
-      notice(`The run has reached its limit: it can have ${most}. Go back, or start again.`, { bad: true });
+      notice(`The run has reached its limit: it can have ${most}. Go back, or start again.`, {
+        bad: true,
+        actions: this.isOwn ? [freshStart(this)] : [],
+      });
     } else if (kind === "panic") {
       openFailure(this.player, String(message ?? error));
     } else {

@@ -1,6 +1,7 @@
 // One protocol's part of the page of a run. It stays as the user left it while another protocol is shown.
 
 import { protocolInfo } from "../../wasm/simulator.js";
+import { OwnCluster } from "../play/own-cluster.js";
 import { Player } from "../player.js";
 import { Director } from "../story/director.js";
 import { lessonsOf } from "../story/lessons.js";
@@ -14,6 +15,8 @@ export class ProtocolState {
     this.player = new Player(this.info, listener);
     this.player.narrate();
     this.director = new Director(this.player, this.view);
+    /** The user's own cluster, if the protocol offers one. */
+    this.own = this.view.play?.cluster ? new OwnCluster(this.player, this.view) : null;
     /** The ready scenarios, once they have arrived. @type {Lesson[]} */
     this.lessons = [];
     /** The words and marks on screen. @type {Story} */

@@ -15,13 +15,12 @@ import { notice } from "../../lib/notices.js";
 /** @type {Panel} */
 export function drawBranchName(run) {
   const { branch, branches } = run.player;
-  return branches.length < 2
-    ? nothing
-    : html`<span title=${branch.name}>“${branch.name}”,</span> one of ${branches.length}
-        <button class="link" @click=${() => openBranches(run)}>Branches</button>
-        <button class="link" @click=${() => void openBeside(run, lastPair(run.player))}>
-          Side by side
-        </button>`;
+  // A fresh start of the own cluster leaves a branch that is no variant of this run.
+  if (branches.length < 2 || (run.isOwn && branch.parent === null)) return nothing;
+  const name = branch.parent === null ? `“${branch.name}”` : `Your branch: ${branch.name}`;
+  return html`<span title=${branch.name}>${name}</span>
+    <button class="link" @click=${() => openBranches(run)}>Branches (${branches.length})</button>
+    <button class="link" @click=${() => void openBeside(run, lastPair(run.player))}>Side by side</button>`;
 }
 
 /** The branch that was left, or any other one, and the one that is shown. @param {Player} player */

@@ -1,52 +1,128 @@
 // The bar below the picture: Back, Play and Next, the steps, and the buttons that open everything else.
 
+import { Undo2 } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
-import { menuButton } from "../../lib/menu.js";
+import { toggle } from "../../lib/fields.js";
+import { icon } from "../../lib/icons.js";
+import { menuButton, openMenu } from "../../lib/menu.js";
 import { lectureControls } from "../lecture/controls.js";
 import { backOf, nextOf } from "../page/moves.js";
-import { PANEL_LABELS, panelButton } from "./open-panels.js";
+import { startAgain } from "../page/own.js";
+import { breakableRules, openBreakRule } from "./break-rule.js";
+import { litLine } from "./code.js";
+import { PANEL_LABELS } from "./open-panels.js";
 import { ruleItems } from "./rules.js";
+import { switchesOf } from "./switches.js";
 import { drawSteps, drawTransport } from "./transport.js";
 import { leaveButton } from "./leave-button.js";
+
+/** @typedef {import("../../lib/menu.js").MenuItem} MenuItem */
+
+const BREAK = "Break a rule";
+const RETURN = "Back to the steps";
 
 /** @type {Panel} */
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
 
+/** The line of pseudocode that has decided, for a page without room for all of it. @type {Panel} */
+export function drawLitLine(run) {
+  const line = run.director.isGuided ? null : litLine(run);
+  return line ? html`<span><b>${line.title}:</b> ${line.code.trim()}</span>` : nothing;
+}
+
 /** @type {Panel} */
 export function drawNamedSteps(run) {
   const { director, shown } = run;
-  const steps = drawSteps(director, (index) => run.goToStep(index));
+  const steps = director.isGuided ? drawSteps(director, (index) => run.goToStep(index)) : nothing;
+  if (!shown.presents) return steps;
   // A slide of a broken protocol must not pass for the real one.
   const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
-  return shown.presents && rule
-    ? html`<span class="rule-left-out"><b>Rule left out:</b> ${rule.rule}</span>${steps}`
-    : steps;
+  const bug = rule
+    ? html`<b>Rule left out:</b> ${rule.rule}`
+    : run.leftOut && html`<b>Deliberate bug:</b> ${run.leftOut}`;
+  return html`${bug ? html`<span class="rule-left-out">${bug}</span>` : html`<div class="lit-line">${drawLitLine(run)}</div>`}${steps}`;
+}
+
+/** Returns what leads from a changed scenario back to its steps, or nothing. @param {RunPage} run */
+function returnOf(run) {
+  const { steps, isGuided, last } = run.director;
+  return steps.length > 0 && !isGuided ? () => run.goToStep(Math.max(0, last)) : undefined;
+}
+
+/** @type {Panel} */
+export function drawReturn(run) {
+  const back = returnOf(run);
+  return back ? html`<button class="link" @click=${back}>${RETURN}</button>` : nothing;
 }
 
 /** @type {Panel} */
 export function drawOpeners(run) {
-  const { director, shown, state } = run;
-  if (shown.presents) return [lectureControls("run"), leaveButton(() => state.set({ presents: false }))];
-  const canReturn = director.steps.length > 0 && !director.isGuided;
-  return html`${canReturn ? html`<button @click=${() => run.goToStep(Math.max(0, director.last))}>Back to the steps</button>` : nothing}
-  ${panelButton(run, "act", "Act")}
-  ${ruleItems(run).length > 0 ? menuButton("Rules", () => ruleItems(run), { title: "Break a rule" }) : nothing}
-  ${menuButton("More", () => moreItems(run), { id: "more" })}`;
+  const { shown, state, player } = run;
+  // The button stays after the last undo, because it has the focus.
+  const undo =
+    player.canUndo || player.canRedo
+      ? html`<button
+          id="undo"
+          title="Undo (Ctrl+Z)"
+          aria-label="Undo"
+          aria-disabled=${!player.canUndo}
+          @click=${() => player.canUndo && run.undo()}
+        >
+          ${icon(Undo2)} <span>Undo</span>
+        </button>`
+      : nothing;
+  if (shown.presents)
+    return [undo, lectureControls("run"), leaveButton(() => state.set({ presents: false }))];
+  const trying = html`Try it<span> yourself</span>`;
+  return html`${undo}
+  ${run.isOwn ? nothing : toggle(trying, shown.trying, () => state.set({ trying: !shown.trying }), { kind: "try" })}
+  ${drawBreak(run)} ${menuButton("More", () => moreItems(run), { id: "more" })}`;
 }
 
-/** @param {RunPage} run @returns {import("../../lib/menu.js").MenuItem[]} */
+/** @param {RunPage} run */
+function drawBreak(run) {
+  if (!run.isOwn)
+    return ruleItems(run).length > 0 ? menuButton(BREAK, () => ruleItems(run), { id: "break" }) : nothing;
+  if (breakableRules(run.view).length === 0) return nothing;
+  return html`<button id="break" aria-haspopup="dialog" @click=${() => openBreakRule(run)}>${BREAK}</button>`;
+}
+
+/** @param {RunPage} run @returns {MenuItem[]} */
 function moreItems(run) {
   const panels = /** @type {const} */ (["inspect", "events", "tables", "time"]);
-  const commands = ["options", "branches", "save"].flatMap((id) =>
-    run.commands.filter((command) => command.id === id),
-  );
+  const commands = (/** @type {string[]} */ ...ids) =>
+    ids
+      .flatMap((id) => run.commands.filter((command) => command.id === id && command.when?.() !== false))
+      .map(({ label, keys, run: start }) => ({ label, hint: keys[0], run: start }));
+  const submenu = (/** @type {string} */ title, /** @type {() => MenuItem[]} */ items) => ({
+    label: `${title}…`,
+    run() {
+      const { right: x, top: y } = document.getElementById("more")?.getBoundingClientRect() ?? new DOMRect();
+      openMenu({ x, y, title, items: items() });
+    },
+  });
+  const switches = switchesOf(run).map(({ label, isOn, set }) => ({
+    label,
+    checked: isOn,
+    run: () => set(!isOn),
+  }));
+  const network = () => run.callbacks.networkItems().filter(({ checked }) => checked === undefined);
+  // A narrow page has no room for some buttons.
+  const isHidden = (/** @type {string} */ id) => document.getElementById(id)?.offsetParent === null;
+  const back = returnOf(run);
   return [
+    ...(back && isHidden("return") ? [{ label: RETURN, run: back }] : []),
+    ...(isHidden("break") ? [submenu(BREAK, () => ruleItems(run))] : []),
+    ...switches,
+    submenu("Links, messages and clients", network),
+    ...commands("redo"),
+    ...(run.isOwn ? [{ label: "Start again", run: () => startAgain(run) }] : []),
+    ...commands("options", "branches", "save"),
     ...panels.map((name) => ({
       label: PANEL_LABELS[name],
       checked: run.isOpen(name),
       run: () => run.togglePanel(name),
     })),
-    ...commands.map(({ label, keys, run: start }) => ({ label, hint: keys[0], run: start })),
     { label: "History as intervals", run: () => void run.openHistory() },
   ];
 }

@@ -1,22 +1,22 @@
-// The gallery of ready scenarios, and the panel about the one that is shown.
+// The gallery: the user's own cluster, the ready scenarios, and the search.
 
 import { openDialog } from "../../lib/dialog.js";
 import { html, nothing } from "../../lib/dom.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { withTerms } from "../../lib/terms.js";
+import { ownHash } from "../links/route.js";
+import { OWN_TITLE } from "../play/scenario.js";
 import { galleryGroups, prepareSteps } from "../story/lessons.js";
-import { lessonThumbnail } from "../thumbnail.js";
-import { drawRules } from "./rules.js";
+import { lessonThumbnail, ownThumbnail } from "../thumbnail.js";
 import { Search } from "./search.js";
 
 /** @param {RunPage} run */
 export function openGallery(run) {
-  const { player, lessons, view } = run;
+  const { player, lessons, view, info, current } = run;
   player.pause();
   /** @type {Search | undefined} */
   let search;
   openDialog("Scenarios", (close, redraw) => {
-    search ??= new Search(run.info.name, redraw, close);
+    search ??= new Search(info.name, redraw, close);
     const card = (/** @type {Lesson} */ lesson) => {
       const open = () => {
         close();
@@ -35,26 +35,33 @@ export function openGallery(run) {
         </button>
       </li>`;
     };
+    const openOwn = () => {
+      close();
+      location.hash = ownHash(info.name);
+    };
+    const ownCard = () =>
+      html`<li>
+        <button id="own-cluster" aria-current=${run.isOwn ? "true" : nothing} @click=${openOwn}>
+          ${ownThumbnail(view)} <span><b>${OWN_TITLE}</b></span>
+        </button>
+      </li>`;
+    const elsewhere = html`<p>
+      You can also find out yourself:
+      <button class="link" @click=${openOwn}>try it in your own cluster</button>.
+    </p>`;
+    const groups = search.isAsked ? [] : [...galleryGroups(lessons)];
     return html`<div id="gallery">
       <h1>${view.title}: scenarios</h1>
-      ${search.draw(nothing)}
-      ${[...(search.isAsked ? [] : galleryGroups(lessons))].map(
-        ([title, group]) =>
+      ${search.draw(current.own ? elsewhere : nothing)}
+      ${groups.map(
+        ([title, group], k) =>
           html`<section>
             <h2>${title}</h2>
             <ul class="lessons">
-              ${group.map(card)}
+              ${k === 0 && current.own ? ownCard() : nothing} ${group.map(card)}
             </ul>
           </section>`,
       )}
     </div>`;
   });
-}
-
-/** @type {Panel} */
-export function drawAbout(run) {
-  const { player, director, view } = run;
-  return html`<h2>About this run</h2>
-    <p>${withTerms(player.scenario.about || "This run has no description.", view.terms)}</p>
-    ${drawRules(run, director.lesson?.rules ?? [])}`;
 }

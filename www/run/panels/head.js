@@ -1,13 +1,14 @@
 // The row above the headline: the protocol, the scenario, the choice of picture, and Present, Share and Help.
 
-import { ChevronDown } from "lucide";
+import { ChevronDown, Info } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
-import { routeHash } from "../links/route.js";
+import { ownHash, routeHash } from "../links/route.js";
+import { OWN_TITLE } from "../play/scenario.js";
 import { picturesOf } from "../picture/paint.js";
-import { TITLES } from "../titles.js";
+import { TITLES, hasOwnCluster } from "../titles.js";
 import { openGallery } from "./gallery.js";
 import { openHelp } from "./help.js";
 import { panelButton } from "./open-panels.js";
@@ -23,14 +24,19 @@ export function drawCrumbs(run) {
   const protocols = () =>
     Object.entries(TITLES)
       .filter(([name]) => name !== "custom")
-      .map(([name, label]) => ({ label, run: () => void (location.hash = routeHash(name)) }));
-  const title =
-    lessons.find(({ name }) => name === lesson)?.scenario.title ?? (player.scenario.title || "Scenarios");
+      .map(([name, label]) => ({
+        label,
+        run: () => void (location.hash = (run.isOwn && hasOwnCluster(name) ? ownHash : routeHash)(name)),
+      }));
+  const about = html`${icon(Info)}<span>About this run</span>`;
+  const title = run.isOwn
+    ? OWN_TITLE
+    : (lessons.find(({ name }) => name === lesson)?.scenario.title ?? (player.scenario.title || "Scenarios"));
   return html`${menuButton(view.title, protocols, { kind: "quiet", title: "Protocols", id: "protocols" })}
     <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
       <span>${title}</span> ${icon(ChevronDown)}
     </button>
-    ${player.scenario.about || lesson ? panelButton(run, "about", "About", "quiet") : nothing}`;
+    ${player.scenario.about || lesson || run.isOwn ? panelButton(run, "about", about, "quiet about-button") : nothing}`;
 }
 
 /** @type {Panel} */
@@ -39,11 +45,17 @@ export function drawFaces(run) {
     name,
     title,
   ]);
-  return [...pictures, [TIMELINE, "Timeline"]].map(([name, title]) =>
+  const faces = [...pictures, [TIMELINE, "Timeline"]];
+  const buttons = faces.map(([name, title]) =>
     toggle(title, name === run.picture, () => run.state.set({ face: name }), {
       title: name === TIMELINE ? "The run as a space-time diagram (t)" : undefined,
     }),
   );
+  // A phone has room only for a menu.
+  const items = () => faces.map(([face, label]) => ({ label, run: () => run.state.set({ face }) }));
+  const [, shown] = faces.find(([name]) => name === run.picture) ?? faces[0];
+  return html`<div class="segments">${buttons}</div>
+    ${menuButton(shown, items, { kind: "quiet", title: "Pictures" })}`;
 }
 
 /** @type {Panel} */

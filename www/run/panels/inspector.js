@@ -53,7 +53,7 @@ const afterPart = (run, events) =>
       </section>`
     : nothing;
 
-/** @param {import("../page/callbacks.js").MenuAction[]} actions */
+/** @param {import("../../lib/menu.js").MenuItem[]} actions */
 const buttons = (actions) =>
   html`<div class="actions">
     ${actions.map(({ label, run }) => html`<button @click=${run}>${label}</button>`)}

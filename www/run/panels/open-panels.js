@@ -8,7 +8,6 @@ import { preference } from "../../lib/preferences.js";
 /** The label of each panel, by its `data-panel` in index.html. */
 export const PANEL_LABELS = {
   about: "About this run",
-  act: "Requests and network",
   inspect: "Inspector",
   events: "Events",
   tables: "Tables",
@@ -52,7 +51,7 @@ export function addCloseButtons(run) {
   }
 }
 
-/** @param {RunPage} run @param {PanelName} name @param {string} label @param {string} [kind] the CSS class */
+/** @param {RunPage} run @param {PanelName} name @param {unknown} label @param {string} [kind] the CSS class */
 export const panelButton = (run, name, label, kind = "") =>
   html`<button
     class=${kind}

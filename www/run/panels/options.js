@@ -6,14 +6,18 @@ import { NONE, choiceWords } from "../options.js";
 
 /** A greater limit is that of the number's type, and says nothing to people. */
 const LIMIT_MAX = 1e6;
+/** The user's own cluster has no end, and its clients are the cards. */
+const NOT_IN_OWN = /^(until_ms|invariants|clients\.(?!timeout_ms))/;
 
 /**
- * @param {{ scenario: Scenario, view: View, error: string,
+ * @param {{ scenario: Scenario, view: View, error: string, isOwn: boolean,
  *   change: (scenario: Scenario, error?: string) => void, run: (scenario: Scenario) => void }} state
  */
-export function drawOptions({ scenario, view, error, change, run }) {
+export function drawOptions({ scenario, view, error, isOwn, change, run }) {
   const settings = [
-    ...view.common.map((option) => ({ option, path: option.name.split(".") })),
+    ...view.common
+      .filter(({ name }) => !isOwn || !NOT_IN_OWN.test(name))
+      .map((option) => ({ option, path: option.name.split(".") })),
     ...view.options.map((option) => ({ option, path: ["options", ...option.name.split(".")] })),
   ];
   const groups = new Set(settings.map(({ option }) => option.group));
@@ -24,12 +28,16 @@ export function drawOptions({ scenario, view, error, change, run }) {
   };
   const lacking = settings.find(({ path }) => [valueAt(scenario, path)].flat().some(Number.isNaN))?.option;
   const submit = onSubmit(() => {
-    if (lacking) change(scenario, `Type ${lacking.kind === "nodes" ? "numbers of nodes" : "a number"} for “${lacking.label}”.`);
+    if (lacking)
+      change(
+        scenario,
+        `Type ${lacking.kind === "nodes" ? "numbers of nodes" : "a number"} for “${lacking.label}”.`,
+      );
     else run(scenario);
   });
   return html`<h1>Options</h1>
     <p class="soft">
-      Synod runs the same script again with the new options. It keeps the current run as a branch.
+      ${isOwn ? "Synod replays your actions with the new options. Undo brings the old ones back." : "Synod runs the same script again with the new options. It keeps the current run as a branch."}
     </p>
     <form @submit=${submit} novalidate>
       ${[...groups].map(

@@ -40,7 +40,7 @@ export async function compareRule({ player, withAndWithoutRule: pair }) {
   if (pair) location.hash = await compareAddress(...pair, player.now);
 }
 
-/** The entries of the menu "Rules". @param {RunPage} run @returns {import("../../lib/menu.js").MenuItem[]} */
+/** The entries of the menu "Break a rule". @param {RunPage} run @returns {import("../../lib/menu.js").MenuItem[]} */
 export function ruleItems(run) {
   const { lesson, rule: turned } = run.director;
   const items = (lesson?.rules ?? []).map((rule, k) => ({

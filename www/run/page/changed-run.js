@@ -1,0 +1,47 @@
+// Keeps a ready scenario or a link that the user has changed through a reload of the tab. The own cluster keeps itself.
+
+import { errorWords, notice } from "../../lib/notices.js";
+import { recall, remember } from "../../lib/session.js";
+import { fieldsOf } from "../../lib/unchecked.js";
+
+const KEPT = "synod-changed-run";
+
+/** A frame of the exercises shares the tab's storage, and its page gives it a run. */
+const isFramed = () => window.parent !== window;
+
+/** Stores the changed run whenever the page may be about to go. Returns the function that restores it. @param {RunPage} run */
+export function keepChangedRun(run) {
+  if (isFramed()) return () => {};
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (
+    performance.getEntriesByType("navigation")
+  );
+  // A link that is followed anew opens as it was sent.
+  let kept = navigation?.type === "navigate" ? {} : fieldsOf(recall(KEPT));
+  const store = () => {
+    const { player, shown } = run;
+    // A user's code runs only after a question, which the link asks.
+    const isKept =
+      run.isShown && player.sim && !player.dead && player.touched && !run.isOwn && run.info.name !== "custom";
+    const { trying, face } = shown;
+    remember(KEPT, null);
+    if (isKept) remember(KEPT, { hash: location.hash, snapshot: player.snapshot(), trying, face });
+  };
+  addEventListener("pagehide", store);
+  // A phone may end a hidden tab without another event.
+  document.addEventListener("visibilitychange", () => document.hidden && store());
+  /** @param {string} opened the address that the page has just opened; only the first one counts */
+  return (opened) => {
+    const { hash, snapshot, trying, face } = kept;
+    kept = {};
+    if (hash !== opened || !run.player.sim) return;
+    try {
+      run.player.restore(snapshot);
+      run.state.set({ trying: trying === true, face: typeof face === "string" ? face : "" });
+    } catch (error) {
+      notice(`Your changes to this run could not be restored. ${errorWords(error)}`, {
+        bad: true,
+        stays: true,
+      });
+    }
+  };
+}

@@ -1,0 +1,55 @@
+// The user's own cluster on the page: its address, a fresh start, and the warning near the simulator's limit.
+
+import { notice } from "../../lib/notices.js";
+import { ownHash } from "../links/route.js";
+import { TIMELINE } from "../panels/head.js";
+import { TITLES } from "../titles.js";
+
+/** Opens the cluster as the user left it. The protocol must have one. @param {RunPage} run */
+export function openOwn(run) {
+  const { current } = run;
+  if (run.isOwn) return current.resume();
+  const said = current.own?.open();
+  if (said) notice(said, { stays: true });
+  if (run.shown.face !== TIMELINE) run.state.set({ face: "" });
+  begin(run);
+}
+
+/** @param {RunPage} run */
+export function startAgain(run) {
+  const { own } = run.current;
+  const wasChanged = run.isOwn && run.player.touched;
+  if (!own || !run.callbacks.attempt(() => own.startFresh())) return;
+  begin(run);
+  if (location.hash !== ownHash(run.info.name)) location.hash = ownHash(run.info.name);
+  if (wasChanged) notice("This is a new cluster. The old one is under More, Branches.");
+}
+
+/** @param {RunPage} run */
+function begin(run) {
+  run.director.begin(null);
+  run.showOpened();
+}
+
+/** Returns why a protocol opens a ready scenario instead. @param {string} protocol */
+export const noOwnWords = (protocol) =>
+  `${TITLES[protocol]} has only ready scenarios. You can send your own requests in each of them.`;
+
+/** Shows each warning of the cluster once, until it no longer applies. */
+export class LimitWarning {
+  shown = "";
+  stop = new AbortController();
+
+  /** @param {RunPage} run */
+  follow(run) {
+    const warning = run.isOwn && run.isShown ? run.current.own?.warning : null;
+    const key = warning ? `${run.info.name} ${warning.kind}` : "";
+    if (key === this.shown) return;
+    this.stop.abort();
+    [this.shown, this.stop] = [key, new AbortController()];
+    if (warning) notice(warning.text, { actions: [freshStart(run)], signal: this.stop.signal });
+  }
+}
+
+/** The button of a notice. @param {RunPage} run */
+export const freshStart = (run) => ({ label: "Start again", run: () => run.isShown && startAgain(run) });
